@@ -35,11 +35,13 @@ public final class Systoled {
 
   private final RoleRegistry registry;
   private final Launcher launcher;
+  private final NextBuild nextBuild;
   private final PrintStream err;
 
-  Systoled(RoleRegistry registry, Launcher launcher, PrintStream err) {
+  Systoled(RoleRegistry registry, Launcher launcher, NextBuild nextBuild, PrintStream err) {
     this.registry = registry;
     this.launcher = launcher;
+    this.nextBuild = nextBuild;
     this.err = err;
   }
 
@@ -55,8 +57,14 @@ public final class Systoled {
   static void run(RoleRegistry registry, Class<?> main, String[] arguments) {
     // Before anything logs: the manager is chosen once.
     System.setProperty("java.util.logging.manager", Logs.Manager.class.getName());
-    Systoled program = new Systoled(registry, Launcher.ofThisProgram(main), System.err);
-    System.exit(program.run(ImmutableList.copyOf(arguments)).status());
+    ImmutableList<String> given = ImmutableList.copyOf(arguments);
+    NextBuild nextBuild = new NextBuild(() -> Launcher.thisProgram(main, given));
+    Systoled program = new Systoled(registry, Launcher.ofThisProgram(main), nextBuild, System.err);
+    Exit exit = program.run(given);
+    if (exit == Exit.NEW_BUILD) {
+      nextBuild.begin();
+    }
+    System.exit(exit.status());
   }
 
   /** Runs until the process is asked to stop. */
@@ -107,7 +115,19 @@ public final class Systoled {
       case SupervisorRole.NAME -> {
         SupervisorRole supervisor =
             new SupervisorRole(
-                registry.names(configuration), launcher, ending -> ended.complete(exit(ending)));
+                registry.names(configuration),
+                launcher,
+                new SupervisorRole.Owner() {
+                  @Override
+                  public void ready() {
+                    nextBuild.prepare();
+                  }
+
+                  @Override
+                  public void ended(Ending ending) {
+                    ended.complete(exit(ending));
+                  }
+                });
         yield halted(
             host(ImmutableList.of(supervisor), configuration, supervisor::askStop, ended),
             configuration);

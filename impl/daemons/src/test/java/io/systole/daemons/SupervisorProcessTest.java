@@ -109,10 +109,13 @@ class SupervisorProcessTest {
       Element first = node.awaitState(TestNode::allRun);
       node.installBuild("build-2");
       TestNode.signal(TestNode.pid(first, "beta"), "KILL");
-      assertEquals(Exit.NEW_BUILD.status(), TestNode.awaitExit(old));
+      node.awaitState(SupervisorProcessTest::allOfSecondBuild);
+      assertTrue(old.isAlive(), "the new supervisor has the process of the old one");
+      old.destroy();
+      TestNode.awaitExit(old);
       assertNothingIsLeft(node);
       assertTrue(node.log("supervisor").contains("build build-2 is installed now"));
-      assertFalse(node.log("beta").contains("build-2"));
+      assertFalse(node.log("supervisor").contains("is of build"), "no builds were mixed");
     }
   }
 
@@ -125,10 +128,7 @@ class SupervisorProcessTest {
       node.installBuild("build-2");
 
       Process supervisor = node.start("supervisor");
-      node.awaitState(state ->
-          TestNode.allRun(state)
-              && state.children().stream()
-                  .allMatch(role -> role.attribute("build", "").equals("build-2")));
+      node.awaitState(SupervisorProcessTest::allOfSecondBuild);
       supervisor.destroy();
       TestNode.awaitExit(supervisor);
       assertNothingIsLeft(node);
@@ -217,5 +217,11 @@ class SupervisorProcessTest {
     int beta = last.indexOf("beta (process");
     int alpha = last.indexOf("alpha (process");
     assertTrue(0 <= controller && controller < beta && beta < alpha, last);
+  }
+
+  private static boolean allOfSecondBuild(Element state) {
+    return TestNode.allRun(state)
+        && state.children().stream()
+            .allMatch(role -> role.attribute("build", "").equals("build-2"));
   }
 }

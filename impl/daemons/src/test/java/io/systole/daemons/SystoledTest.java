@@ -56,6 +56,7 @@ class SystoledTest {
         new Systoled(
             RoleRegistry.systole(),
             Launcher.ofThisProgram(Systoled.class),
+            new NextBuild(() -> ImmutableList.of("/nonexistent")),
             new PrintStream(said, true, StandardCharsets.UTF_8));
     assertEquals(exit, program.run(ImmutableList.copyOf(arguments)));
     String text = said.toString(StandardCharsets.UTF_8);

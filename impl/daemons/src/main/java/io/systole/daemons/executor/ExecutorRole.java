@@ -40,7 +40,9 @@ import io.systole.xml.XmlException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.logging.Level;
@@ -60,6 +62,7 @@ public final class ExecutorRole implements Role {
 
   private final Subscribers subscribers = new Subscribers();
   private final Map<Long, EventLoop.Timer> timers = new LinkedHashMap<>();
+  private final List<IpcRequest> finishing = new ArrayList<>();
   private Optional<Parts> parts = Optional.empty();
 
   /** What there is once the role has started. */
@@ -130,6 +133,10 @@ public final class ExecutorRole implements Role {
           request.reply(history());
         }
         case "executor-state" -> request.reply(ExecutorMessages.state(state()));
+        case "finish" -> {
+          finishing.add(request);
+          answerFinishing();
+        }
         default -> request.fail(IpcError.unknownRequest(NAME, body.name()));
       }
     } catch (XmlException e) {
@@ -234,6 +241,15 @@ public final class ExecutorRole implements Role {
             new Cause.Local("result"));
     remember(step);
     act(step, Optional.of(result));
+    answerFinishing();
+  }
+
+  /** Answers who waits until nothing is done any more that would be broken off by our end. */
+  private void answerFinishing() {
+    if (!state().isBusy()) {
+      finishing.forEach(request -> request.reply(Element.of("finished")));
+      finishing.clear();
+    }
   }
 
   private void step(ExecutorEvent event, Cause cause) {

@@ -70,7 +70,7 @@ final class RequestRules {
           "scheduler",
           ImmutableMap.of("schedule", ADMITTED),
           "executor",
-          daemons("execute", "cancel", "history", "subscribe", "executor-state"),
+          daemons("execute", "cancel", "history", "subscribe", "executor-state", "finish"),
           "messaging",
           daemons("join", "leave", "multicast", "alive", "messaging-state"));
 

@@ -20,14 +20,20 @@ public interface Launcher {
    * @param main the class to run then
    */
   static Launcher ofThisProgram(Class<?> main) {
+    return (role, configuration) ->
+        thisProgram(
+            main,
+            ImmutableList.of(role, "--config", configuration.file().toString(), "--no-log-file"));
+  }
+
+  /** The command that runs this program with {@code arguments}, as it is installed by then. */
+  static ImmutableList<String> thisProgram(Class<?> main, ImmutableList<String> arguments) {
     Optional<Path> program =
         Builds.image().map(image -> image.resolve("bin/systoled")).filter(Files::isExecutable);
-    return (role, configuration) ->
-        ImmutableList.<String>builder()
-            .addAll(
-                program.isPresent() ? ImmutableList.of(program.get().toString()) : thisJvm(main))
-            .add(role, "--config", configuration.file().toString(), "--no-log-file")
-            .build();
+    return ImmutableList.<String>builder()
+        .addAll(program.isPresent() ? ImmutableList.of(program.get().toString()) : thisJvm(main))
+        .addAll(arguments)
+        .build();
   }
 
   private static ImmutableList<String> thisJvm(Class<?> main) {

@@ -16,6 +16,8 @@ public enum RolePhase {
   STUCK(true),
   /** It was killed and has not ended yet. */
   KILLED(true),
+  /** It starts nothing more, and is asked to end when all that it runs has ended. */
+  FINISHING(true),
   /** It was asked to end. */
   STOPPING(true),
   /** It has ended and is started again after a pause. */

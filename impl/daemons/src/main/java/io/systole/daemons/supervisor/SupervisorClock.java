@@ -41,6 +41,10 @@ final class SupervisorClock {
               : ping(state, role);
       case STOPPING ->
           isOver(state, role.since(), limits.stopTimeout()) ? stuck(state, role) : Step.to(state);
+      case FINISHING ->
+          isOver(state, role.since(), limits.stopTimeout())
+              ? SupervisorCourse.terminate(state, role)
+              : Step.to(state);
       case STUCK ->
           isOver(state, role.since(), SupervisorLimits.DUMP) ? kill(state, role) : Step.to(state);
       case RESTING -> isOver(state, role.since(), 0) ? seek(state, role) : Step.to(state);

@@ -67,11 +67,31 @@ final class SupervisorCourse {
   /** Begins to go down, by way of the controller if there is one that answers. */
   static Step<SupervisorState, SupervisorEffect> leave(
       SupervisorState state, Ending why, SupervisorEffect report) {
-    if (state.phase() == NodePhase.LEAVING) {
+    if (state.phase() == NodePhase.LEAVING && !(why == Ending.STOP && isRenewing(state))) {
       return Step.to(state, report);
     }
     NodePhase next = controllerRuns(state) ? NodePhase.LEAVING : NodePhase.STOPPING;
     return Step.to(state.ending(next, why, state.awake() + state.limits().leaveTimeout()), report);
+  }
+
+  /**
+   * Begins to replace all roles by those of the installed build. The resources go on meanwhile, and
+   * the executor ends the operations that it runs. They are moved away first where a watchdog would
+   * reset the node while it has no roles.
+   */
+  static Step<SupervisorState, SupervisorEffect> renew(
+      SupervisorState state, SupervisorEffect report) {
+    boolean wouldBeReset = state.watchdog().armed() && state.watchdog().holding();
+    return state.phase() == NodePhase.LEAVING || wouldBeReset
+        ? leave(state, Ending.NEW_BUILD, report)
+        : Step.to(state.ending(NodePhase.STOPPING, Ending.NEW_BUILD, 0), report);
+  }
+
+  /** Asks a role to end. */
+  static Step<SupervisorState, SupervisorEffect> terminate(SupervisorState state, Watched role) {
+    return Step.to(
+        state.with(role.in(RolePhase.STOPPING, state.awake())),
+        new SupervisorEffect.Terminate(role.name(), role.pid()));
   }
 
   /** Does what is due in the state that a step has led to. */
@@ -132,18 +152,46 @@ final class SupervisorCourse {
   private static Step<SupervisorState, SupervisorEffect> stopNext(SupervisorState before) {
     SupervisorState state = withoutRest(before);
     Optional<Watched> last =
-        state.roles().reverse().stream().filter(role -> role.phase() != RolePhase.DOWN).findFirst();
+        state.roles().reverse().stream().filter(role -> !isDone(state, role)).findFirst();
     if (last.isEmpty()) {
       return stopped(state);
     }
     Watched role = last.get();
     return switch (role.phase()) {
       case STARTING, RUNNING ->
-          Step.to(
-              state.with(role.in(RolePhase.STOPPING, state.awake())),
-              new SupervisorEffect.Terminate(role.name(), role.pid()));
-      case DOWN, SOUGHT, LAUNCHING, STUCK, KILLED, STOPPING, RESTING -> Step.to(state);
+          finishes(state, role) ? finish(state, role) : terminate(state, role);
+      case DOWN, SOUGHT, LAUNCHING, STUCK, KILLED, FINISHING, STOPPING, RESTING -> Step.to(state);
     };
+  }
+
+  /**
+   * Whether a role needs no stop. The embedded engine outlives the replacement of the other roles,
+   * as Corosync does: without it the node would be lost, and fenced.
+   */
+  static boolean isDone(SupervisorState state, Watched role) {
+    boolean stays =
+        role.name().equals(SupervisorMachine.MESSAGING)
+            && role.phase() == RolePhase.RUNNING
+            && isRenewing(state);
+    return stays || role.phase() == RolePhase.DOWN;
+  }
+
+  static boolean isRenewing(SupervisorState state) {
+    return state.ending().equals(Optional.of(Ending.NEW_BUILD));
+  }
+
+  /** Whether there may be operations that are not to be broken off. */
+  private static boolean finishes(SupervisorState state, Watched role) {
+    return role.name().equals(SupervisorMachine.EXECUTOR)
+        && role.phase() == RolePhase.RUNNING
+        && isRenewing(state);
+  }
+
+  private static Step<SupervisorState, SupervisorEffect> finish(
+      SupervisorState state, Watched role) {
+    return Step.to(
+        state.with(role.in(RolePhase.FINISHING, state.awake())),
+        new SupervisorEffect.Finish(role.name(), role.pid()));
   }
 
   private static Step<SupervisorState, SupervisorEffect> stopped(SupervisorState state) {

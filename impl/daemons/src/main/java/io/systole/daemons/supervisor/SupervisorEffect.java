@@ -18,6 +18,9 @@ public sealed interface SupervisorEffect {
   /** Have the process write the stacks of its threads to its log, even if it is stopped. */
   record DumpStacks(String role, long pid) implements SupervisorEffect {}
 
+  /** Ask the executor to end what it runs, and nothing more; ends in {@code Finished}. */
+  record Finish(String role, long pid) implements SupervisorEffect {}
+
   /** Ask the process to end in order. */
   record Terminate(String role, long pid) implements SupervisorEffect {}
 

@@ -49,6 +49,9 @@ public sealed interface SupervisorEvent {
    */
   record LeaveEnded(boolean left, String reason, long now) implements SupervisorEvent {}
 
+  /** The executor runs no operation any more, or does not say so. */
+  record Finished(String role, long pid, long now) implements SupervisorEvent {}
+
   /**
    * The controller has learned that the cluster counts this node as fenced.
    *

@@ -54,14 +54,15 @@ public final class SupervisorInvariants {
       if (stopping && role.phase() != RolePhase.DOWN) {
         return false;
       }
-      stopping = stopping || role.phase() == RolePhase.STOPPING;
+      stopping =
+          stopping || role.phase() == RolePhase.STOPPING || role.phase() == RolePhase.FINISHING;
     }
     return true;
   }
 
   private static boolean endedIsEmpty(SupervisorState state) {
     return state.phase() != NodePhase.ENDED
-        || state.roles().stream().allMatch(role -> role.phase() == RolePhase.DOWN);
+        || state.roles().stream().allMatch(role -> SupervisorCourse.isDone(state, role));
   }
 
   private static boolean endingHasReason(SupervisorState state) {

@@ -15,6 +15,7 @@ import java.util.function.BiFunction;
  * it ends again soon. One that does not answer is killed first. When roles fail too often, when one
  * can't work as it is configured, or when their program was replaced, all of them end: a node with
  * half of its roles, or with roles of two builds, is worse than one that its peers see as lost.
+ * {@link SupervisorCourse#renew} says what becomes of the resources while the roles are replaced.
  *
  * <p>A node that the cluster counts as fenced ends at once: its roles are killed without being
  * asked first, and whoever carries out {@link SupervisorEffect.End} with {@link Ending#FENCED} ends
@@ -25,6 +26,9 @@ public final class SupervisorMachine
 
   /** The role that knows whether anything still runs on the node. */
   public static final String CONTROLLER = "controller";
+
+  /** The role that connects the others with the cluster, where Corosync does not. */
+  static final String MESSAGING = "messaging";
 
   /** The role that knows which resources the node holds. */
   static final String EXECUTOR = "executor";
@@ -51,6 +55,8 @@ public final class SupervisorMachine
           case SupervisorEvent.Ticked _ -> WatchdogRules.feed(SupervisorClock.ticked(state));
           case SupervisorEvent.StopAsked asked -> stopAsked(state, asked);
           case SupervisorEvent.LeaveEnded ended -> leaveEnded(state, ended);
+          case SupervisorEvent.Finished finished ->
+              of(state, finished.role(), (s, r) -> finished(s, r, finished));
           case SupervisorEvent.FencedAlive fenced -> fencedAlive(state, fenced);
           case SupervisorEvent.QuorumTold told ->
               Step.to(state.with(state.watchdog().quorate(told.quorate())));
@@ -139,10 +145,10 @@ public final class SupervisorMachine
         state
             .with(role.answered(ponged.build(), state.awake()))
             .with(state.watchdog().answered(role.name(), state.clock()));
-    if (state.phase() == NodePhase.UP && !ponged.build().equals(state.build())) {
-      return SupervisorCourse.leave(
+    boolean mixed = !role.name().equals(MESSAGING) && !ponged.build().equals(state.build());
+    if (state.phase() == NodePhase.UP && mixed) {
+      return SupervisorCourse.renew(
           heard,
-          Ending.NEW_BUILD,
           alarm(
               role.name()
                   + " is of build "
@@ -183,20 +189,24 @@ public final class SupervisorMachine
   /** A role has ended whose program is not there any more: its successor would be another. */
   private static Step<SupervisorState, SupervisorEffect> replaced(
       SupervisorState state, Watched role, String what) {
-    return SupervisorCourse.leave(
+    return SupervisorCourse.renew(
         state.with(role.without(RolePhase.DOWN, state.awake())),
-        Ending.NEW_BUILD,
         alarm(
             what
                 + "; build "
                 + state.installed()
                 + " is installed now, so it is not started beside roles of build "
                 + state.build()
-                + ": the node stops in order"));
+                + ": all roles are restarted in order"));
   }
 
   private static Step<SupervisorState, SupervisorEffect> stopAsked(
       SupervisorState state, SupervisorEvent.StopAsked asked) {
+    if (state.phase() == NodePhase.STOPPING && SupervisorCourse.isRenewing(state)) {
+      return Step.to(
+          state.ending(NodePhase.STOPPING, Ending.STOP, 0),
+          alarm("the node stops while its roles are replaced; its resources are not stopped"));
+    }
     return switch (state.phase()) {
       case UP, LEAVING -> {
         SupervisorEffect report = report("the node stops");
@@ -223,6 +233,16 @@ public final class SupervisorMachine
     }
     return Step.to(
         state.withLeaveAsked(false), alarm("the controller did not leave: " + ended.reason()));
+  }
+
+  private static Step<SupervisorState, SupervisorEffect> finished(
+      SupervisorState state, Watched role, SupervisorEvent.Finished finished) {
+    if (finished.pid() != role.pid()) {
+      return Step.refuse(state, SupervisorRefusal.OTHER_PROCESS);
+    }
+    return role.phase() == RolePhase.FINISHING
+        ? SupervisorCourse.terminate(state, role)
+        : Step.refuse(state, SupervisorRefusal.OUT_OF_PHASE);
   }
 
   private static Step<SupervisorState, SupervisorEffect> fencedAlive(

@@ -32,7 +32,7 @@ public final class SupervisorRole implements Role {
 
   private final ImmutableList<String> roles;
   private final Launcher launcher;
-  private final Consumer<Ending> ended;
+  private final Owner owner;
   private final Map<String, RoleProcess> processes = new LinkedHashMap<>();
   private final Map<String, RoleLink> links = new LinkedHashMap<>();
   private final long epochNanos = System.nanoTime();
@@ -46,16 +46,25 @@ public final class SupervisorRole implements Role {
   private record Begun(
       RoleContext context, Runner<SupervisorState, SupervisorEvent, SupervisorEffect> runner) {}
 
+  /** Whoever runs a supervisor. */
+  public interface Owner {
+
+    /** All roles run, for the first time. */
+    void ready();
+
+    /** All processes have ended. */
+    void ended(Ending ending);
+  }
+
   /**
    * Makes the supervisor of a node.
    *
    * @param roles in the order in which they are started
-   * @param ended is told when all processes have ended
    */
-  public SupervisorRole(ImmutableList<String> roles, Launcher launcher, Consumer<Ending> ended) {
+  public SupervisorRole(ImmutableList<String> roles, Launcher launcher, Owner owner) {
     this.roles = roles;
     this.launcher = launcher;
-    this.ended = ended;
+    this.owner = owner;
   }
 
   @Override
@@ -135,6 +144,7 @@ public final class SupervisorRole implements Role {
     if (!ready && state().roles().stream().allMatch(r -> r.phase() == RolePhase.RUNNING)) {
       ready = true;
       tellManager(ServiceManager.READY);
+      owner.ready();
     }
     tellManager(ServiceManager.ALIVE);
   }
@@ -172,6 +182,7 @@ public final class SupervisorRole implements Role {
       case SupervisorEffect.Ping(String role) -> ping(role);
       case SupervisorEffect.DumpStacks(String role, long pid) ->
           signal(role, pid, this::dumpStacks);
+      case SupervisorEffect.Finish(String role, long pid) -> finish(role, pid);
       case SupervisorEffect.Terminate(String role, long pid) ->
           signal(role, pid, RoleProcess::terminate);
       case SupervisorEffect.Kill(String role, long pid) -> signal(role, pid, RoleProcess::kill);
@@ -271,6 +282,29 @@ public final class SupervisorRole implements Role {
         });
   }
 
+  private void finish(String role, long pid) {
+    Runnable finished =
+        () -> step(new SupervisorEvent.Finished(role, pid, now()), "operations finished");
+    RoleLink link = links.get(role);
+    if (link == null) {
+      post("no executor", finished);
+      return;
+    }
+    link.request(
+        Element.of("finish"),
+        new RoleLink.ReplyHandler() {
+          @Override
+          public void replied(Element answer) {
+            finished.run();
+          }
+
+          @Override
+          public void failed(IpcException reason) {
+            finished.run();
+          }
+        });
+  }
+
   private void askLeave() {
     RoleLink link = links.get(SupervisorMachine.CONTROLLER);
     Leave.Outcome outcome =
@@ -291,7 +325,7 @@ public final class SupervisorRole implements Role {
         context().log().log(Level.WARNING, "{0} was not removed: {1}", new Object[] {role, e});
       }
     }
-    ended.accept(ending);
+    owner.ended(ending);
   }
 
   private void watchdogFailed(String reason) {

@@ -80,7 +80,7 @@ final class WatchdogRules {
         .filter(role ->
             switch (role.phase()) {
               case RUNNING, STUCK, KILLED -> state.phase() != NodePhase.STOPPING;
-              case DOWN, SOUGHT, LAUNCHING, STARTING, STOPPING, RESTING -> false;
+              case DOWN, SOUGHT, LAUNCHING, STARTING, FINISHING, STOPPING, RESTING -> false;
             })
         .filter(role -> !state.watchdog().hears(role.name(), state.clock()))
         .isPresent();

@@ -164,16 +164,47 @@ class SupervisorMachineTest {
   }
 
   @Test
-  void anotherBuildStopsTheNode() {
-    startAll();
-    ImmutableList<SupervisorEffect> acts =
-        acts(step(new SupervisorEvent.Exited("cib", 10, "b2", RoleEnd.of("it ended"), now)));
-    assertEquals(ImmutableList.of(new SupervisorEffect.AskLeave()), acts);
-    step(new SupervisorEvent.LeaveEnded(true, "", now));
+  void anotherBuildReplacesTheRolesAndLeavesResourcesAndEngine() {
+    startWithEngine();
     assertEquals(
-        ImmutableList.of(new SupervisorEffect.End(Ending.NEW_BUILD)),
-        acts(
-            step(new SupervisorEvent.Exited("controller", 11, "b2", RoleEnd.of("it ended"), now))));
+        ImmutableList.of(new SupervisorEffect.Terminate("controller", 11)), replaced("cib", 10));
+    assertEquals(
+        ImmutableList.of(new SupervisorEffect.Finish("executor", 9)), replaced("controller", 11));
+    assertEquals(
+        ImmutableList.of(new SupervisorEffect.Terminate("executor", 9)),
+        step(new SupervisorEvent.Finished("executor", 9, now)));
+    assertEquals(
+        ImmutableList.of(new SupervisorEffect.End(Ending.NEW_BUILD)), replaced("executor", 9));
+    assertEquals(RolePhase.RUNNING, phase("messaging"));
+  }
+
+  @Test
+  void anOperationThatDoesNotEndDelaysAnotherBuildByTheStopTimeout() {
+    startWithEngine();
+    replaced("cib", 10);
+    replaced("controller", 11);
+    for (int i = 0; i < 9; i++) {
+      tick(1_000);
+    }
+    assertEquals(RolePhase.FINISHING, phase("executor"));
+    assertTrue(tick(1_000).contains(new SupervisorEffect.Terminate("executor", 9)));
+  }
+
+  @Test
+  void aStopWinsOverAnotherBuild() {
+    startWithEngine();
+    replaced("cib", 10);
+    step(new SupervisorEvent.StopAsked(true, now));
+    replaced("controller", 11);
+    assertEquals(
+        ImmutableList.of(new SupervisorEffect.Terminate("messaging", 8)), replaced("executor", 9));
+    assertEquals(ImmutableList.of(new SupervisorEffect.End(Ending.STOP)), replaced("messaging", 8));
+  }
+
+  @Test
+  void anEngineOfAnOlderBuildStays() {
+    startWithEngine();
+    assertEquals(ImmutableList.of(), step(new SupervisorEvent.Ponged("messaging", 8, "b0", now)));
   }
 
   @Test
@@ -246,6 +277,21 @@ class SupervisorMachineTest {
     assertEquals(
         Optional.of(SupervisorRefusal.OUT_OF_PHASE),
         refusal(new SupervisorEvent.Launched("cib", 99, now)));
+  }
+
+  private void startWithEngine() {
+    state =
+        SupervisorState.initial(
+            LIMITS, "b1", ImmutableList.of("messaging", "cib", "executor", "controller"));
+    step(new SupervisorEvent.Began(now));
+    start("messaging", 8);
+    start("executor", 9);
+    start("cib", 10);
+    start("controller", 11);
+  }
+
+  private ImmutableList<SupervisorEffect> replaced(String role, long pid) {
+    return acts(step(new SupervisorEvent.Exited(role, pid, "b2", RoleEnd.of("it ended"), now)));
   }
 
   private void startAll() {

@@ -5,6 +5,7 @@ import io.systole.cib.graph.TransitionKey;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.SortedCollections;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * All that a node's executor knows.
@@ -46,6 +47,13 @@ public record ExecutorState(
   /** How many resources may be active on the node. */
   public long held() {
     return resources.values().stream().filter(ManagedResource::isHeld).count();
+  }
+
+  /** Whether operations run or wait that are done once, and whose end somebody waits for. */
+  public boolean isBusy() {
+    return resources.values().stream()
+        .flatMap(r -> Stream.concat(r.running().stream(), r.waiting().stream()))
+        .anyMatch(call -> !call.operation().isRecurring());
   }
 
   /** The resource of which {@code callId} runs. */
