@@ -34,7 +34,7 @@ class SuccessionTest {
                 "-cp",
                 System.getProperty("java.class.path"),
                 Predecessor.class.getName(),
-                "echo $$ $1; for f in /proc/$$/fd/*; do echo ${f##*/}; done")
+                "echo $$ $1; ls /proc/$$/fd; exit")
             .redirectError(ProcessBuilder.Redirect.INHERIT)
             .start();
     process.getOutputStream().close();

@@ -31,6 +31,9 @@ final class ControllerGroups implements AutoCloseable {
   private final ControllerEventListener heard;
   private Optional<EngineLink> engine = Optional.empty();
 
+/** The epoch that this controller has opened, until it receives a greater one. */
+private Optional<Epoch> opened = Optional.empty();
+
   ControllerGroups(RoleContext context, ControllerEventListener heard) {
     this.context = context;
     this.heard = heard;
@@ -51,7 +54,7 @@ final class ControllerGroups implements AutoCloseable {
     say(GROUP, MessageLabels.put(id, ControllerMessageCodec.encode(message)));
   }
 
-  void announce(Epoch epoch, MessageId id) {
+  void announce(Epoch epoch, MessageId id) { opened = Optional.of(epoch);
     say(EpochMessage.GROUP, MessageLabels.put(id, EpochMessage.of(epoch)));
   }
 
@@ -115,9 +118,13 @@ final class ControllerGroups implements AutoCloseable {
 
     @Override
     public void delivered(NodeName sender, Element message) {
-      try {
-        heard.happened(
-            new ControllerEvent.EpochSeen(EpochMessage.read(message)),
+      if (message.is(EpochMessage.WANTED.name())) {
+opened.ifPresent(epoch -> say(EpochMessage.GROUP, EpochMessage.repeated(epoch))); return; }
+if (EpochMessage.isRepeated(message)) {
+// A controller that comes late learns the epoch by the election.
+return; }
+try { Epoch epoch = EpochMessage.read(message); opened = opened.filter(own -> own.compareTo(epoch) >= 0);
+heard.happened(new ControllerEvent.EpochSeen(epoch),
             MessageLabels.cause(sender, message));
       } catch (CibException e) {
         notUnderstood(sender, message, e);

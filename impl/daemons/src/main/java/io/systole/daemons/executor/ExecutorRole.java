@@ -89,15 +89,14 @@ public final class ExecutorRole implements Role {
             ExecutorState.initial(
                 new Epoch(0, context.node()),
                 CALLS_PER_PROCESSOR * Runtime.getRuntime().availableProcessors()));
-    ProcessGroups groups = new ProcessGroups();
+    ProcessGroups groups = new ProcessGroups(); OpenCalls open = new OpenCalls(context.configuration().run().resolve("calls"), Operations.markPrefix(folder), context.incarnation());
     Operations operations =
         new Operations(
             new AgentRunner(NodeAgents.settings(context), new CommandRunner(groups)),
             Secrets.of(context.configuration()),
-            Operations.markPrefix(folder),
-            (callId, result, started) ->
+            open, (callId, result, started) ->
                 context.loop().post("end of call", () -> ended(callId, result, started)));
-    killLeftovers(groups, operations, state);
+    killLeftovers(groups, open, state);
     parts =
         Optional.of(
             new Parts(
@@ -230,7 +229,7 @@ public final class ExecutorRole implements Role {
     if (parts.isEmpty()) {
       return;
     }
-    parts().operations().forget(callId);
+    try { parts().operations().forget(callId); } catch (IOException e) { parts().context().log().log(Level.WARNING, "the next executor will kill what call " + callId + " has started", e); }
     Step<ExecutorState, ExecutorEffect> step =
         decide(
             new ExecutorEvent.Ended(
@@ -291,7 +290,7 @@ public final class ExecutorRole implements Role {
     for (ExecutorEffect effect : step.effects()) {
       switch (effect) {
         case ExecutorEffect.Run(Call call, boolean started) ->
-            parts().operations().run(call, started);
+            run(call, started);
         case ExecutorEffect.Kill(long callId) -> parts().operations().kill(callId);
         case ExecutorEffect.SetTimer(long callId, long delayMillis) ->
             setTimer(callId, delayMillis);
@@ -308,7 +307,14 @@ public final class ExecutorRole implements Role {
     }
   }
 
-  private void tell(Entry entry, Optional<AgentResult> result) {
+  /** What is done once counts as running during its delay, so that nothing overtakes it. */
+private void run(Call call, boolean startedFenceDevice) {
+Runnable run = () -> parts.ifPresent(p -> p.operations().run(call, startedFenceDevice, p.store().isComplete()));
+long delayMillis = call.operation().isRecurring() ? 0 : call.order().startDelayMillis();
+if (delayMillis > 0) { var _ = parts().context().loop().after(Duration.ofMillis(delayMillis), "start-delay", run); } else { run.run(); }
+}
+
+private void tell(Entry entry, Optional<AgentResult> result) {
     Parts p = parts();
     p.context()
         .log()
@@ -351,17 +357,7 @@ public final class ExecutorRole implements Role {
 
   /** Ends what an earlier process of this role had started and did not see the end of. */
   private static void killLeftovers(
-      ProcessGroups groups, Operations operations, ExecutorState state) throws RoleException {
-    ImmutableSet<String> marks =
-        state.resources().values().stream()
-            .flatMap(resource ->
-                Stream.concat(
-                    resource.running().stream(),
-                    resource.recurring().values().stream().map(r -> r.call())))
-            .map(call -> operations.mark(call.id()))
-            .collect(ImmutableSet.toImmutableSet());
-    try {
-      int _ = groups.killMarked(AgentCall.MARK, marks);
+      ProcessGroups groups, OpenCalls open, ExecutorState state) throws RoleException { try { open.killLeftovers(groups, state);
     } catch (IOException e) {
       throw new RoleException(
           "agents of an earlier executor can't be ended: " + e.getMessage() + "; end them by hand",

@@ -116,7 +116,10 @@ final class ExecutorStore implements AutoCloseable {
     }
   }
 
-  /** Empties the journal. */
+  /** Whether the journal has all that was to be remembered. */
+boolean isComplete() { return !broken; }
+
+/** Empties the journal. */
   void forget() {
     try {
       journal.truncate(0);
@@ -205,7 +208,7 @@ final class ExecutorStore implements AutoCloseable {
       log.log(
           Level.SEVERE,
           "the history of the resources can''t be kept in {0}; make room on that disk. Until then"
-              + " a restart of the executor makes the cluster probe all resources: {1}",
+              + " nothing is started or promoted on this node: {1}",
           new Object[] {folder, cause});
     }
     try {

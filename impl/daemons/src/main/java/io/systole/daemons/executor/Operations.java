@@ -1,5 +1,6 @@
 package io.systole.daemons.executor;
 
+import java.io.IOException;
 import io.systole.agents.AgentCall;
 import io.systole.agents.AgentResult;
 import io.systole.agents.AgentRun;
@@ -20,7 +21,7 @@ final class Operations {
 
   private final AgentRunner agents;
   private final Secrets secrets;
-  private final String markPrefix;
+  private final OpenCalls open;
   private final Listener listener;
   private final Map<Long, AgentRun> running = new LinkedHashMap<>();
 
@@ -30,13 +31,10 @@ final class Operations {
     void ended(long callId, AgentResult result, long startedMillis);
   }
 
-  /**
-   * @param markPrefix what all calls of this node have in common and those of others have not
-   */
-  Operations(AgentRunner agents, Secrets secrets, String markPrefix, Listener listener) {
+  Operations(AgentRunner agents, Secrets secrets, OpenCalls open, Listener listener) {
     this.agents = agents;
     this.secrets = secrets;
-    this.markPrefix = markPrefix;
+    this.open = open;
     this.listener = listener;
   }
 
@@ -49,12 +47,12 @@ final class Operations {
     return folder + "#";
   }
 
-  /** Names a call in the environment of its processes. */
-  String mark(long callId) {
-    return markPrefix + callId;
-  }
-
-  void run(Call call, boolean startedFenceDevice) {
+  /**
+ * Runs the agent of a call.
+ *
+ * @param journaled whether the journal has the call
+ */
+void run(Call call, boolean startedFenceDevice, boolean journaled) {
     long started = System.currentTimeMillis();
     if (call.order().agent().isFenceDevice() && call.operation().isProbe() && !startedFenceDevice) {
       // A fence device is no process that could be found: it runs where it was started.
@@ -71,12 +69,24 @@ final class Operations {
       listener.ended(call.id(), withoutSecrets(e), started);
       return;
     }
-    AgentRun run = agents.start(agentCall);
+    if (!journaled && call.order().activates()) {
+  listener.ended(call.id(), untracked("its journal can't be written"), started);
+  return;
+}
+try { open.open(call.id()); } catch (IOException e) {
+  // What only looks or stops does no harm if it outlives us, and a refused stop gets us fenced.
+  if (call.order().activates()) { listener.ended(call.id(), untracked(e.toString()), started); return; }
+}
+AgentRun run = agents.start(agentCall);
     running.put(call.id(), run);
     var _ = run.result().thenAccept(result -> listener.ended(call.id(), result, started));
   }
 
-  /** What this node lacks another may have, so this is told as a fault of the node. */
+  private static AgentResult untracked(String why) {
+return AgentResult.notRun(OperationStatus.ERROR, OcfExitCode.ERROR, "the executor could not keep track of it: " + why + "; repair the disk, then clean up");
+}
+
+/** What this node lacks another may have, so this is told as a fault of the node. */
   private static AgentResult withoutSecrets(Secrets.SecretException why) {
     return AgentResult.notRun(
         OperationStatus.NO_SECRETS,
@@ -91,8 +101,7 @@ final class Operations {
     }
   }
 
-  void forget(long callId) {
-    running.remove(callId);
+  void forget(long callId) throws IOException { running.remove(callId); open.close(callId);
   }
 
   void killAll() {
@@ -108,6 +117,6 @@ final class Operations {
         order.operation().name(),
         secrets.reveal(order.resource(), order.parameters()),
         Command.Limits.of(Duration.ofMillis(order.timeoutMillis())),
-        mark(call.id()));
+        open.mark(call.id()));
   }
 }

@@ -27,6 +27,7 @@ public final class EpochGroup implements AutoCloseable {
   private final Consumer<Epoch> seen;
   private Optional<Membership> membership = Optional.empty();
   private boolean told;
+private boolean informed;
   private boolean closed;
 
   private record Membership(ClusterEngine engine, ClusterEngine.Group group, OnLoop listener) {}
@@ -73,12 +74,14 @@ public final class EpochGroup implements AutoCloseable {
   }
 
   private void joined(Membership joined) {
-    told = false;
-    membership = Optional.of(joined);
-    if (closed || joined.listener().lost) {
-      leave();
-    }
-  }
+    told = false; informed = false; membership = Optional.of(joined);
+if (closed || joined.listener().lost) { leave(); }
+ask(); }
+
+/** Asks in each view until there is an answer: a message may be lost when a view ends. */
+private void ask() {
+membership.filter(m -> !informed && m.listener().inView).ifPresent(m -> Thread.ofVirtual().name("ask " + GROUP).start(() -> m.group().multicast(EpochMessage.WANTED)));
+}
 
   private void retry(String reason) {
     if (closed) {
@@ -103,8 +106,9 @@ public final class EpochGroup implements AutoCloseable {
   }
 
   private void heard(NodeName sender, Element message) {
-    try {
-      seen.accept(EpochMessage.read(message));
+    if (message.is(EpochMessage.WANTED.name())) { return; }
+try {
+      seen.accept(EpochMessage.read(message)); informed = true;
     } catch (CibException e) {
       context.log().log(
           Level.WARNING,
@@ -119,9 +123,11 @@ public final class EpochGroup implements AutoCloseable {
     /** For the loop alone: an end may come there before the beginning. */
     private boolean lost;
 
+private boolean inView;
+
     @Override
     public void viewChanged(View view) {
-      // Who else is there does not matter to whoever only listens.
+      context.loop().post("view of " + GROUP, () -> { inView = true; ask(); });
     }
 
     @Override

@@ -11,7 +11,11 @@ public final class EpochMessage {
   /** The group in which it is said. */
   public static final String GROUP = "epoch";
 
-  private static final String WORD = "epoch";
+  /** Asks the DC for its epoch, for a role that was not there when it was opened. */
+public static final Element WANTED = Element.of("epoch-wanted");
+
+private static final String REPEATED = "repeated";
+private static final String WORD = "epoch";
   private static final String NUMBER = "epoch";
   private static final String COORDINATOR = "coordinator";
 
@@ -24,7 +28,12 @@ public final class EpochMessage {
     return word.build();
   }
 
-  /**
+  /** The answer to {@link #WANTED}. */
+public static Element repeated(Epoch epoch) { return of(epoch).with(REPEATED, "true"); }
+
+public static boolean isRepeated(Element message) { return message.has(REPEATED); }
+
+/**
    * The epoch that a message makes known.
    *
    * @throws CibException if it makes none known

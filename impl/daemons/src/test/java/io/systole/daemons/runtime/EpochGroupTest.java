@@ -1,5 +1,8 @@
 package io.systole.daemons.runtime;
 
+import com.google.common.collect.ImmutableSortedSet;
+import io.systole.kernel.View;
+import io.systole.kernel.ViewId;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.common.collect.ImmutableList;
@@ -73,10 +76,22 @@ final class EpochGroupTest {
     }
   }
 
-  /** Lets whoever joins hear what the test says. */
+  @Test
+void aRoleThatJoinsAsksForTheEpoch() throws InterruptedException {
+try (EpochGroup _ = EpochGroup.join(context, seen::add)) {
+EngineListener listener = engine.joined();
+ImmutableSortedSet<NodeName> all = ImmutableSortedSet.of(NODE);
+listener.viewChanged(new View(new ViewId(1, NODE), all, all, 1, true));
+assertEquals(EpochMessage.WANTED, engine.sent.take());
+listener.delivered(NODE, EpochMessage.WANTED);
+listener.delivered(SEVEN.coordinator(), EpochMessage.repeated(SEVEN));
+assertEquals(SEVEN, next());
+} }
+
+/** Lets whoever joins hear what the test says. */
   private static final class Engine implements ClusterEngine {
 
-    final AtomicInteger refusals = new AtomicInteger();
+    final AtomicInteger refusals = new AtomicInteger(); final BlockingQueue<Element> sent = new LinkedBlockingQueue<>();
     private final BlockingQueue<EngineListener> listeners = new LinkedBlockingQueue<>();
 
     EngineListener joined() throws InterruptedException {
@@ -101,7 +116,7 @@ final class EpochGroupTest {
       return new Group() {
         @Override
         public void multicast(Element message) {
-          throw new IllegalStateException("a listener says nothing, but said " + message);
+          sent.add(message);
         }
 
         @Override

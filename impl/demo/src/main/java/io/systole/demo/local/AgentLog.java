@@ -27,7 +27,7 @@ public record AgentLog(ImmutableList<Entry> entries) {
   /**
    * One line.
    *
-   * @param event {@code start}, {@code stop}, {@code promote}, {@code demote} or {@code power-off}
+   * @param event {@code start}, {@code started}, {@code stop}, {@code promote}, {@code demote} or {@code power-off}
    */
   public record Entry(long wallMillis, String node, String resource, String event) {}
 
@@ -67,10 +67,10 @@ public record AgentLog(ImmutableList<Entry> entries) {
     List<String> faults = new ArrayList<>();
     for (Entry entry : inOrder()) {
       switch (entry.event()) {
-        case "start" -> {
-          TreeSet<String> nodes = active.computeIfAbsent(entry.resource(), r -> new TreeSet<>());
-          nodes.add(entry.node());
-          if (nodes.size() > 1 && !everywhere.contains(entry.resource())) {
+        // An agent that nobody watches may end its start after another has stopped the resource.
+case "start", "started" -> {
+TreeSet<String> nodes = active.computeIfAbsent(entry.resource(), r -> new TreeSet<>());
+if (nodes.add(entry.node()) && nodes.size() > 1 && !everywhere.contains(entry.resource())) {
             faults.add(entry.resource() + " ran on " + nodes + " at " + entry.wallMillis());
           }
         }
@@ -92,7 +92,7 @@ public record AgentLog(ImmutableList<Entry> entries) {
       if (entry.event().equals("power-off")) {
         nodes.remove(entry.node());
       } else if (entry.resource().equals(resource)) {
-        if (entry.event().equals("start")) {
+        if (entry.event().equals("start") || entry.event().equals("started")) {
           nodes.add(entry.node());
         } else if (entry.event().equals("stop")) {
           nodes.remove(entry.node());

@@ -35,7 +35,7 @@ public record Entry(long callId, OperationOrder order, Outcome outcome, Times ti
   }
 
   /** Whether the resource was surely not active when the call ended. */
-  boolean showsStopped() {
+  public boolean showsStopped() {
     if (outcome.opStatus() != Outcome.DONE) {
       return false;
     }

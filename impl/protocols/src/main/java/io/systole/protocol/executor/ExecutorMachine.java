@@ -71,7 +71,7 @@ public final class ExecutorMachine
     if (call.operation().isRecurring()) {
       resource = cease(draft, resource, call.operation()).recur(Recurrence.first(call));
     }
-    if (order.startDelayMillis() > 0) {
+    if (call.operation().isRecurring() && order.startDelayMillis() > 0) {
       draft.act(new SetTimer(call.id(), order.startDelayMillis()));
     } else {
       resource = resource.queue(call);

@@ -84,15 +84,18 @@ public record OperationOrder(
     return name.startsWith("CRM_meta_") || name.equals("crm_feature_set");
   }
 
-  /** How long the agent may take. */
+  /** Whether the node holds more of the resource afterwards, which no other node may then. */
+public boolean activates() { return !agent.isFenceDevice() && (operation.isStart() || operation.name().equals("promote")); }
+
+/** How long the agent may take. */
   public long timeoutMillis() {
     long asked = known("CRM_meta_timeout");
     return asked > 0 ? asked : DEFAULT_TIMEOUT_MILLIS;
   }
 
-  /** How long to wait before a recurring operation runs for the first time. */
+  /** How long to wait before the operation runs for the first time. */
   public long startDelayMillis() {
-    return operation.isRecurring() ? known("CRM_meta_start_delay") : 0;
+    return known("CRM_meta_start_delay");
   }
 
   private long known(String name) {

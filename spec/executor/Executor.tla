@@ -1,0 +1,166 @@
+------------------------------ MODULE Executor ------------------------------
+(***************************************************************************)
+(* Promise 1 for one resource, in terms of processes. One node has an      *)
+(* executor that may be killed at any time, a disk that may be full, and   *)
+(* agents that outlive their executor. All other nodes are one variable.   *)
+(*                                                                         *)
+(* The DC is assumed to start the resource elsewhere only when this        *)
+(* executor has its epoch, has no work, and shows the resource as stopped; *)
+(* and here only when it is not elsewhere. Orders of a replaced DC may     *)
+(* still arrive. They are lost with the executor, whose socket holds them. *)
+(***************************************************************************)
+EXTENDS Integers, Sequences, FiniteSets, Steps
+
+CONSTANTS Epochs, MostOrders
+
+VARIABLES
+  executor,   \* None while no process runs
+  journal,    \* the state that the next process begins with
+  full,       \* whether the disk is full
+  agent,      \* None, or the operation of the agent that this executor waits for
+  orphans,    \* the operations of agents that earlier executors have left
+  active,     \* whether the service runs on this node
+  elsewhere,  \* whether it runs on another
+  epoch,      \* of the present DC
+  orders      \* on their way: <<epoch, operation>>
+
+vars == <<executor, journal, full, agent, orphans, active, elsewhere, epoch, orders>>
+
+N == INSTANCE ExecutorNode
+
+Operations == {"start", "stop", "monitor"}
+
+Init ==
+  /\ executor = Some(N!Started)
+  /\ journal = N!Started
+  /\ full = FALSE
+  /\ agent = None
+  /\ orphans = {}
+  /\ active = FALSE
+  /\ elsewhere = FALSE
+  /\ epoch = 1
+  /\ orders = {}
+
+(* A journal that can't be written is emptied, and a start that it does not have is not run. *)
+Take(step, writes, stillRuns) ==
+  /\ executor' = Some(step.to)
+  /\ journal' = IF ~writes THEN journal ELSE IF full THEN N!Started ELSE step.to
+  /\ agent' = IF step.does = <<>> THEN stillRuns
+              ELSE IF full /\ step.does = <<"start">> THEN None ELSE step.does
+
+-----------------------------------------------------------------------------
+(* The executor *)
+
+EpochSeen ==
+  /\ IsSome(executor)
+  /\ The(executor).epoch < epoch
+  /\ Take(N!EpochSeen(The(executor), epoch), TRUE, agent)
+  /\ UNCHANGED <<full, orphans, active, elsewhere, epoch, orders>>
+
+Ordered(e, op, o) ==
+  /\ <<e, op>> \in orders
+  /\ N!Ordered(The(executor), e, op).outcome = o
+  /\ Take(N!Ordered(The(executor), e, op), o = "Taken", agent)
+  /\ orders' = orders \ {<<e, op>>}
+  /\ UNCHANGED <<full, orphans, active, elsewhere, epoch>>
+
+(* An agent may fail at any time, and does not lie. *)
+Ended(stopped) ==
+  /\ IsSome(executor)
+  /\ IsSome(The(executor).running)
+  /\ stopped => (~active /\ The(The(executor).running).op # "start")
+  /\ Take(N!Ended(The(executor), stopped), TRUE, None)
+  /\ UNCHANGED <<full, orphans, active, elsewhere, epoch, orders>>
+
+(* It kills what is left by the marks of open calls, whatever the journal has. *)
+(* It writes the journal anew, and forgets all if it can't.                    *)
+Restarted ==
+  /\ executor = None
+  /\ orphans' = {}
+  /\ LET recalled == IF full THEN N!Started ELSE journal
+     IN Take(N!Restarted(recalled), TRUE, None)
+  /\ UNCHANGED <<full, active, elsewhere, epoch, orders>>
+
+-----------------------------------------------------------------------------
+(* The machine *)
+
+Processes == orphans \cup {agent[i] : i \in DOMAIN agent}
+
+AgentActs(op) ==
+  /\ op \in Processes
+  /\ active # (op = "start")
+  /\ active' = ~active
+  /\ UNCHANGED <<executor, journal, full, agent, orphans, elsewhere, epoch, orders>>
+
+Crash ==
+  /\ IsSome(executor)
+  /\ executor' = None
+  /\ agent' = None
+  /\ orphans' = Processes
+  /\ orders' = {}
+  /\ UNCHANGED <<journal, full, active, elsewhere, epoch>>
+
+DiskChanges ==
+  /\ full' = ~full
+  /\ UNCHANGED <<executor, journal, agent, orphans, active, elsewhere, epoch, orders>>
+
+(* It is damaged. *)
+JournalLost ==
+  /\ executor = None
+  /\ journal # N!Started
+  /\ journal' = N!Started
+  /\ UNCHANGED <<executor, full, agent, orphans, active, elsewhere, epoch, orders>>
+
+-----------------------------------------------------------------------------
+(* The DC *)
+
+Order(op) ==
+  /\ IsSome(executor)
+  /\ Cardinality(orders) + Len(The(executor).waiting) < MostOrders
+  /\ <<epoch, op>> \notin orders
+  /\ op = "start" => ~elsewhere
+  /\ orders' = orders \cup {<<epoch, op>>}
+  /\ UNCHANGED <<executor, journal, full, agent, orphans, active, elsewhere, epoch>>
+
+StartElsewhere ==
+  /\ ~elsewhere
+  /\ executor = Some([N!Started EXCEPT !.epoch = epoch, !.last = "stopped"])
+  /\ <<epoch, "start">> \notin orders
+  /\ elsewhere' = TRUE
+  /\ UNCHANGED <<executor, journal, full, agent, orphans, active, epoch, orders>>
+
+StopElsewhere ==
+  /\ elsewhere
+  /\ elsewhere' = FALSE
+  /\ UNCHANGED <<executor, journal, full, agent, orphans, active, epoch, orders>>
+
+ReplaceDc ==
+  /\ epoch < Epochs
+  /\ epoch' = epoch + 1
+  /\ UNCHANGED <<executor, journal, full, agent, orphans, active, elsewhere, orders>>
+
+Next ==
+  \/ EpochSeen
+  \/ \E e \in 1..Epochs, op \in Operations, o \in {"Taken", "STALE_EPOCH"} : Ordered(e, op, o)
+  \/ \E stopped \in BOOLEAN : Ended(stopped)
+  \/ Restarted
+  \/ \E op \in {"start", "stop"} : AgentActs(op)
+  \/ Crash
+  \/ DiskChanges
+  \/ JournalLost
+  \/ \E op \in Operations : Order(op)
+  \/ StartElsewhere
+  \/ StopElsewhere
+  \/ ReplaceDc
+
+Spec == Init /\ [][Next]_vars
+
+-----------------------------------------------------------------------------
+
+(* While it runs elsewhere it does not run here, and no process here is about to start it. *)
+RunsOnce == elsewhere => (~active /\ "start" \notin Processes)
+
+StartsAreRemembered ==
+  [][(agent' = Some("start") /\ agent # agent') => Some(journal') = executor']_vars
+
+=============================================================================
