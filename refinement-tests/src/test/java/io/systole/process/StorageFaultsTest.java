@@ -98,6 +98,8 @@ final class StorageFaultsTest {
     cluster.setProperty(other, "while-full", "kept");
     assertFalse(cluster.status(other).nodes().isEmpty());
     cluster.awaitLog(node, "cib", "free space there");
+    int _ = run("sh", "-c", "cat /dev/zero >> '" + ballast + "' 2>/dev/null");
+    cluster.awaitLog(node, "supervisor", "health of disk is red: No space left");
     Files.delete(ballast);
 
     cluster.setProperty(other, "with-room", "kept");

@@ -1,5 +1,7 @@
 package io.systole.refinement.executor;
 
+import static io.systole.refinement.graph.Composition.arguments;
+
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
 import io.systole.cib.graph.TransitionKey;
@@ -8,6 +10,7 @@ import io.systole.kernel.Durable;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.Refusal;
 import io.systole.kernel.Step;
+import io.systole.protocol.executor.Call;
 import io.systole.protocol.executor.ExecutorEffect;
 import io.systole.protocol.executor.ExecutorEvent;
 import io.systole.protocol.executor.ExecutorJournalCodec;
@@ -15,103 +18,171 @@ import io.systole.protocol.executor.ExecutorMachine;
 import io.systole.protocol.executor.ExecutorState;
 import io.systole.protocol.executor.OperationKey;
 import io.systole.protocol.executor.OperationOrder;
+import io.systole.protocol.executor.Outcome;
+import io.systole.refinement.executor.ExecutorWorld.Order;
 import io.systole.refinement.graph.Bounds;
-import io.systole.refinement.graph.Composition.Moves;
 import io.systole.refinement.graph.Composition;
+import io.systole.refinement.graph.Composition.Moves;
 import io.systole.refinement.tla.Tla;
 import io.systole.xml.Element;
 import io.systole.xml.XmlException;
 import java.util.Map;
 import java.util.Optional;
-import static io.systole.refinement.graph.Composition.arguments;
-import io.systole.protocol.executor.Call;
-import io.systole.protocol.executor.Outcome;
-import io.systole.refinement.executor.ExecutorWorld.Order;
 
 /** {@code spec/executor/Executor.tla}, made of the executor's machine and its journal's codec. */
 public final class ExecutorComposition implements Composition<ExecutorWorld> {
 
-private static final String START = "start";
-private static final ImmutableList<String> OPERATIONS = ImmutableList.of(START, "stop", "monitor");
-private static final int FAILED = 1;
-private static final int NOT_RUNNING = 7;
+  private static final String START = "start";
+  private static final ImmutableList<String> OPERATIONS =
+      ImmutableList.of(START, "stop", "monitor");
+  private static final int FAILED = 1;
+  private static final int NOT_RUNNING = 7;
 
-private final ExecutorMachine machine = new ExecutorMachine();
-private final int epochs;
-private final int mostOrders;
+  private final ExecutorMachine machine = new ExecutorMachine();
+  private final int epochs;
+  private final int mostOrders;
 
-public ExecutorComposition(Bounds bounds) { epochs = bounds.number("Epochs"); mostOrders = bounds.number("MostOrders"); }
+  public ExecutorComposition(Bounds bounds) {
+    epochs = bounds.number("Epochs");
+    mostOrders = bounds.number("MostOrders");
+  }
 
-@Override public ExecutorWorld initial() { return new ExecutorWorld(); }
+  @Override
+  public ExecutorWorld initial() {
+    return new ExecutorWorld();
+  }
 
-@Override public Map<String, Tla> variables(ExecutorWorld world) { return world.variables(); }
+  @Override
+  public Map<String, Tla> variables(ExecutorWorld world) {
+    return world.variables();
+  }
 
-@Override public void moves(ExecutorWorld world, Moves<ExecutorWorld> moves) {
-if (world.executor.isPresent()) {
-  ofExecutor(world, world.executor.get(), moves);
-  ofDc(world, world.executor.get(), moves);
-} else {
-  ExecutorWorld begun = world.changed(w -> { w.orphans.clear(); w.journal = w.full ? ExecutorWorld.STARTED : w.journal; });
-var step = machine.step(begun.journal, new ExecutorEvent.Restarted(0));
-  moves.may("Restarted", arguments(), after(begun, step));
-  if (!world.journal.equals(ExecutorWorld.STARTED)) { moves.may("JournalLost", arguments(), world.changed(w -> w.journal = ExecutorWorld.STARTED)); }
-}
-String acting = world.active ? "stop" : START;
-if (world.orphans.contains(acting) || world.agent.equals(Optional.of(acting))) {
-  moves.may("AgentActs", arguments("op", Tla.of(acting)), world.changed(w -> w.active = !w.active)); }
-moves.may("DiskChanges", arguments(), world.changed(w -> w.full = !w.full));
-if (world.elsewhere) { moves.may("StopElsewhere", arguments(), world.changed(w -> w.elsewhere = false)); }
-if (world.epoch < epochs) { moves.may("ReplaceDc", arguments(), world.changed(w -> w.epoch++)); }
-}
+  @Override
+  public void moves(ExecutorWorld world, Moves<ExecutorWorld> moves) {
+    if (world.executor.isPresent()) {
+      ofExecutor(world, world.executor.get(), moves);
+      ofDc(world, world.executor.get(), moves);
+    } else {
+      ExecutorWorld begun =
+          world.changed(w -> {
+            w.orphans.clear();
+            w.journal = w.full ? ExecutorWorld.STARTED : w.journal;
+          });
+      var step = machine.step(begun.journal, new ExecutorEvent.Restarted(0));
+      moves.may("Restarted", arguments(), after(begun, step));
+      if (!world.journal.equals(ExecutorWorld.STARTED)) {
+        moves.may(
+            "JournalLost", arguments(), world.changed(w -> w.journal = ExecutorWorld.STARTED));
+      }
+    }
+    String acting = world.active ? "stop" : START;
+    if (world.orphans.contains(acting) || world.agent.equals(Optional.of(acting))) {
+      moves.may(
+          "AgentActs", arguments("op", Tla.of(acting)), world.changed(w -> w.active = !w.active));
+    }
+    moves.may("DiskChanges", arguments(), world.changed(w -> w.full = !w.full));
+    if (world.elsewhere) {
+      moves.may("StopElsewhere", arguments(), world.changed(w -> w.elsewhere = false));
+    }
+    if (world.epoch < epochs) {
+      moves.may("ReplaceDc", arguments(), world.changed(w -> w.epoch++));
+    }
+  }
 
-private void ofExecutor(ExecutorWorld world, ExecutorState state, Moves<ExecutorWorld> moves) {
-if (state.epoch().number() < world.epoch) {
-  var seen = new ExecutorEvent.EpochSeen(new Epoch(world.epoch, ExecutorWorld.NODE));
-  moves.may("EpochSeen", arguments(), after(world, machine.step(state, seen))); }
-for (Order order : world.orders) {
-  var step = machine.step(state, ordered(state, order));
-  Tla outcome = Tla.of(step.refusal().map(Refusal::name).orElse("Taken"));
-  moves.may("Ordered", arguments("e", Tla.of(order.epoch()), "op", Tla.of(order.operation()), "o", outcome), after(world.changed(w -> w.orders.remove(order)), step)); }
-ExecutorWorld.running(state).ifPresent(call -> {
-  moves.may("Ended", arguments("stopped", Tla.of(false)), ended(world, call, FAILED));
-  if (!world.active && !call.operation().isStart()) {
-    int code = call.operation().isStop() ? 0 : NOT_RUNNING;
-    moves.may("Ended", arguments("stopped", Tla.of(true)), ended(world, call, code)); }
-});
-moves.may("Crash", arguments(), world.changed(ExecutorComposition::crash));
-}
+  private void ofExecutor(ExecutorWorld world, ExecutorState state, Moves<ExecutorWorld> moves) {
+    if (state.epoch().number() < world.epoch) {
+      var seen = new ExecutorEvent.EpochSeen(new Epoch(world.epoch, ExecutorWorld.NODE));
+      moves.may("EpochSeen", arguments(), after(world, machine.step(state, seen)));
+    }
+    for (Order order : world.orders) {
+      var step = machine.step(state, ordered(state, order));
+      Tla outcome = Tla.of(step.refusal().map(Refusal::name).orElse("Taken"));
+      moves.may(
+          "Ordered",
+          arguments("e", Tla.of(order.epoch()), "op", Tla.of(order.operation()), "o", outcome),
+          after(world.changed(w -> w.orders.remove(order)), step));
+    }
+    ExecutorWorld.running(state)
+        .ifPresent(call -> {
+          moves.may("Ended", arguments("stopped", Tla.of(false)), ended(world, call, FAILED));
+          if (!world.active && !call.operation().isStart()) {
+            int code = call.operation().isStop() ? 0 : NOT_RUNNING;
+            moves.may("Ended", arguments("stopped", Tla.of(true)), ended(world, call, code));
+          }
+        });
+    moves.may("Crash", arguments(), world.changed(ExecutorComposition::crash));
+  }
 
-private void ofDc(ExecutorWorld world, ExecutorState state, Moves<ExecutorWorld> moves) {
-for (String operation : OPERATIONS) {
-  Order order = new Order(world.epoch, operation);
-  if (world.orders.size() + ExecutorWorld.waiting(state).size() < mostOrders && !world.orders.contains(order) && !(world.elsewhere && operation.equals(START))) {
-    moves.may("Order", arguments("op", Tla.of(operation)), world.changed(w -> w.orders.add(order))); } }
-if (!world.elsewhere && state.epoch().number() == world.epoch && !state.isBusy() && ExecutorWorld.last(state).equals("stopped") && !world.orders.contains(new Order(world.epoch, START))) {
-  moves.may("StartElsewhere", arguments(), world.changed(w -> w.elsewhere = true)); }
-}
+  private void ofDc(ExecutorWorld world, ExecutorState state, Moves<ExecutorWorld> moves) {
+    for (String operation : OPERATIONS) {
+      Order order = new Order(world.epoch, operation);
+      if (world.orders.size() + ExecutorWorld.waiting(state).size() < mostOrders
+          && !world.orders.contains(order)
+          && !(world.elsewhere && operation.equals(START))) {
+        moves.may(
+            "Order", arguments("op", Tla.of(operation)), world.changed(w -> w.orders.add(order)));
+      }
+    }
+    if (!world.elsewhere
+        && state.epoch().number() == world.epoch
+        && !state.isBusy()
+        && ExecutorWorld.last(state).equals("stopped")
+        && !world.orders.contains(new Order(world.epoch, START))) {
+      moves.may("StartElsewhere", arguments(), world.changed(w -> w.elsewhere = true));
+    }
+  }
 
-private static ExecutorEvent ordered(ExecutorState state, Order order) {
-return new ExecutorEvent.Ordered(new Epoch(order.epoch(), ExecutorWorld.NODE),
- new OperationOrder(new TransitionKey(1, state.lastCallId(), 0, "dc"), ExecutorWorld.RESOURCE, new AgentName("ocf", "systole", "Dummy"), OperationKey.once(order.operation()), ImmutableSortedMap.of()), 0); }
+  private static ExecutorEvent ordered(ExecutorState state, Order order) {
+    return new ExecutorEvent.Ordered(
+        new Epoch(order.epoch(), ExecutorWorld.NODE),
+        new OperationOrder(
+            new TransitionKey(1, state.lastCallId(), 0, "dc"),
+            ExecutorWorld.RESOURCE,
+            new AgentName("ocf", "systole", "Dummy"),
+            OperationKey.once(order.operation()),
+            ImmutableSortedMap.of()),
+        0);
+  }
 
-private ExecutorWorld ended(ExecutorWorld world, Call call, int code) {
-var event = new ExecutorEvent.Ended(call.id(), new Outcome(code, Outcome.DONE, ""), 0, 0);
-return after(world.changed(w -> w.agent = Optional.empty()), machine.step(world.executor.orElseThrow(), event)); }
+  private ExecutorWorld ended(ExecutorWorld world, Call call, int code) {
+    var event = new ExecutorEvent.Ended(call.id(), new Outcome(code, Outcome.DONE, ""), 0, 0);
+    return after(
+        world.changed(w -> w.agent = Optional.empty()),
+        machine.step(world.executor.orElseThrow(), event));
+  }
 
-private static void crash(ExecutorWorld world) {
-world.executor = Optional.empty(); world.agent.ifPresent(world.orphans::add); world.agent = Optional.empty(); world.orders.clear(); }
+  private static void crash(ExecutorWorld world) {
+    world.executor = Optional.empty();
+    world.agent.ifPresent(world.orphans::add);
+    world.agent = Optional.empty();
+    world.orders.clear();
+  }
 
-private static ExecutorWorld after(ExecutorWorld world, Step<ExecutorState, ExecutorEffect> step) {
-return world.changed(next -> {
-  next.executor = Optional.of(step.state());
-  if (step.effects().stream().anyMatch(Durable.class::isInstance)) { next.journal = next.full ? ExecutorWorld.STARTED : recalled(step.state()); }
-  for (ExecutorEffect effect : step.effects()) {
-    if (effect instanceof ExecutorEffect.Run(Call call, boolean _) && !(next.full && call.order().activates())) { next.agent = Optional.of(call.operation().name()); } }
-}); }
+  private static ExecutorWorld after(
+      ExecutorWorld world, Step<ExecutorState, ExecutorEffect> step) {
+    return world.changed(next -> {
+      next.executor = Optional.of(step.state());
+      if (step.effects().stream().anyMatch(Durable.class::isInstance)) {
+        next.journal = next.full ? ExecutorWorld.STARTED : recalled(step.state());
+      }
+      for (ExecutorEffect effect : step.effects()) {
+        if (effect instanceof ExecutorEffect.Run(Call call, boolean _)
+            && !(next.full && call.order().activates())) {
+          next.agent = Optional.of(call.operation().name());
+        }
+      }
+    });
+  }
 
-private static ExecutorState recalled(ExecutorState written) {
-ExecutorState state = ExecutorWorld.STARTED;
-try { for (Element line : ExecutorJournalCodec.all(written)) { state = ExecutorJournalCodec.recall(state, line); } }
-catch (XmlException e) { throw new IllegalStateException("the journal can't be read: " + written, e); }
-return state; }
+  private static ExecutorState recalled(ExecutorState written) {
+    ExecutorState state = ExecutorWorld.STARTED;
+    try {
+      for (Element line : ExecutorJournalCodec.all(written)) {
+        state = ExecutorJournalCodec.recall(state, line);
+      }
+    } catch (XmlException e) {
+      throw new IllegalStateException("the journal can't be read: " + written, e);
+    }
+    return state;
+  }
 }

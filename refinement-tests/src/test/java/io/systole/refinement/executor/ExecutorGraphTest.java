@@ -1,11 +1,14 @@
 package io.systole.refinement.executor;
 
+import io.systole.refinement.spec.GraphCheck;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
-import io.systole.refinement.spec.GraphCheck;
 
 /** The executor and its specification have one graph. */
 class ExecutorGraphTest {
-@TestFactory Stream<DynamicTest> sameGraphs() { return GraphCheck.sameGraphs("executor", ExecutorComposition::new); }
+  @TestFactory
+  Stream<DynamicTest> sameGraphs() {
+    return GraphCheck.sameGraphs("executor", ExecutorComposition::new);
+  }
 }

@@ -1,6 +1,7 @@
 package io.systole.daemons.supervisor;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.daemons.health.NodeHealth;
 import io.systole.daemons.runtime.Role;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.daemons.runtime.RoleException;
@@ -23,6 +24,7 @@ public final class CompactRole implements Role {
   private volatile boolean stopAsked;
   private volatile Optional<RoleContext> context = Optional.empty();
   private Optional<RoleLink> controller = Optional.empty();
+  private Optional<NodeHealth> health = Optional.empty();
   private boolean stopping;
   private boolean leaving;
 
@@ -50,6 +52,7 @@ public final class CompactRole implements Role {
               + " 'systoled compact', or remove the attribute watchdog from <supervision>");
     }
     context = Optional.of(newContext);
+    health = Optional.of(NodeHealth.watch(newContext));
     if (roles.contains(SupervisorMachine.CONTROLLER)) {
       controller = Optional.of(RoleLink.open(newContext, SupervisorMachine.CONTROLLER, new Link()));
     }
@@ -79,6 +82,7 @@ public final class CompactRole implements Role {
   @Override
   public void stop() {
     controller.ifPresent(RoleLink::close);
+    health.ifPresent(NodeHealth::close);
   }
 
   private void stop(boolean leaveFirst) {

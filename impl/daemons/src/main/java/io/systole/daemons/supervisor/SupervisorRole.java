@@ -1,6 +1,7 @@
 package io.systole.daemons.supervisor;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.daemons.health.NodeHealth;
 import io.systole.daemons.runtime.Builds;
 import io.systole.daemons.runtime.MachineShell;
 import io.systole.daemons.runtime.Role;
@@ -38,6 +39,7 @@ public final class SupervisorRole implements Role {
   private final long epochNanos = System.nanoTime();
   private Optional<ServiceManager> manager = Optional.empty();
   private Optional<WatchdogFeeder> watchdog = Optional.empty();
+  private Optional<NodeHealth> health = Optional.empty();
   private boolean ready;
   private volatile boolean stopAsked;
   private volatile @Nullable Begun begun;
@@ -86,6 +88,7 @@ public final class SupervisorRole implements Role {
                     SupervisorState.initial(limits, context.build(), roles),
                     SupervisorInvariants.ALL)));
     manager = manager(context);
+    health = Optional.of(NodeHealth.watch(context));
     watchdog = WatchdogFeeder.of(context, this::watchdogFailed);
     step(new SupervisorEvent.Began(now()), "start");
     if (stopAsked) {
@@ -129,6 +132,7 @@ public final class SupervisorRole implements Role {
   @Override
   public void stop() {
     links.values().forEach(RoleLink::close);
+    health.ifPresent(NodeHealth::close);
   }
 
   private void stop(boolean leaveFirst) {

@@ -1,0 +1,30 @@
+package io.systole.daemons.health;
+
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/** Notices that the time of day was set, by a clock that nobody sets. */
+final class ClockJumps {
+
+  private static final long JUMP_MILLIS = 5_000;
+
+  /** How long a jump is shown. */
+  private static final long SHOWN_MILLIS = 600_000;
+
+  private OptionalLong offsetMillis = OptionalLong.empty();
+  private Optional<Symptom> last = Optional.empty();
+  private long lastMillis;
+
+  Optional<Symptom> at(long wallMillis, long steadyMillis) {
+    long offset = wallMillis - steadyMillis;
+    long jump = offset - offsetMillis.orElse(offset);
+    offsetMillis = OptionalLong.of(offset);
+    if (Math.abs(jump) >= JUMP_MILLIS) {
+      last =
+          Symptom.yellow(
+              "jumped " + (jump < 0 ? "back" : "ahead") + " by " + Math.abs(jump) / 1000 + " s");
+      lastMillis = steadyMillis;
+    }
+    return steadyMillis - lastMillis < SHOWN_MILLIS ? last : Optional.empty();
+  }
+}

@@ -1,0 +1,139 @@
+package io.systole.daemons.health;
+
+import io.systole.daemons.runtime.RoleContext;
+import io.systole.daemons.runtime.RoleLink;
+import io.systole.ipc.IpcException;
+import io.systole.xml.Element;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Examines the machine again and again, and keeps two node attributes for each symptom: its color
+ * and its reason. A healthy node has none. The cluster option {@code node-health-strategy} decides
+ * what follows. For the event loop of the role that has it.
+ */
+public final class NodeHealth implements AutoCloseable {
+
+  private static final Duration INTERVAL = Duration.ofSeconds(10);
+  private static final String ATTRIBUTES = "attributes";
+
+  private final RoleContext context;
+  private final Map<String, HealthCheck> checks = new TreeMap<>();
+  private final Map<String, Optional<Symptom>> published = new TreeMap<>();
+  private final ExecutorService threads =
+      Executors.newCachedThreadPool(Thread.ofPlatform().daemon().name("health").factory());
+  private final Link listener = new Link();
+  private Optional<RoleLink> link = Optional.empty();
+
+  private NodeHealth(RoleContext context) {
+    this.context = context;
+  }
+
+  /** Begins after one interval, so that it takes nothing from the start of the node. */
+  public static NodeHealth watch(RoleContext context) {
+    NodeHealth health = new NodeHealth(context);
+    var _ = context.loop().every(INTERVAL, "health", health::look);
+    return health;
+  }
+
+  @Override
+  public void close() {
+    link.ifPresent(RoleLink::close);
+  }
+
+  private void begin() {
+    ClockJumps clock = new ClockJumps();
+    add("disk", () -> Examinations.disk(context.configuration().state().resolve("health")));
+    add("users", Examinations::users);
+    add("systemd", Examinations::systemd);
+    add("memory", () -> Examinations.memory(Files.readString(Path.of("/proc/meminfo"))));
+    add(
+        "clock",
+        () ->
+            clock.at(System.currentTimeMillis(), TimeUnit.NANOSECONDS.toMillis(System.nanoTime())));
+    link = Optional.of(RoleLink.open(context, ATTRIBUTES, listener));
+  }
+
+  private void add(String name, HealthCheck.Examination examination) {
+    checks.put(name, new HealthCheck(examination, threads));
+  }
+
+  private void look() {
+    if (link.isEmpty()) {
+      begin();
+    }
+    checks.forEach((name, check) -> publish(name, check.look()));
+  }
+
+  /**
+   * A symptom is sent each time, since the cluster removes the attributes of a node that it lost.
+   */
+  private void publish(String name, Optional<Symptom> symptom) {
+    RoleLink attributes = link.orElseThrow();
+    if (!attributes.isConnected()) {
+      return;
+    }
+    boolean isNew = !symptom.equals(published.put(name, symptom));
+    if (isNew || symptom.isPresent()) {
+      attributes.request(update("#health-systole-" + name, symptom.map(Symptom::color)), listener);
+      attributes.request(update("health-reason-" + name, symptom.map(Symptom::reason)), listener);
+    }
+    if (isNew && symptom.isPresent()) {
+      // Not on the loop: the log may be on the disk that hangs.
+      threads.execute(() ->
+          context
+              .log()
+              .warning(
+                  "health of "
+                      + name
+                      + " is "
+                      + symptom.get().color()
+                      + ": "
+                      + symptom.get().reason()));
+    }
+  }
+
+  private Element update(String name, Optional<String> value) {
+    return Element.builder("update")
+        .attribute("node", context.node().value())
+        .attribute("name", name)
+        .attribute("value", value)
+        .build();
+  }
+
+  /** Whatever may not have arrived is sent again at the next look. */
+  private final class Link implements RoleLink.Listener, RoleLink.ReplyHandler {
+
+    @Override
+    public void connected() {
+      published.clear();
+    }
+
+    @Override
+    public void failed(IpcException reason) {
+      published.clear();
+    }
+
+    @Override
+    public void replied(Element answer) {
+      // It counts as published already.
+    }
+
+    @Override
+    public void event(Element body) {
+      // Nothing was subscribed.
+    }
+
+    @Override
+    public void disconnected(IpcException reason) {
+      // The link comes back by itself.
+    }
+  }
+}
