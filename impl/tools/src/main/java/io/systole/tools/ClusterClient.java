@@ -5,6 +5,7 @@ import io.systole.ipc.ClientListener;
 import io.systole.ipc.ClientOptions;
 import io.systole.ipc.IpcClient;
 import io.systole.ipc.IpcException;
+import io.systole.protocol.attributes.Publication;
 import io.systole.tools.cib.CibCodes;
 import io.systole.xml.Element;
 import java.nio.file.Path;
@@ -160,7 +161,14 @@ public final class ClusterClient implements AutoCloseable {
 
   /** Gives a node attribute a value until the node leaves. */
   public void setAttribute(String node, String name, String value) throws ToolException {
-    request("attributes", Element.of("update", "node", node, "name", name, "value", value));
+    setAttribute(node, name, value, Publication.UNSAID);
+  }
+
+  /** The same, with when it goes into the CIB. */
+  public void setAttribute(String node, String name, String value, Publication publication)
+      throws ToolException {
+    Element update = Element.of("update", "node", node, "name", name, "value", value);
+    request("attributes", publication.write(update.toBuilder()).build());
   }
 
   /** Takes a node attribute away. */

@@ -126,7 +126,8 @@ public final class GraphReader {
         action.attribute("operation_key", ""),
         node,
         node(action, "router_node"),
-        Duration.ofMillis(Math.max(0, number(meta, "CRM_meta_timeout", 0))).plusMillis(Math.max(0, number(meta, "CRM_meta_start_delay", 0))),
+        Duration.ofMillis(Math.max(0, number(meta, "CRM_meta_timeout", 0)))
+            .plusMillis(Math.max(0, number(meta, "CRM_meta_start_delay", 0))),
         number(meta, "CRM_meta_op_target_rc", 0),
         Values.strictFlag(meta.attribute("CRM_meta_op_no_wait", "false")).orElse(false),
         action);

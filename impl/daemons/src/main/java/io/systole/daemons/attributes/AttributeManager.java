@@ -27,8 +27,11 @@ import io.systole.protocol.attributes.AttributesMessage;
 import io.systole.protocol.attributes.AttributesMessageCodec;
 import io.systole.protocol.attributes.AttributesRefusal;
 import io.systole.protocol.attributes.AttributesState;
+import io.systole.protocol.attributes.Publication;
 import io.systole.xml.Element;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -42,6 +45,13 @@ final class AttributeManager {
   private final EngineLink engine;
   private final Subscribers subscribers = new Subscribers();
   private final Map<Long, Waiting> waiting = new HashMap<>();
+  private final PublishedAttributes published;
+
+  /** They wait for the values of the other nodes: a DC would empty the CIB of what it lacks. */
+  private final List<IpcRequest> subscribing = new ArrayList<>();
+
+  private boolean wasSynchronised;
+  private boolean merging;
   private long handles;
 
   /** A request and the word that it is answered with once it is done. */
@@ -58,6 +68,11 @@ final class AttributeManager {
                 AttributesState.initial(context.node(), context.incarnation()),
                 AttributesInvariants.ALL),
             this::perform);
+    this.published =
+        new PublishedAttributes(
+            context.loop(),
+            () -> machine.state().table(),
+            (key, text) -> subscribers.publish(told("attribute-changed", key, text)));
     this.engine = EngineLink.open(context, ImmutableMap.of(GROUP, new Members()));
   }
 
@@ -67,6 +82,7 @@ final class AttributeManager {
 
   void closed(Peer peer) {
     subscribers.remove(peer);
+    subscribing.removeIf(request -> request.peer().equals(peer));
   }
 
   /** A client asks. */
@@ -76,10 +92,10 @@ final class AttributeManager {
       switch (body.name()) {
         case "update" -> change(request, update(body), "updated");
         case "purge" -> change(request, new AttributeEdit.PurgeNode(node(body)), "purged");
-        case "attributes" -> request.reply(all());
+        case "attributes" -> request.reply(all(machine.state().table().texts()));
         case "subscribe" -> {
-          subscribers.add(request.peer());
-          request.reply(all());
+          subscribing.add(request);
+          admitSubscribers();
         }
         default -> request.fail(IpcError.unknownRequest(AttributesRole.NAME, body.name()));
       }
@@ -90,7 +106,7 @@ final class AttributeManager {
 
   private static AttributeEdit update(Element body) {
     AttributeKey key = new AttributeKey(node(body), body.attribute("name", ""));
-    return AttributeEdit.parse(key, body.attribute("value"));
+    return AttributeEdit.parse(key, body.attribute("value"), Publication.of(body));
   }
 
   private static NodeName node(Element body) {
@@ -112,15 +128,23 @@ final class AttributeManager {
     }
   }
 
-  private Element all() {
+  private void admitSubscribers() {
+    wasSynchronised |= machine.state().isSynchronised();
+    if (wasSynchronised) {
+      for (IpcRequest request : subscribing) {
+        subscribers.add(request.peer());
+        request.reply(all(published.texts()));
+      }
+      subscribing.clear();
+    }
+  }
+
+  private Element all(Map<AttributeKey, String> texts) {
     AttributesState state = machine.state();
     Element.Builder all =
         Element.builder("attributes")
             .attribute("synchronised", Boolean.toString(state.isSynchronised()));
-    state
-        .table()
-        .texts()
-        .forEach((key, text) -> all.child(told("attribute", key, Optional.of(text))));
+    texts.forEach((key, text) -> all.child(told("attribute", key, Optional.of(text))));
     return all.build();
   }
 
@@ -140,8 +164,14 @@ final class AttributeManager {
               MessageLabels.put(
                   id.orElseThrow(), AttributesMessageCodec.encode(multicast.message())));
       case AttributesEffect.ReplyToClient reply -> answer(reply);
-      case AttributesEffect.NotifySubscribers changed ->
-          subscribers.publish(told("attribute-changed", changed.key(), changed.text()));
+      case AttributesEffect.NotifySubscribers changed -> {
+        // What comes with another node's snapshot may have been in the CIB for long.
+        if (merging) {
+          published.publish(changed.key());
+        } else {
+          published.changed(changed.key());
+        }
+      }
     }
   }
 
@@ -181,9 +211,11 @@ final class AttributeManager {
         context.log().warning(sender + " said something that is not understood: " + e.getMessage());
         return;
       }
+      merging = decoded instanceof AttributesMessage.Snapshot;
       machine.step(
           new AttributesEvent.MessageDelivered(sender, decoded),
           MessageLabels.cause(sender, message));
+      admitSubscribers();
     }
 
     @Override

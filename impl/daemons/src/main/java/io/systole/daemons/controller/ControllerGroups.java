@@ -31,8 +31,8 @@ final class ControllerGroups implements AutoCloseable {
   private final ControllerEventListener heard;
   private Optional<EngineLink> engine = Optional.empty();
 
-/** The epoch that this controller has opened, until it receives a greater one. */
-private Optional<Epoch> opened = Optional.empty();
+  /** The epoch that this controller has opened, until it receives a greater one. */
+  private Optional<Epoch> opened = Optional.empty();
 
   ControllerGroups(RoleContext context, ControllerEventListener heard) {
     this.context = context;
@@ -54,7 +54,8 @@ private Optional<Epoch> opened = Optional.empty();
     say(GROUP, MessageLabels.put(id, ControllerMessageCodec.encode(message)));
   }
 
-  void announce(Epoch epoch, MessageId id) { opened = Optional.of(epoch);
+  void announce(Epoch epoch, MessageId id) {
+    opened = Optional.of(epoch);
     say(EpochMessage.GROUP, MessageLabels.put(id, EpochMessage.of(epoch)));
   }
 
@@ -119,13 +120,17 @@ private Optional<Epoch> opened = Optional.empty();
     @Override
     public void delivered(NodeName sender, Element message) {
       if (message.is(EpochMessage.WANTED.name())) {
-opened.ifPresent(epoch -> say(EpochMessage.GROUP, EpochMessage.repeated(epoch))); return; }
-if (EpochMessage.isRepeated(message)) {
-// A controller that comes late learns the epoch by the election.
-return; }
-try { Epoch epoch = EpochMessage.read(message); opened = opened.filter(own -> own.compareTo(epoch) >= 0);
-heard.happened(new ControllerEvent.EpochSeen(epoch),
-            MessageLabels.cause(sender, message));
+        opened.ifPresent(epoch -> say(EpochMessage.GROUP, EpochMessage.repeated(epoch)));
+        return;
+      }
+      if (EpochMessage.isRepeated(message)) {
+        // A controller that comes late learns the epoch by the election.
+        return;
+      }
+      try {
+        Epoch epoch = EpochMessage.read(message);
+        opened = opened.filter(own -> own.compareTo(epoch) >= 0);
+        heard.happened(new ControllerEvent.EpochSeen(epoch), MessageLabels.cause(sender, message));
       } catch (CibException e) {
         notUnderstood(sender, message, e);
       }

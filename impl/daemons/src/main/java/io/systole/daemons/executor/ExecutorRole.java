@@ -1,8 +1,6 @@
 package io.systole.daemons.executor;
 
 import com.google.common.collect.ImmutableList;
-import com.google.common.collect.ImmutableSet;
-import io.systole.agents.AgentCall;
 import io.systole.agents.AgentResult;
 import io.systole.agents.AgentRunner;
 import io.systole.agents.CommandRunner;
@@ -46,7 +44,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.logging.Level;
-import java.util.stream.Stream;
 
 /**
  * The role {@code executor}: runs what coordinators order, and tells what came of it. All that it
@@ -89,12 +86,18 @@ public final class ExecutorRole implements Role {
             ExecutorState.initial(
                 new Epoch(0, context.node()),
                 CALLS_PER_PROCESSOR * Runtime.getRuntime().availableProcessors()));
-    ProcessGroups groups = new ProcessGroups(); OpenCalls open = new OpenCalls(context.configuration().run().resolve("calls"), Operations.markPrefix(folder), context.incarnation());
+    ProcessGroups groups = new ProcessGroups();
+    OpenCalls open =
+        new OpenCalls(
+            context.configuration().run().resolve("calls"),
+            Operations.markPrefix(folder),
+            context.incarnation());
     Operations operations =
         new Operations(
             new AgentRunner(NodeAgents.settings(context), new CommandRunner(groups)),
             Secrets.of(context.configuration()),
-            open, (callId, result, started) ->
+            open,
+            (callId, result, started) ->
                 context.loop().post("end of call", () -> ended(callId, result, started)));
     killLeftovers(groups, open, state);
     parts =
@@ -229,7 +232,15 @@ public final class ExecutorRole implements Role {
     if (parts.isEmpty()) {
       return;
     }
-    try { parts().operations().forget(callId); } catch (IOException e) { parts().context().log().log(Level.WARNING, "the next executor will kill what call " + callId + " has started", e); }
+    try {
+      parts().operations().forget(callId);
+    } catch (IOException e) {
+      parts()
+          .context()
+          .log()
+          .log(
+              Level.WARNING, "the next executor will kill what call " + callId + " has started", e);
+    }
     Step<ExecutorState, ExecutorEffect> step =
         decide(
             new ExecutorEvent.Ended(
@@ -289,8 +300,7 @@ public final class ExecutorRole implements Role {
   private void act(Step<ExecutorState, ExecutorEffect> step, Optional<AgentResult> result) {
     for (ExecutorEffect effect : step.effects()) {
       switch (effect) {
-        case ExecutorEffect.Run(Call call, boolean started) ->
-            run(call, started);
+        case ExecutorEffect.Run(Call call, boolean started) -> run(call, started);
         case ExecutorEffect.Kill(long callId) -> parts().operations().kill(callId);
         case ExecutorEffect.SetTimer(long callId, long delayMillis) ->
             setTimer(callId, delayMillis);
@@ -308,13 +318,20 @@ public final class ExecutorRole implements Role {
   }
 
   /** What is done once counts as running during its delay, so that nothing overtakes it. */
-private void run(Call call, boolean startedFenceDevice) {
-Runnable run = () -> parts.ifPresent(p -> p.operations().run(call, startedFenceDevice, p.store().isComplete()));
-long delayMillis = call.operation().isRecurring() ? 0 : call.order().startDelayMillis();
-if (delayMillis > 0) { var _ = parts().context().loop().after(Duration.ofMillis(delayMillis), "start-delay", run); } else { run.run(); }
-}
+  private void run(Call call, boolean startedFenceDevice) {
+    Runnable run =
+        () ->
+            parts.ifPresent(
+                p -> p.operations().run(call, startedFenceDevice, p.store().isComplete()));
+    long delayMillis = call.operation().isRecurring() ? 0 : call.order().startDelayMillis();
+    if (delayMillis > 0) {
+      var _ = parts().context().loop().after(Duration.ofMillis(delayMillis), "start-delay", run);
+    } else {
+      run.run();
+    }
+  }
 
-private void tell(Entry entry, Optional<AgentResult> result) {
+  private void tell(Entry entry, Optional<AgentResult> result) {
     Parts p = parts();
     p.context()
         .log()
@@ -356,8 +373,10 @@ private void tell(Entry entry, Optional<AgentResult> result) {
   }
 
   /** Ends what an earlier process of this role had started and did not see the end of. */
-  private static void killLeftovers(
-      ProcessGroups groups, OpenCalls open, ExecutorState state) throws RoleException { try { open.killLeftovers(groups, state);
+  private static void killLeftovers(ProcessGroups groups, OpenCalls open, ExecutorState state)
+      throws RoleException {
+    try {
+      open.killLeftovers(groups, state);
     } catch (IOException e) {
       throw new RoleException(
           "agents of an earlier executor can't be ended: " + e.getMessage() + "; end them by hand",

@@ -117,9 +117,11 @@ final class ExecutorStore implements AutoCloseable {
   }
 
   /** Whether the journal has all that was to be remembered. */
-boolean isComplete() { return !broken; }
+  boolean isComplete() {
+    return !broken;
+  }
 
-/** Empties the journal. */
+  /** Empties the journal. */
   void forget() {
     try {
       journal.truncate(0);

@@ -10,58 +10,85 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
+
 /**
- * The calls whose agents may run, as one empty file each in the folder of this run of the node. An empty file needs no room on a disk, so the next executor finds these agents also without a journal.
+ * The calls whose agents may run, as one empty file each in the folder of this run of the node. An
+ * empty file needs no room on a disk, so the next executor finds these agents also without a
+ * journal.
  *
- * <p>A service has the mark of the call that started it. Marks are therefore unique among all executors of a node, and only those of open calls are ever killed.
+ * <p>A service has the mark of the call that started it. Marks are therefore unique among all
+ * executors of a node, and only those of open calls are ever killed.
  */
 final class OpenCalls {
 
-private final Path folder;
-private final String prefix;
-private final long incarnation;
+  private final Path folder;
+  private final String prefix;
+  private final long incarnation;
 
-/**
- * Knows the calls of one executor.
- *
- * @param prefix see {@link Operations#markPrefix}
- */
-OpenCalls(Path folder, String prefix, long incarnation) { this.folder = folder; this.prefix = prefix; this.incarnation = incarnation; }
-
-/** Names a call in the environment of its processes. */
-String mark(long callId) { return prefix + name(callId); }
-
-/** Notes a call before its agent starts. */
-void open(long callId) throws IOException {
-  if (!Files.isDirectory(folder)) { PrivateFiles.folder(folder); }
-  PrivateFiles.write(folder.resolve(name(callId)), "");
-}
-
-/** What the agent of this call has left running is meant to run. */
-void close(long callId) throws IOException { Files.deleteIfExists(folder.resolve(name(callId))); }
-
-/**
- * Kills the agents that earlier executors have left, with all that they started.
- *
- * @param recalled the journal. Versions that keep no such folder mark a call by its id alone
- */
-void killLeftovers(ProcessGroups groups, ExecutorState recalled) throws IOException {
-  ImmutableList<String> names = Files.isDirectory(folder) ? noted() : journaled(recalled);
-  int _ = groups.killMarked(AgentCall.MARK, names.stream().map(prefix::concat).collect(ImmutableSet.toImmutableSet()));
-  for (String name : names) { Files.deleteIfExists(folder.resolve(name)); }
-}
-
-private ImmutableList<String> noted() throws IOException {
-  try (Stream<Path> files = Files.list(folder)) {
-    return files.map(file -> file.getFileName().toString()).collect(ImmutableList.toImmutableList());
+  /**
+   * Knows the calls of one executor.
+   *
+   * @param prefix see {@link Operations#markPrefix}
+   */
+  OpenCalls(Path folder, String prefix, long incarnation) {
+    this.folder = folder;
+    this.prefix = prefix;
+    this.incarnation = incarnation;
   }
-}
 
-private static ImmutableList<String> journaled(ExecutorState state) {
-  return state.resources().values().stream()
-    .flatMap(resource -> Stream.concat(resource.running().stream(), resource.recurring().values().stream().map(r -> r.call())))
-    .map(call -> Long.toString(call.id())).collect(ImmutableList.toImmutableList());
-}
+  /** Names a call in the environment of its processes. */
+  String mark(long callId) {
+    return prefix + name(callId);
+  }
 
-private String name(long callId) { return incarnation + "." + callId; }
+  /** Notes a call before its agent starts. */
+  void open(long callId) throws IOException {
+    if (!Files.isDirectory(folder)) {
+      PrivateFiles.folder(folder);
+    }
+    PrivateFiles.write(folder.resolve(name(callId)), "");
+  }
+
+  /** What the agent of this call has left running is meant to run. */
+  void close(long callId) throws IOException {
+    Files.deleteIfExists(folder.resolve(name(callId)));
+  }
+
+  /**
+   * Kills the agents that earlier executors have left, with all that they started.
+   *
+   * @param recalled the journal. Versions that keep no such folder mark a call by its id alone
+   */
+  void killLeftovers(ProcessGroups groups, ExecutorState recalled) throws IOException {
+    ImmutableList<String> names = Files.isDirectory(folder) ? noted() : journaled(recalled);
+    int _ =
+        groups.killMarked(
+            AgentCall.MARK,
+            names.stream().map(prefix::concat).collect(ImmutableSet.toImmutableSet()));
+    for (String name : names) {
+      Files.deleteIfExists(folder.resolve(name));
+    }
+  }
+
+  private ImmutableList<String> noted() throws IOException {
+    try (Stream<Path> files = Files.list(folder)) {
+      return files
+          .map(file -> file.getFileName().toString())
+          .collect(ImmutableList.toImmutableList());
+    }
+  }
+
+  private static ImmutableList<String> journaled(ExecutorState state) {
+    return state.resources().values().stream()
+        .flatMap(resource ->
+            Stream.concat(
+                resource.running().stream(),
+                resource.recurring().values().stream().map(r -> r.call())))
+        .map(call -> Long.toString(call.id()))
+        .collect(ImmutableList.toImmutableList());
+  }
+
+  private String name(long callId) {
+    return incarnation + "." + callId;
+  }
 }

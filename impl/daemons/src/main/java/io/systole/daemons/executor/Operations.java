@@ -1,6 +1,5 @@
 package io.systole.daemons.executor;
 
-import java.io.IOException;
 import io.systole.agents.AgentCall;
 import io.systole.agents.AgentResult;
 import io.systole.agents.AgentRun;
@@ -11,6 +10,7 @@ import io.systole.agents.OperationStatus;
 import io.systole.daemons.runtime.Secrets;
 import io.systole.protocol.executor.Call;
 import io.systole.protocol.executor.OperationOrder;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -48,11 +48,11 @@ final class Operations {
   }
 
   /**
- * Runs the agent of a call.
- *
- * @param journaled whether the journal has the call
- */
-void run(Call call, boolean startedFenceDevice, boolean journaled) {
+   * Runs the agent of a call.
+   *
+   * @param journaled whether the journal has the call
+   */
+  void run(Call call, boolean startedFenceDevice, boolean journaled) {
     long started = System.currentTimeMillis();
     if (call.order().agent().isFenceDevice() && call.operation().isProbe() && !startedFenceDevice) {
       // A fence device is no process that could be found: it runs where it was started.
@@ -70,23 +70,31 @@ void run(Call call, boolean startedFenceDevice, boolean journaled) {
       return;
     }
     if (!journaled && call.order().activates()) {
-  listener.ended(call.id(), untracked("its journal can't be written"), started);
-  return;
-}
-try { open.open(call.id()); } catch (IOException e) {
-  // What only looks or stops does no harm if it outlives us, and a refused stop gets us fenced.
-  if (call.order().activates()) { listener.ended(call.id(), untracked(e.toString()), started); return; }
-}
-AgentRun run = agents.start(agentCall);
+      listener.ended(call.id(), untracked("its journal can't be written"), started);
+      return;
+    }
+    try {
+      open.open(call.id());
+    } catch (IOException e) {
+      // What only looks or stops does no harm if it outlives us, and a refused stop gets us fenced.
+      if (call.order().activates()) {
+        listener.ended(call.id(), untracked(e.toString()), started);
+        return;
+      }
+    }
+    AgentRun run = agents.start(agentCall);
     running.put(call.id(), run);
     var _ = run.result().thenAccept(result -> listener.ended(call.id(), result, started));
   }
 
   private static AgentResult untracked(String why) {
-return AgentResult.notRun(OperationStatus.ERROR, OcfExitCode.ERROR, "the executor could not keep track of it: " + why + "; repair the disk, then clean up");
-}
+    return AgentResult.notRun(
+        OperationStatus.ERROR,
+        OcfExitCode.ERROR,
+        "the executor could not keep track of it: " + why + "; repair the disk, then clean up");
+  }
 
-/** What this node lacks another may have, so this is told as a fault of the node. */
+  /** What this node lacks another may have, so this is told as a fault of the node. */
   private static AgentResult withoutSecrets(Secrets.SecretException why) {
     return AgentResult.notRun(
         OperationStatus.NO_SECRETS,
@@ -101,7 +109,9 @@ return AgentResult.notRun(OperationStatus.ERROR, OcfExitCode.ERROR, "the executo
     }
   }
 
-  void forget(long callId) throws IOException { running.remove(callId); open.close(callId);
+  void forget(long callId) throws IOException {
+    running.remove(callId);
+    open.close(callId);
   }
 
   void killAll() {

@@ -27,7 +27,7 @@ public final class EpochGroup implements AutoCloseable {
   private final Consumer<Epoch> seen;
   private Optional<Membership> membership = Optional.empty();
   private boolean told;
-private boolean informed;
+  private boolean informed;
   private boolean closed;
 
   private record Membership(ClusterEngine engine, ClusterEngine.Group group, OnLoop listener) {}
@@ -74,14 +74,24 @@ private boolean informed;
   }
 
   private void joined(Membership joined) {
-    told = false; informed = false; membership = Optional.of(joined);
-if (closed || joined.listener().lost) { leave(); }
-ask(); }
+    told = false;
+    informed = false;
+    membership = Optional.of(joined);
+    if (closed || joined.listener().lost) {
+      leave();
+    }
+    ask();
+  }
 
-/** Asks in each view until there is an answer: a message may be lost when a view ends. */
-private void ask() {
-membership.filter(m -> !informed && m.listener().inView).ifPresent(m -> Thread.ofVirtual().name("ask " + GROUP).start(() -> m.group().multicast(EpochMessage.WANTED)));
-}
+  /** Asks in each view until there is an answer: a message may be lost when a view ends. */
+  private void ask() {
+    membership
+        .filter(m -> !informed && m.listener().inView)
+        .ifPresent(m ->
+            Thread.ofVirtual()
+                .name("ask " + GROUP)
+                .start(() -> m.group().multicast(EpochMessage.WANTED)));
+  }
 
   private void retry(String reason) {
     if (closed) {
@@ -106,9 +116,12 @@ membership.filter(m -> !informed && m.listener().inView).ifPresent(m -> Thread.o
   }
 
   private void heard(NodeName sender, Element message) {
-    if (message.is(EpochMessage.WANTED.name())) { return; }
-try {
-      seen.accept(EpochMessage.read(message)); informed = true;
+    if (message.is(EpochMessage.WANTED.name())) {
+      return;
+    }
+    try {
+      seen.accept(EpochMessage.read(message));
+      informed = true;
     } catch (CibException e) {
       context.log().log(
           Level.WARNING,
@@ -123,11 +136,18 @@ try {
     /** For the loop alone: an end may come there before the beginning. */
     private boolean lost;
 
-private boolean inView;
+    private boolean inView;
 
     @Override
     public void viewChanged(View view) {
-      context.loop().post("view of " + GROUP, () -> { inView = true; ask(); });
+      context
+          .loop()
+          .post(
+              "view of " + GROUP,
+              () -> {
+                inView = true;
+                ask();
+              });
     }
 
     @Override

@@ -12,10 +12,10 @@ public final class EpochMessage {
   public static final String GROUP = "epoch";
 
   /** Asks the DC for its epoch, for a role that was not there when it was opened. */
-public static final Element WANTED = Element.of("epoch-wanted");
+  public static final Element WANTED = Element.of("epoch-wanted");
 
-private static final String REPEATED = "repeated";
-private static final String WORD = "epoch";
+  private static final String REPEATED = "repeated";
+  private static final String WORD = "epoch";
   private static final String NUMBER = "epoch";
   private static final String COORDINATOR = "coordinator";
 
@@ -29,11 +29,15 @@ private static final String WORD = "epoch";
   }
 
   /** The answer to {@link #WANTED}. */
-public static Element repeated(Epoch epoch) { return of(epoch).with(REPEATED, "true"); }
+  public static Element repeated(Epoch epoch) {
+    return of(epoch).with(REPEATED, "true");
+  }
 
-public static boolean isRepeated(Element message) { return message.has(REPEATED); }
+  public static boolean isRepeated(Element message) {
+    return message.has(REPEATED);
+  }
 
-/**
+  /**
    * The epoch that a message makes known.
    *
    * @throws CibException if it makes none known

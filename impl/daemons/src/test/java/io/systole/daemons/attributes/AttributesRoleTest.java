@@ -88,4 +88,34 @@ class AttributesRoleTest {
   private static Element update(String name, String value) {
     return Element.of("update", "node", "n9", "name", name, "value", value);
   }
+
+  @Test
+  void aPrivateAttributeIsKnownToAllAndPublishedByNone() throws Exception {
+    n2.ask(Element.of("subscribe"));
+    n1.ask(update("lsn", "1").with("private", "true"));
+    n1.ask(update("lsn", "2"));
+    n1.ask(update("open", "3"));
+    assertEquals(Optional.of("open"), n2.event("attribute-changed").attribute("name"));
+    n2.restart();
+    assertEquals(1, n2.ask(Element.of("subscribe")).children().size());
+    assertEquals(2, n2.ask(ALL).children().size());
+  }
+
+  @Test
+  void changesWithinTheDelayAreNotPublished() throws Exception {
+    n2.ask(Element.of("subscribe"));
+    n1.ask(update("ping", "1").with("delay", "3600000"));
+    n1.ask(update("ping", "2"));
+    n1.ask(update("soon", "3").with("delay", "20"));
+    assertEquals(Optional.of("3"), n2.event("attribute-changed").attribute("value"));
+    n1.ask(update("ping", "2").with("delay", "0"));
+    assertEquals(Optional.of("2"), n2.event("attribute-changed").attribute("value"));
+  }
+
+  @Test
+  void aRestartedManagerPublishesDelayedAttributesFromTheBeginning() throws Exception {
+    n1.ask(update("ping", "1").with("delay", "3600000"));
+    n2.restart();
+    assertEquals(1, n2.ask(Element.of("subscribe")).children().size());
+  }
 }

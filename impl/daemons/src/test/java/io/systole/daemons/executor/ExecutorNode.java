@@ -79,16 +79,25 @@ final class ExecutorNode implements AutoCloseable {
   }
 
   /** All processes that the executor has started and that still run. */
-List<ProcessHandle> agents() { return process.descendants().toList(); }
+  List<ProcessHandle> agents() {
+    return process.descendants().toList();
+  }
 
-/** The processes of this node that live, whoever has started them. */
-List<ProcessHandle> living() throws IOException { return new ProcessGroups().marked(MARK, ImmutableSet.of(mark)); }
+  /** The processes of this node that live, whoever has started them. */
+  List<ProcessHandle> living() throws IOException {
+    return new ProcessGroups().marked(MARK, ImmutableSet.of(mark));
+  }
 
-/** Sets how long the executor's files may become: a number of bytes, or "unlimited". */
-void limitFiles(String size) throws IOException, InterruptedException {
-assertEquals(0, new ProcessBuilder("prlimit", "--pid=" + process.pid(), "--fsize=" + size + ":").start().waitFor()); }
+  /** Sets how long the executor's files may become: a number of bytes, or "unlimited". */
+  void limitFiles(String size) throws IOException, InterruptedException {
+    assertEquals(
+        0,
+        new ProcessBuilder("prlimit", "--pid=" + process.pid(), "--fsize=" + size + ":")
+            .start()
+            .waitFor());
+  }
 
-Path agentLog() {
+  Path agentLog() {
     return folder.resolve("agents.log");
   }
 

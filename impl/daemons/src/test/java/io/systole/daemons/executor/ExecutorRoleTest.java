@@ -1,7 +1,5 @@
 package io.systole.daemons.executor;
 
-import java.util.Collections;
-import java.util.List;
 import static io.systole.daemons.executor.ExecutorNode.execute;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -15,6 +13,8 @@ import io.systole.ipc.IpcException;
 import io.systole.xml.Element;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
+import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -187,39 +187,47 @@ final class ExecutorRoleTest {
     }
   }
 
-@Test void aStartDoesNotOutliveItsExecutorWhenTheJournalIsLost() throws Exception {
-try (ExecutorNode node = ExecutorNode.start(folder)) {
-node.order(node.order("a", "start", 0, "op_sleep", "60"));
-while (!node.noted().contains("node1 a start")) { LockSupport.parkNanos(10_000_000); }
-List<ProcessHandle> agents = node.agents();
-assertFalse(Collections.disjoint(agents, node.living()));
-node.limitFiles("0");
-node.order(node.order("b", "monitor", 0));
-assertEquals("b_monitor_0 0:7", node.next());
-assertEquals(0, Files.size(folder.resolve("state/executor/journal")));
-node.crash();
-assertTrue(Collections.disjoint(agents, node.living()), "the start goes on unwatched");
-} }
+  @Test
+  void aStartDoesNotOutliveItsExecutorWhenTheJournalIsLost() throws Exception {
+    try (ExecutorNode node = ExecutorNode.start(folder)) {
+      node.order(node.order("a", "start", 0, "op_sleep", "60"));
+      while (!node.noted().contains("node1 a start")) {
+        LockSupport.parkNanos(10_000_000);
+      }
+      List<ProcessHandle> agents = node.agents();
+      assertFalse(Collections.disjoint(agents, node.living()));
+      node.limitFiles("0");
+      node.order(node.order("b", "monitor", 0));
+      assertEquals("b_monitor_0 0:7", node.next());
+      assertEquals(0, Files.size(folder.resolve("state/executor/journal")));
+      node.crash();
+      assertTrue(Collections.disjoint(agents, node.living()), "the start goes on unwatched");
+    }
+  }
 
-@Test void withAFullDiskNothingStartsAndAllCanStop() throws Exception {
-try (ExecutorNode node = ExecutorNode.start(folder)) {
-// Enough for what agents write, and not for the journal.
-node.limitFiles("300");
-node.order(node.order("a", "start", 0));
-assertEquals("a_start_0 4:1", node.next());
-assertEquals(ImmutableList.of(), node.noted());
-node.order(node.order("a", "stop", 0));
-assertEquals("a_stop_0 0:0", node.next());
-node.limitFiles("unlimited");
-node.order(node.order("a", "start", 0));
-assertEquals("a_start_0 0:0", node.next());
-} }
+  @Test
+  void withAFullDiskNothingStartsAndAllCanStop() throws Exception {
+    try (ExecutorNode node = ExecutorNode.start(folder)) {
+      // Enough for what agents write, and not for the journal.
+      node.limitFiles("300");
+      node.order(node.order("a", "start", 0));
+      assertEquals("a_start_0 4:1", node.next());
+      assertEquals(ImmutableList.of(), node.noted());
+      node.order(node.order("a", "stop", 0));
+      assertEquals("a_stop_0 0:0", node.next());
+      node.limitFiles("unlimited");
+      node.order(node.order("a", "start", 0));
+      assertEquals("a_start_0 0:0", node.next());
+    }
+  }
 
-@Test void aStartWaitsForItsDelay() throws Exception {
-try (ExecutorNode node = ExecutorNode.start(folder)) {
-node.order(node.order("late", "start", 0, "CRM_meta_start_delay", "3600000"));
-node.order(node.order("soon", "start", 0, "CRM_meta_start_delay", "300"));
-assertEquals("soon_start_0 0:0", node.next());
-assertEquals(ImmutableList.of("node1 soon start", "node1 soon started"), node.noted());
-} }
+  @Test
+  void aStartWaitsForItsDelay() throws Exception {
+    try (ExecutorNode node = ExecutorNode.start(folder)) {
+      node.order(node.order("late", "start", 0, "CRM_meta_start_delay", "3600000"));
+      node.order(node.order("soon", "start", 0, "CRM_meta_start_delay", "300"));
+      assertEquals("soon_start_0 0:0", node.next());
+      assertEquals(ImmutableList.of("node1 soon start", "node1 soon started"), node.noted());
+    }
+  }
 }

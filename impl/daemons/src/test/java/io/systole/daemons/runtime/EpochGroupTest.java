@@ -1,16 +1,16 @@
 package io.systole.daemons.runtime;
 
-import com.google.common.collect.ImmutableSortedSet;
-import io.systole.kernel.View;
-import io.systole.kernel.ViewId;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSortedSet;
 import io.systole.cluster.ClusterEngine;
 import io.systole.cluster.EngineException;
 import io.systole.cluster.EngineListener;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
+import io.systole.kernel.View;
+import io.systole.kernel.ViewId;
 import io.systole.xml.Element;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -77,21 +77,23 @@ final class EpochGroupTest {
   }
 
   @Test
-void aRoleThatJoinsAsksForTheEpoch() throws InterruptedException {
-try (EpochGroup _ = EpochGroup.join(context, seen::add)) {
-EngineListener listener = engine.joined();
-ImmutableSortedSet<NodeName> all = ImmutableSortedSet.of(NODE);
-listener.viewChanged(new View(new ViewId(1, NODE), all, all, 1, true));
-assertEquals(EpochMessage.WANTED, engine.sent.take());
-listener.delivered(NODE, EpochMessage.WANTED);
-listener.delivered(SEVEN.coordinator(), EpochMessage.repeated(SEVEN));
-assertEquals(SEVEN, next());
-} }
+  void aRoleThatJoinsAsksForTheEpoch() throws InterruptedException {
+    try (EpochGroup _ = EpochGroup.join(context, seen::add)) {
+      EngineListener listener = engine.joined();
+      ImmutableSortedSet<NodeName> all = ImmutableSortedSet.of(NODE);
+      listener.viewChanged(new View(new ViewId(1, NODE), all, all, 1, true));
+      assertEquals(EpochMessage.WANTED, engine.sent.take());
+      listener.delivered(NODE, EpochMessage.WANTED);
+      listener.delivered(SEVEN.coordinator(), EpochMessage.repeated(SEVEN));
+      assertEquals(SEVEN, next());
+    }
+  }
 
-/** Lets whoever joins hear what the test says. */
+  /** Lets whoever joins hear what the test says. */
   private static final class Engine implements ClusterEngine {
 
-    final AtomicInteger refusals = new AtomicInteger(); final BlockingQueue<Element> sent = new LinkedBlockingQueue<>();
+    final AtomicInteger refusals = new AtomicInteger();
+    final BlockingQueue<Element> sent = new LinkedBlockingQueue<>();
     private final BlockingQueue<EngineListener> listeners = new LinkedBlockingQueue<>();
 
     EngineListener joined() throws InterruptedException {

@@ -27,7 +27,8 @@ public record AgentLog(ImmutableList<Entry> entries) {
   /**
    * One line.
    *
-   * @param event {@code start}, {@code started}, {@code stop}, {@code promote}, {@code demote} or {@code power-off}
+   * @param event {@code start}, {@code started}, {@code stop}, {@code promote}, {@code demote} or
+   *     {@code power-off}
    */
   public record Entry(long wallMillis, String node, String resource, String event) {}
 
@@ -68,9 +69,11 @@ public record AgentLog(ImmutableList<Entry> entries) {
     for (Entry entry : inOrder()) {
       switch (entry.event()) {
         // An agent that nobody watches may end its start after another has stopped the resource.
-case "start", "started" -> {
-TreeSet<String> nodes = active.computeIfAbsent(entry.resource(), r -> new TreeSet<>());
-if (nodes.add(entry.node()) && nodes.size() > 1 && !everywhere.contains(entry.resource())) {
+        case "start", "started" -> {
+          TreeSet<String> nodes = active.computeIfAbsent(entry.resource(), r -> new TreeSet<>());
+          if (nodes.add(entry.node())
+              && nodes.size() > 1
+              && !everywhere.contains(entry.resource())) {
             faults.add(entry.resource() + " ran on " + nodes + " at " + entry.wallMillis());
           }
         }

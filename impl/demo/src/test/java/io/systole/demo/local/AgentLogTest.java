@@ -55,8 +55,10 @@ final class AgentLogTest {
     assertEquals(true, String.valueOf(e.getMessage()).contains("'2 a'"));
   }
 
-@Test void aStartThatEndsAfterItsStopIsADoubleRun() throws IOException {
-AgentLog log = log("1 a web start", "2 a web stop", "3 b web start", "4 a web started");
-assertEquals(List.of("web ran on [a, b] at 4"), log.doubleRuns(ImmutableSet.of()));
-assertEquals(Set.of("a", "b"), log.activeAtEnd("web")); }
+  @Test
+  void aStartThatEndsAfterItsStopIsADoubleRun() throws IOException {
+    AgentLog log = log("1 a web start", "2 a web stop", "3 b web start", "4 a web started");
+    assertEquals(List.of("web ran on [a, b] at 4"), log.doubleRuns(ImmutableSet.of()));
+    assertEquals(Set.of("a", "b"), log.activeAtEnd("web"));
+  }
 }

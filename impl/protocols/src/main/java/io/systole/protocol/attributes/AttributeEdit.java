@@ -7,7 +7,11 @@ import java.util.Optional;
 public sealed interface AttributeEdit {
 
   /** Make the value {@code text}. */
-  record SetValue(AttributeKey key, String text) implements AttributeEdit {
+  record SetValue(AttributeKey key, String text, Publication publication) implements AttributeEdit {
+
+    public SetValue(AttributeKey key, String text) {
+      this(key, text, Publication.UNSAID);
+    }
 
     public SetValue {
       if (text.length() > AttributeValue.MAX_TEXT) {
@@ -18,10 +22,15 @@ public sealed interface AttributeEdit {
   }
 
   /** Add to the number that the value is; what is no number counts as 0. */
-  record AddToValue(AttributeKey key, long amount) implements AttributeEdit {
+  record AddToValue(AttributeKey key, long amount, Publication publication)
+      implements AttributeEdit {
 
     /** Scores end here ({@code INFINITY}); so do sums. */
     public static final long MAX_AMOUNT = 1_000_000;
+
+    public AddToValue(AttributeKey key, long amount) {
+      this(key, amount, Publication.UNSAID);
+    }
 
     public AddToValue {
       if (Math.abs(amount) > MAX_AMOUNT) {
@@ -43,16 +52,21 @@ public sealed interface AttributeEdit {
    * @param value absent to delete; {@code value++} and {@code value+=N} add, anything else is set
    */
   static AttributeEdit parse(AttributeKey key, Optional<String> value) {
+    return parse(key, value, Publication.UNSAID);
+  }
+
+  /** The same, with when it goes into the CIB. */
+  static AttributeEdit parse(AttributeKey key, Optional<String> value, Publication publication) {
     if (value.isEmpty()) {
       return new DeleteValue(key);
     }
     String text = value.get();
     if (text.equals("value++")) {
-      return new AddToValue(key, 1);
+      return new AddToValue(key, 1, publication);
     }
     String amount = text.startsWith("value+=") ? text.substring("value+=".length()) : "";
     return amount.matches("[+-]?\\d{1,7}")
-        ? new AddToValue(key, Long.parseLong(amount))
-        : new SetValue(key, text);
+        ? new AddToValue(key, Long.parseLong(amount), publication)
+        : new SetValue(key, text, publication);
   }
 }

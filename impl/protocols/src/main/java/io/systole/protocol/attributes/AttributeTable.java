@@ -39,6 +39,17 @@ public record AttributeTable(
     return texts.buildOrThrow();
   }
 
+  /** When the last change of an attribute goes into the CIB. */
+  public Publication publication(AttributeKey key) {
+    return Optional.ofNullable(values.get(key))
+        .map(AttributeValue::publication)
+        .orElse(Publication.UNSAID);
+  }
+
+  private Publication inherited(AttributeKey key) {
+    return text(key).isPresent() ? publication(key) : Publication.UNSAID;
+  }
+
   ChangeMark mark(NodeName node) {
     return marks.getOrDefault(node, ChangeMark.NONE);
   }
@@ -68,10 +79,20 @@ public record AttributeTable(
   /** This table after {@code edit}, by a client of {@code writer}. */
   AttributeTable edited(AttributeEdit edit, NodeName writer) {
     return switch (edit) {
-      case AttributeEdit.SetValue set -> with(set.key(), Optional.of(set.text()), writer);
+      case AttributeEdit.SetValue set ->
+          with(
+              set.key(),
+              Optional.of(set.text()),
+              writer,
+              set.publication().after(inherited(set.key())));
       case AttributeEdit.AddToValue add ->
-          with(add.key(), Optional.of(sum(text(add.key()), add.amount())), writer);
-      case AttributeEdit.DeleteValue delete -> without(delete.key(), writer);
+          with(
+              add.key(),
+              Optional.of(sum(text(add.key()), add.amount())),
+              writer,
+              add.publication().after(inherited(add.key())));
+      case AttributeEdit.DeleteValue delete ->
+          without(delete.key(), writer, publication(delete.key()));
       case AttributeEdit.PurgeNode purge -> purged(purge.node(), writer);
     };
   }
@@ -81,7 +102,8 @@ public record AttributeTable(
     ImmutableSortedMap.Builder<AttributeKey, Optional<String>> changes =
         ImmutableSortedMap.naturalOrder();
     values.forEach((key, value) -> {
-      if (!value.text().equals(before.text(key))) {
+      if (!value.text().equals(before.text(key))
+          || !value.publication().equals(before.publication(key))) {
         changes.put(key, value.text());
       }
     });
@@ -91,18 +113,20 @@ public record AttributeTable(
   private AttributeTable purged(NodeName node, NodeName writer) {
     AttributeTable table = this;
     for (AttributeKey key : Maps.filterKeys(values, k -> k.node().equals(node)).keySet()) {
-      table = table.without(key, writer);
+      table = table.without(key, writer, Publication.UNSAID);
     }
     return table;
   }
 
-  private AttributeTable without(AttributeKey key, NodeName writer) {
-    return text(key).isPresent() ? with(key, Optional.empty(), writer) : this;
+  private AttributeTable without(AttributeKey key, NodeName writer, Publication publication) {
+    return text(key).isPresent() ? with(key, Optional.empty(), writer, publication) : this;
   }
 
-  private AttributeTable with(AttributeKey key, Optional<String> text, NodeName writer) {
+  private AttributeTable with(
+      AttributeKey key, Optional<String> text, NodeName writer, Publication publication) {
     AttributeValue old = values.get(key);
-    AttributeValue next = new AttributeValue(text, old == null ? 1 : old.writes() + 1, writer);
+    AttributeValue next =
+        new AttributeValue(text, old == null ? 1 : old.writes() + 1, writer, publication);
     return new AttributeTable(merge(values, ImmutableSortedMap.of(key, next), (a, b) -> b), marks);
   }
 

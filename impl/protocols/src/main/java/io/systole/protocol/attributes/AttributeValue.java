@@ -12,7 +12,8 @@ import java.util.Optional;
  * @param writes how many changes led to this
  * @param writer the node whose client made the last of them
  */
-public record AttributeValue(Optional<String> text, long writes, NodeName writer)
+public record AttributeValue(
+    Optional<String> text, long writes, NodeName writer, Publication publication)
     implements Comparable<AttributeValue> {
 
   /** Longest value of an attribute. */
@@ -23,13 +24,18 @@ public record AttributeValue(Optional<String> text, long writes, NodeName writer
       Comparator.comparingLong(AttributeValue::writes)
           .thenComparing(AttributeValue::writer)
           .thenComparingInt(v -> v.text().isPresent() ? 1 : 0)
-          .thenComparing(v -> v.text().orElse(""));
+          .thenComparing(v -> v.text().orElse(""))
+          .thenComparing(AttributeValue::publication);
 
   public AttributeValue {
     if (text.filter(t -> t.length() > MAX_TEXT).isPresent()) {
       throw new IllegalArgumentException(
           "the value of an attribute has at most " + MAX_TEXT + " characters");
     }
+  }
+
+  public AttributeValue(Optional<String> text, long writes, NodeName writer) {
+    this(text, writes, writer, Publication.UNSAID);
   }
 
   @Override

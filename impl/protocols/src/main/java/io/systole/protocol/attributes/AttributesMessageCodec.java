@@ -49,8 +49,13 @@ public final class AttributesMessageCodec {
 
   private static Element edit(AttributeEdit edit) {
     return switch (edit) {
-      case SetValue set -> keyed("set", set.key()).attribute("value", set.text()).build();
-      case AddToValue add -> keyed("add", add.key()).attribute("amount", add.amount()).build();
+      case SetValue set ->
+          set.publication().write(keyed("set", set.key())).attribute("value", set.text()).build();
+      case AddToValue add ->
+          add.publication()
+              .write(keyed("add", add.key()))
+              .attribute("amount", add.amount())
+              .build();
       case DeleteValue delete -> keyed("delete", delete.key()).build();
       case PurgeNode purge -> Element.of("purge", "node", purge.node().value());
     };
@@ -58,8 +63,12 @@ public final class AttributesMessageCodec {
 
   private static AttributeEdit editOf(Element element) {
     return switch (element.name()) {
-      case "set" -> new SetValue(key(element), RequiredAttributes.text(element, "value"));
-      case "add" -> new AddToValue(key(element), RequiredAttributes.number(element, "amount"));
+      case "set" ->
+          new SetValue(
+              key(element), RequiredAttributes.text(element, "value"), Publication.of(element));
+      case "add" ->
+          new AddToValue(
+              key(element), RequiredAttributes.number(element, "amount"), Publication.of(element));
       case "delete" -> new DeleteValue(key(element));
       case "purge" -> new PurgeNode(node(element, "node"));
       default ->
@@ -86,7 +95,9 @@ public final class AttributesMessageCodec {
         .values()
         .forEach((key, value) ->
             builder.child(
-                keyed("value", key)
+                value
+                    .publication()
+                    .write(keyed("value", key))
                     .attribute("writes", value.writes())
                     .attribute("writer", value.writer().value())
                     .attribute("value", value.text())
@@ -113,7 +124,8 @@ public final class AttributesMessageCodec {
           new AttributeValue(
               value.attribute("value"),
               RequiredAttributes.number(value, "writes"),
-              node(value, "writer")));
+              node(value, "writer"),
+              Publication.of(value)));
     }
     ImmutableSortedMap.Builder<NodeName, ChangeMark> marks = ImmutableSortedMap.naturalOrder();
     for (Element mark : snapshot.children("mark")) {

@@ -85,9 +85,11 @@ public record OperationOrder(
   }
 
   /** Whether the node holds more of the resource afterwards, which no other node may then. */
-public boolean activates() { return !agent.isFenceDevice() && (operation.isStart() || operation.name().equals("promote")); }
+  public boolean activates() {
+    return !agent.isFenceDevice() && (operation.isStart() || operation.name().equals("promote"));
+  }
 
-/** How long the agent may take. */
+  /** How long the agent may take. */
   public long timeoutMillis() {
     long asked = known("CRM_meta_timeout");
     return asked > 0 ? asked : DEFAULT_TIMEOUT_MILLIS;

@@ -1,8 +1,13 @@
 package io.systole.tools.pacemaker;
 
+import io.systole.cib.resources.PosixPattern;
+import io.systole.cib.values.Values;
 import io.systole.tools.OutputFormat;
 import io.systole.tools.ToolException;
+import java.time.Duration;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Predicate;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Option;
 import org.apache.commons.cli.Options;
@@ -82,5 +87,31 @@ final class PacemakerOptions {
           "nothing was asked for", "Give one of --" + String.join(", --", names) + ".");
     }
     return Objects.requireNonNull(given);
+  }
+
+  /** The value of an option that is a time, such as {@code 30} or {@code 2min}. */
+  static Optional<Duration> time(CommandLine line, String name) throws ToolException {
+    String value = line.getOptionValue(name);
+    if (value == null) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        Values.strictDuration(value)
+            .filter(time -> !time.isNegative())
+            .orElseThrow(() ->
+                ToolException.usage(
+                    "--" + name + " '" + value + "' is no time", "Write it as 30, 30s or 2min.")));
+  }
+
+  /** The names that {@code --pattern} matches. */
+  static Predicate<String> pattern(CommandLine line) throws ToolException {
+    String text = needed(line, "pattern");
+    PosixPattern pattern =
+        PosixPattern.compile(text)
+            .orElseThrow(() ->
+                ToolException.usage(
+                    "--pattern '" + text + "' can't be read",
+                    "Give an extended regular expression."));
+    return name -> pattern.find(name).isPresent();
   }
 }

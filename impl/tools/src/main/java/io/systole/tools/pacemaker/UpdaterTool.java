@@ -3,14 +3,14 @@ package io.systole.tools.pacemaker;
 import static com.google.common.base.Strings.lenientFormat;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.protocol.attributes.Publication;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
 import io.systole.tools.OutputFormat;
 import io.systole.tools.ToolException;
 import io.systole.xml.Element;
+import java.time.Duration;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
-import java.util.regex.PatternSyntaxException;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Options;
 
@@ -19,8 +19,6 @@ import org.apache.commons.cli.Options;
  * manager, which has a new value before the CIB does.
  */
 final class UpdaterTool implements PacemakerCommand {
-
-  private static final String IGNORED = "Accepted, and without effect: values are never delayed.";
 
   @Override
   public String name() {
@@ -40,13 +38,15 @@ final class UpdaterTool implements PacemakerCommand {
         .value("U", "update", "VALUE", "Set the value; value++ and value+=N add to it.")
         .value("v", "value", "VALUE", "The same as --update.")
         .value("B", "update-both", "VALUE", "The same as --update, for use with --delay.")
-        .flag("Y", "update-delay", IGNORED)
+        .flag("Y", "update-delay", "Change the delay, and keep the value.")
         .flag("Q", "query", "Print the value.")
         .flag("D", "delete", "Take it away.")
-        .flag("R", "refresh", "Accepted, and without effect: the CIB always has all values.")
+        .flag("R", "refresh", "Accepted, and without effect.")
         .value("N", "node", "NODE", "The node whose attribute is meant (default: this one).")
         .flag("A", "all", "With --query: of all nodes.")
-        .value("d", "delay", "SECONDS", IGNORED)
+        .value("d", "delay", "SECONDS", "Gather changes for so long before the CIB gets them.")
+        .flag("p", "private", "Keep it out of the CIB.")
+        .optional("W", "wait", "UNTIL", "Wait until the value is set, as is always done.")
         .value("l", "lifetime", "LIFETIME", "Accepted, and without effect.")
         .value("s", "set", "SET", "Accepted, and without effect.")
         .flag("q", "quiet", "Print the value alone.")
@@ -63,7 +63,10 @@ final class UpdaterTool implements PacemakerCommand {
     String value = line.getOptionValue("update", line.getOptionValue("value"));
     value = line.getOptionValue("update-both", value);
     if (value == null && !line.hasOption("delete")) {
-      if (line.hasOption("refresh") || line.hasOption("update-delay")) {
+      if (line.hasOption("update-delay")) {
+        return updateDelay(context, line);
+      }
+      if (line.hasOption("refresh")) {
         return ExitCode.OK;
       }
       throw ToolException.usage(
@@ -74,10 +77,29 @@ final class UpdaterTool implements PacemakerCommand {
       if (value == null) {
         context.cluster().clearAttribute(node, name);
       } else {
-        context.cluster().setAttribute(node, name, value);
+        context.cluster().setAttribute(node, name, value, publication(line));
       }
     }
     return ExitCode.OK;
+  }
+
+  private static ExitCode updateDelay(Context context, CommandLine line) throws ToolException {
+    String _ = PacemakerOptions.needed(line, "delay");
+    for (Element attribute : known(context, line, "")) {
+      context
+          .cluster()
+          .setAttribute(
+              attribute.attribute("node", ""),
+              attribute.attribute("name", ""),
+              attribute.attribute("value", ""),
+              publication(line));
+    }
+    return ExitCode.OK;
+  }
+
+  private static Publication publication(CommandLine line) throws ToolException {
+    return new Publication(
+        line.hasOption("private"), PacemakerOptions.time(line, "delay").map(Duration::toMillis));
   }
 
   /** The names that a change is about. Only a pattern needs to know which there are. */
@@ -103,16 +125,9 @@ final class UpdaterTool implements PacemakerCommand {
   }
 
   private static Predicate<String> names(CommandLine line) throws ToolException {
-    String pattern = line.getOptionValue("pattern");
-    if (pattern == null) {
-      return PacemakerOptions.needed(line, "name")::equals;
-    }
-    try {
-      return Pattern.compile(pattern).asPredicate();
-    } catch (PatternSyntaxException e) {
-      throw ToolException.usage(
-          "--pattern '" + pattern + "': " + e.getMessage(), "Give a regular expression.");
-    }
+    return line.hasOption("pattern")
+        ? PacemakerOptions.pattern(line)
+        : PacemakerOptions.needed(line, "name")::equals;
   }
 
   private static ExitCode query(Context context, CommandLine line) throws ToolException {
