@@ -6,6 +6,7 @@ import com.google.common.collect.ImmutableList;
 import io.systole.cib.acl.Acl;
 import io.systole.cib.acl.CibUser;
 import io.systole.kernel.Epoch;
+import io.systole.xml.Element;
 import java.util.Optional;
 
 /**
@@ -49,6 +50,21 @@ public record CibChange(
     return ifVersion.isPresent()
         ? this
         : new CibChange(edits, Optional.of(version), epoch, dryRun, user);
+  }
+
+  /** This change with its time in {@code cib-last-written}, if its user may surely write that. */
+  public CibChange dated(Cib cib, String time) {
+    if (edits.size() >= CibEdits.MAX_EDITS
+        || user.flatMap(known -> Acl.of(cib, known)).isPresent()) {
+      return this;
+    }
+    CibEdit date = new CibEdit.Modify("", Element.of(Cib.ROOT, "cib-last-written", time), false);
+    return new CibChange(
+        ImmutableList.<CibEdit>builder().addAll(edits).add(date).build(),
+        ifVersion,
+        epoch,
+        dryRun,
+        user);
   }
 
   /** Makes the edits, unless the CIB is another than the client has seen. */

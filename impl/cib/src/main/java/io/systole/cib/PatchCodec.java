@@ -20,12 +20,47 @@ public final class PatchCodec {
     Element.Builder diff =
         Element.builder(DIFF)
             .attribute("format", "2")
-            .child(
-                Element.of("version")
-                    .plus(patchset.source().writtenTo(Element.of("source")))
-                    .plus(patchset.target().writtenTo(Element.of("target"))));
+            .child(versions(patchset.source(), patchset.target()));
     patchset.changes().forEach(change -> diff.child(write(change)));
     return diff.build();
+  }
+
+  /** A patchset that fits a CIB of any version, and leaves the counting to it. */
+  public static Element withoutVersions(Element diff) {
+    return diff.withChildren(
+        diff.children("change").stream()
+            .map(PatchCodec::withoutCounts)
+            .filter(change ->
+                change.child("change-list").filter(list -> list.children().isEmpty()).isEmpty())
+            .toList());
+  }
+
+  private static Element withoutCounts(Element change) {
+    return change
+        .child("change-list")
+        .filter(_ -> change.attribute("path", "").equals("/cib"))
+        .map(list ->
+            list.withoutChildren(one -> CibEdits.VERSION.contains(one.attribute("name", ""))))
+        .map(list -> change.withChildren(ImmutableList.of(list)))
+        .orElse(change);
+  }
+
+  /**
+   * A patchset that has no versions, with that of a CIB; any other as it is.
+   *
+   * @throws CibException if {@code cib} has no version that can be read
+   */
+  public static Element fittedTo(Element diff, Element cib) throws CibException {
+    CibVersion version = CibVersion.of(cib);
+    return diff.child("version").isPresent()
+        ? diff
+        : withoutVersions(diff).plus(versions(version, version));
+  }
+
+  private static Element versions(CibVersion source, CibVersion target) {
+    return Element.of("version")
+        .plus(source.writtenTo(Element.of("source")))
+        .plus(target.writtenTo(Element.of("target")));
   }
 
   private static Element write(PatchChange change) {

@@ -46,6 +46,7 @@ public final class ConfigurationLinter {
     DateExpressions dates = new DateExpressions(findings);
     FenceDeviceChecks devices = new FenceDeviceChecks(cib, findings);
     ResourceClasses classes = new ResourceClasses(findings);
+    Definitions definitions = new Definitions(cib, findings);
     Place.walk(
         cib,
         place -> {
@@ -55,6 +56,7 @@ public final class ConfigurationLinter {
             dates.check(place);
             devices.check(place);
             classes.check(place);
+            definitions.check(place);
           }
         });
     findings.sort(Comparator.comparingInt(Finding::line).thenComparingInt(Finding::column));

@@ -17,11 +17,11 @@ public enum ClusterOption implements CibOption {
                   + " that have to tell clusters apart use it.")),
   DC_VERSION(
       text("dc-version", "")
-          .means("The version that the coordinator runs, for people. Pacemaker writes it.")),
+          .means("The version that the coordinator runs, for people. The cluster sets it.")),
   CLUSTER_INFRASTRUCTURE(
       text("cluster-infrastructure", "corosync")
           .means(
-              "The engine that carries the cluster's messages, for people. Pacemaker writes it.")),
+              "The engine that carries the cluster's messages, for people. The cluster sets it.")),
   HAVE_WATCHDOG(
       flag("have-watchdog", false)
           .means(

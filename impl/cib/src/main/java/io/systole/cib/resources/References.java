@@ -62,7 +62,15 @@ public final class References {
 
   /** The template that a resource is made from, if there is one. */
   public Optional<Element> template(Element resource) {
-    return resource.attribute(TEMPLATE).flatMap(id -> Optional.ofNullable(find(id)));
+    return resource
+        .attribute(TEMPLATE)
+        .flatMap(id -> Optional.ofNullable(find(id)))
+        .filter(found -> found.is(TEMPLATE));
+  }
+
+  /** What a resource names as its template, if that is none. */
+  public Optional<String> missingTemplate(Element resource) {
+    return resource.attribute(TEMPLATE).filter(_ -> template(resource).isEmpty());
   }
 
   /**

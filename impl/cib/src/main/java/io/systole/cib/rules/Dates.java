@@ -99,8 +99,9 @@ public final class Dates {
     if (range.isEmpty()) {
       return 0;
     }
-    int dash = range.indexOf('-', 1);
-    long low = Values.leadingNumber(range).orElse(Long.MIN_VALUE);
+    int dash = range.indexOf('-');
+    long low =
+        Values.leadingNumber(dash < 0 ? range : range.substring(0, dash)).orElse(Long.MIN_VALUE);
     long high =
         dash < 0 ? low : Values.leadingNumber(range.substring(dash + 1)).orElse(Long.MAX_VALUE);
     return value < low ? -1 : value > high ? 1 : 0;

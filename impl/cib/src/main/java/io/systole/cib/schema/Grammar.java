@@ -6,6 +6,7 @@ import com.thaiopensource.validate.IncorrectSchemaException;
 import com.thaiopensource.validate.Schema;
 import com.thaiopensource.validate.ValidateProperty;
 import com.thaiopensource.validate.Validator;
+import com.thaiopensource.validate.prop.rng.RngProperty;
 import com.thaiopensource.validate.rng.CompactSchemaReader;
 import io.systole.cib.Finding;
 import io.systole.xml.Element;
@@ -52,6 +53,11 @@ public final class Grammar {
     } catch (IncorrectSchemaException | SAXException | IOException e) {
       throw new IllegalStateException("the grammar " + file + " is wrong: " + faults, e);
     }
+  }
+
+  /** The same grammar as one document in the XML syntax of RELAX NG, for other programs. */
+  public String inXmlSyntax() {
+    return schema.getProperties().get(RngProperty.SIMPLIFIED_SCHEMA);
   }
 
   /**

@@ -143,7 +143,7 @@ public final class Values {
     int start = afterSpace(text, 0);
     int end = afterNumber(text, start, MOST_SPAN_DIGITS);
     if (end >= 0) {
-      int unit = afterSpace(text, end);
+      int unit = afterSpace(text, afterFraction(text, end));
       int unitEnd = unit;
       while (unitEnd < text.length() && isLetter(text.charAt(unitEnd))) {
         unitEnd++;
@@ -161,17 +161,26 @@ public final class Values {
         .findFirst();
   }
 
+  /** Pacemaker counts the whole part alone. */
+  private static int afterFraction(String text, int from) {
+    int at = text.startsWith(".", from) ? from + 1 : from;
+    while (at > from && at < text.length() && isDigit(text.charAt(at))) {
+      at++;
+    }
+    return at;
+  }
+
   private static boolean isLetter(char c) {
     return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z');
   }
 
   private static long unitMicros(String unit) {
     return switch (Ascii.toLowerCase(unit)) {
-      case "", "s", "sec" -> 1_000_000;
-      case "ms", "msec" -> 1000;
-      case "us", "usec" -> 1;
-      case "m", "min" -> 60_000_000L;
-      case "h", "hr" -> 3_600_000_000L;
+      case "", "s", "sec", "secs", "second", "seconds" -> 1_000_000;
+      case "ms", "msec", "msecs", "mseconds", "millisecond", "milliseconds" -> 1000;
+      case "us", "usec", "usecs", "useconds", "microsecond", "microseconds" -> 1;
+      case "m", "min", "mins", "minute", "minutes" -> 60_000_000L;
+      case "h", "hr", "hrs", "hour", "hours" -> 3_600_000_000L;
       default -> 0;
     };
   }

@@ -1,6 +1,7 @@
 package io.systole.cib.rules;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.xml.Element;
@@ -117,5 +118,12 @@ class DatesTest {
       strings = {"", "/", "2020-01-01", "2020-01-01/", "/P1D", "P1D/P1D", "P9999Y/2020-01-01"})
   void refusesWhatIsNoInterval(String text) {
     assertEquals(Optional.empty(), Interval.read(text, Moment.ofEpochSecond(10, 0)));
+  }
+
+  @Test
+  void aRangeMayBeOpenAtItsStart() {
+    Element untilNine = Element.of("date_spec", "hours", "-9");
+    assertTrue(Dates.isIn(9 * 3600, untilNine));
+    assertFalse(Dates.isIn(10 * 3600, untilNine));
   }
 }

@@ -5,6 +5,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.primitives.Ints;
 import io.systole.kernel.NodeName;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -68,7 +69,8 @@ public final class CorosyncConf {
 
   public static CorosyncConf read(Path file) throws MalformedException {
     try {
-      return parse(Files.readString(file));
+      // Corosync reads bytes, so a comment may be in any encoding.
+      return parse(new String(Files.readAllBytes(file), StandardCharsets.UTF_8));
     } catch (IOException e) {
       throw new MalformedException(
           file + " can't be read (" + e + "); 'systole cluster setup' writes one");
