@@ -239,6 +239,11 @@ class SchedulerPropertiesTest {
     everyActionCanBeReached(5282);
   }
 
+  @Example
+  void anOrderedCloneDoesNotWaitForAMigration() {
+    everyActionCanBeReached(31255);
+  }
+
   @Property(tries = TRIES)
   void nothingIsStartedTwice(@ForAll long seed) {
     Map<String, List<String>> starts = new LinkedHashMap<>();

@@ -220,8 +220,10 @@ final class HistoryChecks {
     return true;
   }
 
+  /** What is done anew. A probe, a promotion and a migration stand for the start in a history. */
   private static Action.Name name(Resource resource, HistoryEntry entry) {
-    return Action.Name.of(resource, entry.task(), entry.intervalMillis());
+    return Action.Name.of(
+        resource, entry.intervalMillis() > 0 ? entry.task() : "start", entry.intervalMillis());
   }
 
   private void reload(Resource resource, Node node) {

@@ -24,9 +24,11 @@ final class MigrationActions {
     ResourceStatus status = resource.status();
     Node next = actions.assignment.node(resource);
     // Peers are told of stops before starts, and a migration stops last: each would wait for the
-    // other. So what is notified moves by a stop and a start.
+    // other. So what is notified moves by a stop and a start. So does an instance of an ordered
+    // clone: it waits for the start of the one before, which waits for all stops.
     return resource.allowsMigration()
         && !resource.top().notifies()
+        && !(resource.top().isClone() && resource.top().ordered())
         && !status.unmigratable()
         && next != null
         && actions.conditions.available(next)

@@ -228,7 +228,8 @@ final class Assigner {
       chosen = preferable ? prefer : settle(resource, table, nodes);
     }
     // What runs in a container ends with it, and is not first moved out of it.
-    assignment.assign(resource, chosen, resource.inReplica(), stopIfNone);
+    boolean forced = resource.inReplica() && (chosen == null || table.get(chosen.index()) >= 0);
+    assignment.assign(resource, chosen, forced, stopIfNone);
   }
 
   /** The best node; among equally good ones that on which the resource runs. */

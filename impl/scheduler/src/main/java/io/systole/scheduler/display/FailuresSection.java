@@ -29,15 +29,19 @@ final class FailuresSection {
 
   private List<FailedOperation> shown() {
     return view.cluster().failedOperations().stream()
-        .filter(f -> view.shows(f.node()) && !isHarmless(f.entry()))
+        .filter(f -> view.shows(f.node()) && !isHarmless(f))
         .filter(f -> view.resources().names().has(resource(f.entry())))
         .toList();
   }
 
-  /** Where a resource cannot run, its agent need not be installed. */
-  private static boolean isHarmless(HistoryEntry entry) {
+  /** An agent need not be installed on each node, but it has to be on one. */
+  private boolean isHarmless(FailedOperation failure) {
+    HistoryEntry entry = failure.entry();
     return entry.isProbe()
-        && (entry.rc() == NOT_INSTALLED || entry.status() == HistoryEntry.NOT_INSTALLED);
+        && (entry.rc() == NOT_INSTALLED || entry.status() == HistoryEntry.NOT_INSTALLED)
+        && view.cluster().nodes().stream()
+            .anyMatch(
+                node -> node.online() && !ResourceDisplay.lacksAgent(failure.resource(), node));
   }
 
   /** The resource by the name that the node knows it by. */

@@ -3,7 +3,7 @@ package io.systole.scheduler.display;
 import io.systole.scheduler.state.HistoryEntry;
 
 /** What results of operations are called for people. */
-final class ResultWords {
+public final class ResultWords {
 
   private static final long SECOND = 1000;
   private static final long MINUTE = 60 * SECOND;
@@ -13,7 +13,7 @@ final class ResultWords {
   private ResultWords() {}
 
   /** What an agent's exit status means. */
-  static String ofExit(int code) {
+  public static String ofExit(int code) {
     return switch (code) {
       case 0 -> "OK";
       case 1 -> "Error occurred";
@@ -34,7 +34,7 @@ final class ResultWords {
   }
 
   /** How the execution of an operation ended. */
-  static String ofStatus(int status) {
+  public static String ofStatus(int status) {
     return switch (status) {
       case HistoryEntry.PENDING -> "Pending";
       case HistoryEntry.DONE -> "Done";

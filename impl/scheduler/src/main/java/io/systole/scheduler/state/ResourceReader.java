@@ -61,6 +61,10 @@ final class ResourceReader {
     Element expanded = cluster.references.withTemplate(xml);
     Resource.Kind kind = kind(expanded);
     Map<String, String> meta = meta(expanded, kind, parent);
+    if (cluster.references.missingTemplate(xml).isPresent()) {
+      // Its template is none, so there is no agent that could start or stop it.
+      meta.put("is-managed", "false");
+    }
     String id = instance < 0 ? expanded.id() : expanded.id() + ":" + instance;
     Resource resource =
         add(

@@ -79,7 +79,7 @@ final class ResultReader {
         if (configured == OnFail.IGNORE) {
           outcome.onFail = OnFail.BAN;
         }
-        ban(outcome.resource.top(), outcome.node, "its agent is not installed");
+        ban(blamed(outcome.resource), outcome.node, "its agent is not installed");
         failed(outcome, entry, configured);
       }
       default -> failure(outcome, entry);
@@ -271,9 +271,9 @@ final class ResultReader {
     }
     failed(outcome, entry, configured);
     if (entry.status() == HistoryEntry.ERROR_HARD) {
-      ban(outcome.resource.top(), outcome.node, "it failed there in a way that will not mend");
+      ban(blamed(outcome.resource), outcome.node, "it failed there in a way that will not mend");
     } else if (entry.status() == HistoryEntry.ERROR_FATAL) {
-      ban(outcome.resource.top(), null, "its configuration cannot work anywhere");
+      ban(blamed(outcome.resource), null, "its configuration cannot work anywhere");
     }
   }
 
@@ -336,5 +336,10 @@ final class ResultReader {
 
   private void ban(Resource resource, @Nullable Node node, String reason) {
     cluster.bans.add(new Ban(resource, node, -Score.INFINITY, reason));
+  }
+
+  /** Instances of a clone fail alike. The members of a group do not. */
+  private static Resource blamed(Resource failed) {
+    return failed.top().isGroup() ? failed : failed.top();
   }
 }

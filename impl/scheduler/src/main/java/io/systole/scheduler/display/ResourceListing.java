@@ -1,0 +1,47 @@
+package io.systole.scheduler.display;
+
+import io.systole.scheduler.state.ClusterState;
+import io.systole.scheduler.state.Node;
+import io.systole.scheduler.state.Resource;
+import io.systole.xml.Element;
+import java.util.Optional;
+
+/** Resources without the rest of the status, as {@code crm_resource} shows them. */
+public final class ResourceListing {
+
+  private final View view;
+
+  public ResourceListing(ClusterState cluster) {
+    this.view = View.of(cluster, Detail.INACTIVE, Detail.PENDING);
+  }
+
+  public void writeAll(Outline out) {
+    new ResourcesSection(view).write(out, false);
+  }
+
+  public Optional<Element> xmlOfAll() {
+    return new ResourcesSection(view).xml();
+  }
+
+  public void write(Resource resource, Outline out) {
+    if (resource.isPrimitive()) {
+      out.line(new PrimitiveText(view).line(resource));
+    } else {
+      new ResourceText(view, out).write(resource, view.resources());
+    }
+  }
+
+  /** The line of a primitive, without where it is. */
+  public String withoutPlace(Resource primitive) {
+    return new PrimitiveText(view).lineOnNode(primitive);
+  }
+
+  public Optional<Element> xml(Resource resource) {
+    return new ResourceXml(view).write(resource, view.resources());
+  }
+
+  /** Whether the cluster heeds the health of nodes, and this one's is red. */
+  public boolean isUnhealthy(Node node) {
+    return ResourceDisplay.health(view.cluster(), node) == ResourceDisplay.Health.RED;
+  }
+}
