@@ -1,6 +1,7 @@
 package io.systole.agents;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSortedSet;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import io.systole.xml.XmlException;
@@ -98,6 +99,29 @@ public record AgentMetadata(
     return actions.stream().anyMatch(a -> a.name().equals(action));
   }
 
+  /**
+   * The action by which the agent takes new parameters while its resource runs, if it can. Since
+   * OCF 1.1 {@code reload} is about the service's own configuration.
+   */
+  public Optional<String> reloadAction() {
+    boolean old = ocfVersion.isEmpty() || ocfVersion.equals("1.0") || ocfVersion.startsWith("0");
+    return Optional.of("reload-agent")
+        .filter(this::hasAction)
+        .or(() -> Optional.of("reload").filter(name -> old && hasAction(name)));
+  }
+
+  /** The parameters that no reload can change; empty if the agent has no reload. */
+  public Optional<ImmutableSortedSet<String>> restartParameters() {
+    return reloadAction()
+        .map(action ->
+            ImmutableSortedSet.copyOf(
+                parameters.stream()
+                    .filter(
+                        p -> action.equals("reload") ? !p.uniqueGroup().isEmpty() : !p.reloadable())
+                    .map(Parameter::name)
+                    .toList()));
+  }
+
   private static ImmutableList<Element> children(Element root, String list, String item) {
     return root.child(list).map(found -> found.children(item)).orElse(ImmutableList.of());
   }
@@ -135,7 +159,7 @@ public record AgentMetadata(
    * Many agents name a document type that defines nothing. Documents with one are refused
    * everywhere else, so it is taken off here, and only if it is of that simple kind.
    */
-  private static String withoutDocumentType(String document) {
+  static String withoutDocumentType(String document) {
     String xml = document.strip();
     int start = xml.indexOf("<!DOCTYPE");
     int end = xml.indexOf('>', Math.max(start, 0));

@@ -77,6 +77,22 @@ public final class AgentRunner {
    * @throws AgentException if there is no such agent, or if what it says is not understood
    */
   public AgentMetadata metadata(AgentName agent) throws AgentException {
+    try {
+      return AgentMetadata.parse(metadataText(agent));
+    } catch (XmlException e) {
+      throw new AgentException("the meta-data of " + agent + " is not understood", e);
+    }
+  }
+
+  /**
+   * The same as the agent prints it.
+   *
+   * @throws AgentException if it does not
+   */
+  public String metadataText(AgentName agent) throws AgentException {
+    if (agent.isFenceDevice()) {
+      return fenceAgents.metadataText(agent.type());
+    }
     Command.Limits limits = new Command.Limits(METADATA_TIMEOUT, Command.METADATA_BYTES);
     AgentResult result =
         run(new AgentCall(agent, agent.type(), "meta-data", ImmutableSortedMap.of(), limits, ""));
@@ -89,11 +105,7 @@ public final class AgentRunner {
               OcfExitCode.describe(result.exitCode()),
               result.reason()));
     }
-    try {
-      return AgentMetadata.parse(result.output().text());
-    } catch (XmlException e) {
-      throw new AgentException("the meta-data of " + agent + " is not understood", e);
-    }
+    return result.output().text();
   }
 
   /**

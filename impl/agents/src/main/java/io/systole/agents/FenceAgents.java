@@ -5,6 +5,8 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ImmutableSortedSet;
 import io.systole.kernel.AgentName;
+import io.systole.xml.Element;
+import io.systole.xml.Xml;
 import io.systole.xml.XmlException;
 import java.io.IOException;
 import java.nio.file.DirectoryIteratorException;
@@ -119,6 +121,27 @@ public final class FenceAgents {
     } catch (IOException | XmlException e) {
       throw new AgentException("the metadata of " + agent + " is not understood", e);
     }
+  }
+
+  /**
+   * The metadata for whoever configures a device: what the fencer gives is not required of them.
+   */
+  String metadataText(String agent) throws AgentException {
+    String text =
+        askForMetadata(agent, find(agent).orElseThrow(() -> new AgentException(missing(agent))));
+    try {
+      return Xml.write(withOptionalTarget(Xml.parse(AgentMetadata.withoutDocumentType(text))))
+          + "\n";
+    } catch (XmlException e) {
+      throw new AgentException("the metadata of " + agent + " is not understood", e);
+    }
+  }
+
+  private static Element withOptionalTarget(Element element) {
+    return element.is("parameter") && element.attribute("name", "").matches("action|plug|port")
+        ? element.with("required", "0")
+        : element.withChildren(
+            element.children().stream().map(FenceAgents::withOptionalTarget).toList());
   }
 
   /** Starts what is asked and returns at once; see {@link AgentRun#result}. */

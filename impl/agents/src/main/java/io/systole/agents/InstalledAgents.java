@@ -7,6 +7,7 @@ import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 
 /** What resources can be made of on this node. */
 public final class InstalledAgents {
@@ -41,21 +42,40 @@ public final class InstalledAgents {
     };
   }
 
+  /**
+   * The providers of OCF agents.
+   *
+   * @param type that they have; empty for any
+   */
+  public ImmutableSortedSet<String> providers(String type) {
+    return names(
+        providerFolders()
+            .filter(folder ->
+                agents(folder).anyMatch(agent -> type.isEmpty() || agent.endsWith(type))));
+  }
+
   private ImmutableSortedSet<String> ocf(String provider) {
-    ImmutableSortedSet.Builder<String> types = ImmutableSortedSet.naturalOrder();
-    ImmutableList.Builder<Path> folders = ImmutableList.builder();
-    folders.add(settings.own().resolve("ocf"));
-    settings.ocfRoots().forEach(root -> folders.add(root.resolve("resource.d")));
-    for (Path folder : folders.build()) {
-      for (Path found : entries(folder)) {
-        if (provider.isEmpty() || found.endsWith(provider)) {
-          entries(found).stream()
-              .filter(agent -> Files.isRegularFile(agent) && Files.isExecutable(agent))
-              .forEach(agent -> types.add(String.valueOf(agent.getFileName())));
-        }
-      }
-    }
-    return types.build();
+    return names(
+        providerFolders()
+            .filter(folder -> provider.isEmpty() || folder.endsWith(provider))
+            .flatMap(InstalledAgents::agents));
+  }
+
+  private Stream<Path> providerFolders() {
+    return Stream.concat(
+            Stream.of(settings.own().resolve("ocf")),
+            settings.ocfRoots().stream().map(root -> root.resolve("resource.d")))
+        .flatMap(folder -> entries(folder).stream());
+  }
+
+  private static Stream<Path> agents(Path folder) {
+    return entries(folder).stream()
+        .filter(agent -> Files.isRegularFile(agent) && Files.isExecutable(agent));
+  }
+
+  private static ImmutableSortedSet<String> names(Stream<Path> files) {
+    return ImmutableSortedSet.copyOf(
+        files.map(file -> String.valueOf(file.getFileName())).toList());
   }
 
   /** A folder that is not there has nothing in it. Hidden files are no agents. */
