@@ -1,6 +1,7 @@
 package io.systole.daemons.executor;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSortedSet;
 import io.systole.agents.AgentResult;
 import io.systole.agents.AgentRunner;
 import io.systole.agents.CommandRunner;
@@ -12,7 +13,6 @@ import io.systole.daemons.runtime.NodeAgents;
 import io.systole.daemons.runtime.Role;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.daemons.runtime.RoleException;
-import io.systole.daemons.runtime.Secrets;
 import io.systole.daemons.runtime.Subscribers;
 import io.systole.ipc.IpcError;
 import io.systole.ipc.IpcRequest;
@@ -95,10 +95,10 @@ public final class ExecutorRole implements Role {
     Operations operations =
         new Operations(
             new AgentRunner(NodeAgents.settings(context), new CommandRunner(groups)),
-            Secrets.of(context.configuration()),
+            context,
             open,
-            (callId, result, started) ->
-                context.loop().post("end of call", () -> ended(callId, result, started)));
+            (callId, result, started, restart) ->
+                context.loop().post("end of call", () -> ended(callId, result, started, restart)));
     killLeftovers(groups, open, state);
     parts =
         Optional.of(
@@ -228,7 +228,11 @@ public final class ExecutorRole implements Role {
     }
   }
 
-  private void ended(long callId, AgentResult result, long startedMillis) {
+  private void ended(
+      long callId,
+      AgentResult result,
+      long startedMillis,
+      Optional<ImmutableSortedSet<String>> restartParameters) {
     if (parts.isEmpty()) {
       return;
     }
@@ -245,7 +249,8 @@ public final class ExecutorRole implements Role {
         decide(
             new ExecutorEvent.Ended(
                 callId,
-                new Outcome(result.exitCode(), result.status().code(), result.reason()),
+                new Outcome(
+                    result.exitCode(), result.status().code(), result.reason(), restartParameters),
                 startedMillis,
                 result.took().toMillis()),
             new Cause.Local("result"));

@@ -1,12 +1,15 @@
 package io.systole.daemons.executor;
 
+import com.google.common.collect.ImmutableSortedSet;
 import io.systole.agents.AgentCall;
+import io.systole.agents.AgentMetadata;
 import io.systole.agents.AgentResult;
 import io.systole.agents.AgentRun;
 import io.systole.agents.AgentRunner;
 import io.systole.agents.Command;
 import io.systole.agents.OcfExitCode;
 import io.systole.agents.OperationStatus;
+import io.systole.daemons.runtime.RoleContext;
 import io.systole.daemons.runtime.Secrets;
 import io.systole.protocol.executor.Call;
 import io.systole.protocol.executor.OperationOrder;
@@ -15,11 +18,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 
 /** The agents that run. For the executor's event loop alone. */
 final class Operations {
 
   private final AgentRunner agents;
+  private final AgentDescriptions descriptions;
   private final Secrets secrets;
   private final OpenCalls open;
   private final Listener listener;
@@ -28,12 +34,21 @@ final class Operations {
   /** Hears of ends, on any thread. */
   @FunctionalInterface
   interface Listener {
-    void ended(long callId, AgentResult result, long startedMillis);
+    void ended(
+        long callId,
+        AgentResult result,
+        long startedMillis,
+        Optional<ImmutableSortedSet<String>> restartParameters);
+
+    default void ended(long callId, AgentResult result, long startedMillis) {
+      ended(callId, result, startedMillis, Optional.empty());
+    }
   }
 
-  Operations(AgentRunner agents, Secrets secrets, OpenCalls open, Listener listener) {
+  Operations(AgentRunner agents, RoleContext context, OpenCalls open, Listener listener) {
     this.agents = agents;
-    this.secrets = secrets;
+    this.descriptions = new AgentDescriptions(agents, context.log());
+    this.secrets = Secrets.of(context.configuration());
     this.open = open;
     this.listener = listener;
   }
@@ -82,9 +97,28 @@ final class Operations {
         return;
       }
     }
-    AgentRun run = agents.start(agentCall);
-    running.put(call.id(), run);
-    var _ = run.result().thenAccept(result -> listener.ended(call.id(), result, started));
+    CompletableFuture<Optional<AgentMetadata>> described = descriptions.of(call.order());
+    CompletableFuture<AgentResult> result;
+    if (call.operation().name().equals("reload-agent")) {
+      result = described.thenCompose(known -> agents.start(reload(agentCall, known)).result());
+    } else {
+      AgentRun run = agents.start(agentCall);
+      running.put(call.id(), run);
+      result = run.result();
+    }
+    var _ =
+        result.thenAcceptBoth(
+            described,
+            (ended, known) ->
+                listener.ended(
+                    call.id(), ended, started, known.flatMap(AgentMetadata::restartParameters)));
+  }
+
+  /** Older agents have another name for it. */
+  private static AgentCall reload(AgentCall call, Optional<AgentMetadata> known) {
+    String action = known.flatMap(AgentMetadata::reloadAction).orElse(call.action());
+    return new AgentCall(
+        call.agent(), call.resource(), action, call.parameters(), call.limits(), call.mark());
   }
 
   private static AgentResult untracked(String why) {

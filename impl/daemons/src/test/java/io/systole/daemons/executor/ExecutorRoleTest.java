@@ -3,6 +3,7 @@ package io.systole.daemons.executor;
 import static io.systole.daemons.executor.ExecutorNode.execute;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -228,6 +229,22 @@ final class ExecutorRoleTest {
       node.order(node.order("soon", "start", 0, "CRM_meta_start_delay", "300"));
       assertEquals("soon_start_0 0:0", node.next());
       assertEquals(ImmutableList.of("node1 soon start", "node1 soon started"), node.noted());
+    }
+  }
+
+  @Test
+  void aReloadStandsForTheStartAndKeepsTheDigestOfWhatNeedsARestart() throws Exception {
+    try (ExecutorNode node = ExecutorNode.start(folder)) {
+      node.order(node.order("a", "start", 0));
+      assertEquals("a_start_0 0:0", node.next());
+      Element started = operations(node).findFirst().orElseThrow();
+      node.order(node.order("a", "reload-agent", 0, "op_sleep", "1"));
+      assertEquals("a_start_0 0:0", node.next());
+      node.crash();
+      Element reloaded = operations(node).findFirst().orElseThrow();
+      assertEquals(" state ", reloaded.attribute("op-force-restart", ""));
+      assertEquals(started.attribute("op-restart-digest"), reloaded.attribute("op-restart-digest"));
+      assertNotEquals(started.attribute("op-digest"), reloaded.attribute("op-digest"));
     }
   }
 }

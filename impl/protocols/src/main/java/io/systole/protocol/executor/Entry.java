@@ -49,4 +49,24 @@ public record Entry(long callId, OperationOrder order, Outcome outcome, Times ti
   boolean isFailure() {
     return outcome.isFailure(order.key());
   }
+
+  boolean showsPromoted() {
+    return order.operation().name().equals("promote")
+        || outcome.rcCode() == Outcome.RC_PROMOTED
+        || outcome.rcCode() == Outcome.RC_DEGRADED_PROMOTED;
+  }
+
+  /** The same result, of another operation. */
+  Entry as(String operation) {
+    return new Entry(
+        callId,
+        new OperationOrder(
+            order.key(),
+            order.resource(),
+            order.agent(),
+            OperationKey.once(operation),
+            order.parameters()),
+        outcome,
+        times);
+  }
 }

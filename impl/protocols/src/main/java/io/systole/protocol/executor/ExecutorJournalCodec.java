@@ -234,21 +234,23 @@ public final class ExecutorJournalCodec {
   private static final NodeName NOBODY = new NodeName("-");
 
   private static Element outcome(Outcome outcome) {
-    return Element.of(
-        "outcome",
-        "rc",
-        Integer.toString(outcome.rcCode()),
-        "status",
-        Integer.toString(outcome.opStatus()),
-        "reason",
-        outcome.exitReason());
+    return Element.builder("outcome")
+        .attribute("rc", outcome.rcCode())
+        .attribute("status", outcome.opStatus())
+        .attribute("reason", outcome.exitReason())
+        .attribute("restart", outcome.restartParameters().map(names -> String.join(" ", names)))
+        .build();
   }
 
   private static Outcome outcome(Element element) throws XmlException {
     return new Outcome(
         Math.toIntExact(number(element, "rc")),
         Math.toIntExact(number(element, "status")),
-        element.attribute("reason", ""));
+        element.attribute("reason", ""),
+        element
+            .attribute("restart")
+            .map(names ->
+                ImmutableSortedSet.copyOf(Splitter.on(' ').omitEmptyStrings().split(names))));
   }
 
   private static Element call(String name, Call call) {

@@ -151,7 +151,7 @@ public final class ExecutorMachine
       endedRecurring(draft, resource.idle(), entry);
     } else {
       draft.put(resource.ended(entry));
-      draft.act(new Tell(entry));
+      draft.act(new Tell(resource.recorded(entry)));
     }
     return draft.step();
   }

@@ -1,6 +1,7 @@
 package io.systole.protocol.executor;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Maps;
 import io.systole.kernel.AgentName;
 import io.systole.kernel.NodeName;
 import io.systole.xml.Element;
@@ -100,7 +101,10 @@ public final class LrmHistory {
   private static ImmutableList<Element> operations(ManagedResource resource, NodeName node) {
     History shown = resource.history();
     for (Call call : ImmutableList.copyOf(pending(resource).iterator())) {
-      shown = shown.with(underWay(call));
+      // A pending reload would hide that the resource runs.
+      if (!call.operation().isReload()) {
+        shown = shown.with(underWay(call));
+      }
     }
     return operations(resource.id(), shown, node);
   }
@@ -153,6 +157,14 @@ public final class LrmHistory {
         operation.attribute(end, value);
       }
     }
+    outcome
+        .restartParameters()
+        .ifPresent(names ->
+            operation
+                .attribute("op-force-restart", " " + String.join(" ", names) + " ")
+                .attribute(
+                    "op-restart-digest",
+                    digest(Maps.filterKeys(order.parameters(), names::contains), false)));
     return operation.attribute("op-digest", digest(order)).build();
   }
 }

@@ -129,10 +129,17 @@ public record ManagedResource(
         operation.isStart() ? Optional.of(call.order()) : started);
   }
 
+  /** What the history has of a result. A reload takes the place of what led to the present role. */
+  Entry recorded(Entry entry) {
+    return entry.order().operation().isReload() && !entry.isFailure()
+        ? entry.as(history.last().filter(Entry::showsPromoted).isPresent() ? "promote" : "start")
+        : entry;
+  }
+
   /** Its running call has ended. */
   ManagedResource ended(Entry entry) {
     OperationKey operation = entry.order().operation();
-    ManagedResource ended = idle().with(history.with(entry));
+    ManagedResource ended = idle().with(history.with(recorded(entry)));
     boolean foundStopped =
         operation.isProbe() && entry.outcome().rcCode() == Outcome.RC_NOT_RUNNING;
     if (foundStopped || (operation.isStop() && !entry.isFailure())) {

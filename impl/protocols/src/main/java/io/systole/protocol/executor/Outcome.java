@@ -1,6 +1,8 @@
 package io.systole.protocol.executor;
 
+import com.google.common.collect.ImmutableSortedSet;
 import io.systole.cib.graph.TransitionKey;
+import java.util.Optional;
 
 /**
  * How an operation ended, in the numbers of the CIB.
@@ -8,8 +10,13 @@ import io.systole.cib.graph.TransitionKey;
  * @param rcCode what the agent said
  * @param opStatus whether it could say anything; 0 is that it could
  * @param exitReason in words, for the administrator, or empty
+ * @param restartParameters those that no reload can change; empty if no reload is known
  */
-public record Outcome(int rcCode, int opStatus, String exitReason) {
+public record Outcome(
+    int rcCode,
+    int opStatus,
+    String exitReason,
+    Optional<ImmutableSortedSet<String>> restartParameters) {
 
   /** {@link #opStatus} of an agent that ended by itself. */
   public static final int DONE = 0;
@@ -28,6 +35,9 @@ public record Outcome(int rcCode, int opStatus, String exitReason) {
 
   /** The exit status of a monitor that finds the resource stopped. */
   static final int RC_NOT_RUNNING = 7;
+
+  static final int RC_PROMOTED = 8;
+  static final int RC_DEGRADED_PROMOTED = 191;
 
   private static final int RC_ERROR = 1;
 
@@ -51,6 +61,10 @@ public record Outcome(int rcCode, int opStatus, String exitReason) {
   public Outcome {
     exitReason =
         exitReason.length() > MAX_REASON ? exitReason.substring(0, MAX_REASON) : exitReason;
+  }
+
+  public Outcome(int rcCode, int opStatus, String exitReason) {
+    this(rcCode, opStatus, exitReason, Optional.empty());
   }
 
   /** Whether it is not what was expected. */

@@ -1,0 +1,60 @@
+package io.systole.daemons.executor;
+
+import io.systole.agents.AgentException;
+import io.systole.agents.AgentMetadata;
+import io.systole.agents.AgentRunner;
+import io.systole.kernel.AgentName;
+import io.systole.protocol.executor.OperationKey;
+import io.systole.protocol.executor.OperationOrder;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.logging.Logger;
+
+/** The meta-data of OCF agents, which tell what a reload can change. For the event loop alone. */
+final class AgentDescriptions {
+
+  /** An agent may have been replaced since. */
+  private static final Duration FRESH = Duration.ofMinutes(10);
+
+  private final AgentRunner agents;
+  private final Logger log;
+  private final Map<AgentName, Asked> known = new HashMap<>();
+
+  private record Asked(long atNanos, CompletableFuture<Optional<AgentMetadata>> answer) {}
+
+  AgentDescriptions(AgentRunner agents, Logger log) {
+    this.agents = agents;
+    this.log = log;
+  }
+
+  /** Those that matter for the result of an order. Never completes exceptionally. */
+  CompletableFuture<Optional<AgentMetadata>> of(OperationOrder order) {
+    OperationKey operation = order.operation();
+    boolean matters = order.activates() || operation.isProbe() || operation.isReload();
+    if (!matters || !order.agent().standard().equals("ocf")) {
+      return CompletableFuture.completedFuture(Optional.empty());
+    }
+    long now = System.nanoTime();
+    known.values().removeIf(asked -> now - asked.atNanos() > FRESH.toNanos());
+    return known
+        .computeIfAbsent(
+            order.agent(),
+            agent ->
+                new Asked(
+                    now,
+                    CompletableFuture.supplyAsync(() -> read(agent), Thread::startVirtualThread)))
+        .answer();
+  }
+
+  private Optional<AgentMetadata> read(AgentName agent) {
+    try {
+      return Optional.of(agents.metadata(agent));
+    } catch (AgentException e) {
+      log.info(e.getMessage() + "; each change of a parameter restarts its resources");
+      return Optional.empty();
+    }
+  }
+}
