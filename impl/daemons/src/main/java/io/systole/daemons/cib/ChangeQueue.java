@@ -12,8 +12,12 @@ import io.systole.protocol.cib.CibRefusal;
 import io.systole.protocol.cib.CibState;
 import io.systole.xml.Element;
 import io.systole.xml.XmlLimits;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Supplier;
@@ -38,6 +42,11 @@ final class ChangeQueue {
 
   /** Of a configuration, which is held several times during a change. */
   private static final XmlLimits LARGEST = IpcLimits.MESSAGE;
+
+  /** The form of ctime(3), which monitoring reads. */
+  private static final DateTimeFormatter WRITTEN =
+      DateTimeFormatter.ofPattern("EEE MMM ppd HH:mm:ss uuuu", Locale.US)
+          .withZone(ZoneId.systemDefault());
 
   private final Supplier<CibState> replica;
   private final Proposer proposer;
@@ -149,6 +158,10 @@ final class ChangeQueue {
           && judged(cib, applied) instanceof EditResult.Refused invalid) {
         proposer.answer(what.request(), invalid);
         return;
+      }
+      if (result instanceof EditResult.Applied applied
+          && applied.kind() == EditResult.Kind.CONFIGURATION) {
+        change = change.dated(cib, WRITTEN.format(Instant.now()));
       }
       change = change.boundTo(cib.version().ofConfiguration());
     }

@@ -1,6 +1,8 @@
 package io.systole.daemons.controller;
 
 import com.google.common.collect.ImmutableSortedMap;
+import io.systole.cib.options.ClusterOption;
+import io.systole.daemons.runtime.Builds;
 import io.systole.daemons.runtime.EventLoop;
 import io.systole.daemons.runtime.MachineShell;
 import io.systole.daemons.runtime.NodeConfiguration;
@@ -28,6 +30,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.TreeMap;
 
@@ -72,7 +75,8 @@ final class ControllerShell implements AutoCloseable {
                 .supervision()
                 .watchdog()
                 .map(NodeConfiguration.Watchdog::timeout)
-                .orElse(Duration.ZERO));
+                .orElse(Duration.ZERO),
+            facts(context));
     this.machine =
         MachineShell.open(
             context,
@@ -245,5 +249,16 @@ final class ControllerShell implements AutoCloseable {
     groups.close();
     leaving.forEach(request -> request.reply(Element.of("left")));
     leaving.clear();
+  }
+
+  private static ImmutableSortedMap<ClusterOption, String> facts(RoleContext context) {
+    NodeConfiguration node = context.configuration();
+    return ImmutableSortedMap.of(
+        ClusterOption.CLUSTER_NAME,
+        node.cluster(),
+        ClusterOption.CLUSTER_INFRASTRUCTURE,
+        node.engine().type().name().toLowerCase(Locale.ROOT),
+        ClusterOption.DC_VERSION,
+        Builds.brief(context.build()));
   }
 }

@@ -77,7 +77,9 @@ public final class MessagingClient implements ClusterEngine {
       try {
         return IpcClient.connect(options, new Incoming());
       } catch (IpcException e) {
-        boolean absent = e.kind() == IpcException.Kind.ABSENT;
+        // On a busy machine the socket is there long before the engine answers.
+        boolean absent =
+            e.kind() == IpcException.Kind.ABSENT || e.kind() == IpcException.Kind.TIMED_OUT;
         if (!absent || System.nanoTime() - end > 0) {
           throw new EngineException(
               "the engine of node " + self + " is not there: " + e.getMessage(), e);

@@ -50,4 +50,9 @@ public final class Builds {
       return "unreadable: " + e.getClass().getSimpleName();
     }
   }
+
+  /** A build for people: the beginning of its digest tells it from others. */
+  public static String brief(String build) {
+    return build.replaceFirst("(-\\p{XDigit}{8})\\p{XDigit}+$", "$1");
+  }
 }

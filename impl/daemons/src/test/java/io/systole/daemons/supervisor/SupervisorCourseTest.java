@@ -100,6 +100,7 @@ class SupervisorCourseTest {
           case LAUNCHING -> step(new SupervisorEvent.Launched(name, ++lastPid, now));
           case STARTING, RUNNING ->
               step(new SupervisorEvent.Ponged(name, role.pid(), state.build(), now));
+          case FINISHING -> step(new SupervisorEvent.Finished(name, role.pid(), now));
           case KILLED, STOPPING ->
               step(
                   new SupervisorEvent.Exited(

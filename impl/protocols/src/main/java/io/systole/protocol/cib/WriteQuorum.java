@@ -3,7 +3,7 @@ package io.systole.protocol.cib;
 import io.systole.kernel.View;
 
 /** How many copies a configuration needs. */
-final class WriteQuorum {
+public final class WriteQuorum {
 
   private WriteQuorum() {}
 
@@ -14,7 +14,7 @@ final class WriteQuorum {
    *
    * <p>Spec: {@code CibNode!Needed}.
    */
-  static int needed(View view) {
+  public static int needed(View view) {
     return Math.max(view.quorum(), view.nodes().size() / 2 + 1);
   }
 }

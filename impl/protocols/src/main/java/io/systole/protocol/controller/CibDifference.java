@@ -13,12 +13,14 @@ import java.util.TreeMap;
  * What is different in a newer CIB, as far as it matters to a DC.
  *
  * @param configuration whether the configuration is another
+ * @param tickets whether the state of a ticket is another
  * @param attributes nodes whose transient attributes are others
  * @param forgotten nodes of whose history something is gone
  * @param results entries of histories that are new or other than they were
  */
 record CibDifference(
     boolean configuration,
+    boolean tickets,
     ImmutableSortedSet<NodeName> attributes,
     ImmutableSortedSet<NodeName> forgotten,
     ImmutableList<SeenResult> results) {
@@ -56,6 +58,7 @@ record CibDifference(
     }
     return new CibDifference(
         !before.configurationDigest().equals(after.configurationDigest()),
+        !before.status().children("tickets").equals(after.status().children("tickets")),
         attributes.build(),
         forgotten.build(),
         results.build());

@@ -199,6 +199,7 @@ public final class Controller
   private static void attributesTold(StepContext step, ControllerEvent.AttributesTold told) {
     TransientAttributesWriter.told(step, told.values());
     WatchdogFencing.announce(step);
+    NodeShutdown.withdraw(step, told);
   }
 
   private static void fencingHeard(StepContext step, ControllerEvent.FencingHeard heard) {

@@ -1,6 +1,7 @@
 package io.systole.protocol.controller;
 
 import com.google.common.collect.ImmutableSortedMap;
+import io.systole.cib.options.ClusterOption;
 import io.systole.kernel.NodeName;
 import java.time.Duration;
 
@@ -10,15 +11,26 @@ import java.time.Duration;
  * @param nodes all nodes that the cluster is configured to have, with their ids
  * @param uuid names this run of the controller in transition keys
  * @param watchdogTimeout after which this node's watchdog resets it; zero if it has none
+ * @param facts the options that the cluster sets itself, such as {@code dc-version}
  */
 public record ControllerConstants(
     NodeName self,
     ImmutableSortedMap<NodeName, String> nodes,
     String uuid,
-    Duration watchdogTimeout) {
+    Duration watchdogTimeout,
+    ImmutableSortedMap<ClusterOption, String> facts) {
 
   /** The version of the controllers' messages that this program speaks. */
   public static final int MESSAGE_VERSION = 1;
+
+  /** A node that sets no options. */
+  public ControllerConstants(
+      NodeName self,
+      ImmutableSortedMap<NodeName, String> nodes,
+      String uuid,
+      Duration watchdogTimeout) {
+    this(self, nodes, uuid, watchdogTimeout, ImmutableSortedMap.of());
+  }
 
   /** A node without a watchdog. */
   public ControllerConstants(

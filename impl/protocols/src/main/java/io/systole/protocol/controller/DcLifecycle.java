@@ -1,11 +1,15 @@
 package io.systole.protocol.controller;
 
+import static com.google.common.collect.ImmutableList.toImmutableList;
+
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.collect.Sets;
 import io.systole.cib.Cib;
 import io.systole.cib.CibEdit;
+import io.systole.cib.CibSection;
 import io.systole.cib.NodeState;
+import io.systole.cib.options.ClusterOption;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.View;
 import io.systole.protocol.controller.ProposalQueue.Purpose;
@@ -17,20 +21,46 @@ import java.util.Optional;
 /** The beginning and the end of a node's time as the DC of a complete round. */
 final class DcLifecycle {
 
+  private static final String BOOTSTRAP = "cib-bootstrap-options";
+
   private DcLifecycle() {}
 
   /** What a cluster has in its options from the beginning, as Pacemaker's tools expect. */
   static Element haveWatchdog(boolean any) {
-    return Element.of("cluster_property_set", "id", "cib-bootstrap-options")
+    return inSet(BOOTSTRAP, ClusterOption.HAVE_WATCHDOG, Boolean.toString(any));
+  }
+
+  /** Where the cluster's own options go. No set is added while one without a rule exists. */
+  private static String ownSet(Cib cib) {
+    ImmutableList<String> sets =
+        cib.section(CibSection.CRM_CONFIG).children("cluster_property_set").stream()
+            .filter(set -> set.has("id") && set.children("rule").isEmpty())
+            .map(Element::id)
+            .collect(toImmutableList());
+    return sets.isEmpty() || sets.contains(BOOTSTRAP) ? BOOTSTRAP : sets.getFirst();
+  }
+
+  private static Element inSet(String set, ClusterOption option, String value) {
+    return Element.of("cluster_property_set", "id", set)
         .plus(
             Element.of(
-                "nvpair",
-                "id",
-                "cib-bootstrap-options-have-watchdog",
-                "name",
-                "have-watchdog",
-                "value",
-                Boolean.toString(any)));
+                "nvpair", "id", set + "-" + option.word(), "name", option.word(), "value", value));
+  }
+
+  /** The edit that makes an option true. A name that the cluster has is the administrator's. */
+  private static Optional<CibEdit> fact(Cib cib, ClusterOption option, String value) {
+    Optional<Element> pair =
+        cib.section(CibSection.CRM_CONFIG)
+            .descendants()
+            .filter(
+                element -> element.has("id") && element.attribute("name", "").equals(option.word()))
+            .findFirst();
+    if (pair.isEmpty()) {
+      return Optional.of(new CibEdit.Modify("crm_config", inSet(ownSet(cib), option, value), true));
+    }
+    return pair.filter(old ->
+            option != ClusterOption.CLUSTER_NAME && !old.attribute("value", "").equals(value))
+        .map(old -> new CibEdit.Modify("crm_config", old.with("value", value), true));
   }
 
   /** This node decides nothing any more, at once. */
@@ -163,6 +193,9 @@ final class DcLifecycle {
         .isEmpty()) {
       edits.add(new CibEdit.Modify("crm_config", haveWatchdog(false), true));
     }
+    step.constants()
+        .facts()
+        .forEach((option, value) -> fact(cib, option, value).ifPresent(edits::add));
     return edits.build();
   }
 

@@ -6,6 +6,7 @@ import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.View;
 import io.systole.kernel.ViewId;
+import io.systole.protocol.cib.WriteQuorum;
 import io.systole.protocol.join.HeldCib;
 import io.systole.protocol.join.JoinEvent;
 import io.systole.protocol.join.JoinMessage;
@@ -46,7 +47,7 @@ public final class LeadershipRules {
   private static boolean mayLead(
       ImmutableSortedSet<NodeName> all, View view, ControllerState state) {
     if (!view.quorate() || isMajority(all, view)) {
-      return view.quorate();
+      return view.quorate() && !isDeserted(view, state);
     }
     Optional<ViewId> replicas = state.join().held().map(HeldCib::replicas);
     return all.size() == 2
@@ -66,6 +67,21 @@ public final class LeadershipRules {
       LeadershipHistory standing, boolean fenced, Optional<ViewId> replicas) {
     boolean ledHere = replicas.isPresent() && standing.ledIn().equals(replicas);
     return (standing.inStep() && fenced) || ledHere;
+  }
+
+  /**
+   * Whether so many nodes have stopped their daemons, and not their engine, that too few replicas
+   * are left for a term. A round that asked for one would never end, and the last node could not
+   * stop.
+   */
+  private static boolean isDeserted(View view, ControllerState state) {
+    long left =
+        view.nodes().stream()
+            .filter(node ->
+                view.members().contains(node)
+                    || !NodeStates.isExpectedDown(state.daemons().cib(), node))
+            .count();
+    return left < view.nodes().size() && left < WriteQuorum.needed(view);
   }
 
   private static boolean isMajority(ImmutableSortedSet<NodeName> all, View view) {

@@ -1,6 +1,7 @@
 package io.systole.protocol.controller;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSortedMap;
 import io.systole.kernel.NodeName;
 import io.systole.protocol.controller.ProposalQueue.Purpose;
 import io.systole.protocol.election.ElectionPhase;
@@ -39,6 +40,16 @@ final class NodeShutdown {
       step.emit(
           new ControllerEffect.UpdateAttribute(
               step.self(), ATTRIBUTE, Optional.of(Long.toString(since.getAsLong()))));
+    }
+  }
+
+  /** A node that is back before a DC has noticed its absence would be told to leave again. */
+  static void withdraw(StepContext step, ControllerEvent.AttributesTold told) {
+    if (step.state().orders().leavingSince().isEmpty()
+        && told.values()
+            .getOrDefault(step.self(), ImmutableSortedMap.of())
+            .containsKey(ATTRIBUTE)) {
+      step.emit(new ControllerEffect.UpdateAttribute(step.self(), ATTRIBUTE, Optional.empty()));
     }
   }
 

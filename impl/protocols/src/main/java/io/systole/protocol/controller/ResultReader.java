@@ -34,6 +34,9 @@ final class ResultReader {
     if (difference.configuration()) {
       SchedulerRequests.want(step, "the configuration was changed");
     }
+    if (difference.tickets()) {
+      SchedulerRequests.want(step, "a ticket was changed");
+    }
     for (NodeName node : difference.attributes()) {
       if (!isFenced(step, node)) {
         SchedulerRequests.want(step, "the attributes of " + node + " were changed");

@@ -13,6 +13,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSortedMap;
 import io.systole.cib.CibEdit;
 import io.systole.cib.CibEdits;
 import io.systole.cib.EditResult;
@@ -355,5 +356,33 @@ class ControllerTest {
     cluster.happen(
         2, new ControllerEvent.Executed(notify.key(), 3, Element.of("lrm_resource", "id", "web")));
     assertTrue(cluster.story.contains("n2 executes web_start_0"), cluster.story::toString);
+  }
+
+  @Test
+  void aNodeThatIsBackAtOnceDoesNotLeaveAgain() {
+    TestCluster cluster = running();
+    cluster.happen(2, new ControllerEvent.LeaveRequested(4711));
+    assertTrue(cluster.cib.root().toString().contains("shutdown"));
+    cluster.restartInPlace(2, 2);
+    // The test cluster drops what is under way at a new view, so the attribute manager answers now.
+    cluster.happen(
+        2,
+        new ControllerEvent.AttributesTold(
+            ImmutableSortedMap.of(TestCluster.node(2), ImmutableSortedMap.of("shutdown", "4711"))));
+    assertFalse(cluster.cib.root().toString().contains("shutdown"));
+  }
+
+  @Test
+  void theLastNodeAsksForNoTermWhileOnlyTheEnginesOfTheOthersRun() {
+    TestCluster cluster = running();
+    for (int node = 3; node > 1; node--) {
+      assertEquals(Optional.empty(), cluster.at(1).state().standing().forPart());
+      change(
+          cluster,
+          "status",
+          Element.of("node_state", "id", Integer.toString(node), "expected", "down"));
+      cluster.killController(node);
+    }
+    assertTrue(cluster.at(1).state().standing().forPart().isPresent());
   }
 }

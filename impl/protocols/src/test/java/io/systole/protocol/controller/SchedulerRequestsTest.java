@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.xml.Element;
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -78,5 +79,21 @@ class SchedulerRequestsTest {
     TestCluster.Node node = cluster.at(3);
     cluster.finish(node, (ControllerEffect.Execute) node.heldBack.removeFirst(), 0);
     cluster.run();
+  }
+
+  @Test
+  void aTicketIsActedOnAtOnce() {
+    TestCluster cluster = new TestCluster(3).start(1, 2, 3);
+    AtomicInteger asked = new AtomicInteger();
+    cluster.scheduler =
+        cib -> {
+          asked.incrementAndGet();
+          return graph();
+        };
+    ControllerTest.change(
+        cluster,
+        "status",
+        Element.of("tickets").plus(Element.of("ticket_state", "id", "t", "granted", "true")));
+    assertEquals(1, asked.get());
   }
 }
