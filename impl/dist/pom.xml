@@ -72,6 +72,13 @@
             </goals>
             <configuration>
               <target>
+                <java classname="io.systole.tools.pacemaker.FrontEndFiles" fork="true" failonerror="true">
+                  <jvmarg value="-XX:TieredStopAtLevel=1"/>
+                  <classpath>
+                    <fileset dir="${project.build.directory}/systole/lib" includes="*.jar"/>
+                  </classpath>
+                  <arg value="${project.build.directory}/systole/rootfs"/>
+                </java>
                 <delete file="${project.build.directory}/systole/build-id"/>
                 <checksum algorithm="SHA-256" totalproperty="image.digest">
                   <fileset dir="${project.build.directory}/systole"/>

@@ -75,6 +75,10 @@ heap_of() {
 
 # Runs a command line tool: $1 is its main class.
 run_tool() {
+  # In the C locale the JVM would lose all letters outside ASCII, in arguments, file names and output.
+  case ${LC_ALL:-${LC_CTYPE:-${LANG:-C}}} in
+    C | POSIX | *[Uu][Tt][Ff]*8) export LC_ALL=C.UTF-8 ;; # another UTF-8 locale may not be installed
+  esac
   if [ -r "$archive/tools.aot" ]; then
     common_options="$common_options -XX:AOTCache=$archive/tools.aot -Xlog:disable"
   fi

@@ -79,6 +79,24 @@ public final class PrivateFiles {
     }
   }
 
+  /**
+   * Writes a document into the very file that is there, for a caller who holds it open. The file
+   * grows by white space first, so that a full disk leaves the old document.
+   */
+  public static void overwrite(Path file, String document) throws IOException {
+    byte[] bytes = document.getBytes(StandardCharsets.UTF_8);
+    try (FileChannel channel = open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+      OutputStream out = Channels.newOutputStream(channel.position(channel.size()));
+      out.write(
+          " "
+              .repeat((int) Math.max(0, bytes.length - channel.size()))
+              .getBytes(StandardCharsets.UTF_8));
+      channel.position(0);
+      out.write(bytes);
+      channel.truncate(bytes.length);
+    }
+  }
+
   /** Makes or replaces a file in one step, so that a reader sees all or nothing. */
   public static void replace(Path file, String text) throws IOException {
     replace(file, text, false);

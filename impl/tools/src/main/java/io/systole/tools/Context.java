@@ -1,14 +1,18 @@
 package io.systole.tools;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.agents.AgentSettings;
 import io.systole.daemons.runtime.ConfigurationException;
+import io.systole.daemons.runtime.NodeAgents;
 import io.systole.daemons.runtime.NodeConfiguration;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Option;
@@ -98,6 +102,13 @@ public final class Context implements AutoCloseable {
           Objects.requireNonNullElse(e.getMessage(), "the configuration is wrong"),
           "Name the file with --config or the variable SYSTOLE_CONFIG.");
     }
+  }
+
+  /** Where agents are: as the node is configured, or in the usual places if this is no node. */
+  public AgentSettings agents() throws ToolException {
+    return Files.exists(file)
+        ? NodeAgents.settings(configuration(), Optional.of(Image.home()))
+        : AgentSettings.standard(Image.home().resolve("agents"));
   }
 
   /** This node's daemons. */

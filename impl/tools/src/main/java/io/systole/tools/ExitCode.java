@@ -1,5 +1,7 @@
 package io.systole.tools;
 
+import java.util.Arrays;
+
 /** The exit statuses of Pacemaker's tools, so that scripts keep working. */
 public enum ExitCode {
   /** All went well. */
@@ -8,8 +10,20 @@ public enum ExitCode {
   ERROR(1),
   /** A value that was given is wrong. */
   INVALID_PARAMETER(2),
+  /** An agent has no such action. */
+  UNIMPLEMENTED(3),
   /** Whoever asks may not. */
   NOT_ALLOWED(4),
+  /** An agent, or what it needs, is missing. */
+  NOT_INSTALLED(5),
+  /** An agent refuses its parameters. */
+  NOT_CONFIGURED(6),
+  /** An agent finds its resource stopped. */
+  NOT_RUNNING(7),
+  /** An agent finds its resource promoted. */
+  PROMOTED(8),
+  /** An agent finds its resource promoted and failed. */
+  FAILED_PROMOTED(9),
   /** The command line was wrong. */
   USAGE(64),
   /** The input was wrong. */
@@ -36,6 +50,8 @@ public enum ExitCode {
   UNSAFE(107),
   /** What is to be made is there. */
   EXISTS(108),
+  /** Several things are meant where one has to be. */
+  MULTIPLE(109),
   /** What is asked about is over. */
   EXPIRED(110),
   /** What is asked about is still to come. */
@@ -43,12 +59,21 @@ public enum ExitCode {
   /** What is asked about is not so. */
   UNSATISFIED(113),
   /** It took too long. */
-  TIMEOUT(124);
+  TIMEOUT(124),
+  /** An agent finds that its resource may fail soon. */
+  DEGRADED(190),
+  /** The same for a promoted one. */
+  DEGRADED_PROMOTED(191);
 
   private final int status;
 
   ExitCode(int status) {
     this.status = status;
+  }
+
+  /** The code of that status; {@link #ERROR} if there is none. */
+  public static ExitCode of(int status) {
+    return Arrays.stream(values()).filter(code -> code.status == status).findFirst().orElse(ERROR);
   }
 
   public int status() {

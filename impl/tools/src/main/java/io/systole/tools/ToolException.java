@@ -7,18 +7,42 @@ public final class ToolException extends Exception {
 
   private final ExitCode code;
   private final String remedy;
+  private final boolean terse;
 
   /**
    * @param remedy what the administrator can do, or the empty string
    */
   public ToolException(ExitCode code, String problem, String remedy) {
+    this(code, problem, remedy, false);
+  }
+
+  private ToolException(ExitCode code, String problem, String remedy, boolean terse) {
     super(problem);
+    this.terse = terse;
     this.code = code;
     this.remedy = remedy;
   }
 
   public static ToolException usage(String problem, String remedy) {
     return new ToolException(ExitCode.USAGE, problem, remedy);
+  }
+
+  /**
+   * A failure whose words scripts compare with Pacemaker's.
+   *
+   * @param detail shown only on a terminal, or with {@code --verbose}
+   */
+  public static ToolException terse(ExitCode code, String words, String detail) {
+    return new ToolException(code, words, detail, true);
+  }
+
+  /** This failure in Pacemaker's words, with ours as the detail. */
+  public ToolException inWords(String words) {
+    return terse(code, words, (getMessage() + "\n  " + remedy).strip());
+  }
+
+  public boolean isTerse() {
+    return terse;
   }
 
   public ExitCode code() {

@@ -1,10 +1,10 @@
 package io.systole.tools.cib;
 
-import io.systole.tools.ClusterClient;
 import io.systole.tools.Context;
 import io.systole.tools.ToolException;
 import io.systole.xml.Element;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.Optional;
 
 /** The CIB that a command of Pacemaker works on: the cluster's, or one in a file. */
@@ -13,6 +13,9 @@ public interface CibAccess {
   /** Names a file to work on instead of the cluster's CIB, as in all of Pacemaker's commands. */
   String FILE_VARIABLE = "CIB_file";
 
+  /** Names the user whose rights count. Only who has all rights may name another. */
+  String USER_VARIABLE = "CIB_user";
+
   /** Answers {@code <query>}. */
   Element query(Element query) throws ToolException;
 
@@ -20,7 +23,14 @@ public interface CibAccess {
   Element change(Element change) throws ToolException;
 
   /** Gives a node an attribute that it loses when it leaves, or takes it away. */
-  void setTransient(String node, String name, Optional<String> value) throws ToolException;
+  default void setTransient(String node, String name, Optional<String> value) throws ToolException {
+    edit(CibFragments.transientAttribute(query(""), node, name, value));
+  }
+
+  /** Makes edits, all or none. */
+  default void edit(Element... edits) throws ToolException {
+    Element _ = change(Element.of("change").withChildren(Arrays.asList(edits)));
+  }
 
   /** The CIB, or a section of it where {@code section} is not empty. */
   default Element query(String section) throws ToolException {
@@ -31,14 +41,14 @@ public interface CibAccess {
   static CibAccess of(Context context) throws ToolException {
     Optional<ShadowCopy> shadow = ShadowCopy.active(context);
     if (shadow.isPresent()) {
-      return new FileCib(shadow.get().file());
+      return new FileCib(shadow.get().file(), context.environment(USER_VARIABLE));
     }
     return ofCluster(context);
   }
 
   /** The CIB in a file, or on standard input where the file is {@code -}. */
   static CibAccess ofFile(String file) {
-    return new FileCib(Path.of(file));
+    return new FileCib(Path.of(file), "");
   }
 
   /** Whether the environment names a shadow copy or a file, and not the cluster. */
@@ -50,32 +60,9 @@ public interface CibAccess {
   static CibAccess ofCluster(Context context) throws ToolException {
     String file = context.environment(FILE_VARIABLE);
     if (file.equals("-")) {
-      return new PipedCib(System.in);
+      return new PipedCib();
     }
-    if (!file.isEmpty()) {
-      return ofFile(file);
-    }
-    ClusterClient cluster = context.cluster();
-    return new CibAccess() {
-      @Override
-      public Element query(Element query) throws ToolException {
-        return cluster.query(query);
-      }
-
-      @Override
-      public Element change(Element change) throws ToolException {
-        return cluster.change(change);
-      }
-
-      @Override
-      public void setTransient(String node, String name, Optional<String> value)
-          throws ToolException {
-        if (value.isPresent()) {
-          cluster.setAttribute(node, name, value.get());
-        } else {
-          cluster.clearAttribute(node, name);
-        }
-      }
-    };
+    String user = context.environment(USER_VARIABLE);
+    return file.isEmpty() ? new LiveCib(context.cluster(), user) : new FileCib(Path.of(file), user);
   }
 }

@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableList;
 import io.systole.tools.Command;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
+import io.systole.tools.InputFiles;
 import io.systole.tools.ToolException;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
@@ -11,8 +12,6 @@ import io.systole.xml.XmlException;
 import io.systole.xml.XmlLimits;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Option;
 import org.apache.commons.cli.Options;
@@ -175,7 +174,7 @@ public final class CibCommands {
 
   /** What lies in a file, or comes from standard input, but for what is too much for a CIB. */
   static byte[] bytes(String file) throws ToolException {
-    try (InputStream in = file.equals("-") ? System.in : Files.newInputStream(Path.of(file))) {
+    try (InputStream in = InputFiles.open(file)) {
       return in.readNBytes(XmlLimits.FILE.maxBytes() + 1);
     } catch (IOException e) {
       throw new ToolException(

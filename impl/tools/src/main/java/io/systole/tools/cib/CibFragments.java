@@ -1,6 +1,7 @@
 package io.systole.tools.cib;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.cib.xpath.CibXPath;
 import io.systole.xml.Element;
 import java.util.ArrayList;
 import java.util.List;
@@ -103,7 +104,7 @@ public final class CibFragments {
       }
     }
     String setId = sets.isEmpty() ? owner.id() + "-" + setName : sets.getFirst().id();
-    return Element.of(setName, "id", setId).plus(pair(setId + "-" + name, name, value));
+    return Element.of(setName, "id", setId).plus(pair(pairId(setId, name), name, value));
   }
 
   /** The element that holds a name and value in a set of {@code owner}, if there is one. */
@@ -112,6 +113,40 @@ public final class CibFragments {
         .flatMap(set -> set.children("nvpair").stream())
         .filter(pair -> pair.attribute("name", "").equals(name))
         .findFirst();
+  }
+
+  /** An id for a new pair, without the characters of its name that an id can't have. */
+  public static String pairId(String set, String name) {
+    return set + "-" + name.replaceAll("[^\\p{L}0-9_.-]", ".");
+  }
+
+  /** The edit that gives a node a transient attribute, or takes it away. */
+  static Element transientAttribute(Element cib, String node, String name, Optional<String> value) {
+    if (value.isEmpty()) {
+      return Element.of(
+          "delete", "xpath", statePath(node) + "//nvpair[@name=" + CibXPath.quoted(name) + "]");
+    }
+    String id = node(cib, node).map(Element::id).orElse(node);
+    Element known =
+        cib.at("status").stream()
+            .flatMap(status -> status.children("node_state").stream())
+            .filter(state -> state.id().equals(id))
+            .flatMap(state -> state.children("transient_attributes").stream())
+            .findFirst()
+            .orElse(Element.of("transient_attributes", "id", id));
+    Element set =
+        attribute(
+            known.plus(Element.of("instance_attributes", "id", "status-" + id)),
+            "instance_attributes",
+            name,
+            value.get());
+    return Element.of("modify", "section", "status", "create", "true")
+        .plus(Element.of("node_state", "id", id, "uname", node).plus(bare(known).plus(set)));
+  }
+
+  /** The XPath of a node's state. */
+  public static String statePath(String node) {
+    return "/cib/status/node_state[@uname=" + CibXPath.quoted(node) + "]";
   }
 
   private static Element pair(String id, String name, String value) {
@@ -138,5 +173,10 @@ public final class CibFragments {
     }
     path.removeLast();
     return false;
+  }
+
+  /** Whether a set of pairs always counts, and is no reference to another. */
+  public static boolean isPlainSet(Element set) {
+    return set.has("id") && set.child("rule").isEmpty();
   }
 }

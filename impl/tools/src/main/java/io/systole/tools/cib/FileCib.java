@@ -5,39 +5,60 @@ import io.systole.cib.CibEditCodec;
 import io.systole.cib.CibException;
 import io.systole.cib.CibQuery;
 import io.systole.cib.EditResult;
+import io.systole.cib.acl.Acl;
+import io.systole.cib.acl.CibUser;
 import io.systole.cib.schema.SchemaGuard;
-import io.systole.cib.xpath.CibXPath;
+import io.systole.daemons.cib.SystemGroups;
+import io.systole.ipc.IpcException;
 import io.systole.posix.PrivateFiles;
 import io.systole.tools.ExitCode;
+import io.systole.tools.InputFiles;
 import io.systole.tools.ToolException;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import io.systole.xml.XmlException;
 import io.systole.xml.XmlLimits;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
 /**
  * A CIB in a file of its own, with the same answers and the same rules of change as the cluster's.
- * It is written beside the file and then put in its place, so that a reader sees all or nothing.
+ * It is written in place, since front ends read it by a descriptor that they have opened before.
  */
 final class FileCib implements CibAccess {
 
-  /** The name of a file that stands for standard input. */
-  private static final String STANDARD_INPUT = "-";
-
   private final Path file;
+  private final String user;
 
-  FileCib(Path file) {
+  /**
+   * @param user whose rights count unless a request names one; empty for all rights
+   */
+  FileCib(Path file, String user) {
     this.file = file;
+    this.user = user;
   }
 
   @Override
   public Element query(Element query) throws ToolException {
+    Cib cib = read();
+    Optional<Acl> acl = user(query, cib).flatMap(known -> Acl.of(cib, known));
+    Cib seen =
+        acl.isEmpty()
+            ? cib
+            : acl.get()
+                .seen(cib)
+                .orElseThrow(() ->
+                    new ToolException(
+                        ExitCode.NOT_ALLOWED,
+                        "you may not see anything of the CIB",
+                        "Ask an administrator for the right (section acls)."));
     try {
-      return CibQuery.answer(read(), query, XmlLimits.FILE);
+      Element answer = CibQuery.answer(seen, query, XmlLimits.FILE);
+      // A CIB has a version and all sections, also where the user may not see them.
+      return acl.isPresent() && answer.equals(seen.root())
+          ? acl.get().visible(cib.root()).orElse(answer)
+          : answer;
     } catch (CibException e) {
       throw new ToolException(ExitCode.DATA, e.getMessage(), "");
     }
@@ -47,7 +68,8 @@ final class FileCib implements CibAccess {
   public Element change(Element change) throws ToolException {
     Cib before = read();
     try {
-      EditResult result = CibEditCodec.readChange(change).applyTo(before);
+      EditResult result =
+          CibEditCodec.readChange(withStatus(change)).by(user(change, before)).applyTo(before);
       return switch (SchemaGuard.judged(before, result)) {
         case EditResult.Refused refused ->
             throw new ToolException(
@@ -64,76 +86,53 @@ final class FileCib implements CibAccess {
     }
   }
 
-  @Override
-  public void setTransient(String node, String name, Optional<String> value) throws ToolException {
-    String state = "/cib/status/node_state[@uname=" + CibXPath.quoted(node) + "]";
-    String id = nodeId(node);
-    String set = "status-" + id;
-    Element edit =
-        value.isPresent()
-            ? Element.of("modify", "section", "status", "create", "true")
-                .plus(
-                    Element.of("node_state", "id", id, "uname", node)
-                        .plus(
-                            Element.of("transient_attributes", "id", id)
-                                .plus(
-                                    Element.of("instance_attributes", "id", set)
-                                        .plus(
-                                            Element.of(
-                                                "nvpair",
-                                                "id",
-                                                pairId(id, set, name),
-                                                "name",
-                                                name,
-                                                "value",
-                                                value.get())))))
-            : Element.of(
-                "delete", "xpath", state + "//nvpair[@name=" + CibXPath.quoted(name) + "]");
-    change(Element.of("change").plus(edit));
+  /**
+   * A running cluster keeps its own status when the whole CIB is replaced. A file has none of its
+   * own.
+   */
+  private static Element withStatus(Element change) {
+    Element.Builder all = change.toBuilder();
+    for (Element edit : change.children("replace")) {
+      edit.child("cib")
+          .filter(_ -> !edit.has("xpath"))
+          .ifPresent(cib -> {
+            all.child(
+                Element.of("replace", "section", "status")
+                    .plus(cib.child("status").orElse(Element.of("status"))));
+            all.child(
+                Element.of("modify", "section", "", "create", "false")
+                    .plus(cib.withoutChildren(_ -> true)));
+          });
+    }
+    return all.build();
   }
 
-  /** The id of the attribute where the node has it, or else one that XML allows. */
-  private String pairId(String node, String set, String name) throws ToolException {
-    return read()
-        .root()
-        .at("status")
-        .flatMap(status ->
-            status.children("node_state").stream()
-                .filter(state -> state.id().equals(node))
-                .findFirst())
-        .flatMap(state -> state.child("transient_attributes"))
-        .flatMap(owner -> CibFragments.pair(owner, "instance_attributes", name))
-        .map(Element::id)
-        .orElseGet(() -> set + "-" + name.replaceAll("[^A-Za-z0-9_.-]", "."));
-  }
-
-  private String nodeId(String name) throws ToolException {
-    return read().nodes().stream()
-        .filter(node -> node.attribute("uname", "").equals(name))
-        .map(Element::id)
-        .findFirst()
-        .orElse(name);
+  private Optional<CibUser> user(Element request, Cib cib) throws ToolException {
+    String name = request.attribute("user", user);
+    try {
+      return name.isEmpty() ? Optional.empty() : Optional.of(SystemGroups.user(name, cib));
+    } catch (IpcException e) {
+      throw new ToolException(ExitCode.UNAVAILABLE, e.error().reason(), e.error().remedy());
+    }
   }
 
   private Cib read() throws ToolException {
     try {
-      byte[] text =
-          file.toString().equals(STANDARD_INPUT)
-              ? System.in.readAllBytes()
-              : Files.readAllBytes(file);
-      return Cib.of(Xml.parse(text, XmlLimits.FILE));
+      return Cib.of(InputFiles.document(file.toString()));
     } catch (XmlException | CibException e) {
       throw new ToolException(
           ExitCode.DATA, "'" + file + "' is no CIB: " + e.getMessage(), "Mend it first.");
     } catch (IOException e) {
       throw new ToolException(
-          ExitCode.NO_SUCH, "'" + file + "' can't be read: " + e, "Name a CIB that is there.");
+          ExitCode.NO_SUCH,
+          "'" + file + "' can't be read: " + InputFiles.reason(e),
+          "Name a CIB that is there.");
     }
   }
 
   private void write(Cib cib) throws ToolException {
     try {
-      PrivateFiles.update(file, Xml.writeIndented(cib.root()));
+      PrivateFiles.overwrite(file, Xml.writeIndented(cib.root()));
     } catch (IOException e) {
       throw new ToolException(
           ExitCode.CANNOT_CREATE, "'" + file + "' can't be written: " + e, "Nothing was changed.");

@@ -4,23 +4,21 @@ import io.systole.cib.Cib;
 import io.systole.cib.CibException;
 import io.systole.cib.CibQuery;
 import io.systole.tools.ExitCode;
+import io.systole.tools.InputFiles;
 import io.systole.tools.ToolException;
 import io.systole.xml.Element;
-import io.systole.xml.Xml;
 import io.systole.xml.XmlException;
 import io.systole.xml.XmlLimits;
 import java.io.IOException;
-import java.io.InputStream;
-import java.util.Optional;
 
 /** A CIB that another command writes into this one. It can be read, and not changed. */
 final class PipedCib implements CibAccess {
 
   private final Cib cib;
 
-  PipedCib(InputStream in) throws ToolException {
+  PipedCib() throws ToolException {
     try {
-      cib = Cib.of(Xml.parse(in, XmlLimits.FILE));
+      cib = Cib.of(InputFiles.document("-"));
     } catch (XmlException | CibException e) {
       throw new ToolException(
           ExitCode.DATA, "standard input is no CIB: " + e.getMessage(), "Mend it first.");
@@ -40,16 +38,7 @@ final class PipedCib implements CibAccess {
 
   @Override
   public Element change(Element change) throws ToolException {
-    throw unchangeable();
-  }
-
-  @Override
-  public void setTransient(String node, String name, Optional<String> value) throws ToolException {
-    throw unchangeable();
-  }
-
-  private static ToolException unchangeable() {
-    return ToolException.usage(
+    throw ToolException.usage(
         "a CIB from standard input can't be changed", "Name a file by CIB_file.");
   }
 }

@@ -59,7 +59,7 @@ public record ShadowCopy(String name, Path file) {
   /** The CIB in it. */
   public Element read() throws ToolException {
     if (!exists()) {
-      throw new ToolException(
+      throw ToolException.terse(
           ExitCode.NO_SUCH,
           "Could not access shadow instance '" + name + "': No such file or directory",
           "Make it with crm_shadow --create, or unset CIB_shadow.");

@@ -8,8 +8,10 @@ import io.systole.cib.resources.FenceDevices;
 import io.systole.cluster.corosync.CorosyncConf;
 import io.systole.tools.cluster.Finding.Weight;
 import io.systole.xml.Element;
+import java.util.HashSet;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /** Finds what will hurt a cluster, in its files and in its CIB. */
@@ -50,7 +52,15 @@ final class Linter {
     if (conf.nodes().isEmpty()) {
       error("corosync.conf has no nodelist", "'systole cluster setup' writes one");
     }
+    Set<Integer> ids = new HashSet<>();
+    Set<String> names = new HashSet<>();
     for (CorosyncConf.Node node : conf.nodes()) {
+      if (!ids.add(node.id())) {
+        error("two nodes have the nodeid " + node.id(), "give each node a number of its own");
+      }
+      if (node.name().isPresent() && !names.add(node.name().get())) {
+        error("two nodes have the name " + node.name().get(), "give each node a name of its own");
+      }
       if (node.name().isEmpty()) {
         error("node " + node.id() + " has no name in corosync.conf", "add a line 'name: ...'");
       }

@@ -1,5 +1,6 @@
 package io.systole.tools.pacemaker;
 
+import io.systole.scheduler.display.Bullets;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
 import io.systole.tools.OutputFormat;
@@ -15,6 +16,7 @@ final class Answer {
   private final Context context;
   private final boolean xml;
   private final List<Element> elements = new ArrayList<>();
+  private final List<String> warnings = new ArrayList<>();
 
   Answer(Context context, CommandLine line) throws ToolException {
     this.context = context;
@@ -34,9 +36,42 @@ final class Answer {
     }
   }
 
+  /** Adds a part that has several lines, or none. */
+  void add(Bullets text, List<Element> parts) {
+    if (xml) {
+      elements.addAll(parts);
+    } else {
+      context.terminal().out().print(text);
+    }
+  }
+
+  /** Adds what only a program receives. */
+  void add(Element element) {
+    elements.add(element);
+  }
+
+  /** Adds what only a person receives. */
+  void note(String line) {
+    if (!xml) {
+      context.terminal().line(line);
+    }
+  }
+
+  /** Adds a problem that does not make the command fail. */
+  void warn(String problem) {
+    if (xml) {
+      warnings.add(problem);
+    } else {
+      context.terminal().err().println(problem);
+    }
+  }
+
   /** Adds a document, which a program receives as text in an element of this name. */
   void addDocument(String name, Element document) {
-    String text = Documents.text(document);
+    addDocument(name, Documents.text(document));
+  }
+
+  void addDocument(String name, String text) {
     if (xml) {
       elements.add(Element.builder(name).text(text).build());
     } else {
@@ -45,7 +80,9 @@ final class Answer {
   }
 
   ExitCode end(ExitCode code) {
-    if (xml) {
+    if (!warnings.isEmpty()) {
+      PacemakerResults.printFailure(context, elements, code, warnings.toArray(String[]::new));
+    } else if (xml) {
       PacemakerResults.print(context, elements, code);
     }
     return code;

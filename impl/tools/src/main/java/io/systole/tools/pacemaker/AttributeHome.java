@@ -6,6 +6,7 @@ import com.google.common.collect.ImmutableList;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
 import io.systole.tools.ToolException;
+import io.systole.tools.cib.CibFragments;
 import io.systole.xml.Element;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -36,7 +37,7 @@ record AttributeHome(
 
   /** The home that the options name. An attribute without a node is one of the local node. */
   static AttributeHome of(Context context, CommandLine line, Element cib) throws ToolException {
-    String node = line.getOptionValue("node", "");
+    String node = line.getOptionValue("node", line.getOptionValue("node-uname", ""));
     String only = line.getOptionValue("set-name", "");
     String type = line.getOptionValue("type");
     String lifetime = line.getOptionValue("lifetime", "");
@@ -46,7 +47,10 @@ record AttributeHome(
         || STATUS.equals(type)) {
       return ofStatus(cib, known(cib, LocalNode.orNamed(context, node)), only);
     }
-    if (!node.isEmpty() || "nodes".equals(type) || (lasts && type == null)) {
+    if (!node.isEmpty()
+        || line.hasOption("utilization")
+        || "nodes".equals(type)
+        || (lasts && type == null)) {
       return ofNode(line, known(cib, LocalNode.orNamed(context, node)), only);
     }
     String scope = type == null ? "crm_config" : type;
@@ -58,7 +62,7 @@ record AttributeHome(
       case "rsc_defaults", "op_defaults" ->
           new AttributeHome(scope, "", "", "meta_attributes", scope + "-options", holder, only);
       default ->
-          throw new ToolException(
+          throw ToolException.terse(
               ExitCode.NO_SUCH,
               lenientFormat("--type '%s' is no place of options", scope),
               "There are: crm_config, rsc_defaults, op_defaults, nodes, status.");
@@ -71,10 +75,10 @@ record AttributeHome(
         .filter(node -> node.attribute("uname", "").equals(name) || node.id().equals(name))
         .findFirst()
         .orElseThrow(() ->
-            new ToolException(
+            ToolException.terse(
                 ExitCode.NO_SUCH,
-                lenientFormat("Could not map name=%s to a UUID (there is no such node)", name),
-                "Name a node by --node."));
+                lenientFormat("Could not map name=%s to a UUID", name),
+                "There is no such node. Name a node by --node."));
   }
 
   private static AttributeHome ofNode(CommandLine line, Element node, String only) {
@@ -121,11 +125,24 @@ record AttributeHome(
 
   /** The edit that makes a pair, with the set that it stands in. */
   Element creation(@Nullable String id, String name, String value) {
-    String first = holder.flatMap(h -> h.child(sets)).map(Element::id).orElse(standardSet);
+    // In a set with a rule it would hold only at times.
+    String first =
+        holder.stream()
+            .flatMap(h -> h.children(sets).stream())
+            .filter(CibFragments::isPlainSet)
+            .map(Element::id)
+            .findFirst()
+            .orElse(standardSet);
     String set = onlySet.isEmpty() ? first : onlySet;
     Element pair =
         Element.of(
-            "nvpair", "id", id == null ? set + "-" + name : id, "name", name, "value", value);
+            "nvpair",
+            "id",
+            id == null ? CibFragments.pairId(set, name) : id,
+            "name",
+            name,
+            "value",
+            value);
     Element made = Element.of(sets, "id", set).plus(pair);
     String section = scope.equals("nodes") ? "nodes" : scope;
     Element fragment =

@@ -5,16 +5,17 @@ import static com.google.common.base.Strings.lenientFormat;
 import com.google.common.collect.ImmutableList;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
-import io.systole.tools.OutputFormat;
 import io.systole.tools.ToolException;
 import io.systole.tools.cib.CibAccess;
 import io.systole.xml.Element;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
-import java.util.regex.PatternSyntaxException;
 import org.apache.commons.cli.CommandLine;
+import org.apache.commons.cli.DefaultParser;
 import org.apache.commons.cli.Options;
+import org.apache.commons.cli.ParseException;
+import org.jspecify.annotations.Nullable;
 
 /** {@code crm_attribute}: reads and sets options of the cluster and attributes of nodes. */
 final class AttributeTool implements PacemakerCommand {
@@ -37,6 +38,7 @@ final class AttributeTool implements PacemakerCommand {
         .value("P", "pattern", "PATTERN", "All whose names match a regular expression.")
         .optional("p", "promotion", "RESOURCE", "The promotion score of a resource on a node.")
         .value("i", "id", "ID", "The very pair of that id.")
+        .alias("attr-id", "ID", "The same as --id.")
         .value("s", "set-name", "ID", "Within the set of that id.")
         .flag("G", "query", "Print the value.")
         .flag("D", "delete", "Take it away.")
@@ -47,7 +49,16 @@ final class AttributeTool implements PacemakerCommand {
         .value("t", "type", "SECTION", "crm_config, rsc_defaults, op_defaults, nodes or status.")
         .flag("z", "utilization", "What a node has is meant, instead of its attributes.")
         .flag("q", "quiet", "Print the value alone.")
-        .flag("V", "verbose", "Say more. There is no more to say.")
+        .flag("V", "verbose", "Print the reason of a failure, as on a terminal.")
+        .flag("Q", "silent", "The same as --quiet.")
+        .flag("", "get-value", "The same as --query.")
+        .flag("", "delete-attr", "The same as --delete.")
+        .alias("attr-value", "VALUE", "The same as --update.")
+        .value("U", "node-uname", "NODE", "The same as --node.")
+        .flag("", "score", "Take value++ and value+=N for sums, as is always done.")
+        .optional("W", "wait", "UNTIL", "Wait until the value is set, as is always done.")
+        .value("", "list-options", "KIND", "Describe the options of a kind: cluster.")
+        .flag("", "all", "With --list-options: also those that are deprecated.")
         .addFormat()
         .get();
   }
@@ -58,21 +69,60 @@ final class AttributeTool implements PacemakerCommand {
    * @param names whether a pair's name is meant
    * @param name what a new one is called
    */
-  private record Asked(AttributeHome home, Predicate<Element> names, String name) {}
+  private record Asked(AttributeHome home, Predicate<Element> names, String name, Answer answer) {}
 
   @Override
   public ExitCode run(Context context, CommandLine line) throws ToolException {
+    Answer answer = new Answer(context, line);
+    String kind = line.getOptionValue("list-options");
+    if (kind == null) {
+      try {
+        run(context, line, answer);
+      } catch (ToolException e) {
+        throw FailureWords.of(FailureWords.OPERATION, e);
+      }
+    } else if (kind.equals("cluster")) {
+      OptionListing.CLUSTER.add(answer, line.hasOption("all"));
+    } else {
+      throw ToolException.usage(
+          "Invalid --list-options value '" + kind + "'. Allowed values: cluster", "");
+    }
+    return answer.end(ExitCode.OK);
+  }
+
+  /** Runs it for a command that is a short form of this one. */
+  ExitCode run(Context context, List<String> arguments) throws ToolException {
+    try {
+      return run(context, new DefaultParser().parse(options(), arguments.toArray(String[]::new)));
+    } catch (ParseException e) {
+      throw new IllegalStateException("crm_attribute does not know " + arguments, e);
+    }
+  }
+
+  private static void run(Context context, CommandLine line, Answer answer) throws ToolException {
+    String name = name(context, line);
+    String value = line.getOptionValue("update", line.getOptionValue("attr-value"));
+    boolean deletes = line.hasOption("delete") || line.hasOption("delete-attr");
+    if ((deletes || value != null)
+        && name.isEmpty()
+        && !line.hasOption("pattern")
+        && id(line) == null) {
+      throw ToolException.terse(
+          ExitCode.USAGE,
+          "Error: must specify attribute name or pattern to " + (deletes ? "delete" : "update"),
+          "--name is missing.");
+    }
     CibAccess access = CibAccess.of(context);
-    AttributeHome home = AttributeHome.of(context, line, access.query(""));
-    Asked asked = new Asked(home, meant(context, line), name(context, line));
-    if (line.hasOption("update")) {
-      set(access, line, asked);
-      return ExitCode.OK;
+    Asked asked =
+        new Asked(
+            AttributeHome.of(context, line, access.query("")), meant(line, name), name, answer);
+    if (value != null) {
+      set(access, line, asked, value);
+    } else if (deletes) {
+      delete(context, access, asked);
+    } else {
+      query(context, line, asked);
     }
-    if (line.hasOption("delete")) {
-      return delete(context, access, asked);
-    }
-    return query(context, line, asked);
   }
 
   private static String name(Context context, CommandLine line) throws ToolException {
@@ -86,35 +136,30 @@ final class AttributeTool implements PacemakerCommand {
     if (!line.hasOption("promotion")) {
       return "";
     }
-    String resource =
-        line.getOptionValue("promotion", context.environment("OCF_RESOURCE_INSTANCE"));
+    String named = line.getOptionValue("promotion", "");
+    String resource = named.isEmpty() ? context.environment("OCF_RESOURCE_INSTANCE") : named;
     if (resource.isEmpty()) {
-      throw ToolException.usage(
-          "--promotion needs a resource: no agent has called this command",
+      throw ToolException.terse(
+          ExitCode.USAGE,
+          "-p/--promotion must be called from an OCF resource agent or with a resource ID"
+              + " specified",
           "Name the resource, as in --promotion=db.");
     }
     return resource;
   }
 
-  private static Predicate<Element> meant(Context context, CommandLine line) throws ToolException {
-    String id = line.getOptionValue("id");
-    String pattern = line.getOptionValue("pattern");
-    String name = name(context, line);
-    if (pattern != null) {
-      try {
-        Pattern names = Pattern.compile(pattern);
-        return pair -> names.matcher(pair.attribute("name", "")).find();
-      } catch (PatternSyntaxException e) {
-        throw ToolException.usage("--pattern '" + pattern + "': " + e.getMessage(), "Mend it.");
-      }
+  private static Predicate<Element> meant(CommandLine line, String name) throws ToolException {
+    String id = id(line);
+    if (line.hasOption("pattern")) {
+      Predicate<String> names = PacemakerOptions.pattern(line);
+      return pair -> names.test(pair.attribute("name", ""));
     }
     return pair ->
         (id == null || pair.id().equals(id))
             && (name.isEmpty() || pair.attribute("name", "").equals(name));
   }
 
-  private static ExitCode query(Context context, CommandLine line, Asked asked)
-      throws ToolException {
+  private static void query(Context context, CommandLine line, Asked asked) throws ToolException {
     ImmutableList<Element> found = asked.home().pairs(asked.names());
     if (found.isEmpty() && line.hasOption("default")) {
       found =
@@ -124,93 +169,101 @@ final class AttributeTool implements PacemakerCommand {
     if (found.isEmpty()) {
       throw new ToolException(
           ExitCode.NO_SUCH,
-          lenientFormat(
-              "Error performing operation: No such device or address (there is no %s in %s)",
-              asked.name(), asked.home().scope()),
+          lenientFormat("there is no %s in %s", asked.name(), asked.home().scope()),
           "");
     }
+
     String scope = asked.home().scope();
-    if (OutputFormat.of(line) == OutputFormat.XML) {
-      PacemakerResults.print(
-          context,
-          found.stream()
-              .map(pair ->
-                  Element.of(
-                      "attribute",
-                      "name",
-                      pair.attribute("name", ""),
-                      "value",
-                      pair.attribute("value", ""),
-                      "scope",
-                      scope))
-              .toList(),
-          ExitCode.OK);
-      return ExitCode.OK;
-    }
+    boolean quiet = line.hasOption("quiet") || line.hasOption("silent");
     for (Element pair : found) {
+      String name = pair.attribute("name", "");
       String value = pair.attribute("value", "");
-      if (line.hasOption("quiet")) {
+      String id = line.hasOption("id") ? "id=" + pair.id() : "";
+      if (quiet && !asked.answer().isXml()) {
         context.terminal().document(value + "\n");
       } else {
-        context
-            .terminal()
-            .line(
-                lenientFormat(
-                    "scope=%s  name=%s value=%s", scope, pair.attribute("name", ""), value));
+        asked
+            .answer()
+            .add(
+                lenientFormat("scope=%s %s name=%s value=%s", scope, id, name, value),
+                Element.of("attribute", "name", name, "value", value, "scope", scope));
       }
     }
-    return ExitCode.OK;
   }
 
-  private static void set(CibAccess access, CommandLine line, Asked asked) throws ToolException {
-    String value = line.getOptionValue("update");
+  private static void set(CibAccess access, CommandLine line, Asked asked, String value)
+      throws ToolException {
     if (asked.home().isTransient()) {
-      access.setTransient(asked.home().node(), asked.name(), Optional.of(value));
+      setTransient(access, asked, Optional.of(value));
       return;
     }
     ImmutableList<Element> found = asked.home().pairs(asked.names());
-    if (found.size() > 1) {
+    if (found.size() > 1 && !line.hasOption("pattern")) {
+      tellSeveral(asked.answer(), asked.name(), found);
+      throw ToolException.terse(
+          ExitCode.MULTIPLE,
+          "Please choose from one of the matches below and supply the 'id' with --attr-id",
+          "");
+    }
+    if (!found.isEmpty()) {
+      access.edit(
+          found.stream()
+              .map(pair ->
+                  Element.of("modify", "section", "configuration", "create", "false")
+                      .plus(pair.with("value", value)))
+              .toArray(Element[]::new));
+    } else if (asked.name().isEmpty()) {
       throw new ToolException(
-          ExitCode.ERROR,
-          lenientFormat("%s pairs are meant by this", found.size()),
-          "Name one by --id or --set-name.");
+          ExitCode.NO_SUCH, "no attribute matches", "Name a new one by --name.");
+    } else {
+      access.edit(asked.home().creation(id(line), asked.name(), value));
     }
-    if (found.isEmpty() && asked.name().isEmpty()) {
-      throw ToolException.usage("--name is missing", "See --help.");
-    }
-    Element edit =
-        found.isEmpty()
-            ? asked.home().creation(line.getOptionValue("id"), asked.name(), value)
-            : modification(found.getFirst().with("value", value));
-    access.change(Element.of("change").plus(edit));
   }
 
-  private static Element modification(Element pair) {
-    return Element.of("modify", "section", "configuration", "create", "false").plus(pair);
+  /** Lists the pairs that have one name. */
+  static void tellSeveral(Answer answer, String name, List<Element> pairs) {
+    answer.note("Multiple attributes match name=" + name);
+    pairs.forEach(pair ->
+        answer.note("  Value: " + pair.attribute("value", "") + " \t(id=" + pair.id() + ")"));
   }
 
-  private static ExitCode delete(Context context, CibAccess access, Asked asked)
+  /** The attribute manager may have a value of that name that is not in the CIB yet. */
+  private static void setTransient(CibAccess access, Asked asked, Optional<String> value)
       throws ToolException {
-    if (asked.home().isTransient()) {
-      access.setTransient(asked.home().node(), asked.name(), Optional.empty());
-      return ExitCode.OK;
+    List<String> names =
+        asked.name().isEmpty()
+            ? asked.home().pairs(asked.names()).stream()
+                .map(pair -> pair.attribute("name", ""))
+                .toList()
+            : ImmutableList.of(asked.name());
+    for (String name : names) {
+      access.setTransient(asked.home().node(), name, value);
     }
-    for (Element pair : asked.home().pairs(asked.names())) {
-      access.change(
-          Element.of("change")
-              .plus(
-                  Element.of("delete", "section", "configuration")
-                      .plus(Element.of("nvpair", "id", pair.id()))));
-      context
-          .terminal()
-          .line(
+  }
+
+  private static void delete(Context context, CibAccess access, Asked asked) throws ToolException {
+    AttributeHome home = asked.home();
+    if (home.isTransient() && !CibAccess.isOfFile(context)) {
+      setTransient(access, asked, Optional.empty());
+      return;
+    }
+    for (Element pair : home.pairs(asked.names())) {
+      access.edit(
+          Element.of("delete", "section", home.isTransient() ? "status" : "configuration")
+              .plus(Element.of("nvpair", "id", pair.id())));
+      asked
+          .answer()
+          .note(
               lenientFormat(
                   "Deleted %s %s: id=%s name=%s",
-                  asked.home().scope(),
-                  asked.home().node().isEmpty() ? "option" : "attribute",
+                  home.scope(),
+                  home.node().isEmpty() ? "option" : "attribute",
                   pair.id(),
                   pair.attribute("name", "")));
     }
-    return ExitCode.OK;
+  }
+
+  private static @Nullable String id(CommandLine line) {
+    return line.getOptionValue("id", line.getOptionValue("attr-id"));
   }
 }

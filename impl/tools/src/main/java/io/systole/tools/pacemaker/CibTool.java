@@ -3,11 +3,14 @@ package io.systole.tools.pacemaker;
 import com.google.common.collect.ImmutableList;
 import com.google.common.hash.Hashing;
 import io.systole.cib.Cib;
+import io.systole.cib.CibException;
 import io.systole.cib.CibSection;
+import io.systole.cib.PatchCodec;
 import io.systole.cib.upgrade.Upgraded;
 import io.systole.cib.xpath.CibXPath;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
+import io.systole.tools.OutputFormat;
 import io.systole.tools.ToolException;
 import io.systole.tools.cib.CibAccess;
 import io.systole.tools.cib.Upgrading;
@@ -20,6 +23,12 @@ import org.apache.commons.cli.Options;
 
 /** {@code cibadmin}: reads and changes the CIB. */
 final class CibTool implements PacemakerCommand {
+
+  private static final String FAILED = "CIB API call failed: ";
+  private static final String OUTPUT = "output";
+
+  /** How often other changes may come before a patchset without versions. */
+  private static final int MAX_PATCH_TRIES = 50;
 
   private static final ImmutableList<String> COMMANDS =
       ImmutableList.of(
@@ -69,7 +78,9 @@ final class CibTool implements PacemakerCommand {
         .flag("e", "node-path", "With --query and --xpath: print the way to what is found.")
         .flag("l", "local", "Ask this node alone, as is always done.")
         .flag("s", "sync-call", "Wait for the change to be done, as is always done.")
-        .flag("V", "verbose", "Say more. There is no more to say.")
+        .flag("V", "verbose", "Print the reason of a failure, as on a terminal.")
+        .flag("", "score", "Take NAME++ and NAME+=N for sums, as is always done.")
+        .addFormat()
         .optional(
             "S",
             "show-access",
@@ -94,40 +105,29 @@ final class CibTool implements PacemakerCommand {
   @Override
   public ExitCode run(Context context, CommandLine line) throws ToolException {
     String what = PacemakerOptions.theOne(line, COMMANDS.toArray(String[]::new));
+    Answer answer = new Answer(context, line);
     try {
-      return run(context, line, what);
+      run(context, line, what, answer);
     } catch (ToolException e) {
-      throw new ToolException(e.code(), words(e), e.remedy());
+      throw FailureWords.of(FAILED, e);
     }
+    return answer.end(ExitCode.OK);
   }
 
-  /** Scripts look for Pacemaker's words, people for the reason. */
-  private static String words(ToolException e) {
-    String plain = String.valueOf(e.getMessage());
-    return switch (e.code()) {
-      case NO_SUCH -> "Call failed: No such device or address (" + plain + ")";
-      case EXISTS -> "Call failed: File exists (" + plain + ")";
-      case OLD -> "Call failed: Update was older than existing configuration (" + plain + ")";
-      case NOT_ALLOWED -> "Call failed: Permission denied (" + plain + ")";
-      case CONFIGURATION ->
-          "Call failed: Update does not conform to the configured schema (" + plain + ")";
-      default -> plain;
-    };
-  }
-
-  private static ExitCode run(Context context, CommandLine line, String what) throws ToolException {
+  private static void run(Context context, CommandLine line, String what, Answer answer)
+      throws ToolException {
     switch (what) {
-      case "query" -> query(context, line);
+      case "query" -> query(context, line, answer);
       case "empty" -> {
         String schema = line.getOptionValue("empty", "");
         Cib empty = schema.isEmpty() ? Cib.empty() : Cib.empty(schema);
-        print(context, empty.root());
+        answer.addDocument(OUTPUT, empty.root());
       }
-      case "md5-sum" -> digest(context, stored(document(line)));
+      case "md5-sum" -> digest(answer, stored(document(line)));
       case "md5-sum-versioned" -> {
         Element document = document(line);
         // What says no version is summed in the oldest way.
-        digest(context, document.has("crm_feature_set") ? Xml.write(document) : stored(document));
+        digest(answer, document.has("crm_feature_set") ? Xml.write(document) : stored(document));
       }
       case "erase" -> {
         forced(line, "this removes the whole configuration");
@@ -137,7 +137,7 @@ final class CibTool implements PacemakerCommand {
         forced(line, "this brings the configuration to another schema");
         upgrade(context, line);
       }
-      case "patch" -> change(context, line, Element.of("patch").plus(document(line)));
+      case "patch" -> patch(context, line, document(line));
       case "bump" -> change(context, line, Element.of("bump"));
       case "delete-all" -> {
         forced(line, "this removes all that the path leads to");
@@ -148,19 +148,46 @@ final class CibTool implements PacemakerCommand {
       }
       default -> edit(context, line, what);
     }
-    return ExitCode.OK;
+  }
+
+  private static void patch(Context context, CommandLine line, Element diff) throws ToolException {
+    CibAccess access = CibAccess.of(context);
+    Element fitted = fitted(access, diff);
+    for (int tries = 1; ; tries++) {
+      try {
+        change(context, line, Element.of("patch").plus(fitted));
+        return;
+      } catch (ToolException e) {
+        Element next = e.code() == ExitCode.OLD ? fitted(access, diff) : fitted;
+        if (next.equals(fitted) || tries == MAX_PATCH_TRIES) {
+          throw e;
+        }
+        fitted = next;
+      }
+    }
+  }
+
+  private static Element fitted(CibAccess access, Element diff) throws ToolException {
+    try {
+      return PatchCodec.fittedTo(
+          diff, access.query(Element.of("query", "section", "", "children", "false")));
+    } catch (CibException e) {
+      throw new ToolException(ExitCode.DATA, e.getMessage(), "Mend the CIB first.");
+    }
   }
 
   private static void forced(CommandLine line, String danger) throws ToolException {
     if (!line.hasOption("force")) {
-      throw new ToolException(
-          ExitCode.UNSAFE, danger, "Add --force; Pacemaker's tool ends so as well without it.");
+      throw ToolException.terse(
+          ExitCode.UNSAFE,
+          "The supplied command is considered dangerous. " + FailureWords.forceIsNeeded("cluster"),
+          danger);
     }
   }
 
-  private static void query(Context context, CommandLine line) throws ToolException {
+  private static void query(Context context, CommandLine line, Answer answer) throws ToolException {
     if (line.hasOption("show-access")) {
-      context.terminal().document(AccessQuery.of(context, line));
+      answer.addDocument(OUTPUT, AccessQuery.of(context, line));
       return;
     }
     Element.Builder query = Element.builder("query");
@@ -171,7 +198,7 @@ final class CibTool implements PacemakerCommand {
     String path = line.getOptionValue("xpath");
     if (path == null) {
       query.attribute("section", line.getOptionValue("scope", ""));
-      print(context, CibAccess.of(context).query(query.build()));
+      answer.addDocument(OUTPUT, CibAccess.of(context).query(query.build()));
       return;
     }
     Element found = CibAccess.of(context).query(query.attribute("xpath", path).build());
@@ -180,19 +207,15 @@ final class CibTool implements PacemakerCommand {
           ExitCode.NO_SUCH, "the path '" + path + "' leads to nothing", "Look at the whole CIB.");
     }
     if (line.hasOption("node-path")) {
-      found.children().forEach(m -> context.terminal().line(m.attribute("path", "")));
+      found.children().forEach(m -> answer.addDocument(OUTPUT, m.attribute("path", "") + "\n"));
     } else if (found.children().size() == 1) {
-      print(context, found.children().getFirst().children().getFirst());
+      answer.addDocument(OUTPUT, found.children().getFirst().children().getFirst());
     } else {
-      print(
-          context,
+      answer.addDocument(
+          OUTPUT,
           Element.of("xpath-query")
               .withChildren(found.children().stream().map(m -> m.children().getFirst()).toList()));
     }
-  }
-
-  private static void print(Context context, Element element) {
-    context.terminal().document(Documents.text(element));
   }
 
   private static String stored(Element document) {
@@ -201,8 +224,9 @@ final class CibTool implements PacemakerCommand {
 
   /** Pacemaker keeps MD5 for these sums, which tell documents apart and protect nothing. */
   @SuppressWarnings("deprecation")
-  private static void digest(Context context, String text) {
-    context.terminal().line(Hashing.md5().hashString(text, StandardCharsets.UTF_8).toString());
+  private static void digest(Answer answer, String text) {
+    String sum = Hashing.md5().hashString(text, StandardCharsets.UTF_8).toString();
+    answer.add(sum, Element.of("md5-sum", "digest", sum));
   }
 
   /** Every change is told; what was before is in the history ({@code systole cib log}). */
@@ -222,7 +246,7 @@ final class CibTool implements PacemakerCommand {
       change(context, line, what.equals("delete") ? edit : edit.plus(document(line)));
       return;
     }
-    Element document = document(line);
+    Element document = meant(line, document(line));
     if (what.equals("delete")) {
       change(context, line, Element.of("delete", "xpath", likeness(line, document)));
       return;
@@ -232,7 +256,7 @@ final class CibTool implements PacemakerCommand {
         scope.isEmpty() ? CibSection.of(document.name()).map(CibSection::tag).orElse("") : scope;
     Element.Builder edit = Element.builder(what).attribute("section", section).child(document);
     if (what.equals("modify")) {
-      if (!line.hasOption("allow-create")) {
+      if (!line.hasOption("allow-create") && !document.is(section)) {
         needed(context, section, document);
       }
       edit.attribute("create", "true");
@@ -240,11 +264,19 @@ final class CibTool implements PacemakerCommand {
     try {
       change(context, line, edit.build());
     } catch (ToolException e) {
-      if (e.code() == ExitCode.EXISTS) {
-        print(context, failed(document));
+      if (e.code() == ExitCode.EXISTS && !OutputFormat.isXml(line)) {
+        context.terminal().document(Documents.text(failed(document)));
       }
       throw e;
     }
+  }
+
+  /** Of a whole CIB only the section is meant that the scope names. */
+  private static Element meant(CommandLine line, Element document) {
+    String scope = line.getOptionValue("scope", "");
+    return document.is("cib")
+        ? document.child(scope).or(() -> document.at("configuration", scope)).orElse(document)
+        : document;
   }
 
   private static Element failed(Element document) {
@@ -298,7 +330,21 @@ final class CibTool implements PacemakerCommand {
   private static void change(Context context, CommandLine line, Element edit) throws ToolException {
     Element.Builder change = Element.builder("change").child(edit);
     change.attribute("user", Optional.ofNullable(line.getOptionValue("user")));
-    CibAccess.of(context).change(change.build());
+    CibAccess access = CibAccess.of(context);
+    try {
+      access.change(change.build());
+    } catch (ToolException e) {
+      if (e.code() != ExitCode.CONFIGURATION) {
+        throw e;
+      }
+      // The form in which Pacemaker's validator prints its findings.
+      context
+          .terminal()
+          .err()
+          .println("Relax-NG validity error : " + e.getMessage() + "; " + e.remedy());
+      throw new ToolException(
+          e.code(), FAILED + "Update does not conform to the configured schema", "");
+    }
   }
 
   private static Element document(CommandLine line) throws ToolException {

@@ -67,12 +67,13 @@ final class DiffTool implements PacemakerCommand {
   private static ExitCode compare(Answer answer, CommandLine line, Cib before, Element after)
       throws ToolException {
     Patchset patchset = Patchset.between(before, cib(after));
-    if (patchset.changes().isEmpty()) {
-      return answer.end(ExitCode.OK);
-    }
+
     Element diff = PatchCodec.write(patchset);
     if (line.hasOption("no-version")) {
-      diff = diff.withoutChildren(child -> child.is("version"));
+      diff = PatchCodec.withoutVersions(diff);
+    }
+    if (diff.children("change").isEmpty()) {
+      return answer.end(ExitCode.OK);
     }
     answer.addDocument("patchset", diff);
     // Pacemaker's scripts tell by the status whether two CIBs differ.
@@ -82,7 +83,7 @@ final class DiffTool implements PacemakerCommand {
   private static ExitCode apply(Answer answer, CommandLine line, Cib before, Element diff)
       throws ToolException {
     try {
-      return switch (PatchCodec.read(diff).applyTo(before)) {
+      return switch (PatchCodec.read(PatchCodec.fittedTo(diff, before.root())).applyTo(before)) {
         case EditResult.Applied applied -> {
           answer.addDocument("updated", applied.cib().root());
           yield answer.end(ExitCode.OK);

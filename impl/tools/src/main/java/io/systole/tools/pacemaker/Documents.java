@@ -1,16 +1,14 @@
 package io.systole.tools.pacemaker;
 
 import io.systole.tools.ExitCode;
+import io.systole.tools.InputFiles;
 import io.systole.tools.ToolException;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import io.systole.xml.XmlException;
 import io.systole.xml.XmlLimits;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 
 /** Documents that a command is given. */
 final class Documents {
@@ -19,13 +17,15 @@ final class Documents {
 
   /** Reads a file, or standard input where {@code file} is {@code -}. */
   static Element read(String file) throws ToolException {
-    try (InputStream in = file.equals("-") ? System.in : Files.newInputStream(Path.of(file))) {
-      return Xml.parse(in, XmlLimits.FILE);
+    try {
+      return InputFiles.document(file);
     } catch (XmlException e) {
       throw malformed(file.equals("-") ? "standard input" : file, e);
     } catch (IOException e) {
       throw new ToolException(
-          ExitCode.NO_INPUT, "cannot read " + file + ": " + e, "Name a file that can be read.");
+          ExitCode.NO_INPUT,
+          "cannot read " + file + ": " + InputFiles.reason(e),
+          "Name a file that can be read.");
     }
   }
 

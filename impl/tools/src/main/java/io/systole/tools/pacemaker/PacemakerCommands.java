@@ -52,15 +52,18 @@ public final class PacemakerCommands {
         new AdminTool(),
         new AttributeTool(),
         new CibTool(),
+        new DaemonTool(),
         new DateTool(),
         new DiffTool(),
         new ErrorTool(),
+        new FailCountTool(),
         new FencingTool(),
         new NodeTool(),
         new PromotionTool(),
         new RuleTool(),
         new SecretTool(),
         new ShadowTool(),
+        new StandbyTool(),
         new TicketTool(),
         new UpdaterTool(),
         new VerifyTool());
@@ -76,7 +79,11 @@ public final class PacemakerCommands {
       return run(command, args.subList(1, args.size()));
     } catch (ToolException e) {
       terminal.err().println(command.name() + ": " + e.getMessage());
-      if (!e.remedy().isEmpty()) {
+      boolean detailed =
+          terminal.interactive()
+              || args.contains("--verbose")
+              || args.stream().anyMatch(arg -> arg.matches("-V+"));
+      if (!e.remedy().isEmpty() && (detailed || !e.isTerse())) {
         terminal.err().println("  " + e.remedy());
       }
       return e.code();
@@ -89,9 +96,10 @@ public final class PacemakerCommands {
       CommandLine line =
           DefaultParser.builder()
               .setAllowPartialMatching(false)
+              .setStripLeadingAndTrailingQuotes(false)
               .get()
               .parse(options, args.toArray(String[]::new));
-      if (line.hasOption("help")) {
+      if (line.hasOption("help") || line.hasOption("help-all")) {
         terminal.out().print(Help.ofProgram(command.name(), command.summary(), options));
         return ExitCode.OK;
       }
@@ -152,6 +160,9 @@ public final class PacemakerCommands {
         .forEach(all::addOption);
     all.addOption(Option.builder("?").longOpt("help").desc("Show this help.").get());
     all.addOption(Option.builder("$").longOpt("version").desc("Show the version.").get());
+    if (!all.hasLongOption("help-all")) {
+      all.addOption(Option.builder().longOpt("help-all").desc("The same as --help.").get());
+    }
     return all;
   }
 }

@@ -4,7 +4,6 @@ import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
 import io.systole.tools.Terminal;
 import io.systole.xml.Element;
-import io.systole.xml.Xml;
 import java.util.List;
 
 /** Results for programs in Pacemaker's envelope. */
@@ -47,7 +46,7 @@ final class PacemakerResults {
   private static void print(
       Terminal terminal, String request, List<Element> content, Element status) {
     terminal.document(
-        Xml.writeIndented(
+        Documents.text(
             Element.builder("pacemaker-result")
                 .attribute("api-version", API_VERSION)
                 .attribute("request", request)

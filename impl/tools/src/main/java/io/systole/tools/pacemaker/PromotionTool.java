@@ -5,10 +5,8 @@ import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
 import io.systole.tools.ToolException;
 import org.apache.commons.cli.CommandLine;
-import org.apache.commons.cli.DefaultParser;
 import org.apache.commons.cli.Option;
 import org.apache.commons.cli.Options;
-import org.apache.commons.cli.ParseException;
 
 /**
  * {@code crm_master}: the promotion score of a resource on a node. Older agents call it; it is the
@@ -60,11 +58,6 @@ final class PromotionTool implements PacemakerCommand {
         default -> {}
       }
     }
-    try {
-      String[] arguments = same.build().toArray(String[]::new);
-      return attributes.run(context, new DefaultParser().parse(attributes.options(), arguments));
-    } catch (ParseException e) {
-      throw new IllegalStateException("crm_attribute does not know an option of crm_master", e);
-    }
+    return attributes.run(context, same.build());
   }
 }

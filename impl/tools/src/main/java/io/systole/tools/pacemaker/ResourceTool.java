@@ -1,24 +1,22 @@
 package io.systole.tools.pacemaker;
 
-import io.systole.agents.AgentException;
-import io.systole.agents.InstalledAgents;
-import io.systole.agents.ResourceClass;
-import io.systole.daemons.runtime.NodeAgents;
+import static com.google.common.base.Strings.lenientFormat;
+
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
-import io.systole.tools.Image;
 import io.systole.tools.ToolException;
-import io.systole.tools.cib.CibAccess;
 import io.systole.tools.cib.CibFragments;
-import io.systole.tools.resource.Placements;
-import io.systole.tools.status.ClusterStatus;
 import io.systole.xml.Element;
 import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.apache.commons.cli.CommandLine;
+import org.apache.commons.cli.Option;
 import org.apache.commons.cli.Options;
 
-/** {@code crm_resource}: what is asked of single resources. */
+/** {@code crm_resource}: what is asked of single resources, and of agents. */
 final class ResourceTool implements PacemakerCommand {
 
   private static final Duration LONGEST_WAIT = Duration.ofHours(1);
@@ -30,138 +28,175 @@ final class ResourceTool implements PacemakerCommand {
 
   @Override
   public String summary() {
-    return "Move resources, find them, and wait until nothing is left to do.";
+    return "Show, change, move, clean up and restart resources, and describe their agents.";
   }
 
   @Override
   public Options options() {
+    return commands()
+        .addOptions(AgentQueries.commands())
+        .addOptions(AgentAction.commands())
+        .addOptions(details());
+  }
+
+  private static Options commands() {
     return new PacemakerOptions()
-        .flag("", "wait", "Wait until the cluster has nothing left to do.")
-        .flag("M", "move", "Make the resource prefer a node.")
+        .flag("L", "list", "Show all resources with their state (default).")
+        .flag("l", "list-raw", "Show the ids of all primitives.")
+        .flag("O", "list-operations", "Show the operations since the last stop.")
+        .flag("o", "list-all-operations", "Show all operations of the history.")
+        .flag("q", "query-xml", "Show the resource's configuration, with that of its template.")
+        .flag("w", "query-xml-raw", "Show the resource's configuration as it is written.")
+        .flag("W", "locate", "Show where the resource runs.")
+        .flag("a", "constraints", "Show the resource's locations and colocations.")
+        .flag("A", "stack", "The same, also of the resources that it is colocated with.")
+        .flag("Y", "why", "Show which settings keep resources stopped. See also: systole why.")
+        .flag("", "digests", "Show the digests of the parameters on a node. NAME=VALUE overrides.")
+        .value("g", "get-parameter", "NAME", "Print a parameter.")
+        .value("p", "set-parameter", "NAME", "Set a parameter to --parameter-value.")
+        .value("d", "delete-parameter", "NAME", "Remove a parameter.")
+        .flag("D", "delete", "Remove the resource from the configuration.")
+        .flag("M", "move", "Make the resource prefer a node; without one, ban it where it runs.")
         .flag("B", "ban", "Keep the resource away from a node, by default where it runs.")
         .flag("U", "clear", "Remove what --move and --ban have left.")
-        .flag("W", "locate", "Show where the resource runs.")
-        .flag("l", "list-raw", "Show the ids of all primitives.")
-        .flag("", "list-standards", "Show the classes that resources can have.")
-        .value(
-            "",
-            "list-agents",
-            "CLASS[:PROVIDER]",
-            "Show the agents, init scripts or units of this node that a class has.")
+        .flag("C", "cleanup", "Forget failures, and probe what had failed.")
+        .flag("R", "refresh", "Forget failures and history, and probe.")
+        .flag("", "restart", "Stop the resource and what depends on it, and start them again.")
+        .flag("", "wait", "Wait until the cluster has nothing left to do.")
+        .get();
+  }
+
+  private static Options details() {
+    return new PacemakerOptions()
         .value("r", "resource", "ID", "The resource that is meant.")
         .value("N", "node", "NODE", "The node that is meant.")
-        .value("t", "timeout", "SECONDS", "How long --wait may take.")
+        .value("v", "parameter-value", "VALUE", "The value for --set-parameter.")
+        .flag("m", "meta", "The parameter is a meta-attribute.")
+        .flag("z", "utilization", "The parameter is one of utilization.")
+        .flag("", "element", "The parameter is an attribute of the resource's element.")
+        .value("s", "set-name", "ID", "The parameter is in the set of that id.")
+        .value("i", "nvpair", "ID", "The parameter is the pair of that id.")
+        .flag("", "recursive", "Set a meta-attribute also for what is colocated with the resource.")
+        .value("u", "lifetime", "DURATION", "How long a move or ban holds, as in PT1H.")
+        .flag("e", "expired", "With --clear: only constraints whose lifetime is over.")
+        .flag("", "promoted", "Move or ban only the promoted role.")
+        .flag("", "master", "The same as --promoted.")
+        .value("n", "operation", "NAME", "With --cleanup: only failures of this operation.")
+        .value("I", "interval", "TIME", "With --operation: its interval (default: 0).")
+        .value("", "class", "CLASS", "The class of an agent that is run without a resource.")
+        .value("", "provider", "PROVIDER", "Its provider.")
+        .value("", "agent", "TYPE", "Its type.")
+        .value("", "option", "NAME=VALUE", "One of its parameters.")
+        .value("t", "timeout", "SECONDS", "How long to wait. With --delete, -t is --resource-type.")
+        .value("T", "time-limit", "SECONDS", "The same as --timeout.")
+        .value("", "resource-type", "ELEMENT", "With --delete: primitive, group, clone or bundle.")
+        .value("x", "xml-file", "FILE", "Work on the CIB in this file.")
+        .flag("", "all", "With --list-options: also those that are deprecated.")
+        .flag("f", "force", "Mean this very resource, not its parent or child. Skip safety checks.")
+        .flag("Q", "quiet", "Print less.")
+        .flag("V", "verbose", "Print the reason of a failure, as on a terminal.")
+        .addFormat()
         .get();
   }
 
   @Override
   public ExitCode run(Context context, CommandLine line) throws ToolException {
-    switch (PacemakerOptions.theOne(
-        line,
-        "wait",
-        "move",
-        "ban",
-        "clear",
-        "locate",
-        "list-raw",
-        "list-standards",
-        "list-agents")) {
-      case "wait" ->
-          WaitForIdle.await(context.cluster(), context.seconds(line, "timeout", LONGEST_WAIT));
-      case "move" -> {
-        String node = PacemakerOptions.needed(line, "node");
-        Placements.move(context, PacemakerOptions.needed(line, "resource"), node);
-      }
-      case "ban" -> ban(context, line);
-      case "clear" -> clear(context, line);
-      case "locate" -> locate(context, PacemakerOptions.needed(line, "resource"));
-      case "list-standards" -> {
-        for (ResourceClass standard : ResourceClass.values()) {
-          context.terminal().line(standard.toString());
-        }
-      }
-      case "list-agents" -> listAgents(context, line.getOptionValue("list-agents"));
-      default -> listRaw(context);
+    String what = asked(line);
+    boolean runsAgent = AgentAction.commands().hasLongOption(what);
+    check(line, runsAgent, runsAgent || what.equals("digests"));
+    Answer answer = new Answer(context, line);
+    if (runsAgent) {
+      return AgentAction.run(context, line, what, answer);
     }
-    return ExitCode.OK;
-  }
-
-  private static void clear(Context context, CommandLine line) throws ToolException {
-    String id = PacemakerOptions.needed(line, "resource");
-    if (line.hasOption("node")) {
-      Placements.clear(context, id, line.getOptionValue("node"));
+    if (AgentQueries.commands().hasLongOption(what)) {
+      new AgentQueries(context, answer).run(what, line);
+    } else if (what.equals("wait")) {
+      if (!ResourceRequest.isOfFile(context, line)) {
+        WaitForIdle.await(context.cluster(), timeout(line).orElse(LONGEST_WAIT));
+      }
     } else {
-      Placements.clear(context, id);
+      run(what, ResourceRequest.read(context, line, answer));
+    }
+    return answer.end(ExitCode.OK);
+  }
+
+  private static void run(String what, ResourceRequest request) throws ToolException {
+    ResourceQueries queries = new ResourceQueries(request);
+    switch (what) {
+      case "list" -> queries.list();
+      case "list-raw" -> queries.listIds();
+      case "list-operations", "list-all-operations" ->
+          queries.operations(what.equals("list-all-operations"));
+      case "query-xml", "query-xml-raw" -> queries.configuration(what.equals("query-xml-raw"));
+      case "locate" -> queries.locate();
+      case "why" -> new StopReasons(request).show();
+      case "digests" -> ParameterDigests.show(request);
+      case "constraints", "stack" -> new ConstraintTree(request, what.equals("stack")).show();
+      case "get-parameter" -> new ResourceParameter(request, what).get();
+      case "set-parameter" -> new ResourceParameter(request, what).set();
+      case "delete-parameter" -> new ResourceParameter(request, what).delete();
+      case "delete" -> delete(request);
+      case "move" -> new ResourceMoves(request).move();
+      case "ban" -> new ResourceMoves(request).ban();
+      case "clear" -> new ResourceMoves(request).clear();
+      case "cleanup", "refresh" -> new ResourceCleanup(request).clean(what.equals("refresh"));
+      case "restart" ->
+          new ResourceRestart(request, timeout(request.line()).orElse(LONGEST_WAIT)).run();
+      default -> throw new IllegalStateException("nothing carries out --" + what);
     }
   }
 
-  private static void ban(Context context, CommandLine line) throws ToolException {
-    String id = PacemakerOptions.needed(line, "resource");
-    String node = line.getOptionValue("node");
-    if (node != null) {
-      Placements.ban(context, id, node);
+  static Optional<Duration> timeout(CommandLine line) throws ToolException {
+    return PacemakerOptions.time(line, line.hasOption("timeout") ? "timeout" : "time-limit")
+        .filter(Duration::isPositive);
+  }
+
+  private static String asked(CommandLine line) throws ToolException {
+    Options details = details();
+    String[] given =
+        Arrays.stream(line.getOptions())
+            .map(Option::getLongOpt)
+            .filter(name -> !details.hasLongOption(name) && !Context.OPTIONS.hasLongOption(name))
+            .distinct()
+            .toArray(String[]::new);
+    return given.length == 0 ? "list" : PacemakerOptions.theOne(line, given);
+  }
+
+  private static void check(CommandLine line, boolean runsAgent, boolean takesWords)
+      throws ToolException {
+    List<String> words = line.getArgList();
+    if (!takesWords && !words.isEmpty()) {
+      StringBuilder text = new StringBuilder("non-option ARGV-elements:");
+      for (int i = 0; i < words.size(); i++) {
+        text.append(lenientFormat("\n[%s of %s] %s", i + 1, words.size(), words.get(i)));
+      }
+      throw ToolException.usage(text.toString(), "");
+    }
+    boolean namesAgent = Stream.of("class", "agent", "provider").anyMatch(line::hasOption);
+    if (namesAgent && (line.hasOption("resource") || !runsAgent)) {
+      throw ToolException.usage(
+          "--class, --agent, and --provider "
+              + (line.hasOption("resource")
+                  ? "cannot be used with -r/--resource"
+                  : "can only be used with --validate and --force-*"),
+          "");
+    }
+  }
+
+  private static void delete(ResourceRequest request) throws ToolException {
+    String id = PacemakerOptions.needed(request.line(), "resource");
+    String type =
+        request.line().getOptionValue("resource-type", request.line().getOptionValue("timeout"));
+    Optional<Element> found = CibFragments.resource(request.cluster().cib(), id);
+    if (found.isEmpty()) {
       return;
     }
-    Optional<ClusterStatus.Resource> resource = status(context).resource(id);
-    if (resource.isEmpty() || resource.get().active().size() != 1) {
-      throw new ToolException(
-          ExitCode.ERROR,
-          "it is not clear where '" + id + "' is meant to be banned",
-          "It runs on no single node: name one with --node.");
-    }
-    Placements.ban(context, id, resource.get().active().firstKey());
-  }
-
-  private static void locate(Context context, String id) throws ToolException {
-    ClusterStatus status = status(context);
-    Optional<ClusterStatus.Resource> resource = status.resource(id);
-    if (resource.isEmpty()) {
-      throw context.noSuch(
-          "resource", id, CibFragments.resourceIds(CibAccess.of(context).query("")));
-    }
-    boolean runs = false;
-    for (ClusterStatus.Resource primitive : resource.get().primitives()) {
-      for (String node : primitive.active().keySet()) {
-        runs = true;
-        context.terminal().line("resource " + id + " is running on: " + node);
-      }
-    }
-    if (!runs) {
-      context.terminal().line("resource " + id + " is NOT running");
-    }
-  }
-
-  private static void listAgents(Context context, String what) throws ToolException {
-    int colon = what.indexOf(':');
-    String name = colon < 0 ? what : what.substring(0, colon);
-    Optional<ResourceClass> standard = ResourceClass.of(name);
-    if (standard.isEmpty()) {
+    if (type == null || !found.get().is(type)) {
       throw ToolException.usage(
-          "there is no class '" + name + "'", "See crm_resource --list-standards.");
+          "'" + id + "' is a " + found.get().name(), "Confirm that by --resource-type.");
     }
-    InstalledAgents installed =
-        new InstalledAgents(
-            NodeAgents.settings(context.configuration(), Optional.of(Image.home())));
-    try {
-      installed
-          .types(standard.get(), colon < 0 ? "" : what.substring(colon + 1))
-          .forEach(context.terminal()::line);
-    } catch (AgentException e) {
-      throw new ToolException(
-          ExitCode.ERROR, String.valueOf(e.getMessage()), "See systemctl status dbus.");
-    }
-  }
-
-  private static void listRaw(Context context) throws ToolException {
-    Element cib = CibAccess.of(context).query("");
-    for (String id : CibFragments.resourceIds(cib)) {
-      if (CibFragments.resource(cib, id).filter(found -> found.is("primitive")).isPresent()) {
-        context.terminal().line(id);
-      }
-    }
-  }
-
-  private static ClusterStatus status(Context context) throws ToolException {
-    return ClusterStatus.of(CibAccess.of(context).query(""));
+    request
+        .access()
+        .edit(Element.of("delete", "section", "resources").plus(Element.of(type, "id", id)));
   }
 }

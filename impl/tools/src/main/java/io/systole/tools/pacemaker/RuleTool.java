@@ -5,7 +5,6 @@ import static com.google.common.base.Strings.lenientFormat;
 import io.systole.cib.rules.RuleStatus;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
-import io.systole.tools.OutputFormat;
 import io.systole.tools.ToolException;
 import io.systole.tools.cib.CibAccess;
 import io.systole.tools.rules.RuleCheck;
@@ -42,37 +41,33 @@ final class RuleTool implements PacemakerCommand {
 
   @Override
   public ExitCode run(Context context, CommandLine line) throws ToolException {
-    PacemakerOptions.theOne(line, "check");
-    PacemakerOptions.needed(line, "rule");
+    if (!line.hasOption("check") || !line.hasOption("rule")) {
+      throw ToolException.terse(
+          ExitCode.USAGE,
+          line.hasOption("check") ? "--check requires use of --rule=" : "No mode operation given",
+          "Give --check --rule=ID.");
+    }
     RuleCheck check =
         new RuleCheck(cib(context, line), RuleCheck.moment(line.getOptionValue("date")));
-    Element.Builder result = Element.builder("rules");
-    boolean text = OutputFormat.of(line) == OutputFormat.TEXT;
+    Answer answer = new Answer(context, line);
     ExitCode exit = ExitCode.OK;
     for (String id : List.of(line.getOptionValues("rule"))) {
       Optional<Element> rule = check.rule(id);
       ExitCode code = rule.map(r -> RuleCheck.exit(status(check, r))).orElse(ExitCode.NO_SUCH);
-      exit = exit == ExitCode.OK ? code : exit;
-      result.child(
+      exit = code == ExitCode.OK ? exit : code;
+      answer.add(
           Element.builder("rule-check")
               .attribute("rule-id", id)
               .attribute("rc", code.status())
               .build());
-      if (text && rule.isPresent()) {
-        context.terminal().line(lenientFormat("Rule %s %s", id, words(status(check, rule.get()))));
-      } else if (rule.isEmpty()) {
-        context
-            .terminal()
-            .err()
-            .println(
-                lenientFormat(
-                    "Could not determine whether rule %s is in effect: Rule not found", id));
+      if (rule.isPresent()) {
+        answer.note(lenientFormat("Rule %s %s", id, words(status(check, rule.get()))));
+      } else {
+        answer.warn(
+            lenientFormat("Could not determine whether rule %s is in effect: Rule not found", id));
       }
     }
-    if (!text) {
-      PacemakerResults.print(context, result.build().children(), ExitCode.OK);
-    }
-    return exit;
+    return answer.end(exit);
   }
 
   /** In effect where it holds on any node; else as on the first. */
@@ -98,6 +93,11 @@ final class RuleTool implements PacemakerCommand {
     if (text == null) {
       return CibAccess.of(context).query("");
     }
-    return text.equals("-") ? Documents.read("-") : Documents.parse(text);
+    try {
+      return text.equals("-") ? Documents.read("-") : Documents.parse(text);
+    } catch (ToolException e) {
+      throw e.inWords(
+          "Couldn't parse input " + (text.equals("-") ? "from STDIN" : "string: " + text));
+    }
   }
 }

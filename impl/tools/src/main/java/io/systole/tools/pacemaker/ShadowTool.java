@@ -1,5 +1,7 @@
 package io.systole.tools.pacemaker;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import io.systole.cib.Cib;
 import io.systole.cib.CibException;
 import io.systole.cib.PatchCodec;
@@ -22,9 +24,8 @@ import org.apache.commons.cli.Options;
  */
 final class ShadowTool implements PacemakerCommand {
 
-  private static final String FORCE_IS_NEEDED =
-      "To prevent accidental destruction of the cluster, the --force flag is required in order to"
-          + " proceed.";
+  private static final String CREATED = "A new shadow instance was created. To begin using it";
+  private static final String FILE = "shadow file";
 
   @Override
   public String name() {
@@ -43,7 +44,7 @@ final class ShadowTool implements PacemakerCommand {
         .flag("w", "which", "Print the name of the active copy.")
         .flag("p", "display", "Print the active copy.")
         .flag("E", "edit", "Open the active copy with $EDITOR.")
-        .flag("d", "diff", "Print what the active copy changes, as a patchset (exit status 1).")
+        .flag("d", "diff", "Print what the active copy changes (exit status 1).")
         .flag("F", "file", "Print where the active copy is.")
         .value("c", "create", "NAME", "Copy the cluster's CIB.")
         .value("e", "create-empty", "NAME", "Make a copy with nothing in it.")
@@ -55,6 +56,8 @@ final class ShadowTool implements PacemakerCommand {
         .flag("b", "batch", "Start no shell. Always so here.")
         .flag("a", "all", "With --commit: the whole CIB, and not the configuration alone.")
         .value("v", "validate-with", "SCHEMA", "With --create-empty: the schema.")
+        .flag("V", "verbose", "Print the reason of a failure, as on a terminal.")
+        .addFormat()
         .get();
   }
 
@@ -74,28 +77,42 @@ final class ShadowTool implements PacemakerCommand {
             "delete",
             "reset",
             "switch");
-    return switch (what) {
-      case "which" -> print(context, active(context).name());
-      case "file" -> print(context, active(context).file().toString());
+    Answer answer = new Answer(context, line);
+    if (line.getOptionValue(what) != null) {
+      change(context, line, what, answer);
+      return answer.end(ExitCode.OK);
+    }
+    ShadowCopy copy = active(context);
+    Element shadow = Element.of("shadow", "instance", copy.name());
+    switch (what) {
+      case "which" -> answer.add(copy.name(), shadow);
+      case "file" ->
+          answer.add(copy.file().toString(), shadow.with("file", copy.file().toString()));
       case "display" -> {
-        context.terminal().document(Documents.text(active(context).read()));
-        yield ExitCode.OK;
+        if (answer.isXml()) {
+          answer.add(shadow.plus(quoted("content", copy.read())));
+        } else {
+          answer.addDocument("content", copy.read());
+        }
       }
-      case "edit" -> edit(active(context));
-      case "diff" -> diff(context);
-      default -> change(context, line, what, ShadowCopy.named(context, line.getOptionValue(what)));
-    };
+      case "edit" -> {
+        return answer.end(edit(copy));
+      }
+      default -> {
+        return answer.end(diff(context, shadow, answer));
+      }
+    }
+    return answer.end(ExitCode.OK);
   }
 
-  private static ExitCode print(Context context, String text) {
-    context.terminal().line(text);
-    return ExitCode.OK;
+  private static Element quoted(String name, Element document) {
+    return Element.builder(name).text(Documents.text(document)).build();
   }
 
   private static ShadowCopy active(Context context) throws ToolException {
     return ShadowCopy.active(context)
         .orElseThrow(() ->
-            new ToolException(
+            ToolException.terse(
                 ExitCode.NO_SUCH, "No active shadow configuration defined", "Set CIB_shadow."));
   }
 
@@ -120,93 +137,118 @@ final class ShadowTool implements PacemakerCommand {
     }
   }
 
-  private static ExitCode diff(Context context) throws ToolException {
-    Element before = CibAccess.ofCluster(context).query("");
+  private static Element original(Context context) throws ToolException {
+    try {
+      return CibAccess.ofCluster(context).query("");
+    } catch (ToolException e) {
+      throw FailureWords.of("Could not connect to CIB: ", e);
+    }
+  }
+
+  private static ExitCode diff(Context context, Element shadow, Answer answer)
+      throws ToolException {
     Element after = active(context).read();
     try {
-      Patchset patchset = Patchset.between(Cib.of(before), Cib.of(after));
+      Patchset patchset = Patchset.between(Cib.of(original(context)), Cib.of(after));
       if (patchset.changes().isEmpty()) {
+        answer.add(shadow);
         return ExitCode.OK;
       }
-      context.terminal().document(Documents.text(PatchCodec.write(patchset)));
+      answer.add(shadow.plus(quoted("xml-patchset", PatchCodec.write(patchset))));
+      PatchText.lines(patchset).forEach(answer::note);
       return ExitCode.ERROR;
     } catch (CibException e) {
       throw new ToolException(ExitCode.DATA, e.getMessage(), "Mend the copy first.");
     }
   }
 
-  private static ExitCode change(Context context, CommandLine line, String what, ShadowCopy copy)
+  private static void change(Context context, CommandLine line, String what, Answer answer)
       throws ToolException {
-    boolean force = line.hasOption("force");
-    if (!what.startsWith("create") && !what.equals("switch") && !force) {
-      Optional<ShadowCopy> active = ShadowCopy.active(context);
-      if (active.isPresent() && !active.get().equals(copy)) {
-        throw ToolException.usage(
-            "The supplied shadow instance ("
-                + copy.name()
-                + ") is not the same as the active one ("
-                + active.get().name()
-                + ").",
-            FORCE_IS_NEEDED);
-      }
-      throw ToolException.usage("The supplied command is considered dangerous.", FORCE_IS_NEEDED);
+    ShadowCopy copy = ShadowCopy.named(context, line.getOptionValue(what));
+    Optional<ShadowCopy> active = ShadowCopy.active(context);
+    if (!line.hasOption("force")) {
+      refuseDanger(what, copy, active);
     }
     switch (what) {
-      case "create", "create-empty" -> create(context, line, what, copy);
-      case "reset" -> {
-        Element _ = copy.read();
-        copy.write(CibAccess.ofCluster(context).query(""));
-        setUp(context, copy);
+      case "create", "reset" -> {
+        copy.write(original(context));
+        tellUse(answer, CREATED, copy);
+      }
+      case "create-empty" -> {
+        String schema = line.getOptionValue("validate-with", GrammarName.newest().text());
+        if (GrammarName.of(schema).isEmpty()) {
+          throw ToolException.usage(
+              "there is no schema '" + schema + "'",
+              "There are: " + String.join(", ", GrammarName.texts()) + ".");
+        }
+        copy.write(Cib.empty(schema).root());
+        answer.note("Created new " + schema + " configuration");
+        tellUse(answer, CREATED, copy);
       }
       case "switch" -> {
         Element _ = copy.read();
-        setUp(context, copy);
+        tellUse(answer, "To switch to the named shadow instance", copy);
       }
       case "commit" -> commit(context, line, copy);
       default -> {
         copy.delete();
-        context
-            .terminal()
-            .line(
-                "Please remember to unset the CIB_shadow variable by pasting the following into"
-                    + " your shell:\n  unset CIB_shadow");
+        if (active.equals(Optional.of(copy))) {
+          answer.addDocument(
+              "instruction",
+              "Remember to unset the CIB_shadow variable by entering the following into your"
+                  + " shell:\n\tunset CIB_shadow\n");
+        }
       }
     }
-    return ExitCode.OK;
   }
 
-  private static void create(Context context, CommandLine line, String what, ShadowCopy copy)
+  private static void refuseDanger(String what, ShadowCopy copy, Optional<ShadowCopy> active)
       throws ToolException {
-    if (copy.exists() && !line.hasOption("force")) {
+    if (what.startsWith("create") && copy.exists()) {
       throw new ToolException(
           ExitCode.CANNOT_CREATE,
-          "A shadow instance '" + copy.name() + "' already exists.",
-          FORCE_IS_NEEDED);
+          "A shadow instance '"
+              + copy.name()
+              + "' already exists.\n"
+              + FailureWords.forceIsNeeded(FILE),
+          "");
     }
-    if (what.equals("create")) {
-      copy.write(CibAccess.ofCluster(context).query(""));
-    } else {
-      String schema = line.getOptionValue("validate-with", GrammarName.newest().text());
-      if (GrammarName.of(schema).isEmpty()) {
-        throw ToolException.usage(
-            "there is no schema '" + schema + "'",
-            "There are: " + String.join(", ", GrammarName.texts()) + ".");
-      }
-      copy.write(Cib.empty(schema).root());
-      context.terminal().line("Created new " + schema + " configuration");
+    String danger =
+        switch (what) {
+          case "commit" -> "overwrites the active cluster configuration";
+          case "reset" -> "overwrites the active shadow configuration";
+          case "delete" -> "removes the specified shadow file";
+          default -> "";
+        };
+    if (danger.isEmpty()) {
+      return;
     }
-    context.terminal().line("Setting up shadow instance");
-    setUp(context, copy);
+    String other =
+        active
+            .filter(known -> !known.equals(copy))
+            .map(known ->
+                lenientFormat(
+                    "Additionally, the supplied shadow instance (%s) is not the same as the"
+                        + " active one (%s).\n",
+                    copy.name(), known.name()))
+            .orElse("");
+    throw ToolException.usage(
+        lenientFormat(
+            "The %s command %s.\n%s%s",
+            what,
+            danger,
+            other,
+            FailureWords.forceIsNeeded(what.equals("commit") ? "cluster" : FILE)),
+        "");
   }
 
-  private static void setUp(Context context, ShadowCopy copy) {
-    context
-        .terminal()
-        .line(
-            "A new shadow instance was created.  To begin using it paste the following into your"
-                + " shell:\n  CIB_shadow="
-                + copy.name()
-                + " ; export CIB_shadow");
+  private static void tellUse(Answer answer, String purpose, ShadowCopy copy) {
+    answer.addDocument(
+        "instruction",
+        purpose
+            + ", enter the following into your shell:\n\texport CIB_shadow="
+            + copy.name()
+            + "\n");
   }
 
   /** The version is the cluster's to count, so that no other change in between is lost unseen. */
@@ -222,7 +264,7 @@ final class ShadowTool implements PacemakerCommand {
                     new ToolException(
                         ExitCode.DATA, copy.file() + " has no <configuration>", "Mend it first."));
     Element replace = Element.of("replace", "section", all ? "" : "configuration").plus(put);
-    Element _ = CibAccess.ofCluster(context).change(Element.of("change").plus(replace));
-    context.terminal().line("Committed '" + copy.name() + "' to the cluster");
+    Element _ = original(context);
+    CibAccess.ofCluster(context).edit(replace);
   }
 }

@@ -5,6 +5,7 @@ import static com.google.common.base.Strings.lenientFormat;
 import com.google.common.collect.ImmutableList;
 import io.systole.cib.rules.Moment;
 import io.systole.cib.values.Values;
+import io.systole.scheduler.display.Bullets;
 import io.systole.tools.ExitCode;
 import io.systole.tools.ToolException;
 import io.systole.xml.Element;
@@ -100,7 +101,7 @@ final class TicketAnswers {
     for (Element state : found) {
       all.child(Element.builder("ticket").attributes(state.attributes()).build());
     }
-    answer.add("State XML:\n\n" + text(found), all.build());
+    answer.add(titled("State XML:", found), ImmutableList.of(all.build()));
     return answer.end(ExitCode.OK);
   }
 
@@ -119,11 +120,17 @@ final class TicketAnswers {
               .plus(Element.of("constraints").plus(constraint)));
       resources.child(Element.of("resource", "id", constraint.attribute("rsc", "")));
     }
-    answer.add("Constraints XML:\n\n" + text(found), needing.build());
-    if (answer.isXml()) {
-      answer.add("", resources.build());
-    }
+    answer.add(
+        titled("Constraints XML:", found), ImmutableList.of(needing.build(), resources.build()));
     return answer.end(ExitCode.OK);
+  }
+
+  private static Bullets titled(String title, List<Element> elements) {
+    Bullets text = new Bullets();
+    text.line(title);
+    text.blank();
+    text.line(text(elements));
+    return text;
   }
 
   private static String text(List<Element> elements) {

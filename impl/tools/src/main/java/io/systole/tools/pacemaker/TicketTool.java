@@ -12,6 +12,7 @@ import io.systole.xml.Element;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Option;
@@ -180,16 +181,18 @@ final class TicketTool implements PacemakerCommand {
         }
       }
     }
-    String name = line.getOptionValue("set-attr");
-    String value = line.getOptionValue("attr-value");
-    if (name != null && value == null) {
-      throw ToolException.usage("Must supply attribute value with -v for -S " + name, "");
+    String[] names = Objects.requireNonNullElse(line.getOptionValues("set-attr"), new String[0]);
+    String[] values = Objects.requireNonNullElse(line.getOptionValues("attr-value"), new String[0]);
+    if (names.length > values.length) {
+      throw ToolException.usage(
+          "Must supply attribute value with -v for -S " + names[values.length], "");
     }
-    if (name == null && value != null) {
-      throw ToolException.usage("Must supply attribute name with -S for -v " + value, "");
+    if (values.length > names.length) {
+      throw ToolException.usage(
+          "Must supply attribute name with -S for -v " + values[names.length], "");
     }
-    if (name != null && value != null) {
-      set.put(name, value);
+    for (int i = 0; i < names.length; i++) {
+      set.put(names[i], values[i]);
     }
     return set;
   }

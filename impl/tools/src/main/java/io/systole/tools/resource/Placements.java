@@ -6,7 +6,7 @@ import io.systole.tools.ToolException;
 import io.systole.tools.cib.CibAccess;
 import io.systole.tools.cib.CibFragments;
 import io.systole.xml.Element;
-import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Location constraints that are made by hand, under the ids that Pacemaker gives them. */
 public final class Placements {
@@ -15,37 +15,23 @@ public final class Placements {
 
   /** Makes a resource prefer a node above all. */
   public static void move(Context context, String resource, String node) throws ToolException {
-    make(context, "cli-prefer-" + resource, resource, node, "INFINITY");
+    make(context, ManualConstraint.lasting(false, resource, node));
   }
 
   /** Keeps a resource away from a node. */
   public static void ban(Context context, String resource, String node) throws ToolException {
-    make(context, "cli-ban-" + resource + "-on-" + node, resource, node, "-INFINITY");
+    make(context, ManualConstraint.lasting(true, resource, node));
   }
 
   /** Removes all constraints that were made so for a resource. */
   public static void clear(Context context, String resource) throws ToolException {
-    clear(context, resource, constraint -> true);
-  }
 
-  /** Removes the constraints that were made so for a resource on one node. */
-  public static void clear(Context context, String resource, String node) throws ToolException {
-    clear(context, resource, constraint -> constraint.attribute("node", "").equals(node));
-  }
-
-  private static void clear(Context context, String resource, Predicate<Element> meant)
-      throws ToolException {
     CibAccess access = CibAccess.of(context);
     Element cib = access.query("");
     ResourceCommands.resource(context, cib, resource);
     ImmutableList<Element> made =
-        cib
-            .at("configuration", "constraints")
-            .map(Element::children)
-            .orElse(ImmutableList.of())
-            .stream()
+        locations(cib)
             .filter(c -> c.id().startsWith("cli-") && c.attribute("rsc", "").equals(resource))
-            .filter(meant)
             .collect(ImmutableList.toImmutableList());
     if (made.isEmpty()) {
       context
@@ -53,30 +39,25 @@ public final class Placements {
           .line("nothing to clear: no constraint of " + resource + " begins with cli-");
       return;
     }
-    Element.Builder change = Element.builder("change");
-    for (Element constraint : made) {
-      change.child(
-          Element.of("delete", "section", "constraints")
-              .plus(Element.of("rsc_location", "id", constraint.id())));
-    }
-    access.change(change.build());
+    access.edit(
+        made.stream().map(Element::id).map(ManualConstraint::removal).toArray(Element[]::new));
     made.forEach(constraint -> context.terminal().line("removed " + constraint.id()));
   }
 
-  private static void make(Context context, String id, String resource, String node, String score)
-      throws ToolException {
+  /** All location constraints of a CIB. */
+  public static Stream<Element> locations(Element cib) {
+    return cib.at("configuration", "constraints").stream()
+        .flatMap(all -> all.children("rsc_location").stream());
+  }
+
+  private static void make(Context context, ManualConstraint constraint) throws ToolException {
     CibAccess access = CibAccess.of(context);
     Element cib = access.query("");
-    ResourceCommands.resource(context, cib, resource);
-    if (CibFragments.node(cib, node).isEmpty()) {
-      throw context.noSuch("node", node, CibFragments.nodeNames(cib));
+    ResourceCommands.resource(context, cib, constraint.resource());
+    if (CibFragments.node(cib, constraint.node()).isEmpty()) {
+      throw context.noSuch("node", constraint.node(), CibFragments.nodeNames(cib));
     }
-    Element constraint =
-        Element.of("rsc_location", "id", id, "rsc", resource, "node", node, "score", score);
-    access.change(
-        Element.of("change")
-            .plus(
-                Element.of("modify", "section", "constraints", "create", "true").plus(constraint)));
-    context.terminal().line("made constraint " + id);
+    constraint.make(access, cib);
+    context.terminal().line("made constraint " + constraint.id());
   }
 }

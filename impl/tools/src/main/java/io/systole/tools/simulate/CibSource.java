@@ -1,17 +1,19 @@
 package io.systole.tools.simulate;
 
+import io.systole.cib.Finding;
+import io.systole.cib.schema.CibSchemas;
+import io.systole.cib.schema.GrammarName;
 import io.systole.scheduler.Origin;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
+import io.systole.tools.InputFiles;
 import io.systole.tools.ToolException;
+import io.systole.tools.cib.CibAccess;
 import io.systole.xml.Element;
-import io.systole.xml.Xml;
 import io.systole.xml.XmlException;
-import io.systole.xml.XmlLimits;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Optional;
 import org.apache.commons.cli.CommandLine;
 
 /** Where a CIB comes from: a file, standard input, or the running cluster. */
@@ -25,6 +27,32 @@ public final class CibSource {
       return file(line.getOptionValue("xml-file"));
     }
     return line.hasOption("xml-pipe") ? file("-") : live(context);
+  }
+
+  /**
+   * Refuses what is valid neither by its own schema nor by a later one: the scheduler would pass
+   * over what it does not know, and its plan would mislead.
+   */
+  static void refuseInvalid(Element document) throws ToolException {
+    if (!document.is("cib")) {
+      throw new ToolException(
+          ExitCode.CONFIGURATION,
+          "<" + document.name() + "> is no CIB",
+          "Give all that cibadmin --query prints.");
+    }
+    CibSchemas schemas = CibSchemas.shared();
+    Element configured =
+        document.withoutChildren(child -> child.is("status")).plus(Element.of("status"));
+    Optional<Finding> error =
+        schemas.judge(configured).stream().filter(Finding::isError).findFirst();
+    if (error.isPresent()
+        && CibSchemas.nameOf(document).stream()
+            .flatMap(
+                own -> Arrays.stream(GrammarName.values()).filter(name -> name.compareTo(own) > 0))
+            .noneMatch(later -> schemas.accepts(configured, later))) {
+      throw new ToolException(
+          ExitCode.CONFIGURATION, "Relax-NG validity error : " + error.get(), "");
+    }
   }
 
   /** Where the CIB comes from that the options name. */
@@ -42,18 +70,20 @@ public final class CibSource {
   /** The document in a file, or on standard input where the file is {@code -}. */
   public static Element file(String file) throws ToolException {
     String name = file.equals("-") ? "standard input" : "'" + file + "'";
-    try (InputStream in = file.equals("-") ? System.in : Files.newInputStream(Path.of(file))) {
-      return Xml.parse(in, XmlLimits.FILE);
+    try {
+      return InputFiles.document(file);
     } catch (XmlException e) {
       throw new ToolException(
           ExitCode.NO_INPUT, name + " is not well-formed: " + e.getMessage(), "Mend the document.");
     } catch (IOException e) {
       throw new ToolException(
-          ExitCode.NO_INPUT, name + " cannot be read: " + e, "Name a file, or - for input.");
+          ExitCode.NO_INPUT,
+          name + " cannot be read: " + InputFiles.reason(e),
+          "Name a file, or - for input.");
     }
   }
 
   private static Element live(Context context) throws ToolException {
-    return context.cluster().query("");
+    return CibAccess.of(context).query("");
   }
 }

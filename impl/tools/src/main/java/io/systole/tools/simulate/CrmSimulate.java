@@ -53,7 +53,9 @@ public final class CrmSimulate {
         return ExitCode.OK;
       }
       String words = args.isEmpty() ? NAME : NAME + " " + String.join(" ", args);
-      return new SimulateRun(Context.of(line, terminal), line).run(words);
+      try (Context context = Context.of(line, terminal)) {
+        return new SimulateRun(context, line).run(words);
+      }
     } catch (UnrecognizedOptionException e) {
       return refuse("Unknown option " + e.getOption(), "", ExitCode.USAGE);
     } catch (ParseException e) {

@@ -1,12 +1,14 @@
 package io.systole.tools.simulate;
 
 import io.systole.posix.PrivateFiles;
+import io.systole.scheduler.Origin;
 import io.systole.scheduler.Plan;
 import io.systole.scheduler.simulate.Request;
 import io.systole.scheduler.simulate.Simulation;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
 import io.systole.tools.ToolException;
+import io.systole.tools.cib.CibAccess;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import java.io.IOException;
@@ -39,6 +41,9 @@ final class SimulateRun {
     }
     Request request = SimulateOptions.request(line, words, clock);
     Element cib = CibSource.of(context, line);
+    if (CibSource.origin(line) == Origin.SAVED || CibAccess.isOfFile(context)) {
+      CibSource.refuseInvalid(cib);
+    }
     PrintStream err = context.terminal().err();
     Simulation.Outcome outcome = Simulation.run(cib, request);
     outcome.complaints().forEach(err::println);
@@ -64,10 +69,18 @@ final class SimulateRun {
     save("save-output", Xml.writeIndented(output));
     if (line.hasOption("in-place") && line.hasOption("xml-file")) {
       save("xml-file", Xml.writeIndented(output));
+    } else if (line.hasOption("in-place")
+        && !line.hasOption("xml-pipe")
+        && CibAccess.isOfFile(context)) {
+      // Never the running cluster, which would believe what was only simulated.
+      CibAccess access = CibAccess.of(context);
+      for (Element section : output.children()) {
+        access.edit(Element.of("replace", "section", section.name()).plus(section));
+      }
     }
   }
 
-  /** Writes a file whole or not at all. */
+  /** Writes in place: front ends hold the file open. */
   private void save(String option, String text) throws ToolException {
     String name = line.getOptionValue(option);
     if (name == null) {
@@ -76,7 +89,7 @@ final class SimulateRun {
     Path file = Path.of(name);
     try {
       if (!Files.exists(file) || Files.isRegularFile(file)) {
-        PrivateFiles.update(file, text);
+        PrivateFiles.overwrite(file, text);
       } else {
         PrivateFiles.write(file, text);
       }

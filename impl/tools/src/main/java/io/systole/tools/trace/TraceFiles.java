@@ -69,7 +69,7 @@ record TraceFiles(ImmutableList<Path> files) {
 
   private static ImmutableList<String> lines(Path file) throws ToolException {
     try {
-      return ImmutableList.copyOf(Files.readAllLines(file));
+      return ImmutableList.copyOf(text(file).lines().toList());
     } catch (CharacterCodingException e) {
       throw new ToolException(ExitCode.DATA, file + " is not UTF-8", "Name a trace.");
     } catch (IOException e) {
@@ -97,7 +97,7 @@ record TraceFiles(ImmutableList<Path> files) {
 
   private static ImmutableList<String> whole(Path file) throws ToolException {
     try {
-      String text = Files.readString(file);
+      String text = text(file);
       return text.substring(0, text.lastIndexOf('\n') + 1)
           .lines()
           .collect(ImmutableList.toImmutableList());
@@ -121,5 +121,11 @@ record TraceFiles(ImmutableList<Path> files) {
   private static ToolException unreadable(Path path, Exception reason) {
     return new ToolException(
         ExitCode.NO_INPUT, path + " can't be read: " + reason, "Name a trace that is there.");
+  }
+
+  /** Without the byte-order mark that some editors write. */
+  private static String text(Path file) throws IOException {
+    String text = Files.readString(file);
+    return text.startsWith("\uFEFF") ? text.substring(1) : text;
   }
 }

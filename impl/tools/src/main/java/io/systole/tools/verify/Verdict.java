@@ -4,14 +4,13 @@ import com.google.common.collect.ImmutableList;
 import io.systole.cib.Finding;
 import io.systole.cib.check.ConfigurationLinter;
 import io.systole.cib.schema.CibSchemas;
+import io.systole.tools.InputFiles;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import io.systole.xml.XmlException;
 import io.systole.xml.XmlLimits;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.Files;
-import java.nio.file.Path;
 
 /**
  * What is to be said of one file.
@@ -24,12 +23,13 @@ public record Verdict(String file, String schema, ImmutableList<Finding> finding
 
   /** Judges a file; what can't be read or parsed is an error like any other. */
   static Verdict of(String file, boolean schemaOnly) {
-    try (InputStream in = file.equals("-") ? System.in : Files.newInputStream(Path.of(file))) {
+    try (InputStream in = InputFiles.open(file)) {
       return of(file, Xml.parse(in, XmlLimits.FILE), schemaOnly);
     } catch (XmlException e) {
       return unreadable(file, e.line(), e.column(), e.reason(), "mend the XML first");
     } catch (IOException e) {
-      return unreadable(file, 0, 0, "it can't be read: " + e, "name a file that is there");
+      return unreadable(
+          file, 0, 0, "it can't be read: " + InputFiles.reason(e), "name a file that is there");
     }
   }
 

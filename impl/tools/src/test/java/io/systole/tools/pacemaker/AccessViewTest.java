@@ -135,7 +135,7 @@ final class AccessViewTest {
           -Q -U root --show-access=text      | 78  | Could not evaluate access per request (root, error: Already in requested state)
           -Q --show-access=text              | 64  | The supplied command requires -U user specified.
           -Q -U nobody --show-access=odd     | 64  | Unrecognized value for --show-access: "odd"
-          -Q -U nobody -S -A //nothing       | 105 | leads to nothing
+          -Q -U nobody -S -A //nothing -V    | 105 | leads to nothing
           -Q -U nobody --show-access -o odd  | 64  | no section 'odd'
           -Q -U stranger --show-access=text  | 0   | vvv---[ ~DENIED~ ]---vvv
           """)

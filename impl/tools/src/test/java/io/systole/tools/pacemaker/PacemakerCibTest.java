@@ -149,7 +149,7 @@ final class PacemakerCibTest {
           crm_ticket -t site -g -f                                    | <ticket_state id="site" granted="true" last-granted= | epoch="5" num_updates="4"
           crm_ticket -t site -s                                       | <ticket_state id="site" standby="true"/> | epoch="5" num_updates="4"
           crm_ticket -t site -S color -v red                          | <ticket_state id="site" color="red"/> | epoch="5" num_updates="4"
-          crm_resource --ban -r d -N n1                               | <rsc_location id="cli-ban-d-on-n1" rsc="d" node="n1" score="-INFINITY"/> | epoch="6"
+          crm_resource --ban -r d -N n1                               | <rsc_location id="cli-ban-d-on-n1" rsc="d" role="Started" node="n1" score="-INFINITY"/> | epoch="6"
           """)
   void changesAreWrittenToTheFile(String line, String found, String version) throws IOException {
     assertEquals(0, run(line), this::said);

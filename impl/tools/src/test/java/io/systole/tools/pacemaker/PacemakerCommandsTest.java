@@ -65,10 +65,10 @@ final class PacemakerCommandsTest {
       delimiter = '|',
       textBlock =
           """
-          crm_resource                       | nothing was asked for
+          crm_resource web                   | [1 of 1] web
           crm_resource --list-agents upstart | there is no class 'upstart'
           crm_resource --move --ban          | exclude each other
-          crm_resource --move -N n1          | --resource is missing
+          crm_resource --validate            | --class is missing
           crm_mon -1 --output-as=pdf         | there is no output format 'pdf'
           crm_resource --fly                 | --fly
           stonith_admin                      | nothing was asked for

@@ -57,7 +57,7 @@ final class ShadowAndSecretTest {
     assertEquals(105, run("crm_shadow", "-w"));
     assertTrue(said(err).contains("No active shadow configuration defined"));
     assertEquals(0, run("crm_shadow", "-b", "--create", "try"));
-    assertTrue(said(out).endsWith("  CIB_shadow=try ; export CIB_shadow\n"));
+    assertTrue(said(out).endsWith("\texport CIB_shadow=try\n"));
     assertEquals(73, run("crm_shadow", "-b", "--create", "try"));
     environment.put("CIB_shadow", "try");
     assertEquals(0, run("crm_shadow", "--which"));

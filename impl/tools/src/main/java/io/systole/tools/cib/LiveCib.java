@@ -1,0 +1,44 @@
+package io.systole.tools.cib;
+
+import io.systole.tools.ClusterClient;
+import io.systole.tools.ToolException;
+import io.systole.xml.Element;
+import java.util.Optional;
+
+/**
+ * The CIB of the running cluster.
+ *
+ * @param user whose rights count unless a request names one; empty for those of this process
+ */
+record LiveCib(ClusterClient cluster, String user) implements CibAccess {
+
+  @Override
+  public Element query(Element query) throws ToolException {
+    return cluster.query(byUser(query));
+  }
+
+  @Override
+  public Element change(Element change) throws ToolException {
+    return cluster.change(byUser(change));
+  }
+
+  @Override
+  public void setTransient(String node, String name, Optional<String> value) throws ToolException {
+    if (!user.isEmpty()) {
+      // The attribute manager knows only the user of this process.
+      Element edit =
+          CibFragments.transientAttribute(
+              cluster.query(""), node, name, value.or(() -> Optional.of("")));
+      Element _ = change(Element.of("change", "dry-run", "true").plus(edit));
+    }
+    if (value.isPresent()) {
+      cluster.setAttribute(node, name, value.get());
+    } else {
+      cluster.clearAttribute(node, name);
+    }
+  }
+
+  private Element byUser(Element request) {
+    return user.isEmpty() || request.has("user") ? request : request.with("user", user);
+  }
+}

@@ -1,0 +1,43 @@
+package io.systole.tools.pacemaker;
+
+import com.google.common.collect.ImmutableList;
+import io.systole.cib.schema.CibSchemas;
+import io.systole.cib.schema.GrammarName;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+
+/** Writes the files of Pacemaker that {@code pcs} and {@code crm} look for. The build runs it. */
+public final class FrontEndFiles {
+
+  private static final String DAEMON =
+      """
+      #!/bin/sh
+      # Front ends ask Pacemaker's daemon of this name for its options, and which interfaces it has.
+      case "$*" in
+        metadata) exec /usr/lib/systole/bin/pacemakerd --metadata "${0##*/}" ;;
+        version) echo "CRM Version: 3.0.0 (Systole)" ;;
+        *) echo "usage: $0 metadata|version" >&2 && exit 64 ;;
+      esac
+      """;
+
+  private FrontEndFiles() {}
+
+  /** The argument is the folder that stands for the root of a node. */
+  public static void main(String[] arguments) throws IOException {
+    Path root = Path.of(arguments[0]);
+    Path daemons = Files.createDirectories(root.resolve("usr/lib/pacemaker"));
+    for (String name : ImmutableList.of("based", "controld", "fenced", "schedulerd")) {
+      Files.setPosixFilePermissions(
+          Files.writeString(daemons.resolve("pacemaker-" + name), DAEMON),
+          PosixFilePermissions.fromString("rwxr-xr-x"));
+    }
+    Path schemas = Files.createDirectories(root.resolve("usr/share/pacemaker"));
+    for (String name : GrammarName.texts()) {
+      Files.writeString(
+          schemas.resolve(name + ".rng"),
+          CibSchemas.shared().grammar(GrammarName.of(name).orElseThrow()).inXmlSyntax());
+    }
+  }
+}

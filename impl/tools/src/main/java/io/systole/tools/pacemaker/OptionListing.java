@@ -1,0 +1,91 @@
+package io.systole.tools.pacemaker;
+
+import com.google.common.collect.ImmutableList;
+import io.systole.cib.options.CibOption;
+import io.systole.cib.options.OptionFacts;
+import io.systole.cib.options.OptionScope;
+import io.systole.cib.options.OptionType;
+import io.systole.daemons.runtime.Builds;
+import io.systole.scheduler.display.Bullets;
+import io.systole.xml.Element;
+
+/** The options of one kind, described as the parameters of an agent. Front ends read that. */
+enum OptionListing {
+  CLUSTER(OptionScope.CLUSTER, "cluster-options", "Cluster options"),
+  PRIMITIVE(OptionScope.RESOURCE, "primitive-meta", "Resource meta-attributes"),
+  FENCING(OptionScope.FENCING, "fence-attributes", "Parameters of all fence devices");
+
+  private final OptionScope scope;
+  private final String agent;
+  private final String title;
+
+  OptionListing(OptionScope scope, String agent, String title) {
+    this.scope = scope;
+    this.agent = agent;
+    this.title = title;
+  }
+
+  /** Answers {@code --list-options}. A program always receives the deprecated options, too. */
+  void add(Answer answer, boolean deprecated) {
+    Bullets text = new Bullets();
+    text.begin(title);
+    for (CibOption option : scope.options()) {
+      OptionFacts facts = option.facts();
+      if (deprecated || !facts.outworn()) {
+        text.item(facts.word() + ": " + meaning(facts));
+        text.indent();
+        text.item(
+            "Possible values: "
+                + facts.allowed()
+                + " (default: "
+                + facts.standardForPeople()
+                + ")");
+        text.end();
+      }
+    }
+    answer.add(text, ImmutableList.of(metadata(agent)));
+  }
+
+  /** Each older name is a parameter too, or front ends would refuse it. */
+  Element metadata(String name) {
+    Element.Builder parameters = Element.builder("parameters");
+    scope.names().forEach((word, option) -> parameters.child(parameter(word, option.facts())));
+    return Element.of("resource-agent", "name", name, "version", Builds.running())
+        .plus(Element.builder("version").text("1.1").build())
+        .plus(words("longdesc", title))
+        .plus(words("shortdesc", title))
+        .plus(parameters.build());
+  }
+
+  private static Element parameter(String name, OptionFacts facts) {
+    boolean select = facts.type() == OptionType.CHOICE;
+    // Front ends know these types alone. A text may be anything.
+    String type =
+        switch (facts.type()) {
+          case FLAG -> "boolean";
+          case NUMBER, SCORE -> "integer";
+          case TIME -> "time";
+          case SHARE -> "percentage";
+          case CHOICE -> "select";
+          case DATE, TEXT -> "string";
+        };
+    Element.Builder content =
+        Element.builder("content").attribute("type", type).attribute("default", facts.standard());
+    if (select) {
+      facts.choices().forEach(choice -> content.child(Element.of("option", "value", choice)));
+    }
+    String choices = select ? "  Allowed values: " + String.join(", ", facts.choices()) : "";
+    return Element.of("parameter", "name", name)
+        .plus(words("longdesc", meaning(facts) + choices))
+        .plus(words("shortdesc", facts.meaning()))
+        .plus(content.build());
+  }
+
+  private static String meaning(OptionFacts facts) {
+    return facts.meaning() + (facts.obeyed() ? "" : " It has no effect in Systole.");
+  }
+
+  private static Element words(String name, String text) {
+    return Element.builder(name).attribute("lang", "en").text(text).build();
+  }
+}

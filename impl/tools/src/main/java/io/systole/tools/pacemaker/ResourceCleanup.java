@@ -1,0 +1,150 @@
+package io.systole.tools.pacemaker;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Lists;
+import io.systole.cib.FailCountKey;
+import io.systole.cib.values.Score;
+import io.systole.cib.xpath.CibXPath;
+import io.systole.scheduler.state.ClusterState;
+import io.systole.scheduler.state.HistoryEntry;
+import io.systole.scheduler.state.Node;
+import io.systole.scheduler.state.Resource;
+import io.systole.tools.ExitCode;
+import io.systole.tools.ToolException;
+import io.systole.tools.cib.CibFragments;
+import io.systole.xml.Element;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * {@code crm_resource --cleanup} and {@code --refresh}. The cluster probes a resource whose history
+ * is gone before it does anything else with it.
+ */
+final class ResourceCleanup {
+
+  /** The paths of one change have a common budget. */
+  private static final int PATHS_PER_CHANGE = 50;
+
+  /** What a probe may find that is no failure: running, stopped, promoted. */
+  private static final ImmutableSet<Integer> FOUND = ImmutableSet.of(0, 7, 8);
+
+  private final ResourceRequest request;
+
+  /** The ids under which histories and fail counts have the resources that are meant. */
+  private final Set<String> ids = new TreeSet<>();
+
+  private final Optional<String> operation;
+
+  ResourceCleanup(ResourceRequest request) throws ToolException {
+    this.request = request;
+    for (Resource resource :
+        request.has("resource") ? request.primitives() : request.cluster().resources()) {
+      // Nothing would probe, and so stop, a resource that is not configured.
+      if (resource.isPrimitive() && (!resource.orphan() || resource.status().running().isEmpty())) {
+        ids.add(resource.uniqueInstance() ? resource.id() : resource.configId());
+      }
+    }
+    long interval =
+        PacemakerOptions.time(request.line(), "interval").orElse(Duration.ZERO).toMillis();
+    this.operation =
+        Optional.ofNullable(request.line().getOptionValue("operation"))
+            .map(name -> FailCountKey.of("", name, interval).operation());
+  }
+
+  /** The sum of the fail counts that are meant. */
+  int count(Node node) {
+    return node.attributes().entrySet().stream()
+        .filter(pair -> FailCountKey.ofCount(pair.getKey()).filter(this::isMeant).isPresent())
+        .mapToInt(pair -> Score.parse(pair.getValue(), 0))
+        .reduce(0, Score::add);
+  }
+
+  /**
+   * Cleans up on the node that is named, or on all that are online.
+   *
+   * @param refresh whether also what has not failed is probed
+   */
+  void clean(boolean refresh) throws ToolException {
+    for (Node node :
+        request.has("node")
+            ? request.node().stream().toList()
+            : request.cluster().nodes().stream()
+                .filter(known -> known.online() && !known.unclean())
+                .toList()) {
+      clean(node, refresh);
+    }
+    if (!request.has("resource")) {
+      request
+          .answer()
+          .note(
+              "Cleaned up all resources on " + request.line().getOptionValue("node", "all nodes"));
+    }
+  }
+
+  void clean(Node node, boolean refresh) throws ToolException {
+    if (!node.online() && node.unclean()) {
+      throw new ToolException(
+          ExitCode.UNSAFE, node.name() + " is lost and may still run resources", "Fence it first.");
+    }
+    Set<String> probed = new HashSet<>(refresh ? ids : ImmutableSet.of());
+    for (String name : node.attributes().keySet()) {
+      Optional<FailCountKey> key =
+          FailCountKey.ofCount(name).or(() -> FailCountKey.ofTime(name)).filter(this::isMeant);
+      if (key.isPresent()) {
+        probed.add(key.get().resource());
+        request.access().setTransient(node.name(), name, Optional.empty());
+      }
+    }
+    Element[] removals =
+        histories(request.cluster(), node).stream()
+            .filter(history -> probed.contains(history.id()) || hasFailed(history))
+            .map(history ->
+                Element.of(
+                    "delete",
+                    "xpath",
+                    CibFragments.statePath(node.name())
+                        + "/lrm/lrm_resources/lrm_resource[@id="
+                        + CibXPath.quoted(history.id())
+                        + "]"))
+            .toArray(Element[]::new);
+    for (List<Element> some : Lists.partition(Arrays.asList(removals), PATHS_PER_CHANGE)) {
+      request.access().edit(some.toArray(Element[]::new));
+    }
+    if (request.has("resource") && !request.has("quiet")) {
+      ids.forEach(id -> request.answer().note("Cleaned up " + id + " on " + node.name()));
+    }
+  }
+
+  /** A failed probe has no fail count. */
+  private boolean hasFailed(Element history) {
+    return history.children("lrm_rsc_op").stream()
+        .map(HistoryEntry::of)
+        .filter(entry -> entry.status() != HistoryEntry.PENDING && entry.rc() != entry.targetRc())
+        .filter(entry -> !entry.isProbe() || !FOUND.contains(entry.rc()))
+        .anyMatch(
+            entry -> isMeant(FailCountKey.of(history.id(), entry.task(), entry.intervalMillis())));
+  }
+
+  private boolean isMeant(FailCountKey key) {
+    return ids.contains(key.resource()) && operation.map(key.operation()::equals).orElse(true);
+  }
+
+  /** The {@code <lrm_resource>} elements of a node. */
+  static List<Element> histories(ClusterState cluster, Node node) {
+    return cluster.cib().child("status").stream()
+        .flatMap(status -> status.children("node_state").stream())
+        .filter(state -> state.id().equals(node.id()))
+        .flatMap(state -> histories(state).stream())
+        .toList();
+  }
+
+  static List<Element> histories(Element state) {
+    return state.at("lrm", "lrm_resources").map(Element::children).orElse(ImmutableList.of());
+  }
+}

@@ -1,0 +1,78 @@
+package io.systole.tools.resource;
+
+import io.systole.tools.ToolException;
+import io.systole.tools.cib.CibAccess;
+import io.systole.xml.Element;
+import java.util.Optional;
+
+/**
+ * A location constraint that a move or a ban leaves, with the ids that Pacemaker gives it.
+ *
+ * @param promoted whether it is about the promoted role alone
+ * @param until when it ceases to hold, as a date of a rule
+ */
+public record ManualConstraint(
+    boolean ban, String resource, String node, boolean promoted, Optional<String> until) {
+
+  /** One for all roles that holds until it is cleared. */
+  public static ManualConstraint lasting(boolean ban, String resource, String node) {
+    return new ManualConstraint(ban, resource, node, false, Optional.empty());
+  }
+
+  public String id() {
+    return ban ? "cli-ban-" + resource + "-on-" + node : "cli-prefer-" + resource;
+  }
+
+  /** Puts it in the place of one with its id. A move ends a ban on its node first. */
+  public void make(CibAccess access, Element cib) throws ToolException {
+    String opposed = lasting(true, resource, node).id();
+    if (!ban && isThere(cib, opposed)) {
+      access.edit(removal(opposed));
+    }
+    access.edit(
+        Element.of(isThere(cib, id()) ? "replace" : "create", "section", "constraints")
+            .plus(element()));
+  }
+
+  /** The edit that removes a location constraint. */
+  public static Element removal(String id) {
+    return Element.of("delete", "section", "constraints")
+        .plus(Element.of("rsc_location", "id", id));
+  }
+
+  private static boolean isThere(Element cib, String id) {
+    return Placements.locations(cib).anyMatch(known -> known.id().equals(id));
+  }
+
+  private Element element() {
+    String score = ban ? "-INFINITY" : "INFINITY";
+    Element location =
+        Element.of(
+            "rsc_location", "id", id(), "rsc", resource, "role", promoted ? "Promoted" : "Started");
+    if (until.isEmpty()) {
+      return location.with("node", node).with("score", score);
+    }
+    Element where =
+        Element.builder("expression")
+            .attribute("id", part("expr"))
+            .attributes("attribute", "#uname", "operation", "eq", "value", node, "type", "string")
+            .build();
+    Element when =
+        Element.of(
+            "date_expression",
+            "id",
+            part(ban ? "lifetime" : "lifetime-end"),
+            "operation",
+            "lt",
+            "end",
+            until.get());
+    return location.plus(
+        Element.of("rule", "id", part("rule"), "score", score, "boolean-op", "and")
+            .plus(where)
+            .plus(when));
+  }
+
+  private String part(String name) {
+    return ban ? id() + "-" + name : "cli-prefer-" + name + "-" + resource;
+  }
+}
