@@ -51,7 +51,8 @@ class Campaign:
         begin = time.time()
         wait_until(self.actions.all_rebooted, self.options.bound,
                    "the nodes without power to be switched on")
-        seconds = cluster.recovery_time(self.nodes, self.options, begin)
+        repaired = any(fault.kind.endswith("_disk") for fault in planned)
+        seconds = cluster.recovery_time(self.nodes, self.options, begin, repaired)
         self.switchboard.set_trouble(None)
         self.results.add(seconds, self.number, kinds)
         guarantees.check(self.nodes, self.client, self.equipment, self.options.clock)

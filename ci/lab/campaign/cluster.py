@@ -77,7 +77,14 @@ def all_online(nodes: Nodes) -> bool:
     online = {state.get("uname") for state in status.iter("node_state")
               if state.get("in_ccm") not in ABSENT and state.get("crmd") not in ABSENT
               and state.get("join") == "member"}
-    return online == set(nodes.names)
+    # The CIB has a node as online while the DC waits for its controller to come back.
+    return online == set(nodes.names) and all(has_joined(nodes, node) for node in nodes.names)
+
+
+def has_joined(nodes: Nodes, node: str) -> bool:
+    answer = nodes.ask(node, "controller", "<controller-state/>")
+    return answer is not None and any(state.get("phase") == "confirmed"
+                                      for state in answer.iter("controller-state"))
 
 
 def all_running(nodes: Nodes) -> bool:
@@ -88,17 +95,23 @@ def all_running(nodes: Nodes) -> bool:
     return all(places(name) == 1 for name in RESOURCES) and places(CLONE) == len(nodes.names)
 
 
-def recovery_time(nodes: Nodes, options: Options, begin: float) -> float:
+def recovery_time(nodes: Nodes, options: Options, begin: float, clean_up: bool = False) -> float:
     """The seconds from `begin` until the cluster was complete and stayed so.
 
-    It has to stay complete for longer than Corosync takes to notice a loss.
+    It has to stay complete for longer than Corosync takes to notice a loss. With `clean_up` the
+    failures of resources are cleared, as an administrator does after the repair of a disk.
     """
     lasting = options.token / 1000 + 1
     since = None
+    cleaned = begin
     while since is None or time.time() - since < lasting:
         missing = ("all nodes to be online" if not all_online(nodes)
                    else "all resources to run" if not all_running(nodes) else None)
         since = None if missing else since or time.time()
+        if clean_up and missing and time.time() > cleaned + 10:
+            any(nodes.exec(node, "crm_resource", "--cleanup").returncode == 0
+                for node in nodes.up())
+            cleaned = time.time()
         if missing and time.time() > begin + options.bound:
             raise Failure(f"recovered: waited {options.bound:.0f} s in vain for {missing}")
         time.sleep(0.1)
