@@ -76,6 +76,15 @@ final class RemoteTls {
 
   private static ServerSocket anonymous(InetAddress address, int port)
       throws IOException, GeneralSecurityException {
+    if (Splitter.on(',')
+        .trimResults()
+        .splitToStream(Security.getProperty(DISABLED))
+        .anyMatch(name -> name.equals("DiffieHellman") || name.equals("DH"))) {
+      throw new IOException(
+          "anonymous TLS needs Diffie-Hellman, which "
+              + DISABLED
+              + " in this JDK's java.security forbids; use certificates");
+    }
     SSLContext context = SSLContext.getInstance("TLS");
     context.init(null, null, null);
     SSLServerSocket server = server(context, address, port);

@@ -13,6 +13,7 @@ import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.Security;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
@@ -194,6 +195,9 @@ final class FieldToolsTest {
 
   @Test
   void toolsSpeakTlsToo() throws Exception {
+    assumeTrue(
+        !Security.getProperty("jdk.tls.disabledAlgorithms").contains("DiffieHellman"),
+        "SKIPPED: this JDK's java.security forbids Diffie-Hellman");
     int tls = freePort();
     listen("remote-tls-port", tls);
     Map<String, String> encrypted =
