@@ -84,4 +84,12 @@ public final class AttributeSets {
   private static long score(Element set) {
     return Values.strictWholePart(set.attribute("score", "0")).orElse(0L);
   }
+
+  /** The ids of the holder's own sets that have no rule: a pair put there always applies. */
+  public static ImmutableList<String> unconditional(Element holder, SetKind kind) {
+    return holder.children(kind.tag()).stream()
+        .filter(set -> set.has("id") && set.children("rule").isEmpty())
+        .map(Element::id)
+        .collect(ImmutableList.toImmutableList());
+  }
 }

@@ -1,7 +1,5 @@
 package io.systole.protocol.controller;
 
-import static com.google.common.collect.ImmutableList.toImmutableList;
-
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.collect.Sets;
@@ -10,6 +8,8 @@ import io.systole.cib.CibEdit;
 import io.systole.cib.CibSection;
 import io.systole.cib.NodeState;
 import io.systole.cib.options.ClusterOption;
+import io.systole.cib.resources.AttributeSets;
+import io.systole.cib.resources.SetKind;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.View;
 import io.systole.protocol.controller.ProposalQueue.Purpose;
@@ -33,10 +33,7 @@ final class DcLifecycle {
   /** Where the cluster's own options go. No set is added while one without a rule exists. */
   private static String ownSet(Cib cib) {
     ImmutableList<String> sets =
-        cib.section(CibSection.CRM_CONFIG).children("cluster_property_set").stream()
-            .filter(set -> set.has("id") && set.children("rule").isEmpty())
-            .map(Element::id)
-            .collect(toImmutableList());
+        AttributeSets.unconditional(cib.section(CibSection.CRM_CONFIG), SetKind.CLUSTER_OPTIONS);
     return sets.isEmpty() || sets.contains(BOOTSTRAP) ? BOOTSTRAP : sets.getFirst();
   }
 
