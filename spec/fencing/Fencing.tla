@@ -393,6 +393,10 @@ FencedIsHarmless ==
     clients[h].result = "SUCCEEDED" /\ clients[h].aim[2] # "ON" =>
       clients[h].dark \/ ~HasStorage(clients[h].aim[1], world.off)
 
+(* For models with reboots alone and equipment that works: nothing stays switched off. *)
+RebootEndsWithPower ==
+  (\A h \in DOMAIN clients : clients[h].result # Open) => world.off = {}
+
 ClientsAreToldOnce == \A h \in DOMAIN clients : clients[h].result # "told twice"
 
 (* Nobody knows another end of an operation than anybody else. *)

@@ -207,10 +207,16 @@ Succeed(s, id, progress) ==
 -----------------------------------------------------------------------------
 (* How devices are used, one after another, until a level has succeeded. *)
 
+(* In whose name the next order is given. A reboot is one act, also if it takes several orders:  *)
+(* once a device has switched off, its level is finished whoever coordinates by then. The loss   *)
+(* of the target itself opens a new epoch, and the rest may have no quorum to switch it on.      *)
+Authority(round, progress) ==
+  IF round.aim[2] = "REBOOT" /\ progress.covered # NoCover THEN NoEpoch ELSE round.epoch
+
 ExecuteOf(s, id) ==
   LET round == s.rounds[id]  attempt == round.phase.attempt IN
   Execute(Append(id, round.phase.number), attempt[1], attempt[2],
-          <<round.aim[1], attempt[3]>>, round.epoch)
+          <<round.aim[1], attempt[3]>>, Authority(round, round.phase.progress))
 
 Order(s, id, progress) ==
   LET best == Best(s, s.rounds[id].aim[1], progress)
@@ -228,7 +234,7 @@ NextOrder(s, id, progress) ==
   LET round == s.rounds[id]
       step == Head(progress.steps)
       done == [progress EXCEPT !.steps = Tail(@)]
-  IN IF IsStale(s, round.epoch) /\ step.required THEN Fail(s, id)
+  IN IF IsStale(s, Authority(round, progress)) THEN Fail(s, id)
      ELSE IF Candidates(s, round.aim[1], progress) # {} THEN Order(s, id, progress)
      ELSE IF ~step.required
           THEN IF done.steps = <<>> THEN Succeed(s, id, done) ELSE NextOrder(s, id, done)

@@ -83,4 +83,7 @@ OnWishes == <<Wish({1}, 1, "ON")>>
 
 (* A coordinator's wish, and another coordinator. *)
 EpochWishes == <<[at |-> {1}, aim |-> <<3, "OFF">>, epoch |-> 1]>>
+
+(* The coordinator is replaced while two supplies are switched off and on. *)
+ReplacedWishes == <<[at |-> {1}, aim |-> <<3, "REBOOT">>, epoch |-> 1]>>
 =============================================================================

@@ -52,6 +52,7 @@ final class FencingModels {
       case "MCFencingSelf" -> originatorIsTheTarget();
       case "MCFencingViews" -> viewsAndCrashes();
       case "MCFencingEpochs" -> epochs();
+      case "MCFencingReplaced" -> replaced();
       default -> throw new IllegalArgumentException("no devices are known of the model " + name);
     };
   }
@@ -87,6 +88,10 @@ final class FencingModels {
         .levels(3, ImmutableList.of("1", "2"))
         .wishes(wish(1, 3, REBOOT), wish(2, 3, OFF))
         .outcomes(SUCCEEDED);
+  }
+
+  private static Model replaced() {
+    return rivals().wishes(new FencingModel.Wish(nodes(1), new Aim(node(3), REBOOT), 1)).epochs(2L);
   }
 
   private static Model storage() {

@@ -34,8 +34,8 @@ final class DeviceOrders {
 
   /** Gives the next order, or decides. Spec: {@code Fencing!SendExecute}. */
   private static PartialStep next(FencingState state, Round round, Progress progress) {
-    Optional<Epoch> stale = round.request().epoch().filter(state::isStale);
-    if (stale.isPresent() && progress.step().required()) {
+    Optional<Epoch> stale = authority(round, progress).filter(state::isStale);
+    if (stale.isPresent()) {
       String reason = "the coordinator that asked, " + stale.get() + ", has been replaced";
       return FencingOriginator.conclude(state, round, FencingOriginator.failed(state, reason));
     }
@@ -44,6 +44,16 @@ final class DeviceOrders {
     return DeviceChoice.choose(progress, round.aim().target(), members)
         .map(best -> order(state, round, progress.called(), best))
         .orElseGet(() -> nothingLeft(state, round, progress));
+  }
+
+  /**
+   * In whose name the next order is given. A reboot that has switched something off finishes its
+   * level under any coordinator; otherwise the target would stay off. Spec: {@code
+   * FencingNode!Authority}.
+   */
+  private static Optional<Epoch> authority(Round round, Progress progress) {
+    boolean begun = round.aim().action() == FencingAction.REBOOT && progress.covered().isPresent();
+    return begun ? Optional.empty() : round.request().epoch();
   }
 
   private static PartialStep order(
@@ -177,6 +187,6 @@ final class DeviceOrders {
         attempt.peer(),
         attempt.device(),
         new Aim(round.aim().target(), attempt.action()),
-        round.request().epoch());
+        authority(round, executing.progress()));
   }
 }
