@@ -18,7 +18,13 @@ systole_home=$(cd -P "$systole_home/.." && pwd) || exit 78
 
 # A JDK's release file tells its version without starting it.
 is_our_java() {
-  [ -x "$1/bin/java" ] && [ -r "$1/release" ] && grep -Eq '^JAVA_VERSION="?(2[5-9]|[3-9][0-9])' "$1/release"
+  [ -x "$1/bin/java" ] && [ -r "$1/release" ] || return 1
+  while IFS='=' read -r release_key release_value || [ -n "$release_key" ]; do
+    case $release_key=${release_value#\"} in
+      JAVA_VERSION=2[5-9]* | JAVA_VERSION=[3-9][0-9]*) return 0 ;;
+    esac
+  done <"$1/release"
+  return 1
 }
 
 find_java() {
@@ -84,4 +90,15 @@ run_tool() {
   fi
   # shellcheck disable=SC2086
   exec "$java" $common_options $tool_options "-Xmx$(heap_of 4 256 4096)m" ${SYSTOLE_TOOL_OPTIONS:-} -cp "$class_path" "$@"
+}
+
+# Runs Pacemaker's command $1. For agents and scripts a daemon of their own user runs it, if it can: that saves the start of a JVM.
+run_command() {
+  daemon_socket=${SYSTOLE_RUN:-/run/systole}/scheduler.sock
+  if [ ! -t 1 ] && [ -S "$daemon_socket" ] && [ -x /usr/bin/python3 ]; then
+    /usr/bin/python3 -IS "$systole_home/bin/systole-relay.py" "$daemon_socket" "$systole_home" "$@"
+    relayed=$?
+    [ "$relayed" = 199 ] || exit "$relayed"
+  fi
+  run_tool io.systole.tools.pacemaker.PacemakerCommands "$@"
 }

@@ -223,26 +223,31 @@ final class RealCluster implements AutoCloseable {
     }
   }
 
+  static int run(String... command) throws IOException, InterruptedException {
+    return new ProcessBuilder(command).inheritIO().start().waitFor();
+  }
+
   static void signal(ProcessHandle process, String signal)
       throws IOException, InterruptedException {
-    int status =
-        new ProcessBuilder("kill", "-" + signal, Long.toString(process.pid()))
-            .inheritIO()
-            .start()
-            .waitFor();
+    int status = run("kill", "-" + signal, Long.toString(process.pid()));
     assertEquals(0, status, "kill -" + signal + " " + process.pid());
   }
 
   /** Waits until a role of a node has written this into its log. */
   void awaitLog(LocalNode node, String role, String text) throws IOException, InterruptedException {
-    Path folder = node.folder().resolve("log");
+    awaitText(node.folder().resolve("log").resolve(role + ".log"), text);
+  }
+
+  /** Waits until a file has this in it. */
+  static void awaitText(Path file, String text) throws IOException, InterruptedException {
+    Path folder = file.getParent();
     long deadline = System.nanoTime() + PATIENCE.toNanos();
     try (WatchService watch = folder.getFileSystem().newWatchService()) {
       folder.register(watch, StandardWatchEventKinds.ENTRY_MODIFY);
-      while (!logSays(node, role, text)) {
+      while (!Files.readString(file).contains(text)) {
         WatchKey key = watch.poll(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
         if (key == null) {
-          fail(role + " of " + node.name() + " does not say: " + text);
+          fail(file + " does not say: " + text);
         }
         key.pollEvents();
         key.reset();

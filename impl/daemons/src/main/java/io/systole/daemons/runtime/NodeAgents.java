@@ -50,6 +50,7 @@ public final class NodeAgents {
     environment.put("PATH", commands + ":" + CommandRunner.PATH);
     environment.put("HA_SBIN_DIR", commands);
     environment.put("SYSTOLE_CONFIG", configuration.file().toString());
+    environment.put("SYSTOLE_RUN", configuration.run().toString());
     environment.put("JAVA_HOME", System.getProperty("java.home"));
     environment.put("SYSTOLE_NODE", configuration.node().value());
     environment.put("SYSTOLE_HOME", image.toString());

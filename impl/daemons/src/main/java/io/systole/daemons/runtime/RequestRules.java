@@ -68,7 +68,7 @@ final class RequestRules {
               "stop",
               RequestRule.one(Senders.WRITERS, RequestRules::nodeState)),
           "scheduler",
-          ImmutableMap.of("schedule", ADMITTED),
+          ImmutableMap.of("schedule", ADMITTED, "command", DAEMONS),
           "executor",
           daemons("execute", "cancel", "history", "subscribe", "executor-state", "finish"),
           "messaging",

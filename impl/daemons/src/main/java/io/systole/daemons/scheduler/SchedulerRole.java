@@ -17,7 +17,8 @@ import java.util.logging.Level;
 
 /**
  * The role {@code scheduler}: a CIB in, a transition graph out, and nothing remembered in between.
- * A schedule is computed beside the event loop, which goes on answering whether it is alive.
+ * A schedule is computed beside the event loop, which goes on answering whether it is alive. The
+ * role also runs brief commands for their launchers.
  */
 public final class SchedulerRole implements Role {
 
@@ -31,6 +32,7 @@ public final class SchedulerRole implements Role {
       Executors.newSingleThreadExecutor(
           Thread.ofPlatform().daemon().name(NAME + "-worker").factory());
   private Optional<RoleContext> context = Optional.empty();
+  private Optional<CommandHost> commands = Optional.empty();
 
   /** What was warned of, and of which configuration; for the worker alone. */
   private ImmutableSet<String> told = ImmutableSet.of();
@@ -45,11 +47,16 @@ public final class SchedulerRole implements Role {
   @Override
   public void start(RoleContext newContext) {
     context = Optional.of(newContext);
+    commands = Optional.of(new CommandHost(newContext));
   }
 
   @Override
   public void requested(IpcRequest request) {
     Element body = request.body();
+    if (body.is("command")) {
+      commands.orElseThrow().requested(request);
+      return;
+    }
     if (!body.is("schedule")) {
       request.fail(IpcError.unknownRequest(NAME, body.name()));
       return;

@@ -14,6 +14,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.DefaultParser;
@@ -93,12 +94,7 @@ public final class PacemakerCommands {
   private ExitCode run(PacemakerCommand command, List<String> args) throws ToolException {
     Options options = options(command);
     try {
-      CommandLine line =
-          DefaultParser.builder()
-              .setAllowPartialMatching(false)
-              .setStripLeadingAndTrailingQuotes(false)
-              .get()
-              .parse(options, args.toArray(String[]::new));
+      CommandLine line = parse(options, args);
       if (line.hasOption("help") || line.hasOption("help-all")) {
         terminal.out().print(Help.ofProgram(command.name(), command.summary(), options));
         return ExitCode.OK;
@@ -144,6 +140,26 @@ public final class PacemakerCommands {
         return e.code();
       }
     }
+  }
+
+  /** The options of a call; empty if {@link #run} would report a mistake in them. */
+  Optional<CommandLine> read(List<String> args) {
+    PacemakerCommand command = args.isEmpty() ? null : commands.get(args.getFirst());
+    try {
+      return command == null
+          ? Optional.empty()
+          : Optional.of(parse(options(command), args.subList(1, args.size())));
+    } catch (ParseException e) {
+      return Optional.empty();
+    }
+  }
+
+  private static CommandLine parse(Options options, List<String> args) throws ParseException {
+    return DefaultParser.builder()
+        .setAllowPartialMatching(false)
+        .setStripLeadingAndTrailingQuotes(false)
+        .get()
+        .parse(options, args.toArray(String[]::new));
   }
 
   private static Options options(PacemakerCommand command) {

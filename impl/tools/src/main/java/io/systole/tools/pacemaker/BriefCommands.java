@@ -1,0 +1,85 @@
+package io.systole.tools.pacemaker;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableSet;
+import io.systole.daemons.scheduler.HostedCommands;
+import io.systole.tools.ExitCode;
+import io.systole.tools.Terminal;
+import java.io.PrintStream;
+import java.util.OptionalInt;
+import org.apache.commons.cli.CommandLine;
+
+/**
+ * The calls that a daemon may run for their caller. They end soon, talk only to the node's daemons,
+ * and use nothing of the caller's process: no file, standard input or terminal.
+ */
+public final class BriefCommands implements HostedCommands {
+  /** Commands that are brief whatever they are asked. */
+  private static final ImmutableSet<String> COMMANDS =
+      ImmutableSet.of(
+          "attrd_updater",
+          "cibadmin",
+          "crm_attribute",
+          "crm_failcount",
+          "crm_master",
+          "crm_node",
+          "crm_standby",
+          "crm_ticket",
+          "crmadmin");
+
+  /** Commands that are brief with one of these options. */
+  private static final ImmutableMap<String, ImmutableSet<String>> OPERATIONS =
+      ImmutableMap.of(
+          "crm_mon", ImmutableSet.of("one-shot", "output-as", "as-xml"),
+          "crm_resource",
+              ImmutableSet.of(
+                  "list",
+                  "list-raw",
+                  "query-xml",
+                  "locate",
+                  "get-parameter",
+                  "move",
+                  "ban",
+                  "clear"),
+          "pacemakerd", ImmutableSet.of("features", "metadata"),
+          "stonith_admin", ImmutableSet.of("history", "last"));
+
+  private static final ImmutableSet<String> ABOUT_THE_COMMAND =
+      ImmutableSet.of("help", "help-all", "version");
+
+  private static final ImmutableSet<String> NEED_A_PROCESS =
+      ImmutableSet.of("config", "output-to", "xml-file", "xml-pipe", "wait");
+
+  @Override
+  public OptionalInt run(
+      ImmutableList<String> arguments,
+      ImmutableMap<String, String> environment,
+      PrintStream out,
+      PrintStream err) {
+    Terminal terminal = new Terminal(out, err, false);
+    PacemakerCommands commands =
+        new PacemakerCommands(
+            PacemakerCommands.all(), terminal, name -> environment.getOrDefault(name, ""));
+    boolean live = environment.keySet().stream().noneMatch(name -> name.startsWith("CIB_"));
+    if (!live
+        || commands.read(arguments).filter(line -> isBrief(arguments.getFirst(), line)).isEmpty()) {
+      return OptionalInt.empty();
+    }
+    ExitCode code = commands.run(arguments);
+    terminal.out().flush();
+    terminal.err().flush();
+    return OptionalInt.of(code.status());
+  }
+
+  private static boolean isBrief(String command, CommandLine line) {
+    return !hasAny(line, NEED_A_PROCESS)
+        && (COMMANDS.contains(command)
+            || hasAny(line, ABOUT_THE_COMMAND)
+            || hasAny(line, OPERATIONS.getOrDefault(command, ImmutableSet.of())));
+  }
+
+  private static boolean hasAny(CommandLine line, ImmutableSet<String> options) {
+    return options.stream().anyMatch(line::hasOption);
+  }
+}
