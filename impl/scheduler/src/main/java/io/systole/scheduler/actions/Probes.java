@@ -145,7 +145,8 @@ final class Probes {
   }
 
   private boolean wanted(Resource resource, Node node) {
-    if (node.isReplica() && !actions.preferences.allowed(resource, node)) {
+    if (node.isReplica()
+        && !(resource.inReplica() && actions.preferences.allowed(resource, node))) {
       return false;
     }
     if (!node.isMember() && !possibleBehindConnection(resource, node)) {
@@ -171,11 +172,10 @@ final class Probes {
     return guests.needed(resource, node);
   }
 
-  /** What needs a cluster node is not looked for on others; some containers fit on a remote one. */
+  /** What needs a cluster node is not looked for on others; no guest holds a guest. */
   private static boolean possibleBehindConnection(Resource resource, Node node) {
     return !resource.isFenceDevice()
         && !resource.isConnection()
-        && resource.contents().stream()
-            .noneMatch(c -> c.isConnection() && (node.isGuest() || !c.maybeNested()));
+        && !(node.isGuest() && resource.contents().stream().anyMatch(Resource::isConnection));
   }
 }

@@ -24,6 +24,16 @@ class RemoteNodesTest {
   // Remote nodes
 
   @Test
+  void aGuestsMachineIsLookedForOnRemoteNodes() {
+    GraphWords plan =
+        TinyCib.nodes("n")
+            .resources(connection("r"), primitive("vm", "remote-node=guest"))
+            .connected("n", "r", "start=0")
+            .plan();
+    assertTrue(plan.waits("vm_start_0 n", "vm_monitor_0 r"));
+  }
+
+  @Test
   void whatRunsBehindAConnectionIsStartedAfterItAndByItsHost() {
     GraphWords plan =
         TinyCib.nodes("n")
