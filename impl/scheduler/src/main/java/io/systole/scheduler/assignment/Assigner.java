@@ -16,6 +16,9 @@ import org.jspecify.annotations.Nullable;
 /** Assigns resources to nodes, what others depend on before those. */
 final class Assigner {
 
+  /** From this depth on, a chain of colocations is assigned from its far end. */
+  private static final int DEEPEST = 100;
+
   private final ClusterState cluster;
   private final AssignmentBuilder assignment;
   private final NodeOrder order;
@@ -25,6 +28,7 @@ final class Assigner {
   private final CloneAssigner clones;
   private final BundleAssigner bundles;
   private final UtilizationRule utilization;
+  private int depth;
 
   Assigner(ClusterState cluster, Preferences preferences, boolean traced) {
     this.cluster = cluster;
@@ -62,6 +66,23 @@ final class Assigner {
   }
 
   @Nullable Node assign(Resource resource, @Nullable Node prefer, boolean stopIfNone) {
+    depth++;
+    if (depth % DEEPEST == 0) {
+      colocations
+          .primariesFirst(resource, this::isWaiting)
+          .forEach(first -> assign(first, null, true));
+    }
+    Node node = assignByKind(resource, prefer, stopIfNone);
+    depth--;
+    return node;
+  }
+
+  private boolean isWaiting(Resource resource) {
+    return assignment.provisional(resource) && !assignment.assigning[resource.index()];
+  }
+
+  private @Nullable Node assignByKind(
+      Resource resource, @Nullable Node prefer, boolean stopIfNone) {
     return switch (resource.kind()) {
       case PRIMITIVE -> assignPrimitive(resource, prefer, stopIfNone);
       case GROUP -> assignGroup(resource, prefer, stopIfNone);

@@ -5,8 +5,11 @@ import io.systole.cib.values.Score;
 import io.systole.scheduler.preferences.Colocation;
 import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.state.Role;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -24,7 +27,13 @@ final class ColocatedResources {
   /** What a resource and all its companions need that have no node yet. */
   Map<String, Integer> needs(Resource resource) {
     Set<Resource> all = new LinkedHashSet<>();
-    gather(resource, resource, all);
+    Deque<Resource> found = new ArrayDeque<>(List.of(resource));
+    while (!found.isEmpty()) {
+      Resource next = found.pop();
+      if (all.add(next)) {
+        gather(next, resource, found);
+      }
+    }
     Map<String, Integer> sum = new LinkedHashMap<>();
     for (Resource each : all) {
       if (assignment.provisional(each)) {
@@ -34,11 +43,10 @@ final class ColocatedResources {
     return sum;
   }
 
-  private void gather(Resource resource, Resource asked, Set<Resource> into) {
+  private void gather(Resource resource, Resource asked, Deque<Resource> into) {
     if (resource.isGroup() && goesTogether(resource)) {
-      into.add(resource);
-      resource.children().forEach(member -> gather(member, asked, into));
-    } else if (into.add(resource)) {
+      into.addAll(resource.children());
+    } else {
       gatherColocated(resource, asked, into);
     }
   }
@@ -48,10 +56,10 @@ final class ColocatedResources {
     return group.metaIs(ResourceOption.COLLOCATED) || (parent != null && parent.isClone());
   }
 
-  private void gatherColocated(Resource resource, Resource asked, Set<Resource> into) {
+  private void gatherColocated(Resource resource, Resource asked, Deque<Resource> into) {
     for (Colocation colocation : colocations.thisWith(resource)) {
       if (colocation.primary() != asked && binds(colocation, resource, colocation.primary())) {
-        gather(colocation.primary(), asked, into);
+        into.add(colocation.primary());
       }
     }
     for (Colocation colocation : colocations.withThis(resource)) {
@@ -59,7 +67,7 @@ final class ColocatedResources {
       // Beside which instance of a clone something else will be cannot be told.
       boolean vague = resource.isClone() && !dependent.isClone();
       if (!vague && dependent != asked && binds(colocation, dependent, resource)) {
-        gather(dependent, asked, into);
+        into.add(dependent);
       }
     }
   }

@@ -5,6 +5,9 @@ import io.systole.scheduler.preferences.Colocation;
 import io.systole.scheduler.preferences.Scores;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -31,10 +34,6 @@ final class ColocationScores {
   record Mode(boolean primaries, boolean nonNegative, boolean active) {
     static final Mode DEPENDENTS = new Mode(false, false, true);
     static final Mode PRIMARIES = new Mode(true, false, false);
-
-    Mode nowActive() {
-      return new Mode(primaries, nonNegative, true);
-    }
   }
 
   /** Marks a score that fell below zero where that is not allowed. */
@@ -69,54 +68,81 @@ final class ColocationScores {
       @Nullable Colocation colocation,
       double factor,
       Mode mode) {
-    if (source.isGroup()) {
-      List<Resource> members = source.children();
-      if (members.isEmpty()) {
-        return table == null ? assignment.scores(source).copy() : table;
-      }
-      // Asked for itself a group speaks by its last member, who depends on all others.
-      boolean itself = mode.primaries() && table == null;
-      Resource member = itself ? members.getLast() : members.getFirst();
-      return addInfluence(member, table, colocation, factor, mode);
+    // A chain of colocations may be longer than the call stack is deep.
+    Deque<Visit> path = new ArrayDeque<>();
+    Resource first = speaker(source, mode.primaries() && table == null);
+    Scores heard = table == null ? assignment.scores(first).copy() : table.copy();
+    if (!canSpeak(first)) {
+      return heard;
     }
-    if (hearing[source.index()]) {
-      return table == null ? assignment.scores(source).copy() : table;
-    }
-    hearing[source.index()] = true;
-    Scores withPrimaries = table == null ? assignment.scores(source).copy() : table.copy();
     if (table != null && colocation != null) {
-      addMatching(withPrimaries, source, colocation, factor, mode.nonNegative());
+      addMatching(heard, first, colocation, factor, mode.nonNegative());
     }
-    if (assignment.anyAvailable(withPrimaries)) {
-      withPrimaries = followOn(source, withPrimaries, factor, mode.nowActive());
+    if (assignment.anyAvailable(heard)) {
+      enter(path, first, factor, mode);
     } else if (mode.active() && table != null) {
-      hearing[source.index()] = false;
       return table;
+    } else {
+      settle(heard, mode);
     }
-    if (mode.nonNegative()) {
-      for (int i = 0; i < withPrimaries.size(); i++) {
-        if (withPrimaries.has(i) && withPrimaries.get(i) == NEAR_NOTHING) {
-          withPrimaries.set(i, 1);
-        }
-      }
+    while (!path.isEmpty()) {
+      heard = step(path, heard, mode);
     }
-    hearing[source.index()] = false;
-    return withPrimaries;
+    return heard;
   }
 
-  private Scores followOn(Resource source, Scores table, double factor, Mode mode) {
-    Scores withPrimaries = table;
+  /** A resource that has been heard, and its colocations that are still to be followed. */
+  private record Visit(Resource source, double factor, Iterator<Colocation> next) {}
+
+  /** Asked for itself a group speaks by its last member, who depends on all others. */
+  private static Resource speaker(Resource source, boolean itself) {
+    if (!source.isGroup() || source.children().isEmpty()) {
+      return source;
+    }
+    return itself ? source.children().getLast() : source.children().getFirst();
+  }
+
+  private boolean canSpeak(Resource speaker) {
+    return !speaker.isGroup() && !hearing[speaker.index()];
+  }
+
+  private void enter(Deque<Visit> path, Resource source, double factor, Mode mode) {
+    hearing[source.index()] = true;
     List<Colocation> next =
         mode.primaries() ? colocations.thisWith(source) : colocations.withThis(source);
-    for (Colocation colocation : next) {
-      if (!mode.primaries() && !influences(colocation)) {
-        continue;
-      }
-      Resource other = mode.primaries() ? colocation.primary() : colocation.dependent();
-      withPrimaries =
-          addInfluence(other, withPrimaries, colocation, factor * colocation.score() / FULL, mode);
+    path.push(new Visit(source, factor, next.iterator()));
+  }
+
+  /** Follows one colocation or goes back by one. Wishes that would leave no node are ignored. */
+  private Scores step(Deque<Visit> path, Scores table, Mode mode) {
+    Visit visit = path.element();
+    if (!visit.next.hasNext()) {
+      settle(table, mode);
+      hearing[path.pop().source.index()] = false;
+      return table;
     }
-    return withPrimaries;
+    Colocation colocation = visit.next.next();
+    Resource other =
+        speaker(mode.primaries() ? colocation.primary() : colocation.dependent(), false);
+    if (!canSpeak(other) || !(mode.primaries() || influences(colocation))) {
+      return table;
+    }
+    double factor = visit.factor * colocation.score() / FULL;
+    Scores heard = table.copy();
+    addMatching(heard, other, colocation, factor, mode.nonNegative());
+    if (!assignment.anyAvailable(heard)) {
+      return table;
+    }
+    enter(path, other, factor, mode);
+    return heard;
+  }
+
+  private static void settle(Scores table, Mode mode) {
+    for (int i = 0; mode.nonNegative() && i < table.size(); i++) {
+      if (table.has(i) && table.get(i) == NEAR_NOTHING) {
+        table.set(i, 1);
+      }
+    }
   }
 
   private void addMatching(
@@ -159,7 +185,7 @@ final class ColocationScores {
     double product = factor * wish;
     long rounded = (long) (product < 0 ? product - 0.5 : product + 0.5);
     if (rounded == 0 && wish != 0 && factor != 0) {
-      // However faint, a wish is withPrimaries.
+      // However faint, a wish counts.
       return factor > 0 ? 1 : -1;
     }
     return Score.clamp(rounded);

@@ -1,5 +1,7 @@
 package io.systole.scheduler.assignment;
 
+import com.google.common.collect.Streams;
+import com.google.common.graph.Traverser;
 import io.systole.cib.options.ResourceOption;
 import io.systole.cib.values.Score;
 import io.systole.scheduler.preferences.Colocation;
@@ -13,6 +15,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Which colocations concern a resource: its own, and those of what it is part of, as far as it
@@ -50,6 +54,21 @@ final class Colocations {
       withThis.put(resource, known);
     }
     return known;
+  }
+
+  /** All that a resource depends on through {@code open} ones, each after its own primaries. */
+  List<Resource> primariesFirst(Resource resource, Predicate<Resource> open) {
+    return Streams.stream(
+            Traverser.<Resource>forGraph(each -> primaries(each).filter(open).toList())
+                .depthFirstPostOrder(resource.top()))
+        .filter(each -> each != resource.top())
+        .toList();
+  }
+
+  private Stream<Resource> primaries(Resource resource) {
+    return Stream.concat(
+        own(resource, true).stream().map(colocation -> colocation.primary().top()),
+        resource.children().stream().flatMap(this::primaries));
   }
 
   /** As {@link #thisWith}, when it comes to roles, which what runs in a bundle has for it. */

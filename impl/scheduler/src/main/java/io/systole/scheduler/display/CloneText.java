@@ -142,7 +142,7 @@ final class CloneText {
 
   private static String notThere(Resource clone, Node node, boolean disabled) {
     for (Resource primitive : ResourceDisplay.primitives(clone)) {
-      if (ResourceDisplay.lacksAgent(primitive, node)) {
+      if (primitive.status().agentMissingOn().contains(node)) {
         return "Stopped (Not installed)";
       }
     }

@@ -5,12 +5,19 @@ import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.preferences.Colocation;
 import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.state.Role;
+import java.util.ArrayDeque;
+import java.util.Deque;
 
 /** Keeps from starting what would be without the company that it must have. */
 final class Blocking {
 
+  /** Deeper than that a start is put off: a long chain shall not use up the stack. */
+  private static final int DEEPEST = 100;
+
   private final ActionGraph graph;
   private final Propagation propagation;
+  private final Deque<Action> putOff = new ArrayDeque<>();
+  private int depth;
 
   Blocking(ActionGraph graph, Propagation propagation) {
     this.graph = graph;
@@ -19,6 +26,19 @@ final class Blocking {
 
   /** What must be where something is that cannot be started, cannot be started either. */
   void blockDependents(Action action) {
+    if (depth == DEEPEST) {
+      putOff.add(action);
+      return;
+    }
+    depth++;
+    follow(action);
+    while (depth == 1 && !putOff.isEmpty()) {
+      follow(putOff.remove());
+    }
+    depth--;
+  }
+
+  private void follow(Action action) {
     Resource resource = action.resource();
     boolean start = action.is("start");
     if (resource == null
@@ -28,6 +48,9 @@ final class Blocking {
     }
     Resource inner = resource.top();
     Resource top = inner.parent() == null ? inner : inner.parent();
+    if (graph.actions.preferences().dependents(top).isEmpty()) {
+      return;
+    }
     for (Resource part : top.children()) {
       Action same = graph.first(part, action.task(), null);
       if (same == null || graph.flags.has(same, Flags.RUNNABLE)) {

@@ -4,7 +4,11 @@ import io.systole.cib.options.ResourceOption;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** What groups' and clones' actions are worth, which follows from those of their parts. */
@@ -13,6 +17,20 @@ final class CollectiveActions {
   private static final int ALL = Flags.OPTIONAL | Flags.RUNNABLE | Flags.PSEUDO;
 
   private final ActionGraph graph;
+
+  // Each part has links to its collective, so a search per link would take quadratic time.
+  private final Map<Viewpoint, Parts> parts = new LinkedHashMap<>();
+  private final Map<Viewpoint, List<Action>> sameTask = new LinkedHashMap<>();
+
+  /** An action as seen from a node or, with -1, from anywhere; by their indices. */
+  private record Viewpoint(int action, int node) {
+    static Viewpoint of(Action action, @Nullable Node node) {
+      return new Viewpoint(action.index(), node == null ? -1 : node.index());
+    }
+  }
+
+  /** What the parts of a collective do for one of its actions. */
+  private record Parts(Tally primitives, List<Action> groups) {}
 
   CollectiveActions(ActionGraph graph) {
     this.graph = graph;
@@ -46,54 +64,80 @@ final class CollectiveActions {
 
   private int group(Action action, Resource group, @Nullable Node node) {
     int flags = ALL;
-    for (Resource member : group.children()) {
-      String task = partTask(action, member);
-      boolean isCompletion = !task.equals(action.task());
-      Action part = graph.first(member, task, node);
-      if (part == null) {
-        if (!task.equals("stop") && !task.equals("demote")) {
-          flags &= ~Flags.RUNNABLE;
-        }
-        continue;
-      }
-      int partFlags = flags(part, node);
-      if ((partFlags & Flags.OPTIONAL) == 0) {
-        flags &= ~Flags.OPTIONAL;
-        graph.flags.clear(action, Flags.OPTIONAL);
-      }
-      if (isCompletion && (partFlags & Flags.RUNNABLE) == 0) {
-        flags &= ~Flags.RUNNABLE;
-        graph.flags.clear(action, Flags.RUNNABLE);
-      }
+    if (group.children().isEmpty()) {
+      return flags;
+    }
+    Tally members = tally(action, group, node);
+    String task = partTask(action, group.children().getFirst());
+    if (members.size() < group.children().size()
+        && !task.equals("stop")
+        && !task.equals("demote")) {
+      flags &= ~Flags.RUNNABLE;
+    }
+    if (members.anyNeeded()) {
+      flags &= ~Flags.OPTIONAL;
+      graph.flags.clear(action, Flags.OPTIONAL);
+    }
+    boolean isCompletion = !task.equals(action.task());
+    if (isCompletion && members.anyImpossible()) {
+      flags &= ~Flags.RUNNABLE;
+      graph.flags.clear(action, Flags.RUNNABLE);
     }
     return flags;
   }
 
   private int clone(Action action, Resource clone, @Nullable Node node) {
     int flags = ALL;
-    boolean any = false;
-    for (Resource instance : instances(action, clone)) {
-      String task = partTask(action, instance);
-      Action part = graph.first(instance, task, instance.isPrimitive() ? node : null);
-      if (part == null) {
-        continue;
-      }
-      int partFlags = flags(part, node);
-      // A container that only comes down has its start asked for in vain, which is no bundle's.
-      boolean vain = clone.isBundle() && (partFlags & Flags.RUNNABLE) == 0;
-      if ((partFlags & Flags.OPTIONAL) == 0 && !vain) {
-        flags &= ~Flags.OPTIONAL;
-        graph.flags.clear(action, Flags.OPTIONAL);
-      }
-      any |= (partFlags & Flags.RUNNABLE) != 0;
+    Tally instances = tally(action, clone, node);
+    // A container that only comes down has its start asked for in vain, which is no bundle's.
+    if (clone.isBundle() ? instances.anyNeededAndPossible() : instances.anyNeeded()) {
+      flags &= ~Flags.OPTIONAL;
+      graph.flags.clear(action, Flags.OPTIONAL);
     }
-    if (!any) {
+    if (!instances.anyPossible()) {
       flags &= ~Flags.RUNNABLE;
       if (node == null) {
         graph.flags.clear(action, Flags.RUNNABLE);
       }
     }
     return flags;
+  }
+
+  private Tally tally(Action action, Resource collective, @Nullable Node node) {
+    Parts known =
+        parts.computeIfAbsent(Viewpoint.of(action, node), _ -> findParts(action, collective, node));
+    Tally all = known.groups.isEmpty() ? known.primitives : known.primitives.copy();
+    known.groups.forEach(part -> all.add(flags(part, node)));
+    return all;
+  }
+
+  private Parts findParts(Action action, Resource collective, @Nullable Node node) {
+    Parts found = new Parts(new Tally(), new ArrayList<>());
+    for (Resource instance : instances(action, collective)) {
+      Action part =
+          graph.first(instance, partTask(action, instance), instance.isPrimitive() ? node : null);
+      if (part != null && instance.isPrimitive()) {
+        graph.flags.count(part, found.primitives);
+      } else if (part != null) {
+        found.groups.add(part);
+      }
+    }
+    return found;
+  }
+
+  /** The actions of a collective's members or instances that have the task of this one. */
+  List<Action> withSameTask(Action action, @Nullable Node node) {
+    Resource collective = action.resource();
+    if (collective == null || collective.isPrimitive()) {
+      return List.of();
+    }
+    return sameTask.computeIfAbsent(
+        Viewpoint.of(action, node),
+        _ ->
+            collective.instances().stream()
+                .map(part -> graph.first(part, action.task(), node))
+                .filter(Objects::nonNull)
+                .toList());
   }
 
   /** A bundle starts and stops with its containers, and has the roles of what is in them. */

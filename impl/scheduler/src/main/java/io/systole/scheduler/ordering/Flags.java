@@ -1,7 +1,9 @@
 package io.systole.scheduler.ordering;
 
 import io.systole.scheduler.actions.Action;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 
 /** Whether actions are needed and possible, as it stands while orderings are worked out. */
 public final class Flags {
@@ -20,6 +22,9 @@ public final class Flags {
   public static final int CANCELLED = 32;
 
   private int[] bits = new int[64];
+
+  /** By the action's index: the tallies that count it. */
+  private final List<List<Tally>> tallies = new ArrayList<>();
 
   void add(Action action) {
     if (action.index() >= bits.length) {
@@ -47,7 +52,7 @@ public final class Flags {
       return false;
     }
     boolean had = has(action, flag);
-    bits[action.index()] &= ~flag;
+    put(action, of(action) & ~flag);
     return had;
   }
 
@@ -56,12 +61,30 @@ public final class Flags {
   }
 
   void set(Action action, int flag) {
-    bits[action.index()] |= flag;
+    put(action, of(action) | flag);
   }
 
   /** Gives an action these flags and no others. */
   void put(Action action, int flags) {
+    if (flags != of(action) && action.index() < tallies.size()) {
+      for (Tally tally : tallies.get(action.index())) {
+        tally.remove(of(action));
+        tally.add(flags);
+      }
+    }
     bits[action.index()] = flags;
+  }
+
+  /** Has a tally count an action from now on. */
+  void count(Action action, Tally tally) {
+    while (tallies.size() <= action.index()) {
+      tallies.add(List.of());
+    }
+    if (tallies.get(action.index()).isEmpty()) {
+      tallies.set(action.index(), new ArrayList<>(2));
+    }
+    tallies.get(action.index()).add(tally);
+    tally.add(of(action));
   }
 
   Flags copy() {

@@ -295,11 +295,8 @@ final class Propagation {
       case PRIMITIVE -> applyOne(relation, pair);
       case GROUP -> {
         applyOne(relation, pair);
-        for (Resource member : members(pair.then.resource())) {
-          Action part = graph.first(member, pair.then.task(), node);
-          if (part != null) {
-            applyTo(member, relation, pair.withThen(part), node);
-          }
+        for (Action part : collectives.withSameTask(pair.then, node)) {
+          applyTo(part.resource(), relation, pair.withThen(part), node);
         }
       }
       case CLONE, BUNDLE -> {
@@ -307,25 +304,18 @@ final class Propagation {
           interleaving.apply(relation, pair, node);
         } else {
           applyOne(relation, pair);
-          for (Resource instance : members(pair.then.resource())) {
-            applyToInstance(instance, relation, pair, node);
-          }
+          applyToInstances(relation, pair, node);
         }
       }
     }
   }
 
-  private static List<Resource> members(@Nullable Resource resource) {
-    return resource == null ? List.of() : resource.instances();
-  }
-
-  private void applyToInstance(
-      Resource instance, Relation relation, Pair pair, @Nullable Node node) {
-    Action part = graph.first(instance, pair.then.task(), node);
-    if (part == null || (collectives.flags(part, node) & Flags.RUNNABLE) == 0) {
-      return;
+  private void applyToInstances(Relation relation, Pair pair, @Nullable Node node) {
+    for (Action part : collectives.withSameTask(pair.then, node)) {
+      if ((collectives.flags(part, node) & Flags.RUNNABLE) != 0) {
+        applyTo(part.resource(), relation, pair.withThen(part), node);
+      }
     }
-    applyTo(instance, relation, pair.withThen(part), node);
   }
 
   /** Two actions of which one at least belongs to no resource. */

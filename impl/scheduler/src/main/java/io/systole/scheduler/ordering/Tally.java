@@ -1,0 +1,43 @@
+package io.systole.scheduler.ordering;
+
+/** How many of some actions are needed and possible. {@link Flags} keeps it up to date. */
+final class Tally {
+  private static final int COUNTED = Flags.OPTIONAL | Flags.RUNNABLE;
+
+  /** By the counted flags. */
+  private final int[] counts = new int[COUNTED + 1];
+
+  void add(int flags) {
+    counts[flags & COUNTED]++;
+  }
+
+  void remove(int flags) {
+    counts[flags & COUNTED]--;
+  }
+
+  Tally copy() {
+    Tally copy = new Tally();
+    System.arraycopy(counts, 0, copy.counts, 0, counts.length);
+    return copy;
+  }
+
+  int size() {
+    return counts[0] + counts[Flags.OPTIONAL] + counts[Flags.RUNNABLE] + counts[COUNTED];
+  }
+
+  boolean anyNeeded() {
+    return counts[0] + counts[Flags.RUNNABLE] > 0;
+  }
+
+  boolean anyNeededAndPossible() {
+    return counts[Flags.RUNNABLE] > 0;
+  }
+
+  boolean anyPossible() {
+    return counts[Flags.RUNNABLE] + counts[COUNTED] > 0;
+  }
+
+  boolean anyImpossible() {
+    return counts[0] + counts[Flags.OPTIONAL] > 0;
+  }
+}

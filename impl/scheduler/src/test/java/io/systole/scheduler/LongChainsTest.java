@@ -1,0 +1,54 @@
+package io.systole.scheduler;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** No depth of a configuration uses up the stack. */
+class LongChainsTest {
+  private static final int LENGTH = 3000;
+  private static final String[] RESOURCES =
+      IntStream.range(0, LENGTH).mapToObj(i -> TinyCib.primitive("r" + i)).toArray(String[]::new);
+
+  @Test
+  void aLongGroupStartsOnOneNode() {
+    assertEquals(
+        LENGTH,
+        startsOnFirstNode(TinyCib.nodes("m", "n").resources(TinyCib.group("g", RESOURCES))));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, 1, default", "1, 0, default", "0, 1, utilization"})
+  void aChainOfColocationsStartsOnOneNode(int dependent, int primary, String strategy) {
+    assertEquals(
+        LENGTH,
+        startsOnFirstNode(chain(dependent, primary).option("placement-strategy", strategy)));
+  }
+
+  @Test
+  void aChainWhoseHeadCannotStartIsBlockedToItsEnd() {
+    TinyCib cib =
+        chain(1, 0)
+            .resources(TinyCib.primitive("off", "target-role=Stopped"))
+            .constraints("<rsc_order id='o' first='off' then='r0'/>");
+    assertEquals(0, startsOnFirstNode(cib));
+  }
+
+  private static TinyCib chain(int dependent, int primary) {
+    return TinyCib.nodes("m", "n")
+        .resources(RESOURCES)
+        .constraints(
+            IntStream.range(0, LENGTH - 1)
+                .mapToObj(i ->
+                    "<rsc_colocation id='c%s' rsc='r%s' with-rsc='r%s' score='INFINITY'/>"
+                        .formatted(i, i + dependent, i + primary))
+                .toArray(String[]::new));
+  }
+
+  private static long startsOnFirstNode(TinyCib cib) {
+    return cib.plan().work().stream().filter(action -> action.endsWith("_start_0 m")).count();
+  }
+}
