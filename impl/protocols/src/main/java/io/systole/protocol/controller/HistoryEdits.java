@@ -52,6 +52,16 @@ final class HistoryEdits {
         .collect(ImmutableList.toImmutableList());
   }
 
+  /**
+   * The removal of a resource from a node's history. Its element goes, too: the scheduler would
+   * want an empty one deleted again and again. The element is the same on all nodes, so this one is
+   * marked first.
+   */
+  static ImmutableList<CibEdit> drop(String id, NodeName node, String resource) {
+    Element marked = Element.of("lrm_resource", "id", resource, "on_node", node.value());
+    return ImmutableList.of(add(id, node, marked), new CibEdit.Delete(STATUS, marked));
+  }
+
   /** Ids of entries are the same on all nodes, so the node has to be named too. */
   private static CibEdit remove(Element operation) {
     return new CibEdit.Delete(
@@ -122,7 +132,7 @@ final class HistoryEdits {
   /** The graph wants the CIB to forget what it has of a resource on a node. */
   static void forget(StepContext step, GraphAction action, NodeName node) {
     String resource = action.element().child("primitive").map(Element::id).orElse("");
-    CibProposer.want(step, Purpose.UPKEEP, remove(step, node, resource, operation -> true));
+    CibProposer.want(step, Purpose.UPKEEP, drop(NodeIds.of(step, node), node, resource));
   }
 
   static void forgetFailure(StepContext step, String resource, NodeName node) {

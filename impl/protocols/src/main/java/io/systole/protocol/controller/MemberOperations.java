@@ -192,7 +192,7 @@ final class MemberOperations {
 
   static void forgotten(StepContext step, TransitionKey key, String resource) {
     step.set(step.state().withOrders(step.state().orders().without(key)));
-    results(step, remove(step, resource, entry -> true));
+    results(step, HistoryEdits.drop(NodeIds.of(step, step.self()), step.self(), resource));
     end(step, key, 0);
   }
 

@@ -1,0 +1,41 @@
+package io.systole.process;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.systole.demo.local.LocalLayout.LocalNode;
+import io.systole.tools.Image;
+import java.nio.charset.StandardCharsets;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** A cluster comes to rest after a resource was deleted. */
+@Timeout(value = 5, unit = TimeUnit.MINUTES)
+final class DeletedResourceTest {
+  private static final String SCRIPT =
+      """
+      export SYSTOLE_CONFIG="$0" PATH="$1/bin:$PATH"
+      gone='<primitive id="gone" class="ocf" provider="systole" type="Dummy"/>'
+      cibadmin --create -o resources -X "$gone"
+      crm_resource --wait --timeout 60s
+      crm_resource -r gone --meta -p target-role -v Stopped
+      crm_resource --wait --timeout 60s
+      cibadmin --delete -o resources -X "$gone"
+      crm_resource --wait --timeout 60s
+      ! cibadmin --query --xpath "//lrm_resource[@id='gone']"
+      """;
+
+  @Test
+  void noNodeKeepsItsHistory() throws Exception {
+    try (RealCluster cluster = RealCluster.started()) {
+      LocalNode node = cluster.nodes().getFirst();
+      Process shell =
+          new ProcessBuilder(
+                  "sh", "-exc", SCRIPT, node.configuration().toString(), Image.home().toString())
+              .redirectErrorStream(true)
+              .start();
+      String output = new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+      assertEquals(0, shell.waitFor(), output);
+    }
+  }
+}
