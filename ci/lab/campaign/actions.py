@@ -46,6 +46,10 @@ class Actions:
         if self.nodes.pid(node):
             self.nodes.exec(node, "sh", "-c", script)
 
+    def anywhere(self, *command: str) -> None:
+        """Runs an administrator's command on one node after another until it succeeds."""
+        any(self.nodes.exec(node, *command).returncode == 0 for node in self.nodes.up())
+
     def signal(self, node: str, role: str, name: str, seconds: float = 0) -> Undo:
         self.mark(f"{name} {role} on {node}" + (f" for {seconds:.1f} s" if seconds else ""))
         find = ("for p in /proc/[0-9]*; do tr '\\0' ' ' <$p/cmdline 2>/dev/null |"
@@ -158,8 +162,7 @@ class Actions:
 
         def undo() -> None:
             Path(path).unlink(missing_ok=True)  # two faults may be the same
-            cleanup = ("systole", "resource", "cleanup", witnessed)
-            any(self.nodes.exec(node, *cleanup).returncode == 0 for node in self.nodes.up())
+            self.anywhere("systole", "resource", "cleanup", witnessed)
 
         return undo
 

@@ -2,22 +2,25 @@
 import random
 from typing import NamedTuple
 
-from campaign import device_faults, faults
+from campaign import device_faults, executor_faults, faults
 from campaign.options import Options
 from campaign.registry import FAULTS
 
 # Importing them fills the table of faults.
-MODULES = (faults, device_faults)
+MODULES = (faults, device_faults, executor_faults)
+
+# These are pairs already. They are drawn only if the options name them.
+PAIRS = {"kill_executor_on_full_disk"}
 
 # These wait for the cluster to act. It might not be able to while another fault lasts.
-NEEDS_A_QUORUM = {"configuration", "unit_lies"}
+NEEDS_A_QUORUM = {"configuration", "unit_lies"} | PAIRS
 
 # Two troubles of the equipment at once can leave a node that nothing can fence.
 EQUIPMENT = {name for name, fault in FAULTS.items() if fault.__module__ == device_faults.__name__}
 
 # While a power unit lies, a node that is fenced does not restart. An administrator would have to
 # start it.
-ALONE = {"unit_lies"}
+ALONE = {"unit_lies"} | PAIRS
 
 
 class Planned(NamedTuple):
@@ -29,7 +32,7 @@ def kinds_for(options: Options) -> list[str]:
     """The kinds of faults that the options allow, in the order that a seed chooses from."""
     left_out = set()
     if options.mode == "compact":
-        left_out |= {"kill_role", "stop_role"}
+        left_out |= {"kill_role", "stop_role"} | PAIRS
     if options.links < 2:
         left_out |= {"cut_link"}
     if not options.clock:
@@ -43,7 +46,7 @@ def kinds_for(options: Options) -> list[str]:
     if unknown:
         raise ValueError(f"there is no fault {', '.join(unknown)} here; the faults are"
                          f" {', '.join(kinds)}")
-    return list(options.kinds) or kinds
+    return list(options.kinds) or [kind for kind in kinds if kind not in PAIRS]
 
 
 def may_follow(first: str, second: str) -> bool:

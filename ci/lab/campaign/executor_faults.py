@@ -1,0 +1,47 @@
+"""The two faults that make an executor lose track of its agents, overlapping on one node."""
+import random
+import resource
+import time
+from pathlib import Path
+
+from campaign.actions import Actions, Undo
+from campaign.lab import LAB, RESOURCES, WITNESS, wait_until
+from campaign.registry import fault
+
+
+@fault
+def kill_executor_on_full_disk(on: Actions, draw: random.Random) -> Undo:
+    """A resource crashes. Its new start hangs, the disk fills up, and the executor is killed.
+
+    The start goes on when the resource runs elsewhere, unless the cluster has ended it.
+    """
+    name = draw.choice(RESOURCES)
+    states = {node: Path(LAB, "nodes", node, "state", f"{name}.state") for node in on.nodes.names}
+
+    def places() -> list[str]:
+        return [node for node, state in states.items() if state.exists()]
+
+    on.anywhere("crm_resource", "--wait")
+    wait_until(lambda: bool(places()), on.bound, f"{name} to run")
+    node, early = places()[0], draw.random() < 0.5
+    hold, held = Path(WITNESS, f"hold-{name}-{node}"), Path(WITNESS, "held")
+    on.mark(f"the disk of {node} is full {'before' if early else 'during'} a start of {name}")
+    if early:
+        on.limit_files(node, 0)
+    hold.touch()
+    with open(f"{WITNESS}/log", "a") as log:
+        log.write(f"{time.time():.6f} {node} stop {name}\n")
+    states[node].unlink(missing_ok=True)
+    wait_until(lambda: held.exists() or bool(places()), on.bound, f"a start of {name}")
+    hold.unlink(missing_ok=True)
+    on.limit_files(node, 0)
+    on.signal(node, "executor", "KILL")
+    wait_until(lambda: bool(places()), on.bound, f"{name} to run again")
+    held.unlink(missing_ok=True)
+    time.sleep(draw.uniform(0.2, 2))
+
+    def undo() -> None:
+        on.limit_files(node, resource.RLIM_INFINITY)
+        on.anywhere("crm_resource", "--cleanup")
+
+    return undo
