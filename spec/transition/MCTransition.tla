@@ -9,7 +9,8 @@ Act(atOnce, migrates, node) == [atOnce |-> atOnce, migrates |-> migrates, node |
 Work == Act(FALSE, FALSE, "n1")
 Point == Act(TRUE, FALSE, "none")
 Move == Act(FALSE, TRUE, "n1")
-Synapse(a, inputs) == [action |-> a, inputs |-> inputs]
+Synapse(a, inputs) == [action |-> a, inputs |-> inputs, reports |-> FALSE]
+Report(a, inputs) == [Synapse(a, inputs) EXCEPT !.reports = TRUE]
 
 (* Two that lead to a point, and one after it. *)
 Diamond ==
@@ -41,10 +42,16 @@ Points ==
    synapses |-> <<Synapse(1, {2}), Synapse(2, {})>>,
    actions |-> <<Point, Point>>]
 
+(* A start, the end of all starts, the notification of it, and a promotion. *)
+Notified ==
+  [batch |-> 0, migration |-> -1,
+   synapses |-> <<Synapse(1, {}), Report(2, {1}), Report(3, {2}), Synapse(4, {3})>>,
+   actions |-> <<Work, Point, Work, Work>>]
+
 MCGraphs ==
   [Diamond |-> Diamond, OneByOne |-> OneByOne, Migrations |-> Migrations,
-   Circle |-> Circle, Points |-> Points]
+   Circle |-> Circle, Points |-> Points, Notified |-> Notified]
 
 (* What is left of the first transition comes in during a short second one. *)
-MCOffered == <<{"Diamond", "OneByOne", "Migrations", "Circle", "Points"}, {"OneByOne"}>>
+MCOffered == <<{"Diamond", "OneByOne", "Migrations", "Circle", "Points", "Notified"}, {"OneByOne"}>>
 =============================================================================

@@ -136,12 +136,22 @@ NothingStartsBeforeItsInputs ==
           LET synapse == dc'.run.graph.synapses[i] IN
           synapse.action = p[2] => N!InputsConfirmed(dc'.run.status, synapse)]_vars
 
+Reports == {s \in {dc.run.graph.synapses[i] : i \in DOMAIN dc.run.graph.synapses} : s.reports}
+
+OnlyReportsBegin == asked' \ asked \subseteq {<<dc.number, s.action>> : s \in Reports}
+
 (* An abort stops new starts, and so does a failure. *)
 EndingStartsNothing ==
-  [][N!Running(dc) /\ dc.run.end # "NONE" /\ dc'.number = dc.number => asked' = asked]_vars
+  [][N!Running(dc) /\ dc.run.end # "NONE" /\ dc'.number = dc.number => OnlyReportsBegin]_vars
 
 AbortStartsNothing ==
-  [][N!Running(dc) /\ N!Running(dc') /\ dc'.run.end # "NONE" => asked' = asked]_vars
+  [][N!Running(dc) /\ N!Running(dc') /\ dc'.run.end # "NONE" => OnlyReportsBegin]_vars
+
+(* A transition in which nothing has failed does not end before it has reported what it did. *)
+WhatWasDoneIsReported ==
+  [][(Len(outcomes') > Len(outcomes) /\ N!Running(dc) /\ outcomes'[Len(outcomes')] # "FAILED") =>
+       \A s \in Reports :
+         (\A i \in s.inputs : <<dc.number, i>> \in asked') => <<dc.number, s.action>> \in asked']_vars
 
 (* Every action is asked for once in a transition, and ends once. *)
 AskedOnce == [][\A p \in performing' \ performing : p \notin asked]_vars

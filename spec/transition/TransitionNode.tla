@@ -9,7 +9,8 @@
 (*     status   of the actions that have begun: "STARTED", "CONFIRMED" or  *)
 (*              "FAILED"                                                   *)
 (*     end      how it will end, if that is known, else "NONE"             *)
-(* A synapse is [action, inputs], an action [atOnce, migrates, node].      *)
+(* A synapse is [action, inputs, reports], an action [atOnce, migrates,    *)
+(* node]. A synapse that reports tells agents what has been done.          *)
 (***************************************************************************)
 EXTENDS Integers, Sequences, FiniteSets, Steps, Maps
 
@@ -85,10 +86,14 @@ Outcome(run) ==
   ELSE IF In(run.status, "CONFIRMED") = DOMAIN run.graph.actions THEN "COMPLETE"
   ELSE "STUCK"
 
+(* No later transition would report what this one has done, so an early end spares the reports. *)
+Allowed(run) ==
+  LET Reports(synapse) == synapse.reports
+  IN IF run.end = "NONE" THEN run.graph
+     ELSE [run.graph EXCEPT !.synapses = SelectSeq(@, Reports)]
+
 GoOn(number, run, before) ==
-  LET so == IF run.end = "NONE"
-            THEN Fire(run.graph, [status |-> run.status, fired |-> <<>>])
-            ELSE [status |-> run.status, fired |-> <<>>]
+  LET so == Fire(Allowed(run), [status |-> run.status, fired |-> <<>>])
       next == [run EXCEPT !.status = so.status]
       Begin(does, a) ==
         does \o <<PerformAction(number, a)>>

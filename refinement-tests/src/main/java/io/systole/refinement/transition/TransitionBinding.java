@@ -53,8 +53,12 @@ public final class TransitionBinding
 
   private static Tla synapse(Synapse synapse) {
     return Tla.record(
-        "action", Tla.of(synapse.action().id()),
-        "inputs", Tla.set(synapse.inputs().stream().map(Tla::of).toList()));
+        "action",
+        Tla.of(synapse.action().id()),
+        "reports",
+        Tla.of(synapse.reports()),
+        "inputs",
+        Tla.set(synapse.inputs().stream().map(Tla::of).toList()));
   }
 
   private static Tla action(GraphAction action) {

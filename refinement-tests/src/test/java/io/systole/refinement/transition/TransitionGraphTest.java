@@ -55,6 +55,14 @@ class TransitionGraphTest {
             synapse(work(4))),
         "Circle",
         graph(0, ANY, synapse(work(1)), synapse(work(2), 3), synapse(point(3), 2)),
+        "Notified",
+        graph(
+            0,
+            ANY,
+            synapse(work(1)),
+            synapse(action(2, ActionKind.PSEUDO, "running", Optional.empty()), 1),
+            synapse(action(3, ActionKind.RESOURCE, "notify", Optional.of(new NodeName("n1"))), 2),
+            synapse(work(4), 3)),
         "Points",
         graph(1, 0, synapse(point(1), 2), synapse(point(2))));
   }
@@ -103,6 +111,6 @@ class TransitionGraphTest {
         Duration.ZERO,
         0,
         false,
-        Element.of("rsc_op"));
+        Element.of("rsc_op").plus(Element.of("attributes", "CRM_meta_notify_type", "post")));
   }
 }

@@ -19,10 +19,12 @@ final class Firing {
   private final TreeMap<Integer, ActionStatus> status;
   private final TreeMap<NodeName, Integer> migrating = new TreeMap<>();
   private final ImmutableList.Builder<GraphAction> fired = ImmutableList.builder();
+  private final boolean ending;
   private int running;
 
   Firing(TransitionRun run) {
     this.graph = run.graph();
+    this.ending = run.end().isPresent();
     this.status = new TreeMap<>(run.status());
     for (Map.Entry<Integer, ActionStatus> entry : run.status().entrySet()) {
       if (entry.getValue() == ActionStatus.STARTED) {
@@ -54,6 +56,7 @@ final class Firing {
   private boolean canFire(Synapse synapse) {
     GraphAction action = synapse.action();
     return !status.containsKey(action.id())
+        && (!ending || synapse.reports())
         && synapse.inputs().stream().allMatch(id -> status.get(id) == ActionStatus.CONFIRMED)
         && (action.endsAtOnce() || (withinBatchLimit() && withinMigrationLimit(action)));
   }

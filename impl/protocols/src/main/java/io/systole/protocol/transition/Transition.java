@@ -12,8 +12,8 @@ import java.util.Optional;
 /**
  * Carries out a transition graph. An action begins when all inputs of its synapse are confirmed,
  * those of greater priority first where the graph limits how many may run; it ends once. After an
- * abort or a failure nothing begins any more, and the transition is over when what was under way
- * has ended.
+ * abort or a failure only the notifications of what was done still begin, and the transition is
+ * over when what was under way has ended.
  */
 public final class Transition
     implements Machine<TransitionState, TransitionEvent, TransitionEffect> {
@@ -116,19 +116,17 @@ public final class Transition
       TransitionState state, TransitionRun run, ImmutableList<TransitionEffect> first) {
     ImmutableList.Builder<TransitionEffect> effects = ImmutableList.builder();
     effects.addAll(first);
-    TransitionRun next = run;
-    if (run.end().isEmpty()) {
-      Firing firing = new Firing(run);
-      for (GraphAction action : firing.fire()) {
-        effects.add(new TransitionEffect.PerformAction(state.number(), action));
-        if (!action.endsAtOnce()) {
-          effects.add(
-              new TransitionEffect.StartActionTimer(
-                  state.number(), action.id(), run.graph().patience(action)));
-        }
+
+    Firing firing = new Firing(run);
+    for (GraphAction action : firing.fire()) {
+      effects.add(new TransitionEffect.PerformAction(state.number(), action));
+      if (!action.endsAtOnce()) {
+        effects.add(
+            new TransitionEffect.StartActionTimer(
+                state.number(), action.id(), run.graph().patience(action)));
       }
-      next = run.with(firing.status());
     }
+    TransitionRun next = run.with(firing.status());
     if (!next.in(ActionStatus.STARTED).isEmpty()) {
       return Step.to(state.running(next), effects.build());
     }

@@ -125,11 +125,11 @@ class TransitionTest {
   }
 
   @Test
-  void afterAnAbortNothingBegins() throws Exception {
+  void afterAnAbortOnlyWhatWasDoneIsReported() throws Exception {
     start(read(MOVE));
     assertEquals(Optional.empty(), outcome(take(new TransitionEvent.TransitionAborted("new CIB"))));
     Step<TransitionState, TransitionEffect> step = end(1, true);
-    assertEquals(ImmutableList.of(), performed(step));
+    assertEquals(ImmutableList.of(2), performed(step));
     assertEquals(Optional.of(TransitionOutcome.ABORTED), outcome(step));
   }
 
