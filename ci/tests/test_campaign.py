@@ -86,7 +86,8 @@ class FaultsTest(unittest.TestCase):
         self.assertTrue(may_follow("storage_lies", "cut"))
 
     def test_faults_that_the_options_cannot_have_are_left_out(self) -> None:
-        self.assertEqual({"cut_link", "clock_step"}, set(FAULTS) - set(kinds_for(Options())))
+        self.assertEqual({"cut_link", "clock_step", "kill_executor_on_full_disk"},
+                         set(FAULTS) - set(kinds_for(Options())))
         self.assertIn("cut_link", kinds_for(Options(links=2)))
         self.assertNotIn("kill_role", kinds_for(Options(mode="compact")))
         self.assertNotIn("power_two", kinds_for(Options(nodes=2)))

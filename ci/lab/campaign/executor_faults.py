@@ -8,6 +8,12 @@ from campaign.actions import Actions, Undo
 from campaign.lab import LAB, RESOURCES, WITNESS, wait_until
 from campaign.registry import fault
 
+# Bytes that a file may have: enough for the lock of a socket, too few for a journal. With none
+# /run is full as well, and no executor can start.
+ROOM = 64
+# Seconds that such a node is left alone: longer than the DC waits for a start (15 + 60).
+WITHOUT_EXECUTOR = 85
+
 
 @fault
 def kill_executor_on_full_disk(on: Actions, draw: random.Random) -> Undo:
@@ -24,18 +30,24 @@ def kill_executor_on_full_disk(on: Actions, draw: random.Random) -> Undo:
     on.anywhere("crm_resource", "--wait")
     wait_until(lambda: bool(places()), on.bound, f"{name} to run")
     node, early = places()[0], draw.random() < 0.5
+    room = 0 if draw.random() < 0.04 else ROOM
     hold, held = Path(WITNESS, f"hold-{name}-{node}"), Path(WITNESS, "held")
     on.mark(f"the disk of {node} is full {'before' if early else 'during'} a start of {name}")
     if early:
-        on.limit_files(node, 0)
+        on.limit_files(node, room)
     hold.touch()
     with open(f"{WITNESS}/log", "a") as log:
         log.write(f"{time.time():.6f} {node} stop {name}\n")
     states[node].unlink(missing_ok=True)
     wait_until(lambda: held.exists() or bool(places()), on.bound, f"a start of {name}")
     hold.unlink(missing_ok=True)
-    on.limit_files(node, 0)
+    on.limit_files(node, room)
     on.signal(node, "executor", "KILL")
+    if room == 0 and held.exists():
+        on.mark(f"no executor can start on {node}")
+        time.sleep(WITHOUT_EXECUTOR)
+        held.unlink()
+        on.limit_files(node, ROOM)
     wait_until(lambda: bool(places()), on.bound, f"{name} to run again")
     held.unlink(missing_ok=True)
     time.sleep(draw.uniform(0.2, 2))

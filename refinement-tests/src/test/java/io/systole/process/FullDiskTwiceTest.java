@@ -24,10 +24,10 @@ final class FullDiskTwiceTest {
       """
       #!/bin/sh
       . "$SYSTOLE_HOME/agents/lib/agent.sh"
-      if [ "$1 $SYSTOLE_NODE" = "start %1$s" ]; then
-        echo $$ >>'%2$s/waiting'
+      if [ "$1 $SYSTOLE_NODE" = "start @node" ]; then
+        echo $$ >>'@folder/waiting'
         note start
-        while [ ! -e '%2$s/go' ]; do sleep 0.1; done
+        while [ ! -e '@folder/go' ]; do sleep 0.1; done
         note started
         exit 0
       fi
@@ -40,7 +40,7 @@ final class FullDiskTwiceTest {
         <resources><primitive id="slow" class="ocf" provider="test" type="SlowStart">
           <operations><op id="slow-start" name="start" interval="0s" timeout="15s"/></operations>
         </primitive></resources>
-        <constraints><rsc_location id="slow-there" rsc="slow" node="%s" score="1000"/></constraints>
+        <constraints><rsc_location id="slow-there" rsc="slow" node="@node" score="1000"/></constraints>
       </configuration>
       """;
 
@@ -70,7 +70,8 @@ final class FullDiskTwiceTest {
 
   private void install(RealCluster cluster, LocalNode slow) throws IOException {
     Path agent = Files.createDirectories(folder.resolve("resource.d/test")).resolve("SlowStart");
-    Files.writeString(agent, SLOW_START.formatted(slow.name(), folder));
+    Files.writeString(
+        agent, SLOW_START.replace("@node", slow.name()).replace("@folder", folder.toString()));
     Files.setPosixFilePermissions(agent, PosixFilePermissions.fromString("rwxr-xr-x"));
     Files.createFile(folder.resolve("waiting"));
     for (LocalNode node : cluster.nodes()) {
@@ -87,7 +88,7 @@ final class FullDiskTwiceTest {
       throws Exception {
     LocalNode other = cluster.otherThan(node);
     try (ClusterClient client = cluster.client(other)) {
-      client.modify("configuration", Xml.parse(RESOURCE.formatted(node.name())));
+      client.modify("configuration", Xml.parse(RESOURCE.replace("@node", node.name())));
     }
     RealCluster.awaitText(cluster.layout().agentLog(), " slow start ");
     RealCluster.signal(cluster.process(node, "executor"), "KILL");

@@ -23,6 +23,7 @@ import java.nio.file.WatchKey;
 import java.nio.file.WatchService;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -240,7 +241,7 @@ final class RealCluster implements AutoCloseable {
 
   /** Waits until a file has this in it. */
   static void awaitText(Path file, String text) throws IOException, InterruptedException {
-    Path folder = file.getParent();
+    Path folder = Objects.requireNonNull(file.getParent());
     long deadline = System.nanoTime() + PATIENCE.toNanos();
     try (WatchService watch = folder.getFileSystem().newWatchService()) {
       folder.register(watch, StandardWatchEventKinds.ENTRY_MODIFY);

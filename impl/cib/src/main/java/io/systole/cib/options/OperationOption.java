@@ -41,6 +41,7 @@ public enum OperationOption implements CibOption {
   START_DELAY(time("start-delay", "0").means("How long to wait before it is done first.")),
   RECORD_PENDING(
       flag("record-pending", true)
+          .notObeyed()
           .adviseAgainst()
           .means("Whether the status tells of it while it is under way."));
 

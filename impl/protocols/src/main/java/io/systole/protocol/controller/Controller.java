@@ -152,6 +152,11 @@ public final class Controller
     int colon = timer.subject().indexOf(':');
     long transition = Long.parseLong(timer.subject().substring(0, colon));
     int action = Integer.parseInt(timer.subject().substring(colon + 1));
+    step.state()
+        .transition()
+        .run()
+        .flatMap(run -> run.graph().action(action))
+        .ifPresent(late -> UnseenStarts.overdue(step, transition, late));
     step.stepTransition(new TransitionEvent.ActionOverdue(transition, action));
   }
 

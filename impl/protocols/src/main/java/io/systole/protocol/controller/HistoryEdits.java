@@ -111,15 +111,20 @@ final class HistoryEdits {
             ERROR,
             "interval",
             interval(operation));
-    Element.Builder resource = Element.builder("lrm_resource").attribute("id", id);
-    for (String kind : ImmutableList.of("class", "provider", "type")) {
-      resource.attribute(kind, primitive.get().attribute(kind));
-    }
-    resource.child(entry);
+    Element.Builder resource = resource(primitive.get()).child(entry);
     if (interval(operation).equals("0")) {
       resource.child(entry.with("id", id + "_last_0"));
     }
     return Optional.of(resource.build());
+  }
+
+  /** The beginning of the history of a graph's {@code <primitive>}. */
+  static Element.Builder resource(Element primitive) {
+    Element.Builder resource = Element.builder("lrm_resource");
+    for (String name : ImmutableList.of("id", "class", "provider", "type")) {
+      resource.attribute(name, primitive.attribute(name));
+    }
+    return resource;
   }
 
   private static String interval(Element operation) {

@@ -161,10 +161,19 @@ final class SchedulerRequests {
       case ABORTED -> want(step, end.reason());
       case FAILED -> {
         if (!FencingEffectHandler.waitAfterFailure(step)) {
-          want(step, end.reason());
+          retry(step, end.reason());
         }
       }
       case STUCK -> step.startTimer(Timer.Kind.SCHEDULE_RETRY);
+    }
+  }
+
+  /** While a controller is missing, the same plan would fail again at once. */
+  private static void retry(StepContext step, String reason) {
+    if (UnseenStarts.arePossible(step)) {
+      step.startTimer(Timer.Kind.SCHEDULE_RETRY);
+    } else {
+      want(step, reason);
     }
   }
 

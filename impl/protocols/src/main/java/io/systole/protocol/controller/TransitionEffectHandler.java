@@ -60,7 +60,9 @@ final class TransitionEffectHandler {
 
   private static void order(StepContext step, long transition, GraphAction action, NodeName node) {
     Optional<DcState> coordination = step.state().coordination();
-    if (coordination.isEmpty() || !coordination.get().members().contains(node)) {
+    if (coordination.isEmpty()
+        || !coordination.get().members().contains(node)
+        || UnseenStarts.forbid(step, action)) {
       fail(step, transition, action);
       return;
     }
