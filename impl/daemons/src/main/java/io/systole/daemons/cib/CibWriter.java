@@ -5,6 +5,7 @@ import io.systole.cib.store.CibStore;
 import io.systole.cib.store.SaveResult;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.protocol.cib.CibEvent;
+import java.io.IOException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
@@ -15,6 +16,7 @@ final class CibWriter implements AutoCloseable {
   private final RoleContext context;
   private final CibStore store;
   private final ExecutorService thread;
+  private final Checkpoints checkpoints = new Checkpoints(Checkpoints.FOLDER);
 
   /** For the loop alone: a full disk is logged when it is met, and not at each attempt. */
   private boolean failing;
@@ -31,7 +33,18 @@ final class CibWriter implements AutoCloseable {
     thread.execute(() -> {
       SaveResult result = store.save(stored);
       context.loop().post("end of storing", () -> ended.accept(event(stored, result)));
+      if (result instanceof SaveResult.Saved && context.configuration().isOnlyNode()) {
+        checkpoint(stored);
+      }
     });
+  }
+
+  private void checkpoint(StoredCib stored) {
+    try {
+      checkpoints.write(stored.cib());
+    } catch (IOException e) {
+      context.log().warning("no copy of the CIB for front ends was written: " + e);
+    }
   }
 
   /** Lets what is being written end; nothing more is written. */

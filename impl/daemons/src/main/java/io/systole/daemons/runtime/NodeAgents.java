@@ -12,9 +12,6 @@ import java.util.TreeMap;
 /** Where a node's agents are and what they are told, for the roles that run them. */
 public final class NodeAgents {
 
-  /** The run folder of a machine that is one node. */
-  private static final Path ONLY_NODE = Path.of("/run/systole");
-
   private NodeAgents() {}
 
   /**
@@ -56,7 +53,7 @@ public final class NodeAgents {
     environment.put("SYSTOLE_HOME", image.toString());
     environment.put(
         "SYSTOLE_JAVA", Path.of(System.getProperty("java.home"), "bin/java").toString());
-    if (!configuration.run().equals(ONLY_NODE)) {
+    if (!configuration.isOnlyNode()) {
       // Several nodes share a machine: they must not take each other's resources for their own.
       environment.put("HA_RSCTMP", memory(configuration).toString());
       environment.put("HA_VARRUN", memory(configuration).toString());

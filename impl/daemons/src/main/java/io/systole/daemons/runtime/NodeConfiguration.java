@@ -196,4 +196,9 @@ public record NodeConfiguration(
   public Optional<Member> member() {
     return engine.members().stream().filter(member -> member.node().equals(node)).findFirst();
   }
+
+  /** Whether the node has its machine to itself, as the usual run folder shows. */
+  public boolean isOnlyNode() {
+    return run.equals(Path.of("/run/systole"));
+  }
 }

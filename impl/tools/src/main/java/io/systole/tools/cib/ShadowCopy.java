@@ -1,5 +1,6 @@
 package io.systole.tools.cib;
 
+import io.systole.daemons.cib.Checkpoints;
 import io.systole.posix.PrivateFiles;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
@@ -37,7 +38,7 @@ public record ShadowCopy(String name, Path file) {
           "'" + name + "' can't be the name of a shadow copy",
           "Use letters, digits, '_', '-' and '.' in it.");
     }
-    return new ShadowCopy(name, folder(context).resolve("shadow." + name));
+    return new ShadowCopy(name, place(context, "shadow." + name));
   }
 
   /** The copy that commands work on, if the environment names one. */
@@ -46,10 +47,17 @@ public record ShadowCopy(String name, Path file) {
     return name.isEmpty() ? Optional.empty() : Optional.of(named(context, name));
   }
 
-  private static Path folder(Context context) {
+  /** Front ends look for an administrator's copies beside the CIB. One at home stays there. */
+  private static Path place(Context context, String file) {
     String folder = context.environment(FOLDER_VARIABLE);
+    if (!folder.isEmpty()) {
+      return Path.of(folder, file);
+    }
     String home = context.environment("HOME");
-    return folder.isEmpty() ? Path.of(home.isEmpty() ? "/" : home, ".cib") : Path.of(folder);
+    Path atHome = Path.of(home.isEmpty() ? "/" : home, ".cib", file);
+    boolean administrator =
+        home.equals(System.getProperty("user.home")) && Files.isWritable(Checkpoints.FOLDER);
+    return administrator && !Files.exists(atHome) ? Checkpoints.FOLDER.resolve(file) : atHome;
   }
 
   public boolean exists() {
