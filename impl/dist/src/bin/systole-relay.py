@@ -12,7 +12,6 @@ DECLINED = 199
 DISCONNECTED = 102
 BROKEN_PIPE = 141
 WELCOME_SECONDS = 1
-ANSWER_SECONDS = 300
 # A caller that has one of these needs a process that has it, too.
 OWN_PROCESS = (b"CIB_", b"TZ", b"SYSTOLE_TOOL_OPTIONS")
 PASSED_ON = (b"OCF_RESOURCE_INSTANCE", b"OCF_RESKEY_CRM_meta_on_node", b"SYSTOLE_CONFIG")
@@ -67,7 +66,7 @@ def main(path: str, *words: str) -> int:
     daemon = _socket.socket(_socket.AF_UNIX)
     if any(name.startswith(OWN_PROCESS) for name in posix.environ) or not welcomed(daemon, path):
         return DECLINED
-    daemon.settimeout(ANSWER_SECONDS)
+    daemon.settimeout(None)  # the supervisor ends a daemon that hangs
     try:
         reply = ask(daemon, request(*(word.encode("utf-8", "surrogateescape") for word in words)))
     except OSError as failure:

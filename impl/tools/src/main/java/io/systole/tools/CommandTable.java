@@ -11,6 +11,7 @@ import io.systole.tools.node.FenceCommands;
 import io.systole.tools.node.NodeCommands;
 import io.systole.tools.options.OptionsCommand;
 import io.systole.tools.remote.AccountCommand;
+import io.systole.tools.resource.AgentCommands;
 import io.systole.tools.resource.ResourceCommands;
 import io.systole.tools.rules.RuleCommand;
 import io.systole.tools.simulate.SimulateCommand;
@@ -55,6 +56,7 @@ final class CommandTable {
             .addAll(NodeCommands.all())
             .addAll(CibCommands.all())
             .addAll(ResourceCommands.all())
+            .addAll(AgentCommands.all())
             .addAll(FenceCommands.all())
             .add(new AlertTestCommand())
             .add(new VerifyCommand())

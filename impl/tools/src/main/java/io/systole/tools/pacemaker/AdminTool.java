@@ -6,6 +6,7 @@ import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableSet;
 import io.systole.cib.resources.NodeDefinition;
 import io.systole.cib.resources.NodeKind;
+import io.systole.tools.ClusterClient;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
 import io.systole.tools.ToolException;
@@ -36,6 +37,7 @@ final class AdminTool implements PacemakerCommand {
   public Options options() {
     return new PacemakerOptions()
         .flag("D", "dc_lookup", "Show the coordinator's name.")
+        .value("S", "status", "NODE", "Show whether a node coordinates, and has work to do.")
         .optional(
             "N",
             "nodes",
@@ -53,7 +55,11 @@ final class AdminTool implements PacemakerCommand {
   @Override
   public ExitCode run(Context context, CommandLine line) throws ToolException {
     Answer answer = new Answer(context, line);
-    if (PacemakerOptions.theOne(line, "dc_lookup", "nodes").equals("nodes")) {
+    String asked = PacemakerOptions.theOne(line, "dc_lookup", "nodes", "status");
+    if (asked.equals("status")) {
+      return status(context.cluster(), line, answer);
+    }
+    if (asked.equals("nodes")) {
       return nodes(context, line, answer);
     }
     String dc = context.cluster().controllerState().attribute("dc", "");
@@ -65,6 +71,34 @@ final class AdminTool implements PacemakerCommand {
         line.hasOption("quiet") ? dc : "Designated Controller is: " + dc,
         Element.of("dc", "node_name", dc));
     return answer.end(ExitCode.OK);
+  }
+
+  private static ExitCode status(ClusterClient cluster, CommandLine line, Answer answer)
+      throws ToolException {
+    String node = line.getOptionValue("status");
+    Element controller = cluster.controllerState();
+    boolean runs =
+        controller.children("node").stream()
+            .anyMatch(known ->
+                known.attribute("name", "").equals(node)
+                    && known.attribute("member", "").equals("true"));
+    if (!runs) {
+      throw new ToolException(
+          ExitCode.UNAVAILABLE, "no controller runs on '" + node + "'", "See: crm_mon -1");
+    }
+    String state = state(cluster, node, controller.attribute("dc", ""));
+    answer.add(
+        line.hasOption("quiet") ? state : "Controller on " + node + " in state " + state + ": ok",
+        Element.of("crmd", "node_name", node, "state", state, "result", "ok"));
+    return answer.end(ExitCode.OK);
+  }
+
+  /** The state of Pacemaker's controller that comes closest. */
+  private static String state(ClusterClient cluster, String node, String dc) throws ToolException {
+    if (!dc.equals(node)) {
+      return dc.isEmpty() ? "S_ELECTION" : "S_NOT_DC";
+    }
+    return WaitForIdle.isIdle(cluster, cluster.query("")) ? "S_IDLE" : "S_TRANSITION_ENGINE";
   }
 
   private static ExitCode nodes(Context context, CommandLine line, Answer answer)

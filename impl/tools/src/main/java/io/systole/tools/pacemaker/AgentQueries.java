@@ -5,10 +5,10 @@ import io.systole.agents.AgentException;
 import io.systole.agents.AgentRunner;
 import io.systole.agents.InstalledAgents;
 import io.systole.agents.ResourceClass;
-import io.systole.kernel.AgentName;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
 import io.systole.tools.ToolException;
+import io.systole.tools.resource.AgentCatalog;
 import io.systole.xml.Element;
 import java.util.Arrays;
 import java.util.Collection;
@@ -42,7 +42,8 @@ record AgentQueries(Context context, Answer answer) {
         case "list-agents" -> agents(Splitter.on(':').limit(2).splitToList(value));
         case "show-metadata" ->
             answer.addDocument(
-                "metadata", new AgentRunner(context.agents()).metadataText(name(value)));
+                "metadata",
+                new AgentRunner(context.agents()).metadataText(AgentCatalog.parse(value)));
         case "list-options" -> options(value).add(answer, line.hasOption("all"));
         default ->
             list(
@@ -53,18 +54,6 @@ record AgentQueries(Context context, Answer answer) {
     } catch (AgentException e) {
       throw new ToolException(ExitCode.NO_SUCH, String.valueOf(e.getMessage()), "");
     }
-  }
-
-  /** The name of a unit may have colons of its own. */
-  private static AgentName name(String text) throws ToolException {
-    int count = text.startsWith("ocf:") ? 3 : 2;
-    List<String> parts = Splitter.on(':').omitEmptyStrings().limit(count).splitToList(text);
-    if (parts.size() < count) {
-      throw ToolException.usage(
-          "'" + text + "' is not a valid agent specification",
-          "Write it as ocf:heartbeat:IPaddr2 or systemd:nginx.");
-    }
-    return new AgentName(parts.getFirst(), count == 3 ? parts.get(1) : "", parts.getLast());
   }
 
   private static OptionListing options(String kind) throws ToolException {

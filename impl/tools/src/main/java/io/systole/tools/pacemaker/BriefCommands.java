@@ -11,8 +11,8 @@ import java.util.OptionalInt;
 import org.apache.commons.cli.CommandLine;
 
 /**
- * The calls that a daemon may run for their caller. They end soon, talk only to the node's daemons,
- * and use nothing of the caller's process: no file, standard input or terminal.
+ * The calls that a daemon may run for their caller. They end by themselves, talk only to the node's
+ * daemons, and use nothing of the caller's process: no file, standard input or terminal.
  */
 public final class BriefCommands implements HostedCommands {
   /** Commands that are brief whatever they are asked. */
@@ -43,7 +43,7 @@ public final class BriefCommands implements HostedCommands {
                   "ban",
                   "clear"),
           "pacemakerd", ImmutableSet.of("features", "metadata"),
-          "stonith_admin", ImmutableSet.of("history", "last"));
+          "stonith_admin", ImmutableSet.of("history", "last", "fence", "reboot", "unfence"));
 
   private static final ImmutableSet<String> ABOUT_THE_COMMAND =
       ImmutableSet.of("help", "help-all", "version");

@@ -1,9 +1,13 @@
 package io.systole.tools.pacemaker;
 
+import io.systole.cib.NodeState;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
+import io.systole.tools.Terminal;
 import io.systole.tools.ToolException;
+import io.systole.tools.cib.CibAccess;
 import io.systole.xml.Element;
+import java.util.List;
 import java.util.stream.Collectors;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Options;
@@ -28,30 +32,86 @@ final class NodeTool implements PacemakerCommand {
         .flag("l", "list", "Show all nodes with their ids and whether they are members.")
         .flag("p", "partition", "Show the nodes that this one can reach.")
         .flag("q", "quorum", "Show 1 if the nodes here are quorate, otherwise 0.")
+        .flag("i", "cluster-id", "Show this node's id.")
+        .value("N", "name-for-id", "ID", "Show the name of the node with this id.")
+        .value("R", "remove", "NODE", "Remove a node that has stopped or was fenced from the CIB.")
+        .flag("f", "force", "Confirm --remove.")
         .get();
   }
 
   @Override
   public ExitCode run(Context context, CommandLine line) throws ToolException {
-    String asked = PacemakerOptions.theOne(line, "name", "list", "partition", "quorum");
-    if (asked.equals("name")) {
-      context.terminal().line(context.configuration().node().value());
-      return ExitCode.OK;
-    }
-    Element state = context.cluster().controllerState();
+    // Agents ask for the partition by "-l -p".
+    String asked =
+        line.hasOption("list") && line.hasOption("partition")
+            ? "partition"
+            : PacemakerOptions.theOne(
+                line, "name", "list", "partition", "quorum", "cluster-id", "name-for-id", "remove");
+    Terminal out = context.terminal();
+    String self = context.configuration().node().value();
     switch (asked) {
+      case "name" -> out.line(self);
+      case "cluster-id" -> out.line(node(context, "uname", self).id());
+      case "name-for-id" ->
+          out.line(node(context, "id", line.getOptionValue(asked)).attribute("uname", ""));
+      case "remove" -> remove(context, line);
       case "quorum" ->
-          context.terminal().line(state.attribute("quorate", "").equals("true") ? "1" : "0");
+          out.line(
+              context.cluster().controllerState().attribute("quorate", "").equals("true")
+                  ? "1"
+                  : "0");
       case "partition" ->
-          context
-              .terminal()
-              .line(
-                  state.children("node").stream()
-                      .map(node -> node.attribute("name", "?"))
-                      .collect(Collectors.joining(" ")));
-      default -> list(context, state);
+          out.line(
+              context.cluster().controllerState().children("node").stream()
+                  .map(node -> node.attribute("name", "?"))
+                  .collect(Collectors.joining(" ")));
+      default -> list(context, context.cluster().controllerState());
     }
     return ExitCode.OK;
+  }
+
+  private static Element node(Context context, String attribute, String value)
+      throws ToolException {
+    List<Element> nodes = context.cluster().query("nodes").children("node");
+    return nodes.stream()
+        .filter(node -> node.attribute(attribute, "").equals(value))
+        .findFirst()
+        .orElseThrow(() ->
+            context.noSuch(
+                "node", value, nodes.stream().map(node -> node.attribute(attribute, "")).toList()));
+  }
+
+  /** A node that may still hold resources stays: the cluster could not fence it otherwise. */
+  private static void remove(Context context, CommandLine line) throws ToolException {
+    if (!line.hasOption("force")) {
+      throw ToolException.usage("--remove also deletes the node's attributes", "Add --force.");
+    }
+    String given = line.getOptionValue("remove");
+    CibAccess access = CibAccess.of(context);
+    List<Element> entries =
+        access
+            .query("")
+            .descendants()
+            .filter(entry -> entry.is("node") || entry.is("node_state"))
+            .filter(entry -> entry.id().equals(given) || entry.attribute("uname", "").equals(given))
+            .toList();
+    if (entries.stream()
+        .filter(entry -> entry.is("node_state"))
+        .map(NodeState::new)
+        .anyMatch(state -> state.hasController() || state.isExpectedUp())) {
+      throw new ToolException(
+          ExitCode.UNSAFE,
+          given + " may still run resources",
+          "Stop the cluster there, or fence it.");
+    }
+    if (!entries.isEmpty()) {
+      access.edit(
+          entries.stream()
+              .map(entry ->
+                  Element.of("delete", "section", entry.is("node") ? "nodes" : "status")
+                      .plus(Element.of(entry.name(), "id", entry.id())))
+              .toArray(Element[]::new));
+    }
   }
 
   private static void list(Context context, Element state) throws ToolException {

@@ -27,10 +27,14 @@ final class WaitForIdle {
     long end = System.nanoTime() + longest.toNanos();
     while (true) {
       Element cib = latest(changes, end);
-      if (!hasWork(cluster.schedule(cib)) && nobodyIsComing(cib)) {
+      if (isIdle(cluster, cib)) {
         return;
       }
     }
+  }
+
+  static boolean isIdle(ClusterClient cluster, Element cib) throws ToolException {
+    return !hasWork(cluster.schedule(cib)) && nobodyIsComing(cib);
   }
 
   private static Element latest(BlockingQueue<Optional<Element>> changes, long end)

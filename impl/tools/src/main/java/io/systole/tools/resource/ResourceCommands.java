@@ -23,6 +23,7 @@ public final class ResourceCommands {
 
   public static ImmutableList<Command> all() {
     return ImmutableList.of(
+        new CreateCommand(),
         new ListAll(),
         new Show(),
         new SetRole("start", "Started", "Let a resource run"),
