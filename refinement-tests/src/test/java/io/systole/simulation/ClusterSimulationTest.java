@@ -40,9 +40,10 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class ClusterSimulationTest {
 
-  private static final long SCHEDULES = Long.getLong("simulation.schedules", 2000);
-  private static final long OF_TWO = Long.getLong("simulation.pairs", 200);
-  private static final long OF_FIVE = Long.getLong("simulation.fives", 100);
+  private static final long SCALE = Boolean.getBoolean("systole.nightly") ? 4 : 1;
+  private static final long SCHEDULES = Long.getLong("simulation.schedules", 500 * SCALE);
+  private static final long OF_TWO = Long.getLong("simulation.pairs", 50 * SCALE);
+  private static final long OF_FIVE = Long.getLong("simulation.fives", 25 * SCALE);
   private static final long TWICE = Long.getLong("simulation.twice", 1);
 
   @Test
