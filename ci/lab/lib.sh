@@ -10,6 +10,10 @@ readonly lab_packages="corosync iproute2 socat tini python3 resource-agents"
 # shellcheck disable=SC2034 # ci/faults reads it
 lab_clock=/usr/lib/$(uname -m)-linux-gnu/faketime/libfaketimeMT.so.1
 
+has_package() {
+  dpkg-query -W -f='${Status}' "$1" 2>/dev/null | grep -q 'ok installed'
+}
+
 # Prints why the lab can't be used here, and fails; or prints nothing. Installs what is missing if it may.
 lab_obstacle() {
   lab_folder=${SYSTOLE_LAB:-$top/../shared/lab}
@@ -23,7 +27,7 @@ lab_obstacle() {
   fi
   local package command
   for package in $lab_packages "$@"; do
-    dpkg-query -W -f='${Status}' "$package" 2>/dev/null | grep -q 'ok installed' || install_package "$package" || true
+    has_package "$package" || install_package "$package" || true
   done
   for command in corosync ip socat tini python3 nsenter; do
     if ! PATH=$lab_system_path command -v "$command" >/dev/null; then
@@ -69,7 +73,7 @@ lab_deploy() {
     "$lab_stack" /var/lib/pacemaker/systole.xml "$lab_stack" >"$lab_stack/field/systole"
   chmod +x "$lab_stack/field/systole"
   local name
-  for name in crm_mon crm_resource crmadmin cibadmin stonith_admin crm_node; do
+  for name in crm_mon crm_resource crmadmin cibadmin stonith_admin crm_node crm_attribute; do
     ln -s systole "$lab_stack/field/$name"
   done
 }

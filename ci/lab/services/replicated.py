@@ -1,0 +1,121 @@
+"""Databases with a copy per node, one of which the cluster promotes."""
+import glob
+from contextlib import ExitStack
+from pathlib import Path
+
+from campaign.lab import LAB, run
+from services.cluster import must
+from services.configuration import address, address_follows_primary, promotable
+from services.service import ADDRESS, DATA, Service, numbers, request
+
+POSTGRESQL = """listen_addresses = '*'
+wal_keep_size = 128MB
+wal_receiver_timeout = 5s
+wal_retrieve_retry_interval = 500ms
+"""
+
+# Without `replicaof` a server starts as a primary, until its agent has demoted it.
+REDIS = f"""replicaof no-such-master 6379
+bind 0.0.0.0
+protected-mode no
+dir {DATA}/redis
+dbfilename dump.rdb
+logfile /var/log/redis/redis.log
+repl-diskless-sync-delay 0
+"""
+
+
+def postgresql(program: str) -> str:
+    return max(glob.glob(f"/usr/lib/postgresql/*/bin/{program}"))
+
+
+def psql(host: str, statement: str) -> tuple[str, ...]:
+    return postgresql("psql"), "-XAtq", "-h", host, "-U", "postgres", "-c", statement
+
+
+class PostgreSql(Service):
+    title = "PostgreSQL (`pgsql`), synchronous replication"
+    packages = ("postgresql",)
+    home = f"{DATA}/postgresql"
+
+    def create(self, cleanup: ExitStack) -> None:
+        first, *others = self.cluster.names
+        data = f"{self.home}/data"
+        self.cluster.script(first, f"""
+            mkdir -p {DATA}
+            install -d -o postgres {self.home}
+            runuser -u postgres -- {postgresql('initdb')} --no-sync --auth=trust {data}
+            echo 'CREATE TABLE writes (number int)' |
+              runuser -u postgres -- {postgresql('postgres')} --single -D {data}
+            echo 'host all,replication all samenet trust' >>{data}/pg_hba.conf
+            echo "{POSTGRESQL}" >>{data}/postgresql.conf""")
+        for node in others:
+            self.cluster.script(node, f"mkdir -p {DATA}\n"
+                                      f"cp -a {LAB}/nodes/{first}{self.home} {DATA}")
+
+    def boot(self, node: str) -> None:
+        self.cluster.must(node, "install", "-d", "-o", "postgres", "/run/postgresql",
+                          "/var/log/postgresql")
+
+    def resources(self) -> str:
+        return address("pgsql", ADDRESS) + promotable("pgsql", "pgsql", {
+            "pgctl": postgresql("pg_ctl"), "psql": postgresql("psql"),
+            "pgdata": f"{self.home}/data", "tmpdir": f"{self.home}/tmp",
+            "logfile": "/var/log/postgresql/server.log", "rep_mode": "sync",
+            "node_list": " ".join(self.cluster.names), "master_ip": ADDRESS,
+            "restore_command": "false"})
+
+    def constraints(self) -> str:
+        return address_follows_primary("pgsql")
+
+    def redundant(self) -> bool:
+        """The agent promotes only a replica that it has recorded as synchronous."""
+        cib = self.cluster.must(self.cluster.names[0], "cibadmin", "-Q")
+        return '"HS:sync"' in cib and cib.count('"STREAMING|') == len(self.cluster.names) - 1
+
+    def serves(self, node: str) -> bool:
+        sockets = self.cluster.path(node, "/run/postgresql")
+        return run(*psql(sockets, "SELECT pg_is_in_recovery()"), timeout=2).stdout == "f\n"
+
+    def write(self, number: int) -> bool:
+        return request(5432, *psql(ADDRESS, f"INSERT INTO writes VALUES ({number})")) is not None
+
+    def lost(self, acknowledged: set[int]) -> set[int]:
+        return acknowledged - numbers(must(*psql(ADDRESS, "SELECT number FROM writes")))
+
+
+class Redis(Service):
+    title = "Redis (`redis`), replication with `WAIT`"
+    packages = ("redis-server",)
+    client = ("redis-cli", "-h", ADDRESS)
+
+    def boot(self, node: str) -> None:
+        self.cluster.must(node, "install", "-d", "-o", "redis", f"{DATA}/redis", "/var/log/redis")
+        Path(self.cluster.path(node, f"{DATA}/redis.conf")).write_text(REDIS)
+
+    def resources(self) -> str:
+        return (address("redis", ADDRESS)
+                + promotable("redis", "redis", {"config": f"{DATA}/redis.conf"}))
+
+    def constraints(self) -> str:
+        return address_follows_primary("redis")
+
+    def replicas(self) -> int:
+        return (request(6379, *self.client, "INFO", "replication") or "").count("state=online")
+
+    def redundant(self) -> bool:
+        return self.replicas() == len(self.cluster.names) - 1
+
+    def serves(self, node: str) -> bool:
+        path = self.cluster.path(node, "/run/redis/redis.sock")
+        return run("redis-cli", "-s", path, "ROLE", timeout=2).stdout.startswith("master")
+
+    def write(self, number: int) -> bool:
+        """A write counts when each replica has it, since the agent may promote any of them."""
+        copies = max(1, self.replicas())
+        commands = f"SET {number} 1\nWAIT {copies} 200"
+        script = f"echo '{commands}' | timeout 1 {' '.join(self.client)}"
+        return request(6379, "sh", "-c", script) == f"OK\n{copies}\n"
+
+    def lost(self, acknowledged: set[int]) -> set[int]:
+        return acknowledged - numbers(must(*self.client, "KEYS", "*"))

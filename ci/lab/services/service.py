@@ -1,0 +1,65 @@
+"""What a trial needs to know of a service."""
+import socket
+from abc import ABC, abstractmethod
+from contextlib import ExitStack
+
+from campaign.lab import run
+from services.cluster import Cluster
+
+ADDRESS = "10.77.0.100"
+# A folder that each node has for itself and that outlasts a reboot.
+DATA = "/var/lib/pacemaker/services"
+
+
+def request(port: int, *command: str) -> str | None:
+    """The output of a client program, or None if the service did not answer."""
+    try:
+        # Client programs wait whole seconds for a connection, which would blur the outage.
+        socket.create_connection((ADDRESS, port), timeout=0.1).close()
+    except OSError:
+        return None
+    result = run(*command, timeout=2)
+    return result.stdout if result.returncode == 0 else None
+
+
+def numbers(text: str) -> set[int]:
+    return {int(word) for word in text.split()}
+
+
+class Service(ABC):
+    title: str
+    packages: tuple[str, ...] = ()
+
+    def __init__(self, cluster: Cluster) -> None:
+        self.cluster = cluster
+
+    def create(self, cleanup: ExitStack) -> None:
+        """Makes the service's data."""
+
+    def boot(self, node: str) -> None:
+        """Makes what a node loses with its power: units, devices and folders in /run."""
+
+    @abstractmethod
+    def resources(self) -> str: ...
+
+    def constraints(self) -> str:
+        return ""
+
+    def redundant(self) -> bool:
+        """Whether the service is ready to lose its node."""
+        return True
+
+    @abstractmethod
+    def serves(self, node: str) -> bool:
+        """Whether the node is the one that clients use. It is found out without the cluster."""
+
+    @abstractmethod
+    def write(self, number: int) -> bool:
+        """Sends a request and returns whether it was acknowledged."""
+
+    def lost(self, acknowledged: set[int]) -> set[int]:
+        """The writes that the service does not have; none if it stores nothing."""
+        return set()
+
+    def servers(self) -> list[str]:
+        return [node for node in self.cluster.up() if self.serves(node)]

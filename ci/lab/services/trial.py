@@ -1,0 +1,102 @@
+"""One service loses its node while a client writes and an observer looks for a second server."""
+import itertools
+import time
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import ExitStack
+from dataclasses import dataclass
+from threading import Event
+
+from campaign.lab import LAB, Failure, wait_until
+from services.cluster import LIMIT, must
+from services.service import ADDRESS, Service
+
+WRITES = 50  # before the loss, and again after it
+WRITE_PAUSE = 0.05
+LOOK_PAUSE = 0.2
+TOKEN = 1.0  # Corosync misses a node no sooner; answers that were on their way have come by then
+
+
+@dataclass(frozen=True)
+class Result:
+    outage: float  # seconds from the old node's last answer to the new node's first
+    acknowledged: int
+
+
+class Trial:
+    def __init__(self, service: Service) -> None:
+        self.service = service
+        self.cluster = service.cluster
+        self.over = Event()
+        self.acknowledged: list[tuple[int, float]] = []
+
+    def run(self) -> Result:
+        with ExitStack() as cleanup:
+            self.start(cleanup)
+            with ThreadPoolExecutor() as threads:
+                client, observer = threads.submit(self.load), threads.submit(self.observe)
+                try:
+                    down = self.fail_over()
+                finally:
+                    self.over.set()
+                client.result()
+                observer.result()
+            lost = self.service.lost({number for number, _ in self.acknowledged})
+            if lost:
+                raise Failure(f"acknowledged writes were lost: {sorted(lost)}")
+            self.cluster.clear()
+            if left := self.service.servers():
+                raise Failure(f"the service was stopped and still runs on {left}")
+        return Result(outage([when for _, when in self.acknowledged], down),
+                      len(self.acknowledged))
+
+    def start(self, cleanup: ExitStack) -> None:
+        self.service.create(cleanup)
+        for node in self.cluster.names:
+            self.service.boot(node)
+        self.cluster.add(self.service.resources(), self.service.constraints())
+        wait_until(lambda: self.service.write(0), LIMIT, "the first answer", "started")
+        wait_until(self.service.redundant, LIMIT, "the replicas", "started")
+        self.cluster.settle()
+
+    def load(self) -> None:
+        for number in itertools.count(1):
+            if self.service.write(number):
+                self.acknowledged.append((number, time.time()))
+            if self.over.wait(WRITE_PAUSE):
+                return
+
+    def observe(self) -> None:
+        while not self.over.wait(LOOK_PAUSE):
+            servers = self.service.servers()
+            # The nodes are asked one after the other, and the service may move in between.
+            if len(servers) > 1 and self.service.serves(servers[0]):
+                raise Failure(f"the service ran twice: on {servers}")
+
+    def await_writes(self, what: str) -> None:
+        wanted = len(self.acknowledged) + WRITES
+        wait_until(lambda: len(self.acknowledged) >= wanted, LIMIT, what)
+
+    def fail_over(self) -> float:
+        """Cuts off the node that serves, which runs on. Returns a moment within the outage."""
+        self.await_writes("writes before the loss")
+        victim = self.service.servers()[0]
+        first = self.cluster.pid(victim)
+        must(f"{LAB}/cluster.sh", "cut", victim)
+        cut = time.time()
+        wait_until(lambda: self.cluster.pid(victim) not in (None, first), LIMIT,
+                   f"{victim} to be fenced")
+        # A node of the lab keeps its addresses without power, unlike a machine.
+        must("ip", "-n", f"lab-{victim}", "address", "flush", "to", ADDRESS)
+        self.service.boot(victim)
+        self.await_writes("writes after the loss")
+        must(f"{LAB}/cluster.sh", "heal", victim)
+        self.cluster.wait_until_online()
+        self.cluster.settle()
+        self.await_writes(f"writes after the return of {victim}")
+        return cut + TOKEN
+
+
+def outage(answers: list[float], down: float) -> float:
+    """The gap between the answers around a moment at which the service was down."""
+    return (min(when for when in answers if when > down)
+            - max(when for when in answers if when <= down))
