@@ -29,19 +29,16 @@ final class SupervisorCourse {
             .add(state.awake())
             .build();
     SupervisorState counted = state.withRestarts(restarts);
-    if (restarts.size() > state.limits().restartsPerMinute()) {
+    Watched failed = role.failed(soon);
+    Optional<String> excess = state.limits().excess(restarts.size(), failed);
+    if (excess.isPresent()) {
       return Step.to(
           counted
               .with(role.without(RolePhase.DOWN, state.awake()))
               .ending(NodePhase.ABANDONED, Ending.GIVE_UP, 0),
           report,
-          SupervisorMachine.alarm(
-              restarts.size()
-                  + " restarts within a minute, allowed are "
-                  + state.limits().restartsPerMinute()
-                  + " (restarts-per-minute): the node gives up, and its peers take over"));
+          SupervisorMachine.alarm(excess.get() + ": the node gives up, and its peers take over"));
     }
-    Watched failed = role.failed(soon);
     long rest = SupervisorLimits.rest(failed.failures());
     return rest == 0
         ? Step.to(

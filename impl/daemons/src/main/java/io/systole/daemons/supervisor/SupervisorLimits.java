@@ -1,6 +1,7 @@
 package io.systole.daemons.supervisor;
 
 import io.systole.daemons.runtime.NodeConfiguration.Supervision;
+import java.util.Optional;
 
 /**
  * How patient a supervisor is, in milliseconds.
@@ -33,6 +34,9 @@ public record SupervisorLimits(
 
   static final long LONGEST_REST = 5_000;
 
+  /** The rests keep a role that cannot start below the restarts per minute for ever. */
+  static final int FAILURES_IN_A_ROW = 20;
+
   public static SupervisorLimits of(Supervision configured) {
     return new SupervisorLimits(
         configured.pingInterval().toMillis(),
@@ -42,6 +46,20 @@ public record SupervisorLimits(
         configured.shutdownEscalation().toMillis(),
         configured.restartsPerMinute(),
         configured.watchdog().map(watchdog -> watchdog.timeout().toMillis()).orElse(0L));
+  }
+
+  /** Why the node gives up after this failure, if it does. */
+  Optional<String> excess(int restartsInMinute, Watched failed) {
+    if (restartsInMinute > restartsPerMinute) {
+      return Optional.of(
+          restartsInMinute
+              + " restarts within a minute, allowed are "
+              + restartsPerMinute
+              + " (restarts-per-minute)");
+    }
+    return failed.failures() > Math.max(FAILURES_IN_A_ROW, restartsPerMinute)
+        ? Optional.of(failed.name() + " has failed " + failed.failures() + " times in a row")
+        : Optional.empty();
   }
 
   /** How long a role rests after so many failures in a row. */

@@ -239,6 +239,28 @@ class SupervisorMachineTest {
   }
 
   @Test
+  void aRoleThatNeverLastsEndsTheNodeWhateverItsPace() {
+    state =
+        SupervisorState.initial(
+            new SupervisorLimits(1_000, 600_000, 60_000, 10_000, 300_000, 20, 0),
+            "b1",
+            ImmutableList.of("cib", "controller"));
+    startAll();
+    long pid = 10;
+    for (int i = 0; i < SupervisorLimits.FAILURES_IN_A_ROW; i++) {
+      step(exited("cib", pid));
+      for (int ticks = 0; ticks < 10; ticks++) {
+        tick(500);
+      }
+      pid = 20L + i;
+      start("cib", pid);
+    }
+    assertEquals(NodePhase.UP, state.phase());
+    step(exited("cib", pid));
+    assertEquals(NodePhase.ABANDONED, state.phase());
+  }
+
+  @Test
   void aRoleThatIsMisconfiguredIsNotStartedAgain() {
     startAll();
     RoleEnd end = new RoleEnd("exit status 78", true);
