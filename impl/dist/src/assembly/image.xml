@@ -14,6 +14,11 @@
       <fileMode>0755</fileMode>
     </fileSet>
     <fileSet>
+      <directory>src/libexec</directory>
+      <outputDirectory>libexec</outputDirectory>
+      <fileMode>0644</fileMode>
+    </fileSet>
+    <fileSet>
       <directory>src/agents</directory>
       <outputDirectory>agents</outputDirectory>
       <fileMode>0755</fileMode>

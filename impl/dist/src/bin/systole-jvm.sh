@@ -96,7 +96,7 @@ run_tool() {
 run_command() {
   daemon_socket=${SYSTOLE_RUN:-/run/systole}/scheduler.sock
   if [ ! -t 1 ] && [ -S "$daemon_socket" ] && [ -x /usr/bin/python3 ]; then
-    /usr/bin/python3 -IS "$systole_home/bin/systole-relay.py" "$daemon_socket" "$systole_home" "$@"
+    /usr/bin/python3 -IS "$systole_home/libexec/systole-relay.py" "$daemon_socket" "$systole_home" "$@"
     relayed=$?
     [ "$relayed" = 199 ] || exit "$relayed"
   fi
