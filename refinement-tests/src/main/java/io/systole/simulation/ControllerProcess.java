@@ -76,6 +76,8 @@ final class ControllerProcess
           node.ask(FencerProcess.class, fencer -> fencer.configure(push));
       case ControllerEffect.Fence fence ->
           node.ask(FencerProcess.class, fencer -> fencer.fence(fence));
+      case ControllerEffect.FenceEarly early ->
+          node.ask(FencerProcess.class, fencer -> fencer.fenceEarly(early.fence()));
       case ControllerEffect.UpdateAttribute update ->
           node.ask(AttributesProcess.class, attributes -> attributes.update(update));
       case ControllerEffect.PurgeAttributes purge ->

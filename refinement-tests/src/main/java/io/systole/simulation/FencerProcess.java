@@ -90,6 +90,14 @@ final class FencerProcess extends SimProcess<FencingState, FencingEvent, Fencing
     }
   }
 
+  void fenceEarly(ControllerEffect.Fence order) {
+    if (state().history().explainsLoss(order.target(), order.epoch())) {
+      node.tellController(new ControllerEvent.EarlyFencingDeclined(order.epoch(), order.target()));
+    } else {
+      fence(order);
+    }
+  }
+
   /** The controller wants a node fenced. */
   void fence(ControllerEffect.Fence order) {
     tellTime();
@@ -212,6 +220,10 @@ final class FencerProcess extends SimProcess<FencingState, FencingEvent, Fencing
     NodeName target = record.aim().target();
     node.tellController(
         new ControllerEvent.FencingHeard(
-            target, record.aim().action().word(), record.hasSucceeded(), record.asOf()));
+            target,
+            record.aim().action().word(),
+            record.hasSucceeded(),
+            record.asOf(),
+            record.id().originator().equals(state().self())));
   }
 }

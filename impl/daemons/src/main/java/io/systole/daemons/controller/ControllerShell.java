@@ -199,6 +199,7 @@ final class ControllerShell implements AutoCloseable {
       case ControllerEffect.AskHistory _ -> services.executor().askHistory();
       case ControllerEffect.PushDevices push -> services.fencer().push(push);
       case ControllerEffect.Fence fence -> services.fencer().fence(fence);
+      case ControllerEffect.FenceEarly early -> services.fencer().fenceEarly(early.fence());
       case ControllerEffect.UpdateAttribute update -> services.attributes().update(update);
       case ControllerEffect.PurgeAttributes purge -> services.attributes().purge(purge);
     }

@@ -5,6 +5,7 @@ import com.google.common.primitives.Longs;
 import io.systole.cib.CibException;
 import io.systole.cib.EpochCodec;
 import io.systole.daemons.runtime.RoleContext;
+import io.systole.ipc.IpcException;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
 import io.systole.protocol.controller.ControllerEffect;
@@ -13,6 +14,7 @@ import io.systole.protocol.controller.Service;
 import io.systole.xml.Element;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** What the controller says to the fencer and hears from it. */
 final class FencerClient implements DaemonLink.Course, AutoCloseable {
@@ -109,6 +111,20 @@ final class FencerClient implements DaemonLink.Course, AutoCloseable {
   }
 
   void fence(ControllerEffect.Fence fence) {
+    ask(fence, request(fence), reason -> ended(fence, false, reason.error().toString()));
+  }
+
+  void fenceEarly(ControllerEffect.Fence fence) {
+    ask(
+        fence,
+        request(fence).with("early", "true"),
+        reason -> {
+          link.log("leaves the fencing of " + fence.target() + " to the plan: " + reason.error());
+          link.tell(new ControllerEvent.EarlyFencingDeclined(fence.epoch(), fence.target()));
+        });
+  }
+
+  private static Element request(ControllerEffect.Fence fence) {
     Element.Builder request =
         DaemonLink.under(fence.epoch(), "fence")
             .attribute("target", fence.target().value())
@@ -117,11 +133,15 @@ final class FencerClient implements DaemonLink.Course, AutoCloseable {
     if (fence.delay().isPositive()) {
       request.attribute("delay-millis", fence.delay().toMillis());
     }
+    return request.build();
+  }
+
+  private void ask(ControllerEffect.Fence fence, Element request, Consumer<IpcException> refused) {
     link.log("has " + fence.target() + " fenced: " + fence.action());
     link.ask(
-        request.build(),
+        request,
         answer -> ended(fence, succeeded(answer), answer.attribute("reason", "")),
-        reason -> ended(fence, false, reason.error().toString()));
+        refused);
   }
 
   private void ended(ControllerEffect.Fence fence, boolean succeeded, String reason) {

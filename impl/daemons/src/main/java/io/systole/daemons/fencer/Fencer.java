@@ -2,6 +2,7 @@ package io.systole.daemons.fencer;
 
 import com.google.common.collect.ImmutableMap;
 import io.systole.cib.EpochCodec;
+import io.systole.cib.values.Values;
 import io.systole.cluster.EngineListener;
 import io.systole.daemons.runtime.EngineLink;
 import io.systole.daemons.runtime.EpochGroup;
@@ -169,12 +170,20 @@ final class Fencer {
   private void fence(IpcRequest request) {
     FenceRequest wish = FencerMessages.fence(++handles, request);
     Duration delay = FencerMessages.delay(request.body());
-    if (delay.isZero()) {
+    if (Values.isTrue(request.body().attribute("early", "")) && isExplained(wish)) {
+      request.fail(FencerMessages.OTHER_FENCING);
+    } else if (delay.isZero()) {
       fence(request, wish);
     } else {
       log(wish.aim() + " waits for " + delay);
       var _ = context.loop().after(delay, "delay", () -> fence(request, wish));
     }
+  }
+
+  private boolean isExplained(FenceRequest wish) {
+    return wish.epoch()
+        .filter(epoch -> state().history().explainsLoss(wish.aim().target(), epoch))
+        .isPresent();
   }
 
   private void fence(IpcRequest request, FenceRequest wish) {

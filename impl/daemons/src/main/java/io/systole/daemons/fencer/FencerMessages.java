@@ -33,6 +33,10 @@ final class FencerMessages {
           "no device has turned this node off, and there is no other node that could",
           "configure a device for it");
 
+  static final IpcError OTHER_FENCING =
+      new IpcError(
+          "other-fencing", "another fencing of the node came first", "wait for its result");
+
   private FencerMessages() {}
 
   /**

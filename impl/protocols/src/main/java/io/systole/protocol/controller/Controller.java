@@ -85,7 +85,8 @@ public final class Controller
       case ControllerEvent.ResourceForgotten done ->
           MemberOperations.forgotten(step, done.key(), done.resource());
       case ControllerEvent.HistoryTold told -> MemberOperations.historyTold(step, told.history());
-      case ControllerEvent.FenceEnded ended -> FencingEffectHandler.ended(step, ended);
+      case ControllerEvent.FenceEnded ended -> EarlyFencing.ended(step, ended);
+      case ControllerEvent.EarlyFencingDeclined declined -> EarlyFencing.declined(step, declined);
       case ControllerEvent.FencingHeard heard -> fencingHeard(step, heard);
       case ControllerEvent.FencingsRemembered past -> RestlessNodes.remember(step, past);
       case ControllerEvent.AttributeChanged changed -> attributeChanged(step, changed);
@@ -165,7 +166,7 @@ public final class Controller
     switch (service) {
       case CIB -> CibProposer.rested(step);
       case EXECUTOR -> MemberOperations.connected(step);
-      case FENCER -> FencingEffectHandler.connected(step);
+      case FENCER -> FencingEffectHandler.askAgain(step, _ -> true);
       case ATTRIBUTES -> NodeShutdown.announce(step);
       case SCHEDULER -> {}
     }
@@ -227,6 +228,7 @@ public final class Controller
 
   /** Makes so what should be so after any event. */
   private static void settle(StepContext step) {
+    EarlyFencing.settle(step);
     remember(step);
     // This may open an epoch, which the election hears of like any other.
     LeadershipRules.beginAnew(step);

@@ -120,4 +120,10 @@ public sealed interface ControllerEffect {
 
   /** This node may leave: nothing runs on it, or it has waited long enough. */
   record LeaveCompleted(String reason) implements ControllerEffect {}
+
+  /**
+   * As {@link Fence}, unless another fencing of the target is pending or has succeeded since the
+   * epoch before. The answer is {@link ControllerEvent.EarlyFencingDeclined} then.
+   */
+  record FenceEarly(Fence fence) implements ControllerEffect {}
 }

@@ -173,4 +173,7 @@ public sealed interface ControllerEvent {
    * @param nowSeconds since 1970, for the attribute that says so
    */
   record LeaveRequested(long nowSeconds) implements ControllerEvent {}
+
+  /** The fencer has not begun a {@link ControllerEffect.FenceEarly}. */
+  record EarlyFencingDeclined(Epoch epoch, NodeName target) implements ControllerEvent {}
 }

@@ -16,6 +16,7 @@ import java.util.Optional;
  * @param presence of the other nodes, as remembered
  * @param standing of this node among the others, as remembered
  * @param coordination if this node is the DC of a complete round
+ * @param earlyFencing what this node has requested before its round was complete
  */
 public record ControllerState(
     ElectionState election,
@@ -26,7 +27,8 @@ public record ControllerState(
     ProposalQueue proposals,
     NodeTracker presence,
     LeadershipHistory standing,
-    Optional<DcState> coordination) {
+    Optional<DcState> coordination,
+    EarlyFencing earlyFencing) {
 
   /** A controller that has just started. */
   public static ControllerState initial(NodeName self) {
@@ -39,7 +41,8 @@ public record ControllerState(
         ProposalQueue.NONE,
         NodeTracker.NONE,
         LeadershipHistory.NONE,
-        Optional.empty());
+        Optional.empty(),
+        EarlyFencing.NONE);
   }
 
   /** The greatest epoch that this controller knows of. */
@@ -49,42 +52,114 @@ public record ControllerState(
 
   ControllerState withElection(ElectionState next) {
     return new ControllerState(
-        next, join, transition, daemons, orders, proposals, presence, standing, coordination);
+        next,
+        join,
+        transition,
+        daemons,
+        orders,
+        proposals,
+        presence,
+        standing,
+        coordination,
+        earlyFencing);
   }
 
   ControllerState withJoin(JoinState next) {
     return new ControllerState(
-        election, next, transition, daemons, orders, proposals, presence, standing, coordination);
+        election,
+        next,
+        transition,
+        daemons,
+        orders,
+        proposals,
+        presence,
+        standing,
+        coordination,
+        earlyFencing);
   }
 
   ControllerState withTransition(TransitionState next) {
     return new ControllerState(
-        election, join, next, daemons, orders, proposals, presence, standing, coordination);
+        election,
+        join,
+        next,
+        daemons,
+        orders,
+        proposals,
+        presence,
+        standing,
+        coordination,
+        earlyFencing);
   }
 
   ControllerState withDaemons(LocalDaemons next) {
     return new ControllerState(
-        election, join, transition, next, orders, proposals, presence, standing, coordination);
+        election,
+        join,
+        transition,
+        next,
+        orders,
+        proposals,
+        presence,
+        standing,
+        coordination,
+        earlyFencing);
   }
 
   ControllerState withOrders(MemberOrders next) {
     return new ControllerState(
-        election, join, transition, daemons, next, proposals, presence, standing, coordination);
+        election,
+        join,
+        transition,
+        daemons,
+        next,
+        proposals,
+        presence,
+        standing,
+        coordination,
+        earlyFencing);
   }
 
   ControllerState withProposals(ProposalQueue next) {
     return new ControllerState(
-        election, join, transition, daemons, orders, next, presence, standing, coordination);
+        election,
+        join,
+        transition,
+        daemons,
+        orders,
+        next,
+        presence,
+        standing,
+        coordination,
+        earlyFencing);
   }
 
   ControllerState withNodes(NodeTracker next) {
     return new ControllerState(
-        election, join, transition, daemons, orders, proposals, next, standing, coordination);
+        election,
+        join,
+        transition,
+        daemons,
+        orders,
+        proposals,
+        next,
+        standing,
+        coordination,
+        earlyFencing);
   }
 
   ControllerState withLeadership(LeadershipHistory next) {
     return new ControllerState(
-        election, join, transition, daemons, orders, proposals, presence, next, coordination);
+        election,
+        join,
+        transition,
+        daemons,
+        orders,
+        proposals,
+        presence,
+        next,
+        coordination,
+        earlyFencing);
   }
 
   ControllerState withDc(DcState next) {
@@ -97,7 +172,8 @@ public record ControllerState(
         proposals,
         presence,
         standing,
-        Optional.of(next));
+        Optional.of(next),
+        earlyFencing);
   }
 
   /** The state of a controller that is not the DC. */
@@ -111,6 +187,21 @@ public record ControllerState(
         proposals,
         presence,
         standing,
-        Optional.empty());
+        Optional.empty(),
+        earlyFencing);
+  }
+
+  ControllerState withEarlyFencing(EarlyFencing next) {
+    return new ControllerState(
+        election,
+        join,
+        transition,
+        daemons,
+        orders,
+        proposals,
+        presence,
+        standing,
+        coordination,
+        next);
   }
 }

@@ -1,6 +1,7 @@
 package io.systole.protocol.controller;
 
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Maps;
 import com.google.common.primitives.Longs;
 import io.systole.cib.graph.GraphAction;
 import io.systole.cib.options.ClusterOption;
@@ -11,6 +12,7 @@ import io.systole.protocol.transition.TransitionEvent;
 import io.systole.protocol.transition.TransitionRun;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Has nodes fenced, and believes it only when it is sure that the result is not an old one. */
 final class FencingEffectHandler {
@@ -35,18 +37,19 @@ final class FencingEffectHandler {
       return;
     }
     step.set(step.state().withDc(dc.get().fencing(target, action.id())));
-    ask(step, action, target);
+    if (!EarlyFencing.isRequested(step, target)) {
+      ask(step, action, target);
+    }
   }
 
-  /** The fencer is back: what it was asked before is asked again. */
-  static void connected(StepContext step) {
+  /** Repeats requests of the transition that the fencer has lost or declined. */
+  static void askAgain(StepContext step, Predicate<NodeName> targets) {
     Optional<DcState> dc = step.state().coordination();
     Optional<TransitionRun> run = step.state().transition().run();
     if (dc.isEmpty() || run.isEmpty()) {
       return;
     }
-    dc.get()
-        .fencing()
+    Maps.filterKeys(dc.get().fencing(), targets::test)
         .forEach((target, action) ->
             run.get().graph().action(action).ifPresent(known -> ask(step, known, target)));
   }
@@ -148,7 +151,8 @@ final class FencingEffectHandler {
     boolean down = isDown(heard);
     Optional<Integer> action =
         step.state().coordination().map(DcState::fencing).map(all -> all.get(target));
-    boolean awaited = (action.isPresent() && heard.own()) || isDown(step, target);
+    boolean requested = action.isPresent() || EarlyFencing.isRequested(step, target);
+    boolean awaited = (requested && heard.own()) || isDown(step, target);
     if (!down || awaited) {
       step.refuse(ControllerRefusal.NOTHING_TO_DO);
       return;

@@ -97,6 +97,7 @@ final class SchedulerRequests {
           after -> step.emit(new ControllerEffect.StartTimer(Timer.of(Timer.Kind.RECHECK), after)),
           () -> step.cancel(Timer.Kind.RECHECK));
       step.stepTransition(new TransitionEvent.TransitionStarted(graph));
+      EarlyFencing.release(step);
     } catch (GraphException e) {
       later(step, dc.get());
     }

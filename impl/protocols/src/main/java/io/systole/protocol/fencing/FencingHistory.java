@@ -2,6 +2,7 @@ package io.systole.protocol.fencing;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
+import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
 import java.util.Map;
 import java.util.Optional;
@@ -77,5 +78,18 @@ public record FencingHistory(ImmutableSortedMap<OperationId, FencingRecord> reco
       return new FencingHistory(all);
     }
     return new FencingHistory(all.tailMap(all.keySet().asList().get(surplus), true));
+  }
+
+  /**
+   * Whether a fencing may explain why the node is missing in this epoch: one is pending, or one of
+   * the epoch before has succeeded. A reboot must not undo an administrator's {@code off}.
+   */
+  public boolean explainsLoss(NodeName node, Epoch epoch) {
+    return records.values().stream()
+        .filter(r -> r.aim().target().equals(node) && r.aim().action() != FencingAction.ON)
+        .anyMatch(r ->
+            r.isPending()
+                || (r.hasSucceeded()
+                    && r.asOf().stream().allMatch(asOf -> asOf.number() >= epoch.number() - 1)));
   }
 }

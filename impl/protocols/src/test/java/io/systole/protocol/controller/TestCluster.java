@@ -59,6 +59,7 @@ final class TestCluster {
   Cib cib;
   boolean executorsAnswer = true;
   boolean fencingSucceeds = true;
+  boolean fencerDeclines;
   Function<Element, Element> scheduler = cib -> graph();
 
   /** One node's controller and what it has been told. */
@@ -297,6 +298,7 @@ final class TestCluster {
           queue.add(() -> tell(node, new ControllerEvent.HistoryTold(history(node))));
       case ControllerEffect.PushDevices _ -> {}
       case ControllerEffect.Fence fence -> fence(node, fence);
+      case ControllerEffect.FenceEarly early -> fenceEarly(node, early.fence());
       case ControllerEffect.UpdateAttribute update -> queue.add(() -> update(update));
       case ControllerEffect.PurgeAttributes purge -> attributes.remove(purge.node());
       case ControllerEffect.StopAtOnce stop -> {
@@ -419,6 +421,15 @@ final class TestCluster {
             node,
             new ControllerEvent.FenceEnded(
                 fence.epoch(), fence.target(), fence.action(), succeeded, "")));
+  }
+
+  private void fenceEarly(Node node, ControllerEffect.Fence fence) {
+    if (fencerDeclines) {
+      queue.add(() ->
+          tell(node, new ControllerEvent.EarlyFencingDeclined(fence.epoch(), fence.target())));
+    } else {
+      fence(node, fence);
+    }
   }
 
   private void update(ControllerEffect.UpdateAttribute update) {
