@@ -1,0 +1,135 @@
+package io.systole.dist;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.ClassModel;
+import java.lang.classfile.ClassTransform;
+import java.lang.classfile.CodeBuilder;
+import java.lang.classfile.CodeElement;
+import java.lang.classfile.Label;
+import java.lang.classfile.MethodModel;
+import java.lang.classfile.instruction.InvokeDynamicInstruction;
+import java.lang.constant.ClassDesc;
+import java.lang.constant.ConstantDesc;
+import java.lang.constant.MethodTypeDesc;
+import java.lang.reflect.AccessFlag;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
+import java.util.zip.ZipOutputStream;
+
+/**
+ * Replaces call sites that the JVM would link at their first use by plain methods: those of records
+ * and of switches over types. A class archive cannot hold what linking generates, so each process
+ * would pay for it at its start and in its first failover. See ADR 26.
+ */
+public final class StaticCallSites {
+  private static final int FLAGS =
+      ClassFile.ACC_PRIVATE | ClassFile.ACC_STATIC | ClassFile.ACC_SYNTHETIC;
+
+  private record Method(String name, MethodTypeDesc type, Consumer<CodeBuilder> body) {}
+
+  private StaticCallSites() {}
+
+  /** Rewrites Systole's jars in a folder. The class path needs another copy of their classes. */
+  public static void main(String[] arguments) throws IOException {
+    List<Path> jars;
+    try (Stream<Path> all = Files.list(Path.of(arguments[0]))) {
+      jars = all.filter(jar -> String.valueOf(jar.getFileName()).startsWith("systole-")).toList();
+    }
+    for (Path jar : jars) {
+      Files.write(jar, rewriteJar(jar));
+    }
+  }
+
+  private static byte[] rewriteJar(Path jar) throws IOException {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    try (ZipFile in = new ZipFile(jar.toFile());
+        ZipOutputStream out = new ZipOutputStream(bytes)) {
+      for (ZipEntry entry : Collections.list(in.entries())) {
+        byte[] content = in.getInputStream(entry).readAllBytes();
+        ZipEntry copy = new ZipEntry(entry.getName());
+        copy.setTimeLocal(entry.getTimeLocal());
+        out.putNextEntry(copy);
+        out.write(entry.getName().endsWith(".class") ? rewrite(content) : content);
+      }
+    }
+    return bytes.toByteArray();
+  }
+
+  static byte[] rewrite(byte[] classFile) {
+    ClassModel type = ClassFile.of().parse(classFile);
+    boolean isInterface = type.flags().has(AccessFlag.INTERFACE);
+    List<Method> added = new ArrayList<>();
+    ClassTransform calls =
+        ClassTransform.transformingMethodBodies(
+            StaticCallSites::hasCallSite,
+            (code, instruction) ->
+                replacement(instruction, added.size())
+                    .ifPresentOrElse(
+                        method -> {
+                          added.add(method);
+                          code.invokestatic(
+                              type.thisClass().asSymbol(),
+                              method.name(),
+                              method.type(),
+                              isInterface);
+                        },
+                        () -> code.with(instruction)));
+    ClassTransform bodies =
+        ClassTransform.endHandler(builder ->
+            added.forEach(method ->
+                builder.withMethodBody(method.name(), method.type(), FLAGS, method.body())));
+    // Code is transformed when the class is written, so the methods are known only after a pass.
+    byte[] calling = ClassFile.of().transformClass(type, calls);
+    return ClassFile.of().transformClass(ClassFile.of().parse(calling), bodies);
+  }
+
+  private static boolean hasCallSite(MethodModel method) {
+    return method.code().stream()
+        .flatMap(code -> code.elementStream())
+        .anyMatch(each -> replacement(each, 0).isPresent());
+  }
+
+  private static Optional<Method> replacement(CodeElement instruction, int number) {
+    if (!(instruction instanceof InvokeDynamicInstruction site)) {
+      return Optional.empty();
+    }
+    String name = site.name().stringValue();
+    List<ConstantDesc> arguments = site.bootstrapArgs();
+    Optional<Consumer<CodeBuilder>> body =
+        switch (site.bootstrapMethod().owner().displayName() + "." + name) {
+          case "ObjectMethods.equals" -> Optional.of(RecordMethods.of(arguments)::writeEquals);
+          case "ObjectMethods.hashCode" -> Optional.of(RecordMethods.of(arguments)::writeHashCode);
+          case "ObjectMethods.toString" -> Optional.of(RecordMethods.of(arguments)::writeToString);
+          case "SwitchBootstraps.typeSwitch" ->
+              arguments.stream()
+                      .allMatch(label -> label instanceof ClassDesc type && !type.isPrimitive())
+                  ? Optional.of(code -> writeSwitch(code, arguments))
+                  : Optional.empty();
+          default -> Optional.empty();
+        };
+    return body.map(code -> new Method(name + "$" + number, site.typeSymbol(), code));
+  }
+
+  /** Of a value and an index: the first case from that index on that matches; -1 for null. */
+  private static void writeSwitch(CodeBuilder code, List<ConstantDesc> types) {
+    Label present = code.newLabel();
+    code.aload(0).ifnonnull(present).iconst_m1().ireturn().labelBinding(present);
+    for (int i = 0; i < types.size(); i++) {
+      Label next = code.newLabel();
+      code.aload(0).instanceOf((ClassDesc) types.get(i)).ifeq(next);
+      code.iload(1).loadConstant(i).if_icmpgt(next);
+      code.loadConstant(i).ireturn().labelBinding(next);
+    }
+    code.loadConstant(types.size()).ireturn();
+  }
+}
