@@ -59,14 +59,14 @@ lab() {
   PATH=$lab_system_path "$lab_home/cluster.sh" "$@"
 }
 
-# Puts the image $1 and a stack for it into the lab. $2 is supervisor (a process a role) or compact (one process).
+# Puts the image $1 and a stack for it into the lab. $2 is the argument of systoled: node, supervisor or compact.
 lab_deploy() {
   lab_prepare
   rm -rf "$lab_stack"
   mkdir -p "$lab_stack/field"
   cp -a "$1" "$lab_stack/systole" # an archive counts for files of their dates
   cp "$top/ci/lab/stack-systole.sh" "$lab_stack/"
-  printf 'JAVA_HOME=%s\nSYSTOLE_MODE=%s\n' "$JAVA_HOME" "${2:-supervisor}" >"$lab_stack/stack.env"
+  printf 'JAVA_HOME=%s\nSYSTOLE_MODE=%s\n' "$JAVA_HOME" "${2:-node}" >"$lab_stack/stack.env"
   # A node's configuration is not where the host has one, and a node has no variables.
   # shellcheck disable=SC2016 # the script that is written expands $0 and $@
   printf '#!/bin/sh\n. %s/stack.env\nexport JAVA_HOME SYSTOLE_CONFIG=%s\nexec %s/systole/bin/${0##*/} "$@"\n' \

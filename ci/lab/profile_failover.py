@@ -21,13 +21,13 @@ ORDER = r": has {node} fenced"
 
 # The phases in order: name, and which log's line ends it.
 STEPS = [
-    ("the controllers hear of the view", "controller", r": view \S+: \[(?!.*\b{node}\b.* of )"),
-    ("the DC is settled and opens an epoch", "controller", r": opens epoch "),
-    ("members join, the CIB is the same, a transition is planned", "controller", ORDER),
-    ("the fencer is asked", "fencer", r" of {node} is asked for by controller"),
+    ("the controllers receive the view", "controller", r": view \S+: \[(?!.*\b{node}\b.* of )"),
+    ("the DC is elected and opens an epoch", "controller", r": opens epoch "),
+    ("the DC requests the fencing", "controller", ORDER),
+    ("the fencer receives the request", "fencer", r" of {node} is asked for by controller"),
     ("a device is chosen", "fencer", r" does (reboot|off) of {node} "),
     ("its agent has started and fenced", "power", ""),
-    ("the controller hears of it", "controller", r": fencing of {node} succeeded"),
+    ("the controller receives the result", "controller", r": fencing of {node} succeeded"),
     ("the first resource has started", "executor", r"_start_0: rc 0"),
 ]
 
@@ -39,7 +39,8 @@ def lines(folder: Path, role: str) -> list[Event]:
     """
     seen = set()
     start = re.compile(r"(\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d)\.(\d{3})Z \S+ +" + role + "@")
-    for log in [*folder.glob(f"node*/{role}.log"), *folder.glob("node*/compact.log")]:
+    for log in [*folder.glob(f"node*/{role}.log"), *folder.glob("node*/compact.log"),
+                *folder.glob("node*/core.log")]:
         for line in log.read_text(errors="replace").splitlines():
             at = start.match(line)
             if at:

@@ -2,7 +2,7 @@
 # A stack for the lab (LAB_STACK): Corosync and Systole's daemons, without systemd. The lab calls it in a node as
 #   stack-systole.sh boot|start|stop|status      boot is both, start and stop are Systole's daemons alone
 # It lies in a copy of the image in /tmp/lab, beside the folder `systole`, with these variables in the file `stack.env`:
-#   JAVA_HOME   the JDK       SYSTOLE_MODE   supervisor (a process a role) or compact (one process)
+#   JAVA_HOME   the JDK       SYSTOLE_MODE   node, supervisor or compact
 #   SYSTOLE_TRACE   where daemons write what they do; without it they don't
 #   SYSTOLE_CLOCK   a library (libfaketime) that adds what the node's file /run/systole/clock says to its daemons' clock
 here=$(dirname "$(readlink -f "$0")")
@@ -46,7 +46,7 @@ keep) # systemd's part, which the lab's nodes do not have: Restart=on-failure an
   fi
   trap 'stopping=1; [ -z "$child" ] || kill -TERM "$child"' TERM
   while [ -z "${stopping:-}" ]; do
-    "$home/bin/systoled" "${SYSTOLE_MODE:-supervisor}" --config "$conf" &
+    "$home/bin/systoled" "${SYSTOLE_MODE:-node}" --config "$conf" &
     child=$!
     while kill -0 "$child" 2>/dev/null; do wait "$child"; done
     wait "$child"

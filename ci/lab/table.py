@@ -19,11 +19,11 @@ FIGURES = [
     ("move", "started_s", "move until started", "0.12"),
     ("ban", "started_s", "ban until started", "0.10"),
     ("move", "settled_s", "move and wait until settled", "0.3"),
-    ("join", "online_s", "daemon start on a stopped node until online", "1.5 / 1.0"),
-    ("join", "clone_started_s", "the same until its clone instance has started", "1.8 / 1.3"),
+    ("join", "online_s", "daemon start on a stopped node until online", "1.5"),
+    ("join", "clone_started_s", "the same until its clone instance has started", "1.8"),
     ("first-start", "online_s", "first start of the whole cluster", "5"),
-    ("idle", "dc_pss_kb", "idle DC, proportional memory (MB)", "350 / 120"),
-    ("idle", "other_pss_kb", "idle other node, proportional memory (MB)", "350 / 120"),
+    ("idle", "dc_pss_kb", "idle DC, proportional memory (MB)", "150"),
+    ("idle", "other_pss_kb", "idle other node, proportional memory (MB)", "150"),
     ("idle", "dc_cpu_s", "idle DC, own CPU in 60 s", "0.3"),
     ("idle", "other_cpu_s", "idle other node, own CPU in 60 s", "0.3"),
     ("idle", "dc_child_cpu_s", "idle DC, its agents' CPU in 60 s", "0.14"),
@@ -98,16 +98,16 @@ def main() -> None:
 
 Made by `ci/bench cluster` in one run on {os.cpu_count()} processors: the lab's three nodes, the
 same corosync.conf (knet, token 1000 ms), the same resources and fence agent, one stack after the
-other. Medians in seconds (minimum to maximum) of up to {repeats} repeats. *systole* is one process
-per role, *compact* one process per node, *pacemaker* Debian's 2.1.5.""")
+other. Medians in seconds (minimum to maximum) of up to {repeats} repeats. *systole* is `systoled node`,
+as installed. *pacemaker* is Debian's 2.1.5.""")
     if idle:
         print(f"""
 The machine was idle for {min(idle):.0f} to {max(idle):.0f} % of the second before a measurement
 (medians). A low value means that other programs were running. Then all figures are too large.""")
     comparison(stacks, known)
     print("""
-The ratio compares the other stacks with the first one. Below 1 is faster or smaller. Two goals are
-for separate processes and compact mode.""")
+The ratio compares the other stacks with the first one. Below 1 is faster or smaller. [What limits
+the figures](README.md#what-limits-the-figures-of-a-cluster).""")
     profiles = {stack: profile(home / stack / "profile.tsv") for stack in stacks}
     profiles = {stack: phases for stack, phases in profiles.items() if phases}
     if profiles:

@@ -11,7 +11,7 @@ from campaign.equipment import Equipment
 from campaign.lab import EQUIPMENT_LOG, POWER_LOG, Failure, wait_until
 from campaign.nodes import Nodes
 from campaign.options import Options
-from campaign.plan import Planned, draw_faults, kinds_for
+from campaign.plan import PAIRS, Planned, draw_faults, kinds_for
 from campaign.registry import FAULTS
 from campaign.results import Results
 from campaign.switchboard import Switchboard, power_switch
@@ -45,7 +45,7 @@ class Campaign:
         planned = draw_faults(self.options, self.kinds, self.number)
         kinds = " with ".join(fault.kind for fault in planned)
         self.results.kinds.update(fault.kind for fault in planned)
-        self.results.pairs += len(planned) - 1
+        self.results.pairs += len(planned) > 1 or planned[0].kind in PAIRS
         print(f"fault {self.number}: {kinds}", flush=True)
         self.overlap(planned)
         begin = time.time()

@@ -52,8 +52,9 @@ class Actions:
 
     def signal(self, node: str, role: str, name: str, seconds: float = 0) -> Undo:
         self.mark(f"{name} {role} on {node}" + (f" for {seconds:.1f} s" if seconds else ""))
+        names = role + {"executor": "", "supervisor": "|node"}.get(role, "|core")
         find = ("for p in /proc/[0-9]*; do tr '\\0' ' ' <$p/cmdline 2>/dev/null |"
-                f" grep -q 'Systoled {role} ' && echo ${{p#/proc/}}; done")
+                f" grep -Eq 'Systoled ({names}) ' && echo ${{p#/proc/}}; done")
         self.shell(node, f"kill -{name} $({find})")
         time.sleep(seconds)
         return (lambda: self.shell(node, f"kill -CONT $({find})")) if name == "STOP" else nothing

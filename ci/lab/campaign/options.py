@@ -15,7 +15,7 @@ class Options:
     pairs: float = 1 / 3
     token: int = 1000
     bound: float = 90
-    mode: str = "supervisor"
+    mode: str = "node"
     clock: bool = False
     traced: bool = False
     out: str = "target/faults"
@@ -70,7 +70,7 @@ def parse(arguments: list[str]) -> Options:
     add("--pairs", type=share, help="share of the faults that a second one joins, 0 to 1 (1/3)")
     add("--token", type=int, help="Corosync's token timeout in milliseconds (1000)")
     add("--bound", type=float, help="seconds within which the cluster has to recover (90)")
-    add("--mode", choices=["supervisor", "compact"], help="one process per role, or per node")
+    add("--mode", choices=["node", "supervisor", "compact"], help="the argument of systoled")
     add("--clock", action="store_true", help="the wall clock of the daemons can be set")
     add("--traced", action="store_true", help="daemons write traces, which are checked at the end")
     add("--out", help="folder for the evidence of a failure (target/faults)")

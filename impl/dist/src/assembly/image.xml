@@ -16,7 +16,7 @@
     <fileSet>
       <directory>src/libexec</directory>
       <outputDirectory>libexec</outputDirectory>
-      <fileMode>0644</fileMode>
+      <fileMode>0755</fileMode>
     </fileSet>
     <fileSet>
       <directory>src/agents</directory>

@@ -1,6 +1,7 @@
 package io.systole.daemons;
 
 import io.systole.cluster.corosync.CorosyncEngine;
+import io.systole.cluster.ring.RingTraining;
 
 /**
  * Runs as {@link Systoled} does, and loads beforehand what a node with Corosync would. What was
@@ -12,6 +13,7 @@ public final class ClassArchiveTraining {
 
   public static void main(String[] arguments) {
     CorosyncEngine.load();
+    RingTraining.run();
     Systoled.main(arguments);
   }
 }

@@ -13,6 +13,7 @@ import io.systole.daemons.runtime.RoleHost;
 import io.systole.daemons.supervisor.CompactRole;
 import io.systole.daemons.supervisor.Ending;
 import io.systole.daemons.supervisor.Launcher;
+import io.systole.daemons.supervisor.ProcessLayout;
 import io.systole.daemons.supervisor.SupervisorRole;
 import io.systole.kernel.PlainText;
 import java.io.IOException;
@@ -31,6 +32,7 @@ import java.util.stream.Stream;
 /** The program of every role: {@code systoled ROLE --config FILE}. */
 public final class Systoled {
 
+  private static final String NODE = "node";
   private static final String COMPACT = "compact";
 
   private final RoleRegistry registry;
@@ -71,7 +73,7 @@ public final class Systoled {
   Exit run(List<String> arguments) {
     ImmutableList<String> names =
         ImmutableList.<String>builder()
-            .add(SupervisorRole.NAME, COMPACT)
+            .add(NODE, SupervisorRole.NAME, COMPACT, ProcessLayout.CORE)
             .addAll(registry.names())
             .build();
     if (arguments.contains("--help") || arguments.contains("-h")) {
@@ -102,20 +104,22 @@ public final class Systoled {
 
   private static void logging(SystoledOptions options, NodeConfiguration configuration)
       throws IOException {
+    String name = options.role().equals(NODE) ? SupervisorRole.NAME : options.role();
     Optional<Path> file =
         options.logFile()
-            ? Optional.of(configuration.log().resolve(options.role() + ".log"))
+            ? Optional.of(configuration.log().resolve(name + ".log"))
             : Optional.empty();
     Logs.configure(file, options.verbose() ? Level.FINE : Level.INFO);
   }
 
   private Exit run(String name, NodeConfiguration configuration) {
     CompletableFuture<Exit> ended = new CompletableFuture<>();
+    ProcessLayout layout = new ProcessLayout(registry.names(configuration), name.equals(NODE));
     return switch (name) {
-      case SupervisorRole.NAME -> {
+      case NODE, SupervisorRole.NAME -> {
         SupervisorRole supervisor =
             new SupervisorRole(
-                registry.names(configuration),
+                layout.orAsRunning(configuration),
                 launcher,
                 new SupervisorRole.Owner() {
                   @Override
@@ -142,7 +146,13 @@ public final class Systoled {
       }
       default -> {
         Runnable askStop = () -> ended.complete(Exit.OK);
-        yield host(ImmutableList.of(create(name)), configuration, askStop, ended);
+        ImmutableList<String> names =
+            name.equals(ProcessLayout.CORE) ? layout.core() : ImmutableList.of(name);
+        yield host(
+            names.stream().map(this::create).collect(ImmutableList.toImmutableList()),
+            configuration,
+            askStop,
+            ended);
       }
     };
   }
@@ -185,6 +195,13 @@ public final class Systoled {
       for (Role role : roles) {
         hosts.add(RoleHost.start(role, surroundings));
       }
+      hosts
+          .getLast()
+          .answerFor(
+              hosts.stream()
+                  .limit(hosts.size() - 1L)
+                  .map(RoleHost::loop)
+                  .collect(ImmutableList.toImmutableList()));
       return ended.get();
     } catch (RoleException e) {
       log().severe("can't start: " + e.getMessage());

@@ -67,7 +67,8 @@ record SystoledOptions(String role, Path config, boolean logFile, boolean verbos
     Runs one of a node's daemons in the foreground.
 
     ROLE is one of %ROLES%.
-      supervisor  starts all the others, each as a process of its own, and watches them
+      node        starts and watches the executor, and one process (core) with the other roles
+      supervisor  the same with one process per role
       compact     runs them all in one process
 
       --config FILE   the node's configuration (%CONFIG%)
@@ -75,7 +76,7 @@ record SystoledOptions(String role, Path config, boolean logFile, boolean verbos
       --verbose       log what is of interest to developers
 
     Examples
-      systoled supervisor                                start this node
+      systoled node                                      start this node
       systoled compact --config ./node1/systole.xml      the same in one process
       kill -TERM $(pidof -x systoled)                    stop it in order
 

@@ -1,5 +1,6 @@
 package io.systole.daemons.runtime;
 
+import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedSet;
 import io.systole.cluster.ClusterEngine;
 import io.systole.cluster.EngineException;
@@ -36,6 +37,7 @@ public final class RoleHost implements AutoCloseable {
   private final Role role;
   private final Context context;
   private final Consumer<Throwable> fatal;
+  private volatile ImmutableList<EventLoop> companions = ImmutableList.of();
   private Optional<IpcServer> server = Optional.empty();
   private Optional<LoopWatchdog> watchdog = Optional.empty();
 
@@ -77,6 +79,11 @@ public final class RoleHost implements AutoCloseable {
   /** The loop, for whoever wants to see that it turns. */
   public EventLoop loop() {
     return context.loop();
+  }
+
+  /** From now on a ping is answered only after it has passed through these loops, too. */
+  public void answerFor(ImmutableList<EventLoop> loops) {
+    companions = loops;
   }
 
   /** Stops the role in order: first the role, then its socket, then its loop. */
@@ -192,6 +199,14 @@ public final class RoleHost implements AutoCloseable {
     fatal.accept(cause);
   }
 
+  private void pingThrough(ImmutableList<EventLoop> loops, IpcRequest ping) {
+    if (loops.isEmpty()) {
+      ping.reply(pong());
+    } else {
+      loops.getFirst().post("ping", () -> pingThrough(loops.subList(1, loops.size()), ping));
+    }
+  }
+
   private Element pong() {
     return Element.builder("pong")
         .attribute("role", role.name())
@@ -220,7 +235,7 @@ public final class RoleHost implements AutoCloseable {
               request.body().name(),
               () -> {
                 if (request.body().is("ping")) {
-                  request.reply(pong());
+                  pingThrough(companions, request);
                 } else {
                   role.requested(request);
                 }

@@ -111,7 +111,7 @@ final class SupervisorCourse {
             .build());
   }
 
-  /** The first role, once it answers all others beside each other, and last the controller. */
+  /** The first role, then the others. The controller waits for all but the executor. */
   private static Step<SupervisorState, SupervisorEffect> startNext(SupervisorState before) {
     SupervisorState state = before;
     ImmutableList.Builder<SupervisorEffect> finds = ImmutableList.builder();
@@ -127,7 +127,11 @@ final class SupervisorCourse {
   private static boolean mayStart(SupervisorState state, Watched role) {
     Watched first = state.roles().getFirst();
     return role.name().equals(SupervisorMachine.CONTROLLER)
-        ? state.roles().stream().allMatch(r -> r.equals(role) || r.phase() == RolePhase.RUNNING)
+        ? state.roles().stream()
+            .allMatch(r ->
+                r.equals(role)
+                    || r.name().equals(SupervisorMachine.EXECUTOR)
+                    || r.phase() == RolePhase.RUNNING)
         : role.equals(first) || first.phase() == RolePhase.RUNNING;
   }
 

@@ -10,12 +10,13 @@ import java.util.function.BiFunction;
  * Decides which of a node's processes are started, killed and stopped, and when.
  *
  * <p>The first role is started first, since the others talk by way of it; once it answers they are
- * started beside each other, and the controller when all answer. A process that an earlier
- * supervisor left running is adopted. One that ends is started again at once, and after pauses if
- * it ends again soon. One that does not answer is killed first. When roles fail too often, when one
- * can't work as it is configured, or when their program was replaced, all of them end: a node with
- * half of its roles, or with roles of two builds, is worse than one that its peers see as lost.
- * {@link SupervisorCourse#renew} says what becomes of the resources while the roles are replaced.
+ * started beside each other, and the controller when all but the executor answer. A process that an
+ * earlier supervisor left running is adopted. One that ends is started again at once, and after
+ * pauses if it ends again soon. One that does not answer is killed first. When roles fail too
+ * often, when one can't work as it is configured, or when their program was replaced, all of them
+ * end: a node with half of its roles, or with roles of two builds, is worse than one that its peers
+ * see as lost. {@link SupervisorCourse#renew} says what becomes of the resources while the roles
+ * are replaced.
  *
  * <p>A node that the cluster counts as fenced ends at once: its roles are killed without being
  * asked first, and whoever carries out {@link SupervisorEffect.End} with {@link Ending#FENCED} ends

@@ -31,7 +31,7 @@ public final class SupervisorRole implements Role {
 
   public static final String NAME = "supervisor";
 
-  private final ImmutableList<String> roles;
+  private final ProcessLayout layout;
   private final Launcher launcher;
   private final Owner owner;
   private final Map<String, RoleProcess> processes = new LinkedHashMap<>();
@@ -41,6 +41,7 @@ public final class SupervisorRole implements Role {
   private Optional<WatchdogFeeder> watchdog = Optional.empty();
   private Optional<NodeHealth> health = Optional.empty();
   private boolean ready;
+  private String toldStatus = "";
   private volatile boolean stopAsked;
   private volatile @Nullable Begun begun;
 
@@ -58,13 +59,8 @@ public final class SupervisorRole implements Role {
     void ended(Ending ending);
   }
 
-  /**
-   * Makes the supervisor of a node.
-   *
-   * @param roles in the order in which they are started
-   */
-  public SupervisorRole(ImmutableList<String> roles, Launcher launcher, Owner owner) {
-    this.roles = roles;
+  public SupervisorRole(ProcessLayout layout, Launcher launcher, Owner owner) {
+    this.layout = layout;
     this.launcher = launcher;
     this.owner = owner;
   }
@@ -85,12 +81,13 @@ public final class SupervisorRole implements Role {
                 new MachineShell.Parts<>(
                     "Supervisor",
                     new SupervisorMachine(),
-                    SupervisorState.initial(limits, context.build(), roles),
+                    SupervisorState.initial(limits, context.build(), layout.processes()),
                     SupervisorInvariants.ALL)));
     manager = manager(context);
-    health = Optional.of(NodeHealth.watch(context));
+
     watchdog = WatchdogFeeder.of(context, this::watchdogFailed);
     step(new SupervisorEvent.Began(now()), "start");
+    health = Optional.of(NodeHealth.watch(context));
     if (stopAsked) {
       stop(true);
     }
@@ -119,7 +116,8 @@ public final class SupervisorRole implements Role {
   @Override
   public void requested(IpcRequest request) {
     switch (request.body().name()) {
-      case "supervisor-state" -> request.reply(SupervisorReport.of(context().node(), state()));
+      case "supervisor-state" ->
+          request.reply(SupervisorReport.of(context().node(), state(), layout));
       case "stop" -> {
         request.reply(Element.of("stopping"));
         stop(!request.body().attribute("force", "false").equals("true"));
@@ -151,6 +149,11 @@ public final class SupervisorRole implements Role {
       owner.ready();
     }
     tellManager(ServiceManager.ALIVE);
+    String status = SupervisorReport.line(state());
+    if (!status.equals(toldStatus)) {
+      toldStatus = status;
+      tellManager("STATUS=" + status);
+    }
   }
 
   private void tellManager(String word) {
@@ -222,8 +225,8 @@ public final class SupervisorRole implements Role {
     try {
       RoleProcess process =
           RoleProcess.launch(
-              launcher.command(role, context().configuration()),
-              context().configuration().log().resolve(role + ".log"));
+              launcher.command(layout.program(role), context().configuration()),
+              context().configuration().log().resolve(layout.program(role) + ".log"));
       post("launched " + role, () -> launched(role, process));
     } catch (IOException e) {
       post(
@@ -322,7 +325,7 @@ public final class SupervisorRole implements Role {
   }
 
   private void end(Ending ending) {
-    for (String role : roles) {
+    for (String role : layout.roles()) {
       try {
         IpcServer.sweep(context().socket(role));
       } catch (IOException e) {

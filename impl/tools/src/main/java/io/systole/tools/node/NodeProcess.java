@@ -47,7 +47,7 @@ final class NodeProcess {
           new ProcessBuilder(
                   "setsid",
                   Image.systoled().toString(),
-                  "supervisor",
+                  "node",
                   "--config",
                   configuration.file().toString())
               .redirectInput(new File("/dev/null"))

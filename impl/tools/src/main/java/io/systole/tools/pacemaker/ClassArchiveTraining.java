@@ -31,11 +31,15 @@ public final class ClassArchiveTraining {
           + "<op id='r1-monitor' name='monitor' interval='10s' timeout='20s'/></operations>"
           + "</primitive>";
 
+  private static final String DEVICE =
+      "<primitive id='device' class='stonith' type='fence_rehearsal'/>";
+
   private static final ImmutableList<ImmutableList<String>> COMMANDS =
       ImmutableList.of(
           ImmutableList.of(
               "cibadmin", "--modify", "--allow-create", "-o", "crm_config", "-X", OPTIONS),
           ImmutableList.of("cibadmin", "--create", "-o", "resources", "-X", RESOURCE),
+          ImmutableList.of("cibadmin", "--create", "-o", "resources", "-X", DEVICE),
           ImmutableList.of("crm_resource", "--wait", "--timeout", "30"),
           ImmutableList.of("crm_mon", "-1"),
           ImmutableList.of("crm_mon", "-1", "--output-as=xml"),
@@ -51,6 +55,9 @@ public final class ClassArchiveTraining {
           ImmutableList.of("crm_resource", "--wait", "--timeout", "30"),
           ImmutableList.of("crm_resource", "--clear", "-r", "r1"),
           ImmutableList.of("crm_resource", "--wait", "--timeout", "30"),
+          ImmutableList.of(
+              "cibadmin", "--create", "-o", "nodes", "-X", "<node id='2' uname='nobody'/>"),
+          ImmutableList.of("stonith_admin", "--reboot", "nobody"),
           ImmutableList.of("stonith_admin", "--history", "*"));
 
   /** A node on Corosync reads who its peers are in a file of this kind. */

@@ -1,0 +1,80 @@
+package io.systole.cluster.ring;
+
+import com.google.common.base.Preconditions;
+import com.google.common.collect.ImmutableSortedSet;
+import io.systole.kernel.NodeName;
+import io.systole.kernel.Step;
+import io.systole.xml.Element;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Objects;
+import java.util.TreeMap;
+
+/**
+ * Plays a group in memory, so that a class archive has what a node on Corosync runs: the node that
+ * makes the archive has no Corosync. One process begins, a second joins, and the first is lost.
+ */
+public final class RingTraining {
+  private final TreeMap<GroupProcess, RingGroupState> members = new TreeMap<>();
+  private final Deque<RingGroupEvent> agreed = new ArrayDeque<>();
+
+  private RingTraining() {}
+
+  public static void run() {
+    RingTraining group = new RingTraining();
+    NodeName first = new NodeName("first");
+    NodeName second = new NodeName("second");
+    Ring both = new Ring(new RingId(1, first), ImmutableSortedSet.of(first, second));
+    both.nodes().forEach(node -> group.join(new GroupProcess(node, 1), both));
+    group.toAll(new RingGroupEvent.SendRequested(Element.of("rehearsal")));
+    group.members.pollFirstEntry();
+    group.toAll(
+        new RingGroupEvent.MembersChanged(group.processes(), ImmutableSortedSet.of(first), true));
+    Ring alone = new Ring(new RingId(2, second), ImmutableSortedSet.of(second));
+    group.toAll(new RingGroupEvent.RingChanged(alone));
+    group.toAll(quorum(alone));
+  }
+
+  private void join(GroupProcess process, Ring ring) {
+    members.put(process, RingGroupState.initial(process, 1, members.size()));
+    step(process, quorum(ring));
+    step(process, new RingGroupEvent.RingChanged(ring));
+    toAll(new RingGroupEvent.MembersChanged(processes(), ImmutableSortedSet.of(), false));
+  }
+
+  private static RingGroupEvent quorum(Ring ring) {
+    return new RingGroupEvent.QuorumHeard(ring.id(), new QuorumState(true, 1));
+  }
+
+  private ImmutableSortedSet<GroupProcess> processes() {
+    return ImmutableSortedSet.copyOf(members.keySet());
+  }
+
+  private void toAll(RingGroupEvent event) {
+    agreed.add(event);
+    while (!agreed.isEmpty()) {
+      RingGroupEvent next = agreed.remove();
+      processes().forEach(process -> step(process, next));
+    }
+  }
+
+  private void step(GroupProcess process, RingGroupEvent event) {
+    Step<RingGroupState, RingGroupEffect> step =
+        new RingGroup().step(Objects.requireNonNull(members.get(process)), event);
+    Preconditions.checkState(RingGroupInvariants.ALL.broken(step.state()).isEmpty());
+    members.put(process, step.state());
+    for (RingGroupEffect effect : step.effects()) {
+      if (effect instanceof RingGroupEffect.Multicast(RingMessage message)) {
+        agreed.add(new RingGroupEvent.Received(process, overTheWire(message)));
+      }
+    }
+  }
+
+  private static RingMessage overTheWire(RingMessage message) {
+    try {
+      return RingMessageCodec.decode(RingMessageCodec.encode(message));
+    } catch (RingMessageCodec.MalformedException e) {
+      throw new IllegalStateException("cannot read our own message", e);
+    }
+  }
+}

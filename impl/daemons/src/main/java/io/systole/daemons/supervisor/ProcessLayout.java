@@ -1,0 +1,60 @@
+package io.systole.daemons.supervisor;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
+import io.systole.daemons.runtime.NodeConfiguration;
+import io.systole.ipc.IpcServer;
+import java.util.List;
+
+/**
+ * How the roles of a node are divided among processes. The supervisor knows each process by one of
+ * its roles.
+ *
+ * @param roles in the order in which they start
+ * @param shared whether the controller's process, the core, runs all roles that need no own process
+ */
+public record ProcessLayout(ImmutableList<String> roles, boolean shared) {
+  /** The argument of {@code systoled} for the shared process. */
+  public static final String CORE = "core";
+
+  /** The membership and the running agents outlive the restart of everything else. */
+  private static final ImmutableSet<String> ALONE =
+      ImmutableSet.of(SupervisorMachine.MESSAGING, SupervisorMachine.EXECUTOR);
+
+  /** The layout of the daemons that an earlier supervisor has left, or else the wanted one. */
+  public ProcessLayout orAsRunning(NodeConfiguration configuration) {
+    List<Long> owners =
+        core().stream()
+            .flatMap(role -> IpcServer.owner(configuration.socket(role)).stream().boxed())
+            .toList();
+    return owners.size() < 2
+        ? this
+        : new ProcessLayout(roles, owners.getFirst().equals(owners.getLast()));
+  }
+
+  /** The roles of the shared process. */
+  public ImmutableList<String> core() {
+    return roles.stream()
+        .filter(role -> !ALONE.contains(role))
+        .collect(ImmutableList.toImmutableList());
+  }
+
+  ImmutableList<String> processes() {
+    return roles.stream()
+        .filter(role -> processOf(role).equals(role))
+        .collect(ImmutableList.toImmutableList());
+  }
+
+  String processOf(String role) {
+    return isInCore(role) ? SupervisorMachine.CONTROLLER : role;
+  }
+
+  /** The argument of {@code systoled} for the process of a role, and the name of its log. */
+  String program(String role) {
+    return isInCore(role) ? CORE : role;
+  }
+
+  private boolean isInCore(String role) {
+    return shared && !ALONE.contains(role);
+  }
+}
