@@ -61,6 +61,7 @@ class Campaign:
 
     def overlap(self, planned: list[Planned]) -> None:
         """Injects all faults before it ends the first one."""
+        self.actions.begun = time.time()
         undos = [FAULTS[fault.kind](self.actions, fault.draw) for fault in planned]
         for undo in reversed(undos):
             self.actions.restore_quorum()

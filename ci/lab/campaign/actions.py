@@ -34,6 +34,7 @@ class Actions:
         self.nodes = nodes
         self.switchboard = switchboard
         self.bound = bound  # seconds within which the cluster has to accept a change
+        self.begun = time.time()  # of the present fault or pair
         self.marks: list[tuple[float, str]] = []
         self.lost: dict[str, int | None] = {}  # nodes without power, and their first process then
 
@@ -65,7 +66,10 @@ class Actions:
         lab("kill", node)
         with open(f"{WITNESS}/kills", "a") as log:
             log.write(f"{time.time():.6f} {node}\n")
-        return nothing
+        # The other fault of a pair may have had it fenced. Nobody fences a node that is not back.
+        fenced = any(loss.node == node and loss.begin > self.begun
+                     for loss in self.switchboard.equipment.all_losses())
+        return (lambda: self.switch_on(node)) if fenced else nothing
 
     def switch_on(self, node: str) -> None:
         def on() -> bool:
