@@ -84,9 +84,9 @@ final class RemoteOrders {
   private void addGuest(Action action, Resource connection, Resource container) {
     switch (action.task) {
       case "start", "promote" -> {
+        after(connection, action);
         // What was there is gone with the container.
         after(container, action, FIRST_IMPLIES_THEN);
-        after(connection, action);
       }
       case "stop", "demote" -> {
         // A container that failed takes with it what ran there.

@@ -235,8 +235,12 @@ final class AssignmentBuilder {
         lines.add(new Assignment.ScoreLine(step, resource.id(), node(i).name(), table.get(i)));
       }
     }
-    if (!resource.isPrimitive()) {
-      resource.children().forEach(child -> show(child, step));
+    Resource content = resource.isBundle() ? resource.content() : null;
+    resource.children().stream()
+        .filter(child -> child != content)
+        .forEach(child -> show(child, step));
+    if (content != null) {
+      show(content, step);
     }
   }
 

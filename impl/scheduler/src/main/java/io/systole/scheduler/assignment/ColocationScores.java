@@ -5,6 +5,7 @@ import io.systole.scheduler.preferences.Colocation;
 import io.systole.scheduler.preferences.Scores;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
+import io.systole.scheduler.state.ResourceStatus;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Iterator;
@@ -58,6 +59,13 @@ final class ColocationScores {
   }
 
   boolean influences(Colocation colocation) {
+    ResourceStatus primary = colocation.primary().status();
+    if (colocation.dependent().maybeNested()
+        && !primary.failed()
+        && primary.running().size() == 1) {
+      // A container that works is not moved for the sake of its connection.
+      return false;
+    }
     return colocation.influence() || colocation.primary().status().running().isEmpty();
   }
 

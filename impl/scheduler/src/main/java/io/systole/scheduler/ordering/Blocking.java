@@ -63,7 +63,8 @@ final class Blocking {
         continue;
       }
       boolean promotion = colocation.dependentRole() == Role.PROMOTED;
-      block(colocation.dependent(), promotion ? "promote" : "start", top);
+      block(
+          colocation.dependent(), promotion ? "promote" : "start", top.isBundle() ? resource : top);
     }
   }
 
@@ -76,7 +77,9 @@ final class Blocking {
         propagation.enqueueAround(action);
       }
     }
-    resource.children().forEach(child -> block(child, task, primary));
+    // What is in a container follows from that.
+    (task.equals("start") ? resource.instances() : resource.children())
+        .forEach(child -> block(child, task, primary));
   }
 
   /** Takes back that a resource runs anywhere. */

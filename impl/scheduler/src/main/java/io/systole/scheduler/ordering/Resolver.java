@@ -5,13 +5,16 @@ import io.systole.scheduler.actions.Order;
 import io.systole.scheduler.preferences.Relation;
 import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.state.Role;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Turns orderings of resources' tasks into links between actions. */
 final class Resolver {
 
   private final ActionGraph graph;
+  private final Set<Action> madeUp = new LinkedHashSet<>();
 
   Resolver(ActionGraph graph) {
     this.graph = graph;
@@ -63,7 +66,12 @@ final class Resolver {
         interval == 0
             && ((task.equals("stop") && role == Role.STOPPED)
                 || (task.equals("demote") && role == Role.UNPROMOTED));
-    return moot ? List.of() : List.of(graph.addPlaceholder(resource, task, interval));
+    if (moot) {
+      return List.of();
+    }
+    Action placeholder = graph.addPlaceholder(resource, task, interval);
+    madeUp.add(placeholder);
+    return List.of(placeholder);
   }
 
   private Role state(Resource resource) {
@@ -92,11 +100,23 @@ final class Resolver {
         first != null && first.abortsMigration() && first.resource() == thenResource;
     int implied = clearsAway ? Order.bits(Relation.FIRST_IMPLIES_THEN) : 0;
     for (Action then : thens) {
+      if (known == null && isMootStart(then)) {
+        continue;
+      }
       if (first != null) {
         graph.link(first, then, order.flags() & ~implied, order.reason());
       } else if (Order.has(order.flags(), Relation.FIRST_IMPLIES_THEN)) {
         graph.flags.clear(then, Flags.RUNNABLE);
       }
     }
+  }
+
+  /** The start of a container that has no place only blocks. Nothing makes it needed. */
+  private boolean isMootStart(Action action) {
+    Resource resource = action.resource();
+    return resource != null
+        && action.is("start")
+        && !resource.contents().isEmpty()
+        && madeUp.contains(action);
   }
 }

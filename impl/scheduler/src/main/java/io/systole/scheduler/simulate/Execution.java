@@ -124,7 +124,7 @@ final class Execution {
             migration(attributes, task),
             notified(attributes, task),
             now)
-        .record(history);
+        .record(history, state.name());
     return !fails;
   }
 

@@ -32,11 +32,12 @@ final class FailCounting {
     String count = key.countAttribute();
     String last = key.timeAttribute();
     String now = Long.toString(nowEpochSeconds);
-    set = with(set, count, fatal ? "INFINITY" : oneMore(set, count));
+    String failures = fatal ? "INFINITY" : oneMore(set, count);
+    set = with(set, count, failures);
     set = with(set, last, now);
     node.replace(attributes.withChildren(List.of(set)));
     return List.of(
-        new Modification.OfAttribute(count, fatal ? "INFINITY" : "value++", node.id()),
+        new Modification.OfAttribute(count, failures, node.id()),
         new Modification.OfAttribute(last, now, node.id()));
   }
 

@@ -85,6 +85,9 @@ public record Injections(
     private void node(NodeChange change) {
       done.add(new Modification.OfNode(change.presence(), change.node()));
       Node known = cluster.node(change.node());
+      if (known == null && draft.known(change.node()) == null) {
+        draft.addNode(change.node());
+      }
       StatusDraft.NodeDraft state =
           draft.node(change.node(), known == null ? change.node() : known.id());
       change.presence().apply(state);
@@ -144,7 +147,7 @@ public record Injections(
       done.addAll(FailCounting.add(state, spec, fatal, cluster.now()));
       Element primitive = resource.xml().with("id", spec.resource());
       StatusDraft.HistoryDraft history = Histories.of(state, spec.resource(), primitive);
-      OperationResult.injected(spec, cluster, resource, node).record(history);
+      OperationResult.injected(spec, cluster, resource, node).record(history, state.name());
     }
 
     /** A primitive by its id, with or without an instance's number. */

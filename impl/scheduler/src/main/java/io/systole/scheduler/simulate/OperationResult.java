@@ -49,27 +49,27 @@ record OperationResult(
   }
 
   /** Writes it into a history as an executor would. */
-  void record(StatusDraft.HistoryDraft history) {
+  void record(StatusDraft.HistoryDraft history, String node) {
     String resource = history.resource();
     int call = history.nextCall();
     if (!notified.isEmpty()) {
-      history.put(entry(resource + "_" + notified + "_0", resource + "_notify_0", call));
+      history.put(entry(resource + "_" + notified + "_0", resource + "_notify_0", call, node));
       return;
     }
     boolean migrates = task.startsWith("migrate_");
     boolean failed = rc != expectedRc;
     String key = resource + "_" + task + "_" + intervalMillis;
     if (!migrates && failed) {
-      history.put(entry(resource + "_last_failure_0", key, call));
+      history.put(entry(resource + "_last_failure_0", key, call, node));
       if (intervalMillis > 0) {
         return;
       }
     }
     boolean ownEntry = migrates || (intervalMillis > 0 && !failed);
-    history.put(entry(ownEntry ? key : resource + "_last_0", key, call));
+    history.put(entry(ownEntry ? key : resource + "_last_0", key, call, node));
   }
 
-  private Element entry(String id, String key, int call) {
+  private Element entry(String id, String key, int call, String node) {
     String transition = call + ":-1:" + expectedRc + ":" + NOBODY;
     Element.Builder entry =
         Element.builder("lrm_rsc_op")
@@ -77,7 +77,7 @@ record OperationResult(
             .attributes("crm-debug-origin", "crm_simulate", "crm_feature_set", FEATURES)
             .attributes("transition-key", transition)
             .attributes("transition-magic", "0:" + rc + ";" + transition)
-            .attribute("exit-reason", "")
+            .attributes("exit-reason", "", "on_node", node)
             .attribute("call-id", call)
             .attribute("rc-code", rc)
             .attribute("op-status", 0)

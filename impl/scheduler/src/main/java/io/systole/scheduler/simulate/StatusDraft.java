@@ -1,5 +1,6 @@
 package io.systole.scheduler.simulate;
 
+import io.systole.cib.values.Values;
 import io.systole.xml.Element;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -13,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class StatusDraft {
 
-  private final Element cib;
+  private Element cib;
   private final Map<String, NodeDraft> nodes = new LinkedHashMap<>();
   private final List<Element> others = new ArrayList<>();
 
@@ -31,8 +32,36 @@ final class StatusDraft {
         });
   }
 
-  /** The state of a node, made if there is none. */
+  /** Adds a node to the configuration, which raises the epoch. */
+  void addNode(String name) {
+    for (int i = 0; i < cib.children().size(); i++) {
+      Element section = cib.children().get(i);
+      cib =
+          cib.withChild(
+              i,
+              section.withChildren(
+                  section.children().stream()
+                      .map(part ->
+                          part.is("nodes")
+                              ? part.plus(Element.of("node", "id", name, "uname", name))
+                              : part)
+                      .toList()));
+    }
+    count("epoch");
+    cib = cib.with("num_updates", "0");
+  }
+
+  private void count(String part) {
+    cib =
+        cib.with(part, Long.toString(Values.leadingNumber(cib.attribute(part, "")).orElse(0) + 1));
+  }
+
+  /** The state of a node, for one update. Making a state that is missing is another update. */
   NodeDraft node(String name, String id) {
+    count("num_updates");
+    if (!nodes.containsKey(name)) {
+      count("num_updates");
+    }
     return nodes.computeIfAbsent(
         name, n -> new NodeDraft(Element.of("node_state", "id", id, "uname", n)));
   }
@@ -69,6 +98,10 @@ final class StatusDraft {
 
     String id() {
       return state.id();
+    }
+
+    String name() {
+      return state.attribute("uname", state.id());
     }
 
     void set(String attribute, String value) {
@@ -163,9 +196,7 @@ final class StatusDraft {
     /** Adds an entry, in the place of one with the same id. */
     void put(Element entry) {
       entries.put(entry.id(), entry);
-      int call =
-          (int)
-              io.systole.cib.values.Values.leadingNumber(entry.attribute("call-id", "0")).orElse(0);
+      int call = (int) Values.leadingNumber(entry.attribute("call-id", "0")).orElse(0);
       lastCall = Math.max(lastCall, call);
     }
 

@@ -268,7 +268,7 @@ public final class Resource {
     return isConnection && parent != null && parent.isBundle();
   }
 
-  /** Whether its container may run on what is a remote node itself, whose port it must not need. */
+  /** Whether it is a bundle's connection, whose container may run on a remote node. */
   public boolean maybeNested() {
     return nestable;
   }

@@ -159,7 +159,7 @@ final class ResourceReader {
     }
     bundle.replicas = replicas.build();
     for (Resource part : bundle.children) {
-      part.nestable = spec.hasOwnPort() && RemoteConnections.isConnection(part.xml);
+      part.nestable = RemoteConnections.isConnection(part.xml);
     }
     bundle.replicasPerHost = spec.perHost();
   }
