@@ -68,7 +68,7 @@ public final class Cib {
   public static Cib empty(String schema) {
     try {
       return of(
-          Element.of(ROOT, "validate-with", schema, "crm_feature_set", "3.20.5")
+          Element.of(ROOT, "crm_feature_set", "3.20.5", "validate-with", schema)
               .plus(Element.of("configuration")));
     } catch (CibException e) {
       throw new IllegalStateException(e);

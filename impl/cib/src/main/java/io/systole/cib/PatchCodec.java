@@ -28,7 +28,8 @@ public final class PatchCodec {
   /** A patchset that fits a CIB of any version, and leaves the counting to it. */
   public static Element withoutVersions(Element diff) {
     return diff.withChildren(
-        diff.children("change").stream()
+        diff.children().stream()
+            .filter(child -> !child.is("version"))
             .map(PatchCodec::withoutCounts)
             .filter(change ->
                 change.child("change-list").filter(list -> list.children().isEmpty()).isEmpty())

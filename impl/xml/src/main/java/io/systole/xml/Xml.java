@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
 /** Reads and writes {@link Element} trees. Safe to use from any thread. */
 public final class Xml {
 
+  /** The name of an element whose text is written as a comment. No document can have the name. */
+  public static final String COMMENT = "#comment";
+
   private static final XMLInputFactory FACTORY = factory();
 
   private Xml() {}
@@ -30,11 +33,24 @@ public final class Xml {
    */
   public static Element parse(InputStream document, XmlLimits limits)
       throws XmlException, IOException {
+    return read(document, limits, false);
+  }
+
+  /**
+   * As {@link #parse(InputStream, XmlLimits)}, with each comment as an element {@link #COMMENT}.
+   */
+  public static Element parseCommented(InputStream document, XmlLimits limits)
+      throws XmlException, IOException {
+    return read(document, limits, true);
+  }
+
+  private static Element read(InputStream document, XmlLimits limits, boolean comments)
+      throws XmlException, IOException {
     LimitedStream limited = new LimitedStream(document, limits.maxBytes());
     XMLStreamReader reader = null;
     try {
       reader = FACTORY.createXMLStreamReader(limited);
-      return new XmlParser(reader, limits).document();
+      return new XmlParser(reader, limits).document(comments);
     } catch (XMLStreamException e) {
       if (limited.exceeded()) {
         throw tooLong(limits);

@@ -22,6 +22,7 @@ final class XmlParser {
   private final RecentStrings strings = new RecentStrings();
   private final Map<List<String>, AttributeNames> shared = new LinkedHashMap<>();
   private final Deque<Open> open = new ArrayDeque<>();
+  private int elements;
 
   XmlParser(XMLStreamReader reader, XmlLimits limits) {
     this.reader = reader;
@@ -83,17 +84,15 @@ final class XmlParser {
     }
   }
 
-  Element document() throws XMLStreamException, XmlException {
-    int elements = 0;
+  Element document(boolean comments) throws XMLStreamException, XmlException {
+
     while (true) {
       switch (next()) {
         case XMLStreamConstants.START_ELEMENT -> {
           if (open.size() >= limits.maxDepth()) {
             throw here("elements lie more than " + limits.maxDepth() + " deep");
           }
-          if (++elements > limits.maxElements()) {
-            throw here("the document has more than " + limits.maxElements() + " elements");
-          }
+          count();
           open.push(start());
         }
         case XMLStreamConstants.END_ELEMENT -> {
@@ -109,14 +108,26 @@ final class XmlParser {
             open.element().addText(reader);
           }
         }
+        case XMLStreamConstants.COMMENT -> {
+          if (comments && !open.isEmpty()) {
+            count();
+            open.element().add(Element.builder(Xml.COMMENT).text(reader.getText()).build());
+          }
+        }
         case XMLStreamConstants.DTD -> throw here("a document type is not accepted");
         case XMLStreamConstants.ENTITY_REFERENCE ->
             throw here("the entity '" + reader.getLocalName() + "' is not accepted");
         case XMLStreamConstants.END_DOCUMENT -> throw here("the document has no element");
         default -> {
-          // Comments, processing instructions and white space outside of the root say nothing.
+          // Processing instructions and white space outside of the root say nothing.
         }
       }
+    }
+  }
+
+  private void count() throws XmlException {
+    if (++elements > limits.maxElements()) {
+      throw here("the document has more than " + limits.maxElements() + " elements");
     }
   }
 

@@ -6,6 +6,10 @@ final class XmlWriter {
   private XmlWriter() {}
 
   static void compact(Element element, StringBuilder out) {
+    if (element.is(Xml.COMMENT)) {
+      out.append("<!--").append(element.text().replaceAll("-(?=-|$)", "- ")).append("-->");
+      return;
+    }
     open(element, out);
     if (isEmpty(element)) {
       out.append("/>");
@@ -21,6 +25,11 @@ final class XmlWriter {
 
   static void indented(Element element, int depth, StringBuilder out) {
     out.repeat(' ', 2 * depth);
+    if (element.is(Xml.COMMENT)) {
+      compact(element, out);
+      out.append('\n');
+      return;
+    }
     open(element, out);
     if (isEmpty(element)) {
       out.append("/>\n");

@@ -59,6 +59,7 @@ public final class ConfigurationLinter {
             definitions.check(place);
           }
         });
+    UnpromotableClone.all(cib).forEach(clone -> findings.add(clone.finding()));
     findings.sort(Comparator.comparingInt(Finding::line).thenComparingInt(Finding::column));
     return ImmutableList.copyOf(findings);
   }

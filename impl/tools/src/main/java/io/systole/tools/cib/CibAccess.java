@@ -27,6 +27,16 @@ public interface CibAccess {
     edit(CibFragments.transientAttribute(query(""), node, name, value));
   }
 
+  /** Makes a file hold exactly this CIB, with its status and version. */
+  default void overwrite(Element cib) throws ToolException {
+    throw ToolException.usage("only a CIB in a file can be overwritten", "Set CIB_file.");
+  }
+
+  /** Whether a cluster acts on the changes. */
+  default boolean isLive() {
+    return this instanceof LiveCib;
+  }
+
   /** Makes edits, all or none. */
   default void edit(Element... edits) throws ToolException {
     Element _ = change(Element.of("change").withChildren(Arrays.asList(edits)));

@@ -4,10 +4,12 @@ import io.systole.cib.Cib;
 import io.systole.cib.CibEditCodec;
 import io.systole.cib.CibException;
 import io.systole.cib.CibQuery;
+import io.systole.cib.CibVersion;
 import io.systole.cib.EditResult;
 import io.systole.cib.acl.Acl;
 import io.systole.cib.acl.CibUser;
 import io.systole.cib.schema.SchemaGuard;
+import io.systole.cib.values.Values;
 import io.systole.daemons.cib.SystemGroups;
 import io.systole.ipc.IpcException;
 import io.systole.posix.PrivateFiles;
@@ -75,15 +77,38 @@ final class FileCib implements CibAccess {
             throw new ToolException(
                 CibCodes.exit(refused.fault()), refused.reason(), refused.remedy());
         case EditResult.Applied applied -> {
+          Element after = counted(before, applied, change);
           if (!change.attribute("dry-run", "false").equals("true")) {
-            write(applied.cib());
+            overwrite(after);
           }
-          yield Element.of("changed", "version", applied.cib().version().toString());
+          yield Element.of("changed", "version", Cib.of(after).version().toString());
         }
       };
     } catch (CibException e) {
       throw new ToolException(ExitCode.DATA, e.getMessage(), "");
     }
+  }
+
+  /**
+   * Counts a change of the attributes of {@code <cib>} alone as an update, as Pacemaker does. A
+   * cluster cannot: it stores only what raises the epoch.
+   */
+  private static Element counted(Cib before, EditResult.Applied applied, Element change) {
+    Cib after = applied.cib();
+    Optional<Element> given =
+        change.children().stream().flatMap(edit -> edit.child("cib").stream()).findFirst();
+    if (given.isEmpty()
+        || applied.kind() != EditResult.Kind.CONFIGURATION
+        || !before.configuration().equals(after.configuration())) {
+      return after.root();
+    }
+    long epoch = given.get().has("epoch") ? after.version().epoch() : before.version().epoch();
+    long updates =
+        Values.leadingNumber(given.get().attribute("num_updates", ""))
+            .orElse(before.version().numUpdates());
+    return new CibVersion(
+            after.version().adminEpoch(), epoch, Math.clamp(updates, 0, CibVersion.MAX - 1) + 1)
+        .writtenTo(after.root());
   }
 
   /**
@@ -130,9 +155,10 @@ final class FileCib implements CibAccess {
     }
   }
 
-  private void write(Cib cib) throws ToolException {
+  @Override
+  public void overwrite(Element cib) throws ToolException {
     try {
-      PrivateFiles.overwrite(file, Xml.writeIndented(cib.root()));
+      PrivateFiles.overwrite(file, Xml.writeIndented(cib));
     } catch (IOException e) {
       throw new ToolException(
           ExitCode.CANNOT_CREATE, "'" + file + "' can't be written: " + e, "Nothing was changed.");

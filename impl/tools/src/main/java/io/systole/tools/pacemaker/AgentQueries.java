@@ -56,7 +56,7 @@ record AgentQueries(Context context, Answer answer) {
     }
   }
 
-  private static OptionListing options(String kind) throws ToolException {
+  static OptionListing options(String kind) throws ToolException {
     return switch (kind) {
       case "primitive" -> OptionListing.PRIMITIVE;
       case "fencing" -> OptionListing.FENCING;

@@ -117,7 +117,17 @@ final class AttributeTool implements PacemakerCommand {
         new Asked(
             AttributeHome.of(context, line, access.query("")), meant(line, name), name, answer);
     if (value != null) {
-      set(access, line, asked, value);
+      try {
+        set(access, line, asked, value);
+      } catch (ToolException e) {
+        if (e.code() == ExitCode.NOT_ALLOWED) {
+          answer.warn(
+              lenientFormat(
+                  "Error setting %s=%s (section=%s, set=%s): Permission denied",
+                  name, value, asked.home().scope(), line.getOptionValue("set-name", "<null>")));
+        }
+        throw e;
+      }
     } else if (deletes) {
       delete(context, access, asked);
     } else {

@@ -1,7 +1,6 @@
 package io.systole.tools.pacemaker;
 
 import com.google.common.collect.ImmutableList;
-import com.google.common.hash.Hashing;
 import io.systole.cib.Cib;
 import io.systole.cib.CibException;
 import io.systole.cib.CibSection;
@@ -16,7 +15,6 @@ import io.systole.tools.cib.CibAccess;
 import io.systole.tools.cib.Upgrading;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
-import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Options;
@@ -137,7 +135,7 @@ final class CibTool implements PacemakerCommand {
         forced(line, "this brings the configuration to another schema");
         upgrade(context, line);
       }
-      case "patch" -> patch(context, line, document(line));
+      case "patch" -> patch(context, line, DocumentPatch.withoutComments(commented(line)));
       case "bump" -> change(context, line, Element.of("bump"));
       case "delete-all" -> {
         forced(line, "this removes all that the path leads to");
@@ -222,10 +220,8 @@ final class CibTool implements PacemakerCommand {
     return " " + Xml.write(document) + "\n";
   }
 
-  /** Pacemaker keeps MD5 for these sums, which tell documents apart and protect nothing. */
-  @SuppressWarnings("deprecation")
   private static void digest(Answer answer, String text) {
-    String sum = Hashing.md5().hashString(text, StandardCharsets.UTF_8).toString();
+    String sum = Documents.md5(text);
     answer.add(sum, Element.of("md5-sum", "digest", sum));
   }
 
@@ -353,5 +349,11 @@ final class CibTool implements PacemakerCommand {
       case "xml-pipe" -> Documents.read("-");
       default -> Documents.parse(line.getOptionValue("xml-text"));
     };
+  }
+
+  private static Element commented(CommandLine line) throws ToolException {
+    return PacemakerOptions.theOne(line, "xml-file", "xml-text", "xml-pipe").equals("xml-text")
+        ? Documents.parseCommented(line.getOptionValue("xml-text"))
+        : Documents.readCommented(line.getOptionValue("xml-file", "-"));
   }
 }

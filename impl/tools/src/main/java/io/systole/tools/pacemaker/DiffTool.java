@@ -1,13 +1,8 @@
 package io.systole.tools.pacemaker;
 
-import io.systole.cib.Cib;
-import io.systole.cib.CibException;
-import io.systole.cib.EditResult;
 import io.systole.cib.PatchCodec;
-import io.systole.cib.Patchset;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
-import io.systole.tools.OutputFormat;
 import io.systole.tools.ToolException;
 import io.systole.xml.Element;
 import org.apache.commons.cli.CommandLine;
@@ -37,7 +32,7 @@ final class DiffTool implements PacemakerCommand {
         .value("p", "patch", "FILE", "A patchset: print the CIB that it makes of the original.")
         .flag("s", "stdin", "Accepted, and without effect: - as a file is standard input.")
         .flag("V", "verbose", "Show why a patchset can't be applied.")
-        .flag("c", "cib", "Take the documents for CIBs, with their versions. Always so here.")
+        .flag("c", "cib", "Ignore the order of attributes, and add a digest of the result.")
         .flag("u", "no-version", "Leave the versions out of the patchset.")
         .addFormat()
         .get();
@@ -48,63 +43,39 @@ final class DiffTool implements PacemakerCommand {
     if (line.hasOption("no-version") && line.hasOption("cib")) {
       throw ToolException.usage("-u/--no-version incompatible with -c/--cib", "");
     }
-    if (line.hasOption("no-version") && line.hasOption("patch") && !OutputFormat.isXml(line)) {
-      context.terminal().err().println("Warning: -u/--no-version ignored with -p/--patch");
-    }
+
     Answer answer = new Answer(context, line);
-    Cib before =
-        cib(
-            PacemakerOptions.theOne(line, "original", "original-string").equals("original")
-                ? Documents.read(line.getOptionValue("original"))
-                : Documents.parse(line.getOptionValue("original-string")));
-    return switch (PacemakerOptions.theOne(line, "new", "new-string", "patch")) {
-      case "patch" -> apply(answer, line, before, Documents.read(line.getOptionValue("patch")));
-      case "new" -> compare(answer, line, before, Documents.read(line.getOptionValue("new")));
-      default -> compare(answer, line, before, Documents.parse(line.getOptionValue("new-string")));
-    };
+    Element before = document(line, PacemakerOptions.theOne(line, "original", "original-string"));
+    Element other = document(line, PacemakerOptions.theOne(line, "new", "new-string", "patch"));
+    if (!line.hasOption("patch")) {
+      return compare(answer, line, before, other);
+    }
+    if (line.hasOption("no-version")) {
+      answer.warn("Warning: -u/--no-version ignored with -p/--patch");
+    }
+    answer.addDocument("updated", DocumentPatch.apply(before, other));
+    return answer.end(ExitCode.OK);
   }
 
-  private static ExitCode compare(Answer answer, CommandLine line, Cib before, Element after)
-      throws ToolException {
-    Patchset patchset = Patchset.between(before, cib(after));
+  private static Element document(CommandLine line, String option) throws ToolException {
+    String value = line.getOptionValue(option);
+    return option.endsWith("-string")
+        ? Documents.parseCommented(value)
+        : Documents.readCommented(value);
+  }
 
-    Element diff = PatchCodec.write(patchset);
+  private static ExitCode compare(Answer answer, CommandLine line, Element before, Element after)
+      throws ToolException {
+    Element diff = DocumentDiff.between(before, after, !line.hasOption("cib"));
     if (line.hasOption("no-version")) {
       diff = PatchCodec.withoutVersions(diff);
     }
     if (diff.children("change").isEmpty()) {
       return answer.end(ExitCode.OK);
     }
-    answer.addDocument("patchset", diff);
+    answer.addDocument(
+        "patchset", line.hasOption("cib") ? diff.with("digest", Documents.digest(after)) : diff);
     // Pacemaker's scripts tell by the status whether two CIBs differ.
     return answer.end(ExitCode.ERROR);
-  }
-
-  private static ExitCode apply(Answer answer, CommandLine line, Cib before, Element diff)
-      throws ToolException {
-    try {
-      return switch (PatchCodec.read(PatchCodec.fittedTo(diff, before.root())).applyTo(before)) {
-        case EditResult.Applied applied -> {
-          answer.addDocument("updated", applied.cib().root());
-          yield answer.end(ExitCode.OK);
-        }
-        case EditResult.Refused refused ->
-            throw new ToolException(
-                ExitCode.ERROR,
-                "Could not apply patch: Application of update diff failed",
-                line.hasOption("verbose") ? refused.reason() + ": " + refused.remedy() : "");
-      };
-    } catch (CibException e) {
-      throw new ToolException(
-          ExitCode.DATA, e.getMessage(), "Make the patchset with crm_diff --original --new.");
-    }
-  }
-
-  private static Cib cib(Element document) throws ToolException {
-    try {
-      return Cib.of(document);
-    } catch (CibException e) {
-      throw new ToolException(ExitCode.DATA, e.getMessage(), "Name a CIB, as cibadmin -Q prints.");
-    }
   }
 }

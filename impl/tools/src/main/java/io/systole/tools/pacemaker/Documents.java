@@ -1,5 +1,6 @@
 package io.systole.tools.pacemaker;
 
+import com.google.common.hash.Hashing;
 import io.systole.tools.ExitCode;
 import io.systole.tools.InputFiles;
 import io.systole.tools.ToolException;
@@ -7,7 +8,9 @@ import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import io.systole.xml.XmlException;
 import io.systole.xml.XmlLimits;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 
 /** Documents that a command is given. */
@@ -17,8 +20,16 @@ final class Documents {
 
   /** Reads a file, or standard input where {@code file} is {@code -}. */
   static Element read(String file) throws ToolException {
-    try {
-      return InputFiles.document(file);
+    return read(file, false);
+  }
+
+  static Element readCommented(String file) throws ToolException {
+    return read(file, true);
+  }
+
+  private static Element read(String file, boolean comments) throws ToolException {
+    try (InputStream in = InputFiles.open(file)) {
+      return comments ? Xml.parseCommented(in, XmlLimits.FILE) : Xml.parse(in, XmlLimits.FILE);
     } catch (XmlException e) {
       throw malformed(file.equals("-") ? "standard input" : file, e);
     } catch (IOException e) {
@@ -31,11 +42,40 @@ final class Documents {
 
   /** Reads what stands on the command line. */
   static Element parse(String text) throws ToolException {
+    return withoutComments(parseCommented(text));
+  }
+
+  static Element parseCommented(String text) throws ToolException {
     try {
-      return Xml.parse(text.getBytes(StandardCharsets.UTF_8), XmlLimits.FILE);
-    } catch (XmlException e) {
+      return Xml.parseCommented(
+          new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)), XmlLimits.FILE);
+    } catch (XmlException | IOException e) {
       throw malformed("the document", e);
     }
+  }
+
+  static Element withoutComments(Element element) {
+    return element.descendants().noneMatch(each -> each.is(Xml.COMMENT))
+        ? element
+        : element.withChildren(
+            element.children().stream()
+                .filter(child -> !child.is(Xml.COMMENT))
+                .map(Documents::withoutComments)
+                .toList());
+  }
+
+  /** The digest in a patchset. It leaves out who has written the document, and when. */
+  static String digest(Element document) {
+    return md5(
+        Xml.write(document)
+            .replaceAll(
+                " (crm-debug-origin|cib-last-written|update-(origin|client|user))=\"[^\"]*\"", ""));
+  }
+
+  /** Pacemaker keeps MD5 for these sums, which tell documents apart and protect nothing. */
+  @SuppressWarnings("deprecation")
+  static String md5(String text) {
+    return Hashing.md5().hashString(text, StandardCharsets.UTF_8).toString();
   }
 
   /** A document as Pacemaker's commands print it: indented, and without a declaration. */
@@ -44,7 +84,7 @@ final class Documents {
     return whole.substring(whole.indexOf('\n') + 1);
   }
 
-  private static ToolException malformed(String what, XmlException e) {
+  private static ToolException malformed(String what, Exception e) {
     return new ToolException(ExitCode.DATA, what + ": " + e.getMessage(), "Nothing was changed.");
   }
 }

@@ -16,6 +16,9 @@ public interface PacemakerCommand {
 
   Options options();
 
+  /** Refuses values of options before the form of the output is chosen. */
+  default void check(CommandLine line) throws ToolException {}
+
   ExitCode run(Context context, CommandLine line) throws ToolException;
 
   /**

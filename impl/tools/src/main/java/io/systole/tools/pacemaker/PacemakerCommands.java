@@ -103,6 +103,7 @@ public final class PacemakerCommands {
         terminal.line(Version.line());
         return ExitCode.OK;
       }
+      command.check(line);
       return run(command, line, ShellWords.line(command.name(), args));
     } catch (ParseException e) {
       throw ToolException.usage(

@@ -1,52 +1,53 @@
 package io.systole.tools.pacemaker;
 
-import io.systole.cib.PatchChange;
-import io.systole.cib.Patchset;
+import io.systole.xml.Element;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** A patchset for people, as Pacemaker prints it. */
 final class PatchText {
-
   private PatchText() {}
 
-  static List<String> lines(Patchset patchset) {
+  static List<String> lines(Element diff) {
     List<String> lines = new ArrayList<>();
-    lines.add("Diff: --- " + patchset.source() + " 2");
-    lines.add("Diff: +++ " + patchset.target() + " (no digest)");
-    for (PatchChange change : patchset.changes()) {
-      switch (change) {
-        case PatchChange.Delete delete -> lines.add("-- " + delete.path());
-        case PatchChange.Move move ->
-            lines.add("+~ " + move.path() + " moved to offset " + move.position());
-        case PatchChange.Create create -> created(create, lines);
-        case PatchChange.Modify modify -> modified(modify, lines);
+    lines.add("Diff: --- " + version(diff, "source") + " 2");
+    lines.add("Diff: +++ " + version(diff, "target") + " (no digest)");
+    for (Element change : diff.children("change")) {
+      String path = change.attribute("path", "");
+      switch (change.attribute("operation", "")) {
+        case "delete" -> lines.add("-- " + path);
+        case "move" ->
+            lines.add("+~ " + path + " moved to offset " + change.attribute("position", ""));
+        case "create" -> created(path, change.children().getFirst(), lines);
+        default -> {
+          attributes(change, "set").ifPresent(all -> lines.add("+  " + path + ":  " + all));
+          attributes(change, "unset").ifPresent(all -> lines.add("-- " + path + ":  " + all));
+        }
       }
     }
     return lines;
   }
 
-  private static void created(PatchChange.Create create, List<String> lines) {
-    String margin = create.path() + ":  ";
-    for (String line : Documents.text(create.element()).lines().toList()) {
+  private static String version(Element diff, String end) {
+    return String.join(".", diff.at("version", end).orElseThrow().attributes().values());
+  }
+
+  private static void created(String path, Element element, List<String> lines) {
+    String margin = path + ":  ";
+    for (String line : Documents.text(element).lines().toList()) {
       lines.add("++ " + margin + line);
       margin = " ".repeat(margin.length());
     }
   }
 
-  private static void modified(PatchChange.Modify modify, List<String> lines) {
-    List<String> set = new ArrayList<>();
-    List<String> unset = new ArrayList<>();
-    modify
-        .attributes()
-        .forEach((name, value) ->
-            value.ifPresentOrElse(
-                text -> set.add("@" + name + "=" + text), () -> unset.add("@" + name)));
-    if (!set.isEmpty()) {
-      lines.add("+  " + modify.path() + ":  " + String.join(", ", set));
-    }
-    if (!unset.isEmpty()) {
-      lines.add("-- " + modify.path() + ":  " + String.join(", ", unset));
-    }
+  private static Optional<String> attributes(Element change, String operation) {
+    return change.child("change-list").orElseThrow().children().stream()
+        .filter(one -> one.attribute("operation", "").equals(operation))
+        .map(one ->
+            "@"
+                + one.attribute("name", "")
+                + one.attribute("value").map(value -> "=" + value).orElse(""))
+        .reduce((first, second) -> first + ", " + second);
   }
 }

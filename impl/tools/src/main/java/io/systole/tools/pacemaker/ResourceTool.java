@@ -32,6 +32,11 @@ final class ResourceTool implements PacemakerCommand {
   }
 
   @Override
+  public void check(CommandLine line) throws ToolException {
+    OptionListing _ = AgentQueries.options(line.getOptionValue("list-options", "primitive"));
+  }
+
+  @Override
   public Options options() {
     return commands()
         .addOptions(AgentQueries.commands())

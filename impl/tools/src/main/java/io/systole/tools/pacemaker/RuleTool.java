@@ -53,21 +53,35 @@ final class RuleTool implements PacemakerCommand {
     ExitCode exit = ExitCode.OK;
     for (String id : List.of(line.getOptionValues("rule"))) {
       Optional<Element> rule = check.rule(id);
-      ExitCode code = rule.map(r -> RuleCheck.exit(status(check, r))).orElse(ExitCode.NO_SUCH);
+      String obstacle = rule.map(RuleTool::obstacle).orElse("not found");
+      ExitCode code =
+          rule.map(r ->
+                  obstacle.isEmpty() ? RuleCheck.exit(status(check, r)) : ExitCode.UNIMPLEMENTED)
+              .orElse(ExitCode.NO_SUCH);
       exit = code == ExitCode.OK ? exit : code;
       answer.add(
           Element.builder("rule-check")
               .attribute("rule-id", id)
               .attribute("rc", code.status())
               .build());
-      if (rule.isPresent()) {
+      if (rule.isPresent() && obstacle.isEmpty()) {
         answer.note(lenientFormat("Rule %s %s", id, words(status(check, rule.get()))));
       } else {
         answer.warn(
-            lenientFormat("Could not determine whether rule %s is in effect: Rule not found", id));
+            lenientFormat(
+                "Could not determine whether rule %s is in effect: Rule %s", id, obstacle));
       }
     }
     return answer.end(exit);
+  }
+
+  /** The command is about one date. {@code systole rule} evaluates all other rules. */
+  private static String obstacle(Element rule) {
+    long dates = rule.descendants().filter(part -> part.is("date_expression")).count();
+    if (dates == 0) {
+      return "does not have a date expression";
+    }
+    return dates > 1 ? "has more than one date expression" : "";
   }
 
   /** In effect where it holds on any node; else as on the first. */

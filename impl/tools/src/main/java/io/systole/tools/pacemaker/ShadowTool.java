@@ -4,8 +4,6 @@ import static com.google.common.base.Strings.lenientFormat;
 
 import io.systole.cib.Cib;
 import io.systole.cib.CibException;
-import io.systole.cib.PatchCodec;
-import io.systole.cib.Patchset;
 import io.systole.cib.schema.GrammarName;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
@@ -149,12 +147,12 @@ final class ShadowTool implements PacemakerCommand {
       throws ToolException {
     Element after = active(context).read();
     try {
-      Patchset patchset = Patchset.between(Cib.of(original(context)), Cib.of(after));
-      if (patchset.changes().isEmpty()) {
+      Element patchset = DocumentDiff.between(original(context), Cib.of(after).root(), true);
+      if (patchset.children("change").isEmpty()) {
         answer.add(shadow);
         return ExitCode.OK;
       }
-      answer.add(shadow.plus(quoted("xml-patchset", PatchCodec.write(patchset))));
+      answer.add(shadow.plus(quoted("xml-patchset", patchset)));
       PatchText.lines(patchset).forEach(answer::note);
       return ExitCode.ERROR;
     } catch (CibException e) {

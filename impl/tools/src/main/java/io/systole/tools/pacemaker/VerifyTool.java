@@ -1,6 +1,10 @@
 package io.systole.tools.pacemaker;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import com.google.common.collect.ImmutableList;
+import io.systole.cib.Finding;
+import io.systole.cib.check.UnpromotableClone;
 import io.systole.posix.PrivateFiles;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
@@ -13,7 +17,9 @@ import io.systole.xml.Xml;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Options;
 
@@ -62,11 +68,10 @@ final class VerifyTool implements PacemakerCommand {
     ExitCode code = verdict.hasErrors() ? ExitCode.CONFIGURATION : ExitCode.OK;
     if (OutputFormat.of(line) == OutputFormat.TEXT) {
       if (!line.hasOption("quiet")) {
-        tell(context, line, verdict);
+        tell(context, line, verdict, lines(cib, verdict));
       }
     } else if (verdict.hasErrors()) {
-      List<String> errors = new ArrayList<>();
-      verdict.findings().forEach(finding -> errors.add(finding.toString()));
+      List<String> errors = lines(cib, verdict);
       errors.add(INVALID);
       PacemakerResults.printFailure(
           context, ImmutableList.of(), code, errors.toArray(String[]::new));
@@ -76,10 +81,37 @@ final class VerifyTool implements PacemakerCommand {
     return code;
   }
 
-  private static void tell(Context context, CommandLine line, Verdict verdict) {
+  /** The findings. Front ends know Pacemaker's words for some. */
+  private static List<String> lines(Element cib, Verdict verdict) {
+    Map<Finding, UnpromotableClone> clones = new LinkedHashMap<>();
+    UnpromotableClone.all(cib).forEach(clone -> clones.put(clone.finding(), clone));
+    List<String> lines = new ArrayList<>();
+    for (Finding finding : verdict.findings()) {
+      UnpromotableClone clone = clones.get(finding);
+      if (clone == null) {
+        lines.add(finding.toString());
+        continue;
+      }
+      lines.add(
+          lenientFormat(
+              "error: Resource %s:0 is of type %s and therefore cannot be used as a promotable"
+                  + " clone resource",
+              clone.primitive().id(), clone.primitive().attribute("class", "")));
+      lines.add(
+          lenientFormat(
+              "error: Ignoring <clone> resource '%s' because configuration is invalid",
+              clone.collective().id()));
+    }
+    if (verdict.hasErrors()) {
+      lines.add("error: CIB did not pass schema validation");
+    }
+    return lines;
+  }
+
+  private static void tell(Context context, CommandLine line, Verdict verdict, List<String> lines) {
     boolean verbose = line.hasOption("verbose");
     if (verbose) {
-      verdict.findings().forEach(finding -> context.terminal().err().println(finding));
+      lines.forEach(context.terminal().err()::println);
     }
     if (verdict.hasErrors()) {
       String more = verbose ? "" : " (-V may provide more detail)";

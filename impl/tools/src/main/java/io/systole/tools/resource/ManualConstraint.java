@@ -29,9 +29,14 @@ public record ManualConstraint(
     if (!ban && isThere(cib, opposed)) {
       access.edit(removal(opposed));
     }
+    boolean replaces = isThere(cib, id());
+    if (replaces && !ban && !access.isLive()) {
+      // Pacemaker makes two changes of it. A running cluster would act on the first one.
+      access.edit(removal(id()));
+      replaces = false;
+    }
     access.edit(
-        Element.of(isThere(cib, id()) ? "replace" : "create", "section", "constraints")
-            .plus(element()));
+        Element.of(replaces ? "replace" : "create", "section", "constraints").plus(element()));
   }
 
   /** The edit that removes a location constraint. */

@@ -1,5 +1,7 @@
 package io.systole.tools.simulate;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import io.systole.cib.Finding;
 import io.systole.cib.schema.CibSchemas;
 import io.systole.cib.schema.GrammarName;
@@ -30,10 +32,10 @@ public final class CibSource {
   }
 
   /**
-   * Refuses what is valid neither by its own schema nor by a later one: the scheduler would pass
-   * over what it does not know, and its plan would mislead.
+   * Why a CIB is refused that is valid neither by its own schema nor by a later one: the scheduler
+   * would pass over what it does not know, and its plan would mislead.
    */
-  static void refuseInvalid(Element document) throws ToolException {
+  static Optional<String> refusal(Element document) throws ToolException {
     if (!document.is("cib")) {
       throw new ToolException(
           ExitCode.CONFIGURATION,
@@ -50,9 +52,18 @@ public final class CibSource {
             .flatMap(
                 own -> Arrays.stream(GrammarName.values()).filter(name -> name.compareTo(own) > 0))
             .noneMatch(later -> schemas.accepts(configured, later))) {
-      throw new ToolException(
-          ExitCode.CONFIGURATION, "Relax-NG validity error : " + error.get(), "");
+      String schema = document.attribute("validate-with", "");
+      String fault = "Relax-NG validity error : " + error.get();
+      return Optional.of(
+          GrammarName.of(schema).isEmpty()
+              ? fault
+              : lenientFormat(
+                  "%s\nCannot upgrade configuration (claiming %s schema) to"
+                      + " at least %s because it does not validate with any schema from %s to the"
+                      + " latest",
+                  fault, schema, GrammarName.newest().text(), schema));
     }
+    return Optional.empty();
   }
 
   /** Where the CIB comes from that the options name. */

@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.apache.commons.cli.CommandLine;
 import org.jspecify.annotations.Nullable;
 
@@ -42,7 +43,11 @@ final class SimulateRun {
     Request request = SimulateOptions.request(line, words, clock);
     Element cib = CibSource.of(context, line);
     if (CibSource.origin(line) == Origin.SAVED || CibAccess.isOfFile(context)) {
-      CibSource.refuseInvalid(cib);
+      Optional<String> refusal = CibSource.refusal(cib);
+      if (refusal.isPresent()) {
+        context.terminal().err().println(refusal.get());
+        return ExitCode.CONFIGURATION;
+      }
     }
     PrintStream err = context.terminal().err();
     Simulation.Outcome outcome = Simulation.run(cib, request);
@@ -74,8 +79,10 @@ final class SimulateRun {
         && CibAccess.isOfFile(context)) {
       // Never the running cluster, which would believe what was only simulated.
       CibAccess access = CibAccess.of(context);
-      for (Element section : output.children()) {
-        access.edit(Element.of("replace", "section", section.name()).plus(section));
+      if (context.environment(CibAccess.USER_VARIABLE).isEmpty()) {
+        access.overwrite(output);
+      } else {
+        access.edit(Element.of("replace", "section", "").plus(output));
       }
     }
   }
