@@ -1,4 +1,4 @@
-"""The machines of ci/lab/newcomer: clean Debian nodes on one network, each with a power switch."""
+"""Machines for tests: clean Debian nodes on one network, each with a power switch."""
 
 from __future__ import annotations
 
@@ -59,6 +59,19 @@ def call(*command: str, seconds: float = COMMAND_SECONDS) -> str:
     if process.returncode != 0:
         raise Failure(f"{shlex.join(command[:3])} ... ended with {process.returncode}:\n{output}")
     return output
+
+
+def enter_own_mounts() -> bool:
+    """Runs this program anew where its mounts end with it. False if there can be no nodes."""
+    signal.signal(signal.SIGTERM, lambda *_: sys.exit(1))  # so that the nodes are turned off
+    check = subprocess.run([NODE_TOOL, "check"], stdout=subprocess.PIPE, text=True, check=False)
+    if check.returncode != 0:
+        say(f"\nSKIPPED, no Debian nodes: {check.stdout.strip()}\n")
+        return False
+    if "SYSTOLE_OWN_MOUNTS" not in os.environ:
+        os.environ["SYSTOLE_OWN_MOUNTS"] = "yes"
+        os.execvp("unshare", ["unshare", "--mount", sys.executable, *sys.argv])
+    return True
 
 
 @contextmanager

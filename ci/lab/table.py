@@ -98,8 +98,8 @@ def main() -> None:
 
 Made by `ci/bench cluster` in one run on {os.cpu_count()} processors: the lab's three nodes, the
 same corosync.conf (knet, token 1000 ms), the same resources and fence agent, one stack after the
-other. Medians in seconds (minimum to maximum) of up to {repeats} repeats. *systole* is `systoled node`,
-as installed. *pacemaker* is Debian's 2.1.5.""")
+other. Medians in seconds (minimum to maximum) of up to {repeats} repeats. *systole* is
+`systoled node`, as installed. *pacemaker* is Debian's 2.1.5.""")
     if idle:
         print(f"""
 The machine was idle for {min(idle):.0f} to {max(idle):.0f} % of the second before a measurement

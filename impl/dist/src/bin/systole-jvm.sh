@@ -28,6 +28,10 @@ is_our_java() {
 }
 
 find_java() {
+  if is_our_java "$systole_home/runtime"; then # a package's own
+    java=$systole_home/runtime/bin/java
+    return 0
+  fi
   if [ -n "${JAVA_HOME:-}" ] && is_our_java "$JAVA_HOME"; then
     java=$JAVA_HOME/bin/java
     return 0

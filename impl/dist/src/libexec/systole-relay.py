@@ -12,6 +12,7 @@ DECLINED = 199
 DISCONNECTED = 102
 BROKEN_PIPE = 141
 WELCOME_SECONDS = 1
+MAX_DOCUMENT_BYTES = 1 << 18
 # A caller that has one of these needs a process that has it, too.
 OWN_PROCESS = (b"CIB_", b"TZ", b"SYSTOLE_TOOL_OPTIONS")
 PASSED_ON = (b"OCF_RESOURCE_INSTANCE", b"OCF_RESKEY_CRM_meta_on_node", b"SYSTOLE_CONFIG")
@@ -62,10 +63,27 @@ def attribute(reply: bytes, name: bytes) -> bytes:
     return reply.partition(b' %s="' % name)[2].partition(b'"')[0]
 
 
+def with_document(words: tuple[str, ...]) -> tuple[str, ...]:
+    """Gives cibadmin the text of its file, if that is small, plain ASCII and can be read again."""
+    for place, option in enumerate(words[:-1]):
+        if words[1] == "cibadmin" and option in ("-x", "--xml-file") and words[place + 1] != "-":
+            try:
+                status = posix.stat(words[place + 1])
+                if status.st_mode & 0o170000 == 0o100000 and status.st_size < MAX_DOCUMENT_BYTES:
+                    with open(words[place + 1], "rb") as file:
+                        text = file.read()
+                    if text.isascii() and text.lstrip().startswith(b"<"):
+                        return (*words[:place], "--xml-text", text.decode(), *words[place + 2:])
+            except OSError:
+                break  # the command's own process reports it
+    return words
+
+
 def main(path: str, *words: str) -> int:
     daemon = _socket.socket(_socket.AF_UNIX)
     if any(name.startswith(OWN_PROCESS) for name in posix.environ) or not welcomed(daemon, path):
         return DECLINED
+    words = with_document(words)
     daemon.settimeout(None)  # the supervisor ends a daemon that hangs
     try:
         reply = ask(daemon, request(*(word.encode("utf-8", "surrogateescape") for word in words)))

@@ -52,13 +52,13 @@ public record CibChange(
         : new CibChange(edits, Optional.of(version), epoch, dryRun, user);
   }
 
-  /** This change with its time in {@code cib-last-written}, if its user may surely write that. */
-  public CibChange dated(Cib cib, String time) {
+  /** This change with attributes of {@code <cib>} about itself, if its user may write them. */
+  public CibChange signed(Cib cib, Element signature) {
     if (edits.size() >= CibEdits.MAX_EDITS
         || user.flatMap(known -> Acl.of(cib, known)).isPresent()) {
       return this;
     }
-    CibEdit date = new CibEdit.Modify("", Element.of(Cib.ROOT, "cib-last-written", time), false);
+    CibEdit date = new CibEdit.Modify("", signature, false);
     return new CibChange(
         ImmutableList.<CibEdit>builder().addAll(edits).add(date).build(),
         ifVersion,
@@ -84,6 +84,19 @@ public record CibChange(
   /** Whether every edit is about the status, so that no configuration can hang on the change. */
   public boolean isAboutStatus() {
     return edits.stream().allMatch(edit -> edit.section().equals(CibSection.STATUS.tag()));
+  }
+
+  /** Whether an edit is about more than the status and what the cluster notes on {@code <cib>}. */
+  public boolean mayConfigure() {
+    return edits.stream()
+        .anyMatch(edit -> !edit.section().equals(CibSection.STATUS.tag()) && !isNote(edit));
+  }
+
+  private static boolean isNote(CibEdit edit) {
+    return edit instanceof CibEdit.Modify(var _, Element root, var _)
+        && root.is("cib")
+        && root.children().isEmpty()
+        && CibEdits.NOTED.containsAll(root.attributes().keySet());
   }
 
   private static boolean seen(CibVersion wanted, CibVersion actual) {

@@ -19,7 +19,7 @@ public final class CibEdits {
    * What the cluster notes on {@code <cib>} about itself. It changes with the cluster's state, so
    * it counts as status.
    */
-  private static final ImmutableSortedSet<String> NOTED =
+  static final ImmutableSortedSet<String> NOTED =
       ImmutableSortedSet.of("cib-last-written", "dc-uuid", "execution-date", "have-quorum");
 
   static final ImmutableSortedSet<String> VERSION =

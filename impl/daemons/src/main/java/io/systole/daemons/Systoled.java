@@ -4,12 +4,14 @@ import com.google.common.collect.ImmutableList;
 import io.systole.daemons.executor.ResourceHalt;
 import io.systole.daemons.runtime.Builds;
 import io.systole.daemons.runtime.ConfigurationException;
+import io.systole.daemons.runtime.JournalHandler;
 import io.systole.daemons.runtime.Logs;
 import io.systole.daemons.runtime.NodeConfiguration;
 import io.systole.daemons.runtime.NodeFolders;
 import io.systole.daemons.runtime.Role;
 import io.systole.daemons.runtime.RoleException;
 import io.systole.daemons.runtime.RoleHost;
+import io.systole.daemons.runtime.StateFormat;
 import io.systole.daemons.supervisor.CompactRole;
 import io.systole.daemons.supervisor.Ending;
 import io.systole.daemons.supervisor.Launcher;
@@ -84,6 +86,11 @@ public final class Systoled {
       SystoledOptions options = SystoledOptions.parse(arguments, names);
       NodeConfiguration configuration = NodeConfiguration.read(options.config());
       logging(options, configuration);
+      Optional<String> refusal = StateFormat.refusal(configuration.state());
+      if (refusal.isPresent()) {
+        log().severe(refusal.get());
+        return Exit.CONFIGURATION;
+      }
       NodeFolders.correct(configuration, log());
       return run(options.role(), configuration);
     } catch (SystoledOptions.UsageException e) {
@@ -110,6 +117,10 @@ public final class Systoled {
             ? Optional.of(configuration.log().resolve(name + ".log"))
             : Optional.empty();
     Logs.configure(file, options.verbose() ? Level.FINE : Level.INFO);
+    if (!options.logFile() && System.getenv("JOURNAL_STREAM") != null) {
+      // A supervisor under systemd has started this process, with a file as its output.
+      JournalHandler.attach(JournalHandler.SOCKET, Logger.getLogger(""));
+    }
   }
 
   private Exit run(String name, NodeConfiguration configuration) {

@@ -35,7 +35,7 @@ class SystoledTest {
 
   @Test
   void helpHasExamples() {
-    assertSays(Exit.OK, "systoled supervisor", ImmutableList.of("--help"));
+    assertSays(Exit.OK, "systoled node", ImmutableList.of("--help"));
   }
 
   @Test

@@ -9,6 +9,7 @@ import java.io.InputStream;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.instruction.InvokeDynamicInstruction;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** Rewritten classes give what the JVM's own linking gives. */
@@ -16,7 +17,7 @@ class StaticCallSitesTest {
   /** A field of each kind. */
   public record Sample(
       boolean z, byte b, char c, short s, int i, long l, float f, double d, String text) {
-    public static String kind(Object value) {
+    public static String kind(@Nullable Object value) {
       return switch (value) {
         case null -> "null";
         case String text when text.isEmpty() -> "empty";

@@ -259,7 +259,7 @@ public final class IpcClient implements AutoCloseable {
         new IpcError(
             "not-running",
             "nobody listens at " + options.socket(),
-            "start the node (systoled supervisor --config FILE), or name its run folder"),
+            "start the node (systoled node --config FILE), or name its run folder"),
         cause);
   }
 

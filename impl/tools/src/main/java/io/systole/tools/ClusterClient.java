@@ -31,13 +31,20 @@ public final class ClusterClient implements AutoCloseable {
   private static final String NOT_SYNCHRONISED = "not-synchronised";
 
   private final Path run;
+  private final String command;
   private final TreeMap<String, IpcClient> clients = new TreeMap<>();
 
   /**
    * @param run the folder in which the daemons' sockets lie
    */
   public ClusterClient(Path run) {
+    this(run, "tool");
+  }
+
+  /** A client that the daemons know by the name of its command. */
+  public ClusterClient(Path run, String command) {
     this.run = run;
+    this.command = command;
   }
 
   /** The CIB, or a section of it where {@code section} is not empty. */
@@ -275,7 +282,7 @@ public final class ClusterClient implements AutoCloseable {
   }
 
   private ClientOptions options(String role) {
-    ClientOptions plain = ClientOptions.of(run.resolve(role + ".sock"), "tool", Version.build());
+    ClientOptions plain = ClientOptions.of(run.resolve(role + ".sock"), command, Version.build());
     // On one machine it costs more than it saves, but the socket may be forwarded to another.
     return Context.ofProcess(COMPRESS).equals("yes") ? plain.withCompression() : plain;
   }

@@ -7,15 +7,19 @@ import com.google.common.collect.Iterables;
 import io.systole.tools.alerts.AlertTestCommand;
 import io.systole.tools.cib.CibCommands;
 import io.systole.tools.cib.UpgradeCommand;
+import io.systole.tools.metrics.MetricsCommand;
 import io.systole.tools.node.FenceCommands;
 import io.systole.tools.node.NodeCommands;
 import io.systole.tools.options.OptionsCommand;
 import io.systole.tools.remote.AccountCommand;
+import io.systole.tools.report.ReportCommand;
+import io.systole.tools.report.TimelineCommand;
 import io.systole.tools.resource.AgentCommands;
 import io.systole.tools.resource.ResourceCommands;
 import io.systole.tools.rules.RuleCommand;
 import io.systole.tools.simulate.SimulateCommand;
 import io.systole.tools.status.StatusCommand;
+import io.systole.tools.takeover.TakeoverCommand;
 import io.systole.tools.trace.TraceCommands;
 import io.systole.tools.verify.VerifyCommand;
 import io.systole.tools.why.PlanCommand;
@@ -59,6 +63,10 @@ final class CommandTable {
             .addAll(AgentCommands.all())
             .addAll(FenceCommands.all())
             .add(new AlertTestCommand())
+            .add(new MetricsCommand())
+            .add(new ReportCommand())
+            .add(new TimelineCommand())
+            .add(new TakeoverCommand())
             .add(new VerifyCommand())
             .add(new UpgradeCommand())
             .add(new OptionsCommand())

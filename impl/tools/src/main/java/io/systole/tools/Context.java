@@ -5,6 +5,7 @@ import io.systole.agents.AgentSettings;
 import io.systole.daemons.runtime.ConfigurationException;
 import io.systole.daemons.runtime.NodeAgents;
 import io.systole.daemons.runtime.NodeConfiguration;
+import io.systole.tools.cib.CibAccess;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -37,7 +38,8 @@ public final class Context implements AutoCloseable {
                           + " /etc/systole/systole.xml).")
                   .get());
 
-  private static final Path DEFAULT_CONFIGURATION = Path.of("/etc/systole/systole.xml");
+  /** Where an installed node has its configuration. */
+  public static final Path DEFAULT_CONFIGURATION = Path.of("/etc/systole/systole.xml");
 
   private final Path file;
   private final Terminal terminal;
@@ -83,6 +85,11 @@ public final class Context implements AutoCloseable {
     return request;
   }
 
+  /** Whether advice is welcome. Scripts around Pacemaker's commands expect exactly its output. */
+  public boolean takesAdvice() {
+    return request.isEmpty() || terminal.interactive();
+  }
+
   /** The value of a variable of the environment; empty if it is not set. */
   public String environment(String variable) {
     return environment.apply(variable);
@@ -113,7 +120,14 @@ public final class Context implements AutoCloseable {
 
   /** This node's daemons. */
   public ClusterClient cluster() throws ToolException {
-    ClusterClient client = new ClusterClient(configuration().run());
+    if (!environment(CibAccess.PORT_VARIABLE).isEmpty()) {
+      throw ToolException.usage(
+          "this needs the daemons of a node, but CIB_port names a server",
+          "Run it on a node, without CIB_port.");
+    }
+    ClusterClient client =
+        new ClusterClient(
+            configuration().run(), request.isEmpty() ? "systole" : request.split(" ", 2)[0]);
     clients.add(client);
     return client;
   }

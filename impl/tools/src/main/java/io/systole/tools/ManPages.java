@@ -5,6 +5,7 @@ import io.systole.cib.options.OptionFacts;
 import io.systole.cib.options.OptionScope;
 import io.systole.tools.pacemaker.PacemakerCommand;
 import io.systole.tools.pacemaker.PacemakerCommands;
+import io.systole.tools.simulate.SimulateCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,8 +38,14 @@ public final class ManPages {
       Files.writeString(users.resolve(name + ".1"), page(name, command));
     }
     for (PacemakerCommand command : PacemakerCommands.all()) {
-      Files.writeString(administrators.resolve(command.name() + ".8"), page(command));
+      Files.writeString(
+          administrators.resolve(command.name() + ".8"),
+          page(command.name(), command.summary(), command.options()));
     }
+    Command.Usage simulate = new SimulateCommand().usage();
+    Files.writeString(
+        administrators.resolve("crm_simulate.8"),
+        page("crm_simulate", simulate.summary(), simulate.options()));
     Path conventions = Files.createDirectories(folder.resolve("man7"));
     Files.writeString(conventions.resolve("systole-cib-options.7"), cibOptions());
     Files.writeString(folder.resolve("systole.bash"), Completion.bash(table));
@@ -73,10 +80,10 @@ public final class ManPages {
     return out.toString();
   }
 
-  private static String page(PacemakerCommand command) {
-    StringBuilder out = head(command.name(), 8, command.summary());
-    out.append(".B ").append(command.name()).append("\nOPTION...\n");
-    options(command.options(), out);
+  private static String page(String name, String summary, Options options) {
+    StringBuilder out = head(name, 8, summary);
+    out.append(".B ").append(name).append("\nOPTION...\n");
+    options(options, out);
     return out.append(".SH SEE ALSO\n.BR systole (1)\n").toString();
   }
 

@@ -25,7 +25,7 @@ final class ConnectionsTest {
       Invocation.Answer answer = node.systole("cib", "log");
       assertEquals(ExitCode.OK, answer.code(), answer::text);
       assertFalse(readers("test").isEmpty(), "the node's own client reads on a thread of its own");
-      for (Thread reader : readers("tool")) {
+      for (Thread reader : readers("systole")) {
         assertTrue(reader.join(Duration.ofSeconds(10)), () -> reader + " still reads");
       }
     }

@@ -37,12 +37,19 @@ public final class LoneNode implements AutoCloseable {
 
   /** Starts it with what lies in {@code folder}, and makes its CIB everybody's. */
   public static LoneNode start(Path folder) throws Exception {
+    return start(folder, "");
+  }
+
+  /** The same with more elements in {@code systole.xml}. */
+  public static LoneNode start(Path folder, String more) throws Exception {
     Path file =
         Files.writeString(
             folder.resolve("systole.xml"),
             "<systole cluster='c' node='n1' state='state' run='run' log='log'>"
                 + "<engine type='jgroups' expected-votes='1'>"
-                + "<member node='n1' id='1' address='127.0.0.1' port='7801'/></engine></systole>");
+                + "<member node='n1' id='1' address='127.0.0.1' port='7801'/></engine>"
+                + more
+                + "</systole>");
     NodeConfiguration configuration = NodeConfiguration.read(file);
     List<Throwable> fatal = new ArrayList<>();
     RoleHost host =

@@ -98,7 +98,7 @@ final class OptionChecks {
     Optional<String> near = SpellingSuggestions.suggest(name, scope.names().keySet());
     boolean ours =
         switch (scope) {
-          case CLUSTER -> true;
+          case CLUSTER -> !name.startsWith("silence-"); // systole cluster check reads those
           case RESOURCE, OPERATION -> near.isPresent();
           case FENCING -> name.startsWith(SPECIAL_FENCING_PARAMETER);
         };

@@ -4,6 +4,9 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import io.systole.cib.Finding;
 import io.systole.cib.options.ResourceOption;
+import io.systole.cib.resources.AttributeSets;
+import io.systole.cib.resources.References;
+import io.systole.cib.resources.SetKind;
 import io.systole.cib.values.Values;
 import io.systole.xml.Element;
 
@@ -14,9 +17,10 @@ public record UnpromotableClone(Element collective, Element primitive) {
 
   /** All of a whole CIB. */
   public static ImmutableList<UnpromotableClone> all(Element cib) {
+    AttributeSets sets = new AttributeSets(References.of(cib));
     return cib.at("configuration", "resources").stream()
         .flatMap(all -> all.children().stream())
-        .filter(UnpromotableClone::isPromotable)
+        .filter(resource -> isPromotable(sets, resource))
         .flatMap(clone ->
             clone
                 .descendants()
@@ -33,10 +37,9 @@ public record UnpromotableClone(Element collective, Element primitive) {
         "use an OCF agent, or make the clone an ordinary one");
   }
 
-  private static boolean isPromotable(Element resource) {
+  private static boolean isPromotable(AttributeSets sets, Element resource) {
     return resource.is("clone")
-        && resource.children("meta_attributes").stream()
-            .flatMap(set -> set.children("nvpair").stream())
+        && sets.possible(resource, SetKind.OPTIONS)
             .anyMatch(pair ->
                 pair.attribute("name", "").equals(ResourceOption.PROMOTABLE.word())
                     && Values.isTrue(pair.attribute("value", "")));

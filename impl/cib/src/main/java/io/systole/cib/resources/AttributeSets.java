@@ -10,6 +10,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * Reads sets of name and value pairs. Sets whose rule does not hold are passed over; of the others
@@ -52,6 +53,18 @@ public final class AttributeSets {
     for (Element set : sets(parent, kind)) {
       readSet(set, input, into);
     }
+  }
+
+  /** All pairs that may count at some time or place, whatever the rules say. For warnings. */
+  public Stream<Element> possible(Element parent, SetKind kind) {
+    return sets(parent, kind).stream()
+        .flatMap(set -> set.children("nvpair").stream())
+        .map(pair ->
+            references
+                .resolve(pair)
+                .with(
+                    "name",
+                    pair.attribute("name", references.resolve(pair).attribute("name", ""))));
   }
 
   /** Whether a rule has a say in any of the sets, so that they differ with what it asks about. */

@@ -2,6 +2,7 @@ package io.systole.cluster.corosync;
 
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.primitives.Ints;
 import io.systole.kernel.NodeName;
 import java.io.IOException;
@@ -12,7 +13,9 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * {@code corosync.conf}, as far as Systole has to know it: sections in braces, and in them lines
@@ -122,6 +125,21 @@ public final class CorosyncConf {
       }
     }
     return nodes.build();
+  }
+
+  /** All values by their paths, such as {@code quorum.device.model}; nodes have their id in it. */
+  public ImmutableSortedMap<String, String> values() {
+    Map<String, String> values = new TreeMap<>();
+    Deque<Map.Entry<String, Section>> open = new ArrayDeque<>(List.of(Map.entry("", root)));
+    while (!open.isEmpty()) {
+      Map.Entry<String, Section> next = open.remove();
+      next.getValue().lines().forEach(line -> values.put(next.getKey() + line.key(), line.value()));
+      for (Section inner : next.getValue().sections()) {
+        String number = inner.value("nodeid").or(() -> inner.value("linknumber")).orElse("");
+        open.add(Map.entry(next.getKey() + inner.name() + number + ".", inner));
+      }
+    }
+    return ImmutableSortedMap.copyOf(values);
   }
 
   /** A value of a section at the top, the last one if it is given more than once. */

@@ -5,9 +5,11 @@ import io.systole.cib.CibChange;
 import io.systole.cib.EditFault;
 import io.systole.cib.EditResult;
 import io.systole.cib.Room;
+import io.systole.cib.acl.CibUser;
 import io.systole.cib.schema.SchemaGuard;
 import io.systole.ipc.IpcLimits;
 import io.systole.ipc.IpcRequest;
+import io.systole.ipc.Peer;
 import io.systole.protocol.cib.CibRefusal;
 import io.systole.protocol.cib.CibState;
 import io.systole.xml.Element;
@@ -123,6 +125,11 @@ final class ChangeQueue {
     }
   }
 
+  /** The oldest schemas have no place for more than the time. */
+  private static boolean isSignable(Cib cib) {
+    return !cib.root().attribute("validate-with", "").equals("pacemaker-1.0");
+  }
+
   /** Whether what was proposed last has no place in the order yet. */
   private boolean isUnderWay() {
     return proposed
@@ -161,7 +168,7 @@ final class ChangeQueue {
       }
       if (result instanceof EditResult.Applied applied
           && applied.kind() == EditResult.Kind.CONFIGURATION) {
-        change = change.dated(cib, WRITTEN.format(Instant.now()));
+        change = change.signed(cib, isSignable(applied.cib()) ? signature(state, what) : date());
       }
       change = change.boundTo(cib.version().ofConfiguration());
     }
@@ -173,5 +180,20 @@ final class ChangeQueue {
                     number.getAsLong(),
                     new Waiting(what.request(), what.change(), what.tries() + 1)))
             : Optional.empty();
+  }
+
+  private static Element signature(CibState state, Waiting what) {
+    Peer client = what.request().peer();
+    return date().toBuilder()
+        .attribute("update-origin", state.self().value())
+        .attribute("update-client", client.role())
+        .attribute(
+            "update-user",
+            what.change().user().map(CibUser::name).orElse(client.credentials().user()))
+        .build();
+  }
+
+  private static Element date() {
+    return Element.of("cib", "cib-last-written", WRITTEN.format(Instant.now()));
   }
 }

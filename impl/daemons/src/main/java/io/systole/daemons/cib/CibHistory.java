@@ -183,6 +183,14 @@ final class CibHistory implements AutoCloseable {
     return entries.stream().filter(kept -> kept.number == number).findFirst().flatMap(Kept::whole);
   }
 
+  /** The newest configuration that can be read. */
+  Optional<Cib> newest() {
+    return entries.reversed().stream()
+        .flatMap(kept -> read(file(kept.number)).stream())
+        .map(Entry::cib)
+        .findFirst();
+  }
+
   /** Which entries there are, for people. */
   String kept() {
     return entries.isEmpty()

@@ -21,6 +21,7 @@ import io.systole.daemons.runtime.MessageLabels;
 import io.systole.daemons.runtime.Role;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.daemons.runtime.RoleException;
+import io.systole.daemons.runtime.StateFormat;
 import io.systole.ipc.IpcError;
 import io.systole.ipc.IpcException;
 import io.systole.ipc.IpcRequest;
@@ -109,18 +110,18 @@ public final class CibRole implements Role {
   @Override
   public void start(RoleContext context) throws RoleException {
     CibStore store = new CibStore(open(context));
-    CibState initial = CibState.initial(context.node(), load(context, store));
+    StateFormat.mark(context.configuration().state(), context.log());
+    CibHistory history =
+        CibHistory.open(context, context.configuration().state().resolve("cib-history"));
+    CibState initial =
+        CibState.initial(
+            context.node(), load(context, store).orElseGet(() -> restored(context, history)));
     Runner<CibState, CibEvent, CibEffect> replica =
         MachineShell.runner(
             context, new MachineShell.Parts<>("Cib", new CibReplica(), initial, CibInvariants.ALL));
     running =
         Optional.of(
-            new Running(
-                context,
-                replica,
-                new CibWriter(context, store),
-                CibHistory.open(context, context.configuration().state().resolve("cib-history")),
-                join(context)));
+            new Running(context, replica, new CibWriter(context, store), history, join(context)));
     RemoteAccess access = new RemoteAccess(context, new FromRemote(context));
     access.follow(initial.copy().cib().root());
     remote = Optional.of(access);
@@ -135,7 +136,25 @@ public final class CibRole implements Role {
     }
   }
 
-  private static StoredCib load(RoleContext context, CibStore store) throws RoleException {
+  /**
+   * A node that has had a configuration is no new cluster. The term is lost, so any CIB of another
+   * node wins.
+   */
+  private static StoredCib restored(RoleContext context, CibHistory history) {
+    Optional<Cib> last = history.newest();
+    last.ifPresent(cib ->
+        context
+            .log()
+            .severe(
+                "no stored CIB can be read; the node begins with version "
+                    + cib.version()
+                    + " of its history"));
+    return last.map(cib -> new StoredCib(cib, StoredCib.BEFORE_ALL, StoredCib.BEFORE_ALL))
+        .orElse(StoredCib.NOTHING);
+  }
+
+  private static Optional<StoredCib> load(RoleContext context, CibStore store)
+      throws RoleException {
     return switch (store.load()) {
       case LoadResult.Failed failed ->
           throw new RoleException(failed.reason() + "; " + failed.remedy());
@@ -150,7 +169,7 @@ public final class CibRole implements Role {
                       + damage.reason()
                       + "; an older one is used, and the other nodes' where theirs is newer");
         }
-        yield loaded.stored().orElse(StoredCib.NOTHING);
+        yield loaded.stored();
       }
     };
   }

@@ -78,7 +78,14 @@ public final class Secrets {
   /** The value, whether its digest is right or not; empty if there is none. */
   public Optional<String> get(String resource, String parameter) throws SecretException {
     try {
-      return Optional.of(Files.readString(file(resource, parameter)));
+      String stored = Files.readString(file(resource, parameter));
+      // Pacemaker ends the file with a line feed that is no part of the value or its digest.
+      String bare = stored.replaceFirst("\\n\\z", "");
+      Path sign = sign(resource, parameter);
+      return Optional.of(
+          Files.exists(sign) && Files.readString(sign).strip().equals(digest(bare))
+              ? bare
+              : stored);
     } catch (NoSuchFileException e) {
       return Optional.empty();
     } catch (IOException e) {

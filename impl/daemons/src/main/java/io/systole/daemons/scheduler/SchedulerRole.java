@@ -1,13 +1,16 @@
 package io.systole.daemons.scheduler;
 
 import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Sets;
 import com.google.common.primitives.Longs;
 import io.systole.cib.check.ConfigurationLinter;
 import io.systole.daemons.runtime.Role;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.ipc.IpcError;
 import io.systole.ipc.IpcRequest;
-import io.systole.scheduler.Scheduler;
+import io.systole.scheduler.Origin;
+import io.systole.scheduler.Plan;
+import io.systole.scheduler.simulate.PlanDifference;
 import io.systole.xml.Digest;
 import io.systole.xml.Element;
 import java.util.Optional;
@@ -28,6 +31,9 @@ public final class SchedulerRole implements Role {
   /** Of one configuration no more is told. */
   private static final int MAX_WARNINGS = 100;
 
+  /** Of one plan no more is logged. */
+  private static final int MAX_DECISIONS = 1000;
+
   private final ExecutorService worker =
       Executors.newSingleThreadExecutor(
           Thread.ofPlatform().daemon().name(NAME + "-worker").factory());
@@ -37,6 +43,7 @@ public final class SchedulerRole implements Role {
   /** What was warned of, and of which configuration; for the worker alone. */
   private ImmutableSet<String> told = ImmutableSet.of();
 
+  private ImmutableSet<String> decided = ImmutableSet.of();
   private Optional<Digest> toldOf = Optional.empty();
 
   @Override
@@ -76,9 +83,11 @@ public final class SchedulerRole implements Role {
   }
 
   private void schedule(IpcRequest request, Element cib, long now) {
+    Plan plan;
     Element graph;
     try {
-      graph = Scheduler.schedule(cib, now).graphXml();
+      plan = Plan.of(cib, now, Origin.LIVE);
+      graph = plan.graph().toXml();
     } catch (RuntimeException | StackOverflowError e) {
       // Nothing is remembered, so nothing is damaged; and a process that ended would end again,
       // and take the node with it, for the same CIB.
@@ -91,7 +100,19 @@ public final class SchedulerRole implements Role {
       return;
     }
     request.reply(graph);
+    if (request.peer().role().equals("controller")) {
+      tellDecisions(plan);
+    }
     tellOptions(cib);
+  }
+
+  /** Logs what the coordinator has not planned the last time already. */
+  private void tellDecisions(Plan plan) {
+    ImmutableSet<String> now = ImmutableSet.copyOf(PlanDifference.lines(plan, _ -> true));
+    Sets.difference(now, decided).stream()
+        .limit(MAX_DECISIONS)
+        .forEach(line -> context.orElseThrow().log().info("plans: " + line));
+    decided = now;
   }
 
   /**

@@ -2,6 +2,7 @@ package io.systole.daemons.supervisor;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.daemons.health.NodeHealth;
+import io.systole.daemons.runtime.LogRotation;
 import io.systole.daemons.runtime.Role;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.daemons.runtime.RoleException;
@@ -48,11 +49,12 @@ public final class CompactRole implements Role {
   public void start(RoleContext newContext) throws RoleException {
     if (newContext.configuration().supervision().watchdog().isPresent()) {
       throw RoleException.misconfigured(
-          "a watchdog needs a supervisor beside the roles; start 'systoled supervisor' instead of"
+          "a watchdog needs a supervisor beside the roles; start 'systoled node' instead of"
               + " 'systoled compact', or remove the attribute watchdog from <supervision>");
     }
     context = Optional.of(newContext);
     health = Optional.of(NodeHealth.watch(newContext));
+    LogRotation.begin(newContext);
     if (roles.contains(SupervisorMachine.CONTROLLER)) {
       controller = Optional.of(RoleLink.open(newContext, SupervisorMachine.CONTROLLER, new Link()));
     }

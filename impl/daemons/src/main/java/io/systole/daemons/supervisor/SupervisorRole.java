@@ -3,6 +3,7 @@ package io.systole.daemons.supervisor;
 import com.google.common.collect.ImmutableList;
 import io.systole.daemons.health.NodeHealth;
 import io.systole.daemons.runtime.Builds;
+import io.systole.daemons.runtime.LogRotation;
 import io.systole.daemons.runtime.MachineShell;
 import io.systole.daemons.runtime.Role;
 import io.systole.daemons.runtime.RoleContext;
@@ -88,6 +89,7 @@ public final class SupervisorRole implements Role {
     watchdog = WatchdogFeeder.of(context, this::watchdogFailed);
     step(new SupervisorEvent.Began(now()), "start");
     health = Optional.of(NodeHealth.watch(context));
+    LogRotation.begin(context);
     if (stopAsked) {
       stop(true);
     }

@@ -59,7 +59,7 @@ final class CibProposals {
     return switch (kind) {
       case STATUS -> false;
       case CONFIGURATION -> true;
-      case NOTHING -> !change.isAboutStatus();
+      case NOTHING -> change.mayConfigure();
     };
   }
 

@@ -235,6 +235,10 @@ final class CibReplicaTest {
         only(CibEffect.TellRefused.class, step(delivered(SELF, sent(step(propose(1, NODE))))));
     assertEquals(CibRefusal.NO_QUORUM, refused.cause());
     only(CibEffect.TellChanged.class, step(delivered(SELF, sent(step(propose(2, STATUS))))));
+    // A DC notes the same again in its next round.
+    CibEdit note = new CibEdit.Modify("", Element.of("cib", "dc-uuid", "1"), false);
+    only(CibEffect.TellChanged.class, step(delivered(SELF, sent(step(propose(3, note))))));
+    only(CibEffect.TellChanged.class, step(delivered(SELF, sent(step(propose(4, note))))));
   }
 
   @Test

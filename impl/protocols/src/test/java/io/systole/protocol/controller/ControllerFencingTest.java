@@ -1,7 +1,7 @@
 package io.systole.protocol.controller;
 
-import static io.systole.protocol.controller.TestCluster.graph;
 import static io.systole.protocol.controller.TestCluster.node;
+import static io.systole.protocol.controller.TestGraphs.graph;
 import static io.systole.protocol.controller.WebService.running;
 import static io.systole.protocol.controller.WebService.runsOn;
 import static io.systole.protocol.controller.WebService.state;

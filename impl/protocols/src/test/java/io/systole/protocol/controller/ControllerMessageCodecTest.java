@@ -45,7 +45,7 @@ class ControllerMessageCodecTest {
         new ControllerMessage.JoinSaid(new JoinMessage.JoinNack(EPOCH, A, "why \"not\"")),
         new ControllerMessage.JoinSaid(new JoinMessage.JoinConfirm(EPOCH)),
         new ControllerMessage.OperationOrdered(
-            EPOCH, A, KEY, TestCluster.operation(3, "web", "start", 1, "CRM_meta_timeout", "1")),
+            EPOCH, A, KEY, TestGraphs.operation(3, "web", "start", 1, "CRM_meta_timeout", "1")),
         new ControllerMessage.OrderEnded(EPOCH, KEY, -1),
         new ControllerMessage.ShutdownOrdered(EPOCH, A));
   }

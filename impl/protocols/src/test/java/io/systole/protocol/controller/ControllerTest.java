@@ -1,9 +1,9 @@
 package io.systole.protocol.controller;
 
-import static io.systole.protocol.controller.TestCluster.event;
-import static io.systole.protocol.controller.TestCluster.graph;
 import static io.systole.protocol.controller.TestCluster.node;
-import static io.systole.protocol.controller.TestCluster.operation;
+import static io.systole.protocol.controller.TestGraphs.event;
+import static io.systole.protocol.controller.TestGraphs.graph;
+import static io.systole.protocol.controller.TestGraphs.operation;
 import static io.systole.protocol.controller.WebService.START;
 import static io.systole.protocol.controller.WebService.running;
 import static io.systole.protocol.controller.WebService.runsOn;

@@ -1,8 +1,8 @@
 package io.systole.protocol.controller;
 
-import static io.systole.protocol.controller.TestCluster.event;
-import static io.systole.protocol.controller.TestCluster.graph;
 import static io.systole.protocol.controller.TestCluster.node;
+import static io.systole.protocol.controller.TestGraphs.event;
+import static io.systole.protocol.controller.TestGraphs.graph;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 

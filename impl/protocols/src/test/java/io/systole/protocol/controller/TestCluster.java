@@ -60,7 +60,7 @@ final class TestCluster {
   boolean executorsAnswer = true;
   boolean fencingSucceeds = true;
   boolean fencerDeclines;
-  Function<Element, Element> scheduler = cib -> graph();
+  Function<Element, Element> scheduler = cib -> TestGraphs.graph();
 
   /** One node's controller and what it has been told. */
   final class Node {
@@ -453,55 +453,5 @@ final class TestCluster {
     TreeMap<NodeName, ImmutableSortedMap<String, String>> table = new TreeMap<>();
     attributes.forEach((node, values) -> table.put(node, ImmutableSortedMap.copyOf(values)));
     return ImmutableSortedMap.copyOf(table);
-  }
-
-  /** A graph whose actions run one after another. */
-  static Element graph(Element... actions) {
-    Element.Builder graph =
-        Element.builder("transition_graph")
-            .attribute("cluster-delay", "60s")
-            .attribute("fencing-timeout", "60s")
-            .attribute("failed-start-offset", "INFINITY")
-            .attribute("failed-stop-offset", "INFINITY");
-    for (int i = 0; i < actions.length; i++) {
-      Element inputs = Element.of("inputs");
-      if (i > 0) {
-        inputs = inputs.plus(Element.of("trigger").plus(actions[i - 1].withChildren(List.of())));
-      }
-      graph.child(
-          Element.of("synapse", "id", Integer.toString(i))
-              .plus(Element.of("action_set").plus(actions[i]))
-              .plus(inputs));
-    }
-    return graph.build();
-  }
-
-  static Element operation(int id, String resource, String operation, int node, String... meta) {
-    return Element.of(
-            "rsc_op",
-            "id",
-            Integer.toString(id),
-            "operation",
-            operation,
-            "operation_key",
-            resource + "_" + operation + "_0",
-            "on_node",
-            "n" + node)
-        .plus(Element.of("primitive", "id", resource, "class", "ocf"))
-        .plus(Element.of("attributes", meta));
-  }
-
-  static Element event(int id, String operation, int node, String... meta) {
-    return Element.of(
-            "crm_event",
-            "id",
-            Integer.toString(id),
-            "operation",
-            operation,
-            "operation_key",
-            operation + "-n" + node,
-            "on_node",
-            "n" + node)
-        .plus(Element.of("attributes", meta));
   }
 }

@@ -1,7 +1,7 @@
 package io.systole.protocol.controller;
 
-import static io.systole.protocol.controller.TestCluster.graph;
-import static io.systole.protocol.controller.TestCluster.operation;
+import static io.systole.protocol.controller.TestGraphs.graph;
+import static io.systole.protocol.controller.TestGraphs.operation;
 import static io.systole.protocol.controller.WebService.runsOn;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;

@@ -8,6 +8,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.function.Predicate;
 
 /** Tells what a plan would do, and how that differs from another one. */
 public final class PlanDifference {
@@ -15,6 +17,16 @@ public final class PlanDifference {
   private final Bullets out = new Bullets();
 
   private PlanDifference() {}
+
+  /** A line for each node that is fenced and each resource that changes, with its reason. */
+  public static List<String> lines(Plan plan, Predicate<Resource> meant) {
+    return Changes.of(plan).stream()
+        .filter(change ->
+            !(change instanceof Change.OfResource one)
+                || meant.test(Objects.requireNonNull(plan.cluster().resource(one.resource()))))
+        .map(change -> change.text(new Change.Widths(0, 0)).replaceAll(" +", " "))
+        .toList();
+  }
 
   /** What the cluster is about to do. */
   public static String of(Plan plan) {

@@ -16,6 +16,9 @@ public interface CibAccess {
   /** Names the user whose rights count. Only who has all rights may name another. */
   String USER_VARIABLE = "CIB_user";
 
+  /** Makes commands work on the cluster of another machine. */
+  String PORT_VARIABLE = "CIB_port";
+
   /** Answers {@code <query>}. */
   Element query(Element query) throws ToolException;
 
@@ -34,7 +37,7 @@ public interface CibAccess {
 
   /** Whether a cluster acts on the changes. */
   default boolean isLive() {
-    return this instanceof LiveCib;
+    return this instanceof LiveCib || this instanceof RemoteCib;
   }
 
   /** Makes edits, all or none. */
@@ -47,7 +50,7 @@ public interface CibAccess {
     return query(Element.of("query", "section", section));
   }
 
-  /** Whatever the environment names: a shadow copy, a file, or the cluster. */
+  /** Whatever the environment names: a shadow copy, a file, a server, or the cluster. */
   static CibAccess of(Context context) throws ToolException {
     Optional<ShadowCopy> shadow = ShadowCopy.active(context);
     if (shadow.isPresent()) {
@@ -72,7 +75,12 @@ public interface CibAccess {
     if (file.equals("-")) {
       return new PipedCib();
     }
+    if (file.isEmpty() && !context.environment(PORT_VARIABLE).isEmpty()) {
+      return new RemoteCib(context);
+    }
     String user = context.environment(USER_VARIABLE);
-    return file.isEmpty() ? new LiveCib(context.cluster(), user) : new FileCib(Path.of(file), user);
+    return file.isEmpty()
+        ? new LiveCib(context.cluster(), user, context)
+        : new FileCib(Path.of(file), user);
   }
 }

@@ -79,7 +79,7 @@ public final class CibCommands {
     @Override
     public ExitCode run(Context context, CommandLine line) throws ToolException {
       context.noArguments(line);
-      Element found = context.cluster().query(line.getOptionValue("section", ""));
+      Element found = CibAccess.of(context).query(line.getOptionValue("section", ""));
       context.terminal().document(Xml.writeIndented(found));
       return ExitCode.OK;
     }
@@ -122,7 +122,7 @@ public final class CibCommands {
       if (line.hasOption("if-version")) {
         change.attribute("if-version", line.getOptionValue("if-version"));
       }
-      Element changed = context.cluster().change(change.build());
+      Element changed = CibAccess.of(context).change(change.build());
       context
           .terminal()
           .line(

@@ -1,7 +1,14 @@
 package io.systole.tools.cib;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.cib.Cib;
+import io.systole.cib.CibEdit;
+import io.systole.cib.CibEdits;
+import io.systole.cib.CibException;
+import io.systole.cib.EditResult;
 import io.systole.cib.xpath.CibXPath;
+import io.systole.tools.ExitCode;
+import io.systole.tools.ToolException;
 import io.systole.xml.Element;
 import java.util.ArrayList;
 import java.util.List;
@@ -178,5 +185,19 @@ public final class CibFragments {
   /** Whether a set of pairs always counts, and is no reference to another. */
   public static boolean isPlainSet(Element set) {
     return set.has("id") && set.child("rule").isEmpty();
+  }
+
+  /** A copy of a CIB with a fragment merged into a section. */
+  public static Element merged(Element cib, String section, Element fragment) throws ToolException {
+    try {
+      return switch (CibEdits.apply(
+          Cib.of(cib), ImmutableList.of(new CibEdit.Modify(section, fragment, true)))) {
+        case EditResult.Applied applied -> applied.cib().root();
+        case EditResult.Refused refused ->
+            throw new ToolException(ExitCode.DATA, refused.reason(), refused.remedy());
+      };
+    } catch (CibException e) {
+      throw new ToolException(ExitCode.DATA, e.getMessage(), "Mend the CIB first.");
+    }
   }
 }

@@ -1,7 +1,9 @@
 package io.systole.tools.cib;
 
 import io.systole.tools.ClusterClient;
+import io.systole.tools.Context;
 import io.systole.tools.ToolException;
+import io.systole.tools.resource.ChangeWarnings;
 import io.systole.xml.Element;
 import java.util.Optional;
 
@@ -10,7 +12,7 @@ import java.util.Optional;
  *
  * @param user whose rights count unless a request names one; empty for those of this process
  */
-record LiveCib(ClusterClient cluster, String user) implements CibAccess {
+record LiveCib(ClusterClient cluster, String user, Context context) implements CibAccess {
 
   @Override
   public Element query(Element query) throws ToolException {
@@ -19,7 +21,13 @@ record LiveCib(ClusterClient cluster, String user) implements CibAccess {
 
   @Override
   public Element change(Element change) throws ToolException {
-    return cluster.change(byUser(change));
+    if (!context.takesAdvice() || change.has("dry-run")) {
+      return cluster.change(byUser(change));
+    }
+    Element before = query("");
+    Element changed = cluster.change(byUser(change));
+    ChangeWarnings.print(context, before, query(""));
+    return changed;
   }
 
   @Override

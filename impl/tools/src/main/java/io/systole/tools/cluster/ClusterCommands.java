@@ -1,19 +1,17 @@
 package io.systole.tools.cluster;
 
-import com.google.common.base.Ascii;
+import static io.systole.tools.LongOptions.value;
+
 import com.google.common.collect.ImmutableList;
 import com.google.common.primitives.Ints;
-import io.systole.cluster.corosync.CorosyncConf;
 import io.systole.kernel.NodeName;
 import io.systole.posix.PrivateFiles;
 import io.systole.tools.Command;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
 import io.systole.tools.ToolException;
-import io.systole.xml.Element;
+import io.systole.tools.preflight.CheckCommand;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -21,7 +19,6 @@ import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Option;
 import org.apache.commons.cli.Options;
@@ -38,8 +35,10 @@ public final class ClusterCommands {
   public static ImmutableList<Command> all() {
     return ImmutableList.of(
         new SetUp(),
-        new Check(),
-        new Units("start", "Start Corosync and Systole on this node", "corosync", "systole"),
+        new CheckCommand(),
+        new UpdateCommand(),
+        new Units(
+            "start", "Start Corosync and Systole, now and at each boot", "corosync", "systole"),
         new Units("stop", "Stop Systole and Corosync on this node", "systole", "corosync"),
         new Units("status", "Show the units of this node", "corosync", "systole"));
   }
@@ -90,7 +89,8 @@ public final class ClusterCommands {
       }
       write(
           root.resolve("etc/systole/systole.xml"),
-          setup.systoleXml().getBytes(java.nio.charset.StandardCharsets.UTF_8),
+          Setup.systoleXml(setup.cluster(), setup.self().value())
+              .getBytes(java.nio.charset.StandardCharsets.UTF_8),
           force);
       if (example && root.equals(Path.of("/"))) {
         stopExample(context);
@@ -194,75 +194,20 @@ public final class ClusterCommands {
     }
   }
 
-  private static final class Check implements Command {
-    @Override
-    public Usage usage() {
-      return new Usage(
-          "cluster check",
-          "",
-          "Say what will hurt this cluster",
-          "Reads corosync.conf and, if the node runs, the CIB: fencing that is missing, two nodes"
-              + " that would fence each other, names that are not known, and what the token costs."
-              + " The exit status is 1 if something is wrong.",
-          ImmutableList.of(new Example("systole cluster check", "prints what there is to say")),
-          new Options().addOption(value("conf", "FILE", "Another corosync.conf.")));
-    }
-
-    @Override
-    public ExitCode run(Context context, CommandLine line) throws ToolException {
-      context.noArguments(line);
-      try {
-        CorosyncConf conf =
-            CorosyncConf.read(
-                Path.of(line.getOptionValue("conf", CorosyncConf.DEFAULT.toString())));
-        ImmutableList<Finding> findings = Linter.check(conf, cib(context), Check::isKnown);
-        findings.forEach(finding -> print(context, finding));
-        return findings.stream().anyMatch(f -> f.weight() == Finding.Weight.ERROR)
-            ? ExitCode.ERROR
-            : ExitCode.OK;
-      } catch (CorosyncConf.MalformedException e) {
-        throw new ToolException(
-            ExitCode.CONFIGURATION, String.valueOf(e.getMessage()), "Correct the file.");
-      }
-    }
-
-    private static Optional<Element> cib(Context context) {
-      try {
-        return Optional.of(context.cluster().query(""));
-      } catch (ToolException e) {
-        context.terminal().line("note: the node does not run, so its CIB is not looked at");
-        return Optional.empty();
-      }
-    }
-
-    private static boolean isKnown(String address) {
-      try {
-        InetAddress _ = InetAddress.getByName(address);
-        return true;
-      } catch (UnknownHostException e) {
-        return false;
-      }
-    }
-
-    private static void print(Context context, Finding finding) {
-      String weight = Ascii.toLowerCase(finding.weight().name());
-      context.terminal().line(weight + ": " + finding.what());
-      if (!finding.remedy().isEmpty()) {
-        context.terminal().line("    " + finding.remedy());
-      }
-    }
-  }
-
   /** Asks systemd. */
   private record Units(String verb, String summary, String first, String second)
       implements Command {
+    private String systemctl() {
+      return "systemctl " + (verb.equals("start") ? "enable --now" : verb);
+    }
+
     @Override
     public Usage usage() {
       return new Usage(
           "cluster " + verb,
           "",
           summary,
-          "Runs systemctl " + verb + " for the units " + first + " and " + second + ".",
+          "Runs " + systemctl() + " for the units " + first + " and " + second + ".",
           ImmutableList.of(new Example("systole cluster " + verb, verb + "s both units")),
           new Options());
     }
@@ -270,7 +215,7 @@ public final class ClusterCommands {
     @Override
     public ExitCode run(Context context, CommandLine line) throws ToolException {
       context.noArguments(line);
-      List<String> command = new ArrayList<>(List.of("systemctl", verb));
+      List<String> command = new ArrayList<>(List.of(systemctl().split(" ", -1)));
       if (verb.equals("status")) {
         command.add("--no-pager");
       }
@@ -288,10 +233,6 @@ public final class ClusterCommands {
         return ExitCode.ERROR;
       }
     }
-  }
-
-  private static Option value(String name, String argument, String what) {
-    return Option.builder().longOpt(name).hasArg().argName(argument).desc(what).get();
   }
 
   private static String needed(CommandLine line, String name) throws ToolException {

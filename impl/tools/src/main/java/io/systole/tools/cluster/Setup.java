@@ -4,6 +4,8 @@ import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
 import io.systole.kernel.NodeName;
 import io.systole.tools.ToolException;
+import io.systole.xml.Element;
+import io.systole.xml.Xml;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
@@ -14,13 +16,13 @@ import java.util.List;
  * @param self the node whose files are written
  * @param tokenMillis after how long without a sign a node is lost
  */
-record Setup(String cluster, NodeName self, ImmutableList<Place> nodes, int tokenMillis) {
+public record Setup(String cluster, NodeName self, ImmutableList<Place> nodes, int tokenMillis) {
 
   /** A node with an address for each link. */
-  record Place(NodeName node, ImmutableList<String> addresses) {}
+  public record Place(NodeName node, ImmutableList<String> addresses) {}
 
   /** Reads {@code NAME=ADDRESS[+ADDRESS],...}. */
-  static ImmutableList<Place> places(String text) throws ToolException {
+  public static ImmutableList<Place> places(String text) throws ToolException {
     ImmutableList.Builder<Place> places = ImmutableList.builder();
     for (String part : Splitter.on(',').split(text)) {
       List<String> sides = Splitter.on('=').limit(2).splitToList(part);
@@ -58,7 +60,7 @@ record Setup(String cluster, NodeName self, ImmutableList<Place> nodes, int toke
     return text.contains("cluster_name: debian") && text.contains("ring0_addr: 127.0.0.1");
   }
 
-  String corosyncConf() {
+  public String corosyncConf() {
     StringBuilder text = new StringBuilder();
     text.append("# Written by 'systole cluster setup'. The same file belongs on all nodes.\n");
     text.append("totem {\n  version: 2\n  cluster_name: ").append(cluster);
@@ -81,14 +83,11 @@ record Setup(String cluster, NodeName self, ImmutableList<Place> nodes, int toke
     return text.append("}\n").toString();
   }
 
-  String systoleXml() {
-    return """
-    <systole cluster="CLUSTER" node="SELF" group="haclient">
-      <engine type="corosync"/>
-      <agents ocf="/usr/lib/ocf" fence="/usr/sbin"/>
-    </systole>
-    """
-        .replace("CLUSTER", cluster)
-        .replace("SELF", self.value());
+  /** The usual configuration of a node on Corosync. */
+  public static String systoleXml(String cluster, String node) {
+    return Xml.writeIndented(
+        Element.of("systole", "cluster", cluster, "node", node, "group", "haclient")
+            .plus(Element.of("engine", "type", "corosync"))
+            .plus(Element.of("agents", "ocf", "/usr/lib/ocf", "fence", "/usr/sbin")));
   }
 }

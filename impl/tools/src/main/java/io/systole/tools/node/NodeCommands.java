@@ -21,6 +21,8 @@ public final class NodeCommands {
         new ListAll(),
         new Start(),
         new Stop(),
+        new DrainCommand(true),
+        new DrainCommand(false),
         new Attribute("standby", "standby", "true", "Move all resources off a node"),
         new Attribute("unstandby", "standby", "false", "Let resources run on a node again"),
         new Attribute("maintenance", "maintenance", "true", "Leave a node's resources alone"),
@@ -59,7 +61,7 @@ public final class NodeCommands {
           "",
           "Start Systole on this node",
           "Starts the supervisor with this node's configuration and waits until the node's daemons"
-              + " answer. Under systemd, start the unit systole instead.",
+              + " answer. Where the unit systole exists, systemd starts it.",
           ImmutableList.of(
               new Example("systole node start", "starts the node that this machine is"),
               new Example(
@@ -107,6 +109,13 @@ public final class NodeCommands {
     }
   }
 
+  /** The node that a command names, or else this one. */
+  static String named(Context context, CommandLine line) throws ToolException {
+    return line.getArgList().isEmpty()
+        ? context.configuration().node().value()
+        : context.oneArgument(line, "NODE");
+  }
+
   /** Sets a node attribute that lasts. */
   private record Attribute(String word, String attribute, String value, String summary)
       implements Command {
@@ -128,10 +137,7 @@ public final class NodeCommands {
 
     @Override
     public ExitCode run(Context context, CommandLine line) throws ToolException {
-      String name =
-          line.getArgList().isEmpty()
-              ? context.configuration().node().value()
-              : context.oneArgument(line, "NODE");
+      String name = named(context, line);
       Element cib = context.cluster().query("");
       Element node =
           CibFragments.node(cib, name)

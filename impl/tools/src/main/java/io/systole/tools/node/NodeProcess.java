@@ -3,11 +3,14 @@ package io.systole.tools.node;
 import io.systole.daemons.runtime.NodeConfiguration;
 import io.systole.posix.PrivateFiles;
 import io.systole.tools.ClusterClient;
+import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
 import io.systole.tools.Image;
 import io.systole.tools.ToolException;
+import io.systole.tools.shell.NodeShell;
 import java.io.File;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
@@ -40,6 +43,14 @@ final class NodeProcess {
 
   /** Starts the supervisor in a session of its own and waits until it answers. */
   void start() throws ToolException {
+    if (hasUnit("cat")) {
+      String _ =
+          NodeShell.local(NodeShell.LONG)
+              .must(
+                  "systemctl start systole ||"
+                      + " { journalctl -u systole -n 10 --no-pager; exit 1; }");
+      return;
+    }
     Path console = configuration.log().resolve("console.log");
     try {
       PrivateFiles.log(console);
@@ -65,6 +76,10 @@ final class NodeProcess {
 
   /** Stops the node in order and waits until its supervisor has ended. */
   void stop() throws ToolException {
+    if (hasUnit("is-active")) {
+      String _ = NodeShell.local(NodeShell.LONG).must("systemctl stop systole");
+      return;
+    }
     try (ClusterClient client = client()) {
       long pid = client.supervisorPid();
       client.stopNode();
@@ -81,6 +96,13 @@ final class NodeProcess {
       Thread.currentThread().interrupt();
       throw new ToolException(ExitCode.ERROR, "waiting for " + name() + " was interrupted", "");
     }
+  }
+
+  /** Whether the unit is this node's, and systemd answers a question about it with yes. */
+  private boolean hasUnit(String question) throws ToolException {
+    return configuration.file().equals(Context.DEFAULT_CONFIGURATION)
+        && Files.isDirectory(Path.of("/run/systemd/system"))
+        && NodeShell.local(NodeShell.BRIEF).ask("systemctl " + question + " systole").isPresent();
   }
 
   private void awaitAnswer(Process process, Path console) throws ToolException {

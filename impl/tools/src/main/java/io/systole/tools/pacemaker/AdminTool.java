@@ -10,6 +10,7 @@ import io.systole.tools.ClusterClient;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
 import io.systole.tools.ToolException;
+import io.systole.tools.WaitForIdle;
 import io.systole.tools.cib.CibAccess;
 import io.systole.xml.Element;
 import java.util.Comparator;

@@ -2,6 +2,7 @@ package io.systole.tools.pacemaker;
 
 import static com.google.common.base.Strings.lenientFormat;
 
+import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
 import io.systole.agents.AgentCall;
@@ -94,7 +95,10 @@ final class AgentAction {
             line.hasOption("resource") ? " for " + known.resource() : "",
             known.agent(),
             result.exitCode(),
-            ResultWords.ofExit(result.exitCode()),
+            // Scripts around "pcs resource debug-..." know the words of Pacemaker 2.
+            what.startsWith("force-")
+                ? Ascii.toLowerCase(ResultWords.ofExit(result.exitCode()))
+                : ResultWords.ofExit(result.exitCode()),
             result.reason().isEmpty() ? "" : ": " + result.reason()));
     (result.output().text() + result.errors().text()).lines().forEach(answer::note);
     answer.add(xml(line, what, known.agent(), result));

@@ -31,25 +31,23 @@ public final class BriefCommands implements HostedCommands {
   /** Commands that are brief with one of these options. */
   private static final ImmutableMap<String, ImmutableSet<String>> OPERATIONS =
       ImmutableMap.of(
-          "crm_mon", ImmutableSet.of("one-shot", "output-as", "as-xml"),
+          "crm_mon",
+          ImmutableSet.of("one-shot", "output-as", "as-xml"),
           "crm_resource",
-              ImmutableSet.of(
-                  "list",
-                  "list-raw",
-                  "query-xml",
-                  "locate",
-                  "get-parameter",
-                  "move",
-                  "ban",
-                  "clear"),
-          "pacemakerd", ImmutableSet.of("features", "metadata"),
-          "stonith_admin", ImmutableSet.of("history", "last", "fence", "reboot", "unfence"));
+          ImmutableSet.of(
+              "list", "list-raw", "query-xml", "locate", "get-parameter", "move", "ban", "clear"),
+          "crm_verify",
+          ImmutableSet.of("live-check"),
+          "pacemakerd",
+          ImmutableSet.of("features", "metadata"),
+          "stonith_admin",
+          ImmutableSet.of("history", "last", "fence", "reboot", "unfence"));
 
   private static final ImmutableSet<String> ABOUT_THE_COMMAND =
       ImmutableSet.of("help", "help-all", "version");
 
   private static final ImmutableSet<String> NEED_A_PROCESS =
-      ImmutableSet.of("config", "output-to", "xml-file", "xml-pipe", "wait");
+      ImmutableSet.of("config", "output-to", "save-xml", "xml-file", "xml-pipe", "wait");
 
   @Override
   public OptionalInt run(

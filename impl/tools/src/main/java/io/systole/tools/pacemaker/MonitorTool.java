@@ -74,7 +74,9 @@ final class MonitorTool implements PacemakerCommand {
   private static ExitCode run(Context context, CommandLine line, MonitorDisplay display)
       throws ToolException {
     String file = line.getOptionValue("xml-file", "");
-    if (!file.isEmpty() || CibAccess.isOfFile(context)) {
+    if (!file.isEmpty()
+        || CibAccess.isOfFile(context)
+        || !context.environment(CibAccess.PORT_VARIABLE).isEmpty()) {
       CibAccess access = file.isEmpty() ? CibAccess.of(context) : CibAccess.ofFile(file);
       Source source = Source.ofFile(ZoneId.systemDefault());
       display.draw(context.terminal(), access.query(""), source);

@@ -9,6 +9,7 @@ import io.systole.tools.OutputFormat;
 import io.systole.tools.Terminal;
 import io.systole.tools.ToolException;
 import io.systole.tools.Version;
+import io.systole.tools.report.ReportCommand;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -61,6 +62,7 @@ public final class PacemakerCommands {
         new FencingTool(),
         new NodeTool(),
         new PromotionTool(),
+        new ReportCommand(),
         new RuleTool(),
         new SecretTool(),
         new ShadowTool(),

@@ -4,6 +4,7 @@ import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 import io.systole.tools.ExitCode;
 import io.systole.tools.ToolException;
+import io.systole.tools.WaitForIdle;
 import io.systole.tools.resource.ManualConstraint;
 import io.systole.xml.Element;
 import java.time.Duration;

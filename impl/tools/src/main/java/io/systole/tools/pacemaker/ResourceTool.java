@@ -5,6 +5,7 @@ import static com.google.common.base.Strings.lenientFormat;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
 import io.systole.tools.ToolException;
+import io.systole.tools.WaitForIdle;
 import io.systole.tools.cib.CibFragments;
 import io.systole.xml.Element;
 import java.time.Duration;
@@ -66,6 +67,7 @@ final class ResourceTool implements PacemakerCommand {
         .flag("U", "clear", "Remove what --move and --ban have left.")
         .flag("C", "cleanup", "Forget failures, and probe what had failed.")
         .flag("R", "refresh", "Forget failures and history, and probe.")
+        .flag("F", "fail", "Report the resource as failed on --node, so that it is recovered.")
         .flag("", "restart", "Stop the resource and what depends on it, and start them again.")
         .flag("", "wait", "Wait until the cluster has nothing left to do.")
         .get();
@@ -141,6 +143,7 @@ final class ResourceTool implements PacemakerCommand {
       case "set-parameter" -> new ResourceParameter(request, what).set();
       case "delete-parameter" -> new ResourceParameter(request, what).delete();
       case "delete" -> delete(request);
+      case "fail" -> ReportedFailure.record(request);
       case "move" -> new ResourceMoves(request).move();
       case "ban" -> new ResourceMoves(request).ban();
       case "clear" -> new ResourceMoves(request).clear();

@@ -12,6 +12,7 @@ import io.systole.kernel.AgentName;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
 import io.systole.tools.ToolException;
+import io.systole.xml.Element;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -21,7 +22,7 @@ import java.util.stream.Stream;
 public final class AgentCatalog {
   private final Context context;
 
-  AgentCatalog(Context context) {
+  public AgentCatalog(Context context) {
     this.context = context;
   }
 
@@ -35,6 +36,14 @@ public final class AgentCatalog {
           "Write it as ocf:heartbeat:IPaddr2 or systemd:nginx.");
     }
     return new AgentName(parts.getFirst(), count == 3 ? parts.get(1) : "", parts.getLast());
+  }
+
+  /** The agent of a {@code <primitive>}. */
+  public static AgentName nameOf(Element primitive) {
+    return new AgentName(
+        primitive.attribute("class", ""),
+        primitive.attribute("provider", ""),
+        primitive.attribute("type", ""));
   }
 
   /** Resource agents and fence agents. */
@@ -79,7 +88,7 @@ public final class AgentCatalog {
     return found.getFirst();
   }
 
-  AgentMetadata describe(AgentName agent) throws ToolException {
+  public AgentMetadata describe(AgentName agent) throws ToolException {
     try {
       return new AgentRunner(context.agents()).metadata(agent);
     } catch (AgentException e) {

@@ -3,8 +3,6 @@ package io.systole.tools.resource;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import io.systole.agents.AgentMetadata;
-import io.systole.cib.Finding;
-import io.systole.cib.check.ConfigurationLinter;
 import io.systole.kernel.AgentName;
 import io.systole.tools.Command;
 import io.systole.tools.Context;
@@ -14,9 +12,11 @@ import io.systole.tools.cib.CibAccess;
 import io.systole.tools.cib.CibFragments;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Option;
 import org.apache.commons.cli.OptionGroup;
@@ -158,12 +158,9 @@ final class CreateCommand implements Command {
     Element edit = joins ? Element.of("modify", "create", "true") : Element.of("create");
     access.edit(edit.with("section", "resources").plus(element));
     context.terminal().line("created " + resource.id() + " (" + resource.agent() + ")");
-    for (Finding finding : ConfigurationLinter.check(access.query(""))) {
-      context
-          .terminal()
-          .err()
-          .println(
-              "warning: " + finding.where() + ": " + finding.reason() + "; " + finding.remedy());
-    }
+    // A cluster's CIB has warned of what is new. What was wrong before may stop this resource, too.
+    List<String> now = ChangeWarnings.ofVerify(access.query(""));
+    Set<String> shown = new HashSet<>(access.isLive() ? ChangeWarnings.ofVerify(cib) : now);
+    now.stream().filter(shown::contains).forEach(context.terminal().err()::println);
   }
 }

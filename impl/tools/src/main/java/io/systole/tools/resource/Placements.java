@@ -1,11 +1,17 @@
 package io.systole.tools.resource;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.scheduler.Origin;
+import io.systole.scheduler.Plan;
+import io.systole.scheduler.state.Node;
+import io.systole.scheduler.state.Resource;
+import io.systole.scheduler.why.Why;
 import io.systole.tools.Context;
 import io.systole.tools.ToolException;
 import io.systole.tools.cib.CibAccess;
 import io.systole.tools.cib.CibFragments;
 import io.systole.xml.Element;
+import java.time.Instant;
 import java.util.stream.Stream;
 
 /** Location constraints that are made by hand, under the ids that Pacemaker gives them. */
@@ -59,5 +65,11 @@ public final class Placements {
     }
     constraint.make(access, cib);
     context.terminal().line("made constraint " + constraint.id());
+    Plan plan = Plan.explained(access.query(""), Instant.now().getEpochSecond(), Origin.LIVE);
+    Resource moved = Why.find(plan, constraint.resource());
+    if (moved != null) {
+      Node wanted = constraint.ban() ? null : plan.cluster().node(constraint.node());
+      Why.of(plan, moved, wanted).answer().forEach(context.terminal()::line);
+    }
   }
 }

@@ -19,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -58,6 +59,28 @@ final class CibHistoryTest {
   @AfterEach
   void stop() {
     node.close();
+  }
+
+  @Test
+  void emptyFilesAreNoNewCluster() throws Exception {
+    node.close();
+    try (Stream<Path> files = Files.list(folder.resolve("state/cib"))) {
+      for (Path file : files.toList()) {
+        Files.write(file, new byte[0]);
+      }
+    }
+    node = LoneNode.start(folder);
+    assertTrue(said(node.systole("cib", "query")).contains("maintenance-mode"));
+  }
+
+  @Test
+  void aChangeWarnsOfWhatItMakesWrong() throws Exception {
+    Path file =
+        Files.writeString(
+            folder.resolve("new.xml"),
+            "<primitive id='p' class='ocf' provider='nobody' type='Nothing'/>");
+    String text = said(node.systole("cib", "create", "--section", "resources", file.toString()));
+    assertTrue(text.contains("warning: this node cannot use ocf:nobody:Nothing"), text);
   }
 
   @Test
@@ -111,7 +134,9 @@ final class CibHistoryTest {
     assertEquals("version 0.4.0\n", said(node.systole("cib", "revert", "1")));
     Cib now = Cib.of(node.ask("<query/>"));
     Cib then = Cib.of(Xml.parse(said(node.systole("cib", "show", "1", "--whole"))));
-    assertEquals(then, now.withoutStatus().withVersion(then.version()));
+    assertEquals(then.root().child("configuration"), now.root().child("configuration"));
+    assertFalse(now.root().has("remote-clear-port"));
+    assertEquals("systole", now.root().attribute("update-client", ""));
     assertTrue(now.status().child("node_state").isPresent(), "the status stays");
     List<String> log = said(node.systole("cib", "log")).lines().toList();
     assertTrue(log.getFirst().startsWith("4  version 0.4.0"), log::toString);

@@ -126,6 +126,15 @@ final class ShadowAndSecretTest {
   }
 
   @Test
+  void aSecretIsReadAsPacemakerStoresIt() throws Exception {
+    assertEquals(0, run("cibsecret", "stash", "p", "passwd"));
+    Files.writeString(folder.resolve("state/secrets/p/passwd"), "s3cret\n");
+    assertEquals(0, run("cibsecret", "check", "p", "passwd"));
+    assertEquals(0, run("cibsecret", "get", "p", "passwd"));
+    assertEquals("s3cret\n", said(out));
+  }
+
+  @Test
   void secretsAreSentToTheOtherNodes() throws Exception {
     Files.writeString(folder.resolve("cib.xml"), CIB.formatted("<node id='2' uname='n2'/>"));
     Path ssh = folder.resolve("ssh");

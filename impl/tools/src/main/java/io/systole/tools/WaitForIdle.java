@@ -1,18 +1,16 @@
-package io.systole.tools.pacemaker;
+package io.systole.tools;
 
 import io.systole.cib.NodeState;
-import io.systole.tools.ClusterClient;
-import io.systole.tools.ExitCode;
-import io.systole.tools.ToolException;
 import io.systole.xml.Element;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 
 /** Waits until a cluster has nothing left to do. */
-final class WaitForIdle {
+public final class WaitForIdle {
 
   private WaitForIdle() {}
 
@@ -21,19 +19,25 @@ final class WaitForIdle {
    * nodes have joined. What it wants changes with the CIB alone, so each change is a reason to ask
    * again, and nothing else is.
    */
-  static void await(ClusterClient cluster, Duration longest) throws ToolException {
+  public static void await(ClusterClient cluster, Duration longest) throws ToolException {
+    Element _ = until(cluster, longest, _ -> true);
+  }
+
+  /** The first CIB in which the cluster is idle and a condition holds. */
+  public static Element until(ClusterClient cluster, Duration longest, Predicate<Element> condition)
+      throws ToolException {
     BlockingQueue<Optional<Element>> changes = new LinkedBlockingQueue<>();
     cluster.watchCib(cib -> changes.add(Optional.of(cib)), () -> changes.add(Optional.empty()));
     long end = System.nanoTime() + longest.toNanos();
     while (true) {
       Element cib = latest(changes, end);
-      if (isIdle(cluster, cib)) {
-        return;
+      if (condition.test(cib) && isIdle(cluster, cib)) {
+        return cib;
       }
     }
   }
 
-  static boolean isIdle(ClusterClient cluster, Element cib) throws ToolException {
+  public static boolean isIdle(ClusterClient cluster, Element cib) throws ToolException {
     return !hasWork(cluster.schedule(cib)) && nobodyIsComing(cib);
   }
 

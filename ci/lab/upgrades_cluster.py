@@ -1,0 +1,110 @@
+"""The cluster of ci/lab/upgrades: its configuration, its client, and commands that are killed."""
+import shlex
+import subprocess
+import time
+from collections.abc import Iterator, Sequence
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import contextmanager
+
+from newcomer_nodes import NODE_TOOL, Failure, Node, say
+
+TABLE = [(f"node{n}", f"192.0.2.1{n}", f"192.0.2.2{n}") for n in (1, 2, 3)]
+WEB = "192.0.2.100"
+INSTALL = "apt-get install -y -qq --no-install-recommends --allow-downgrades"
+# Asks 50 times per second until its input ends. Prints requests, failures and the longest outage.
+CLIENT = f"""
+import http.client, select, sys, time
+asked, failed, longest, last = 0, 0, 0.0, time.monotonic()
+while not select.select([sys.stdin], [], [], 0.02)[0]:
+    asked += 1
+    try:
+        server = http.client.HTTPConnection("{WEB}", timeout=3)
+        server.request("GET", "/")
+        server.getresponse().read()
+        last = time.monotonic()
+    except (OSError, http.client.HTTPException):
+        failed += 1
+        longest = max(longest, time.monotonic() - last)
+print(asked, failed, longest)
+"""
+
+
+def primitive(name: str, agent: str, more: str = "", **parameters: str) -> str:
+    standard, *provider, kind = agent.split(":")
+    named = "".join(f" provider='{word}'" for word in provider)
+    pairs = "".join(f"<nvpair id='{name}-{key}' name='{key}' value='{value}'/>"
+                    for key, value in parameters.items())
+    return (f"<primitive id='{name}' class='{standard}'{named} type='{kind}'>"
+            f"<instance_attributes id='{name}-set'>{pairs}</instance_attributes><operations>"
+            f"<op id='{name}-monitor' name='monitor' interval='10s' timeout='60s'/>{more}"
+            "</operations></primitive>")
+
+
+class Cluster:
+    def __init__(self, nodes: Sequence[Node]) -> None:
+        self.nodes = nodes
+        self.run = nodes[0].run
+        hosts = "\n".join(f"{address} {name}" for name, address, _ in TABLE)
+        self.each(f"echo '{hosts}' >>/etc/hosts; systemctl disable --now nginx pacemaker corosync;"
+                  "rm -f /var/lib/pacemaker/cib/*")
+
+    def each(self, command: str) -> list[str]:
+        with ThreadPoolExecutor() as pool:
+            return list(pool.map(Node.run, self.nodes, [command] * len(self.nodes)))
+
+    def until(self, command: str) -> None:
+        self.run(f"timeout 120 sh -c {shlex.quote(f'until {command}; do sleep 0.3; done')}"
+                 " >/dev/null 2>&1 || { crm_mon -1; false; }")
+
+    def expect(self, command: str, *texts: str) -> None:
+        output = " ".join(self.run(command).split())
+        for text in texts:
+            if text not in output:
+                raise Failure(f"`{command}` does not print '{text}' but: {output}")
+
+    def start(self, unit: str) -> None:
+        """A new cluster with fence devices and the web server."""
+        places = ",".join(f"{name}={address}" for name, address, _ in TABLE)
+        self.each("printf %0256d 1 >key; systole cluster setup --name shop --token 5000 --force"
+                  f" --key key --nodes {places}; systemctl restart corosync;"
+                  f"systemctl enable --now {unit}")
+        self.until("crm_mon -1 | grep 'Online: . node1 node2 node3'")
+        self.run("crm_attribute -t rsc_defaults -n resource-stickiness -v 100")
+        for name, _, switch in TABLE:
+            self.create(primitive(f"power-{name}", "stonith:fence_ipmilan", pcmk_host_list=name,
+                                  ip=switch, username="admin", password="open-sesame"))
+        self.create("<group id='web'>" + primitive("address", "ocf:heartbeat:IPaddr2", ip=WEB)
+                    + primitive("server", "ocf:heartbeat:nginx") + "</group>")
+        self.run("crm_resource --wait")
+
+    def create(self, element: str, section: str = "resources") -> None:
+        self.run(f"cibadmin --create -o {section} -X {shlex.quote(element)}")
+
+    def begin(self, *command: str) -> "subprocess.Popen[str]":
+        return subprocess.Popen(
+            [NODE_TOOL, "exec", str(self.nodes[0].tree), *command], text=True,
+            stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
+
+    @contextmanager
+    def load(self, what: str, allowed_outage: float) -> Iterator[None]:
+        """Fails if the client waits too long, or if a node is fenced."""
+        boots, begun = [node.process for node in self.nodes], time.monotonic()
+        with self.begin("python3", "-c", CLIENT) as client:
+            yield
+            asked, failed, outage = client.communicate()[0].split()
+        say(f"{what}: {time.monotonic() - begun:.0f} s, {asked} requests, {failed} failed,"
+            f" longest outage {float(outage):.1f} s")
+        if float(outage) > allowed_outage or boots != [node.process for node in self.nodes]:
+            raise Failure(f"{what}: the service was interrupted, or a node was fenced")
+
+    def interrupt(self, command: str, step: str) -> None:
+        """Runs a command and kills it just after it has announced a step."""
+        with self.begin("sh", "-c", f"echo $$; exec timeout 300 {command}") as process:
+            assert process.stdout
+            pid, lines = process.stdout.readline().strip(), []
+            for line in process.stdout:
+                lines.append(line)
+                if step in line:
+                    self.run(f"kill -9 -- -{pid}")
+                    return
+        raise Failure(f"`{command}` did not reach '{step}':\n{''.join(lines)}")

@@ -1,0 +1,31 @@
+"""A rolling update from the last release, and the rest of the life of both packages."""
+from upgrades_cluster import INSTALL, Cluster
+
+# The release has no such command, so the new package's own is used.
+UPDATE = "new/usr/lib/systole/bin/systole cluster update --with new.deb"
+STEPS = ("node2: copying", "node2: draining", "node2: installing", "node3: returning")
+# The web server moves; nginx's agent takes some seconds to stop and to start.
+ALLOWED_OUTAGE = 30
+NOTHING_LEFT = ("test ! -e /usr/lib/systole; test ! -L /usr/sbin/crm_mon;"
+                "test -z \"$(dpkg-divert --list systole; pgrep -f 'Systole[d]')\"")
+
+
+def run(cluster: Cluster, rounds: list[bool]) -> None:
+    build = cluster.run("dpkg-deb -x new.deb new; cat new/usr/lib/systole/build-id").strip()
+    for kills in rounds:
+        cluster.each(f"{INSTALL} ./old.deb")
+        cluster.start("systole")
+        what = "systole cluster update" + (", killed in each step" if kills else "")
+        with cluster.load(what, ALLOWED_OUTAGE):
+            for step in STEPS if kills else ():
+                cluster.interrupt(UPDATE, step)
+            cluster.run(UPDATE)
+        cluster.each(f"grep -qF {build} /var/log/systole/core.log;"
+                     "test -s /usr/lib/systole/archive/tools.aot")
+        cluster.expect("crm_mon -1", "Online: [ node1 node2 node3 ]", "nginx): Started")
+        cluster.expect("systole node drain node3; ssh node3 systole node stop;"
+                       "! systole node drain node2", "node3 is drained", "would have no quorum")
+        cluster.each(f"dpkg --remove systole; {NOTHING_LEFT}; test -d /var/lib/systole/cib;"
+                     "dpkg --purge systole; test ! -e /var/lib/systole; test ! -e /etc/systole")
+    cluster.run("rpm --install --nodeps new.rpm; rpm --upgrade --nodeps --replacepkgs new.rpm;"
+                f"crm_mon --version; rpm --erase systole; {NOTHING_LEFT}")

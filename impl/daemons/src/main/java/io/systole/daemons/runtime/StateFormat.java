@@ -1,0 +1,45 @@
+package io.systole.daemons.runtime;
+
+import static com.google.common.base.Strings.lenientFormat;
+
+import io.systole.posix.PrivateFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.logging.Logger;
+
+/** The number of the format of a node's state folder. A folder without one has format 1. */
+public final class StateFormat {
+  static final int CURRENT = 1;
+
+  private StateFormat() {}
+
+  /** Why this version must not touch the folder; empty if it may. */
+  public static Optional<String> refusal(Path state) {
+    Path file = state.resolve("format");
+    try {
+      String format = Files.exists(file) ? Files.readString(file).strip() : "";
+      return format.isEmpty() || format.equals(Integer.toString(CURRENT))
+          ? Optional.empty()
+          : Optional.of(
+              lenientFormat(
+                  "%s has format %s, and this version reads format %s; nothing was"
+                      + " changed. Install the version that wrote it",
+                  state, format, CURRENT));
+    } catch (IOException e) {
+      return Optional.of(file + " can't be read: " + e);
+    }
+  }
+
+  /** Writes the number. A disk that is full does not keep a node from starting. */
+  public static void mark(Path state, Logger log) {
+    try {
+      if (!Files.exists(state.resolve("format"))) {
+        PrivateFiles.replace(state.resolve("format"), CURRENT + "\n");
+      }
+    } catch (IOException e) {
+      log.warning("the number of the format can't be written: " + e);
+    }
+  }
+}

@@ -1,0 +1,30 @@
+package io.systole.daemons.runtime;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.logging.Logger;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class StateFormatTest {
+  @TempDir private Path folder;
+
+  @Test
+  void aFolderWithoutANumberGetsOne() throws IOException {
+    assertEquals(Optional.empty(), StateFormat.refusal(folder));
+    StateFormat.mark(folder, Logger.getAnonymousLogger());
+    assertEquals("1\n", Files.readString(folder.resolve("format")));
+    assertEquals(Optional.empty(), StateFormat.refusal(folder));
+  }
+
+  @Test
+  void aNewerFormatIsRefusedByName() throws IOException {
+    Files.writeString(folder.resolve("format"), "2\n");
+    assertTrue(StateFormat.refusal(folder).orElseThrow().contains("has format 2"));
+  }
+}

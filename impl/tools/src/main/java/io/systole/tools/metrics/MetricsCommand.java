@@ -1,0 +1,93 @@
+package io.systole.tools.metrics;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.net.HostAndPort;
+import com.google.common.util.concurrent.Uninterruptibles;
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import io.systole.tools.Command;
+import io.systole.tools.Context;
+import io.systole.tools.ExitCode;
+import io.systole.tools.LongOptions;
+import io.systole.tools.ToolException;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.util.concurrent.CountDownLatch;
+import org.apache.commons.cli.CommandLine;
+import org.apache.commons.cli.Options;
+
+/** {@code systole metrics}: prints or serves them. No daemon shares a process with the port. */
+public final class MetricsCommand implements Command {
+  private static final int PORT = 9664;
+  private static final int MAX_CONNECTIONS = 32;
+  private static final int MAX_REQUEST_SECONDS = 10;
+
+  @Override
+  public Command.Usage usage() {
+    return new Command.Usage(
+        "metrics",
+        "",
+        "Print or serve this node's metrics for Prometheus",
+        "The names are those of ha_cluster_exporter, and Systole's own begin"
+            + " with systole_. Availability and failovers are counted while the"
+            + " command serves. The unit systole-metrics runs it.",
+        ImmutableList.of(
+            new Command.Example(
+                "systole metrics --listen 192.0.2.11", "serves /metrics on port 9664")),
+        new Options()
+            .addOption(
+                LongOptions.value(
+                    "listen",
+                    "ADDRESS[:PORT]",
+                    "Serve them by HTTP, to anybody who can connect.")));
+  }
+
+  @Override
+  public ExitCode run(Context context, CommandLine line) throws ToolException {
+    context.noArguments(line);
+    try (NodeMetrics metrics = new NodeMetrics(context.configuration())) {
+      String first = metrics.scrape();
+      if (line.hasOption("listen")) {
+        HttpServer server = serve(line.getOptionValue("listen"), metrics);
+        context.terminal().line("serving on port " + server.getAddress().getPort());
+        context.terminal().out().flush();
+        Uninterruptibles.awaitUninterruptibly(new CountDownLatch(1));
+      }
+      context.terminal().out().print(first);
+      return ExitCode.OK;
+    }
+  }
+
+  private static HttpServer serve(String address, NodeMetrics metrics) throws ToolException {
+    System.setProperty("jdk.httpserver.maxConnections", Integer.toString(MAX_CONNECTIONS));
+    System.setProperty("sun.net.httpserver.maxReqTime", Integer.toString(MAX_REQUEST_SECONDS));
+    System.setProperty("sun.net.httpserver.maxRspTime", Integer.toString(6 * MAX_REQUEST_SECONDS));
+    try {
+      HostAndPort place = HostAndPort.fromString(address).withDefaultPort(PORT);
+      HttpServer server =
+          HttpServer.create(
+              new InetSocketAddress(place.getHost(), place.getPort()),
+              MAX_CONNECTIONS,
+              "/metrics",
+              exchange -> answer(exchange, metrics.scrape()));
+      server.setExecutor(Thread::startVirtualThread);
+      server.start();
+      return server;
+    } catch (IOException | IllegalArgumentException e) {
+      throw new ToolException(
+          ExitCode.UNAVAILABLE,
+          "cannot listen at " + address + ": " + e.getMessage(),
+          "Name an address of this machine and a free port.");
+    }
+  }
+
+  private static void answer(HttpExchange exchange, String text) throws IOException {
+    try (exchange) {
+      byte[] body = text.getBytes(StandardCharsets.UTF_8);
+      exchange.getResponseHeaders().set("Content-Type", "text/plain; version=0.0.4; charset=utf-8");
+      exchange.sendResponseHeaders(200, body.length);
+      exchange.getResponseBody().write(body);
+    }
+  }
+}

@@ -1,0 +1,5 @@
+/** A node's metrics for Prometheus. */
+@NullMarked
+package io.systole.tools.metrics;
+
+import org.jspecify.annotations.NullMarked;

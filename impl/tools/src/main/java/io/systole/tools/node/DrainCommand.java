@@ -1,0 +1,68 @@
+package io.systole.tools.node;
+
+import com.google.common.collect.ImmutableList;
+import io.systole.tools.Command;
+import io.systole.tools.Context;
+import io.systole.tools.ExitCode;
+import io.systole.tools.LongOptions;
+import io.systole.tools.ToolException;
+import org.apache.commons.cli.CommandLine;
+import org.apache.commons.cli.Options;
+
+/** {@code systole node drain} and {@code undrain}. */
+record DrainCommand(boolean drains) implements Command {
+  @Override
+  public Command.Usage usage() {
+    Options options =
+        new Options()
+            .addOption(LongOptions.value("timeout", "SECONDS", "How long to wait (default: 600)."));
+    if (!drains) {
+      return new Command.Usage(
+          "node undrain",
+          "[NODE]",
+          "Put a drained node back into service",
+          "Ends its standby and waits until the cluster is idle.",
+          ImmutableList.of(
+              new Command.Example("systole node undrain node2", "lets node2 run resources")),
+          options);
+    }
+    return new Command.Usage(
+        "node drain",
+        "[NODE]",
+        "Empty a node if it is safe to take it down",
+        "Shows what will move. It refuses with status 107 if a service would"
+            + " stop or the other nodes would lose quorum. Otherwise it puts the node"
+            + " in standby and waits until the node is empty.",
+        ImmutableList.of(
+            new Command.Example(
+                "systole node drain node2 --dry-run", "answers whether node2 may go down now")),
+        options
+            .addOption(LongOptions.flag("dry-run", "Answer and change nothing."))
+            .addOption(LongOptions.flag("force", "Do it although something speaks against it.")));
+  }
+
+  @Override
+  public ExitCode run(Context context, CommandLine line) throws ToolException {
+    String node = NodeCommands.named(context, line);
+    Drain drain = new Drain(context, node, context.seconds(line, "timeout", Drain.DEFAULT_LIMIT));
+    if (drains) {
+      Drain.Outlook outlook = drain.outlook();
+      outlook.moves().forEach(context.terminal()::line);
+      outlook.obstacles().forEach(obstacle -> context.terminal().line("problem: " + obstacle));
+      if (!outlook.obstacles().isEmpty()
+          && (line.hasOption("dry-run") || !line.hasOption("force"))) {
+        throw new ToolException(
+            ExitCode.UNSAFE,
+            node + " must not go down now",
+            "Nothing was changed. --force drains it nevertheless.");
+      }
+    }
+    if (line.hasOption("dry-run")) {
+      context.terminal().line(node + " can be drained and taken down");
+    } else {
+      drain.set(drains, line.hasOption("force"));
+      context.terminal().line(node + (drains ? " is drained" : " is in service"));
+    }
+    return ExitCode.OK;
+  }
+}

@@ -1,0 +1,5 @@
+/** {@code systole cluster check}: finds what will hurt a cluster. */
+@NullMarked
+package io.systole.tools.preflight;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,63 @@
+package io.systole.tools.report;
+
+import io.systole.cib.SecretNames;
+import io.systole.daemons.runtime.Secrets;
+import io.systole.xml.Element;
+import java.util.Comparator;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Removes secrets: by the names of parameters, and wherever else their values appear. */
+final class Redaction {
+  /** Shorter values would hide ordinary words and numbers. */
+  private static final int SHORTEST = 4;
+
+  private static final Pattern SETTING =
+      Pattern.compile("(?<![\\w-])([\\w-]++)=(\"[^\"]*\"|[^\\s,\"]+)");
+  private static final Pattern LOGIN = Pattern.compile("(?<=://)[^/@\\s:]+:[^/@\\s]+(?=@)");
+
+  private final Set<String> values =
+      new TreeSet<>(
+          Comparator.comparingInt(String::length)
+              .reversed()
+              .thenComparing(Comparator.naturalOrder()));
+
+  void learn(String secret) {
+    if (secret.length() >= SHORTEST && !secret.equals(Secrets.ELSEWHERE)) {
+      values.add(secret);
+    }
+  }
+
+  /** A CIB without its secrets, which are learned, and without the digests that include them. */
+  Element of(Element element) {
+    Element open = element.withChildren(element.children().stream().map(this::of).toList());
+    String name = element.attribute("name", "");
+    if (element.has("value") && (SecretNames.isSecret(name) || name.equals("#digests-all"))) {
+      learn(element.attribute("value", ""));
+      return open.with("value", SecretNames.HIDDEN);
+    }
+    return open.without("op-digest").without("op-restart-digest");
+  }
+
+  String of(String text) {
+    String open = text;
+    for (String value : values) {
+      open = open.replace(value, SecretNames.HIDDEN);
+    }
+    open = LOGIN.matcher(open).replaceAll(SecretNames.HIDDEN);
+    return SETTING
+        .matcher(open)
+        .replaceAll(pair -> Matcher.quoteReplacement(setting(pair.group(1), pair.group(2))));
+  }
+
+  private String setting(String name, String value) {
+    String quote = value.startsWith("\"") ? "\"" : "";
+    String bare = value.replace("\"", "");
+    if (SecretNames.isSecret(name)) {
+      return name + "=" + quote + SecretNames.HIDDEN + quote;
+    }
+    return name + "=" + quote + (quote.isEmpty() || !bare.contains("=") ? bare : of(bare)) + quote;
+  }
+}

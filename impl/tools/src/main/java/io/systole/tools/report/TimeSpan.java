@@ -1,0 +1,80 @@
+package io.systole.tools.report;
+
+import com.google.common.base.Ascii;
+import io.systole.cib.rules.Dates;
+import io.systole.cib.values.Values;
+import io.systole.tools.ToolException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
+import java.time.temporal.ChronoUnit;
+import java.util.Optional;
+import org.apache.commons.cli.CommandLine;
+import org.apache.commons.cli.Option;
+import org.apache.commons.cli.Options;
+
+/** The time that a report is about. */
+record TimeSpan(Instant from, Instant to) {
+  static Options options() {
+    return new Options()
+        .addOption(
+            Option.builder("f")
+                .longOpt("from")
+                .hasArg()
+                .argName("TIME")
+                .desc("A date and time, or how long ago, as in 30min (default: 1h).")
+                .get())
+        .addOption(
+            Option.builder("t")
+                .longOpt("to")
+                .hasArg()
+                .argName("TIME")
+                .desc("Likewise (default: now).")
+                .get());
+  }
+
+  static TimeSpan of(CommandLine line, ZonedDateTime now) throws ToolException {
+    TimeSpan span =
+        new TimeSpan(
+            time(line.getOptionValue("from", "1h"), now),
+            time(line.getOptionValue("to", "0s"), now));
+    if (span.from.isAfter(span.to)) {
+      throw ToolException.usage("--from is after --to", "Exchange them.");
+    }
+    return span;
+  }
+
+  /** A time without an offset is local, as people read it from their clock. */
+  static Instant time(String text, ZonedDateTime now) throws ToolException {
+    Optional<Duration> ago =
+        Values.strictDuration(text.replaceFirst("(?i) ago$", ""))
+            .filter(time -> !time.isNegative() && time.toDays() < 36_500);
+    if (ago.isPresent()) {
+      return now.toInstant().minus(ago.get());
+    }
+    String whole =
+        Ascii.toUpperCase(text.strip())
+            .replaceFirst("^(?=\\d:)", "0")
+            .replaceFirst("^(?=\\d\\d:)", now.toLocalDate() + " ")
+            .replaceFirst("([ T]\\d\\d:\\d\\d)(?![:\\d])", "$1:00");
+    Instant read =
+        Instant.ofEpochSecond(
+            Dates.parse(whole)
+                .orElseThrow(() ->
+                    ToolException.usage(
+                        "'" + text + "' is no time",
+                        "Write it as 30min, 14:05 or 2026-12-24 14:05:00.")));
+    return whole.matches(".*:.*[Z+-].*")
+        ? read
+        : read.atZone(ZoneOffset.UTC).withZoneSameLocal(now.getZone()).toInstant();
+  }
+
+  /** The options that name it, in whole seconds. */
+  String arguments() {
+    return "--from "
+        + from.truncatedTo(ChronoUnit.SECONDS)
+        + " --to "
+        + to.plusSeconds(1).truncatedTo(ChronoUnit.SECONDS);
+  }
+}

@@ -1,0 +1,72 @@
+package io.systole.tools.resource;
+
+import static com.google.common.base.Strings.lenientFormat;
+
+import com.google.common.collect.Multimaps;
+import io.systole.agents.AgentMetadata;
+import io.systole.cib.check.ConfigurationLinter;
+import io.systole.cib.resources.AttributeSets;
+import io.systole.cib.resources.References;
+import io.systole.cib.resources.SetKind;
+import io.systole.kernel.AgentName;
+import io.systole.tools.Context;
+import io.systole.tools.ToolException;
+import io.systole.xml.Element;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** What an administrator should know after a change: it was accepted, and may not work. */
+public final class ChangeWarnings {
+  private ChangeWarnings() {}
+
+  /** Prints what the change has made wrong. */
+  public static void print(Context context, Element before, Element after) {
+    Set<String> warnings = new LinkedHashSet<>(ofVerify(after));
+    ofVerify(before).forEach(warnings::remove);
+    AttributeSets sets = new AttributeSets(References.of(after));
+    Set<Element> unchanged = primitives(before).collect(Collectors.toSet());
+    Multimaps.index(
+            primitives(after).filter(one -> !unchanged.contains(one)).toList(),
+            AgentCatalog::nameOf)
+        .asMap()
+        .forEach((agent, users) -> warnings.addAll(ofAgent(context, sets, agent, users)));
+    warnings.forEach(context.terminal().err()::println);
+  }
+
+  static List<String> ofVerify(Element cib) {
+    return ConfigurationLinter.check(cib).stream()
+        .map(finding ->
+            "warning: " + finding.where() + ": " + finding.reason() + "; " + finding.remedy())
+        .toList();
+  }
+
+  private static Stream<Element> primitives(Element cib) {
+    return cib.at("configuration", "resources").stream()
+        .flatMap(Element::descendants)
+        .filter(one -> one.is("primitive") && one.has("type"));
+  }
+
+  private static List<String> ofAgent(
+      Context context, AttributeSets sets, AgentName agent, Collection<Element> users) {
+    AgentMetadata metadata;
+    try {
+      metadata = new AgentCatalog(context).describe(agent);
+    } catch (ToolException e) {
+      return List.of("warning: this node cannot use " + agent + ": " + e.getMessage());
+    }
+    return users.stream()
+        .flatMap(user ->
+            sets.possible(user, SetKind.PARAMETERS)
+                .flatMap(pair -> pair.attribute("name").stream())
+                .filter(name -> !new NewResource(user.id(), agent, metadata).knows(name))
+                .map(name ->
+                    lenientFormat(
+                        "warning: %s: %s has no parameter '%s'; see: systole agent show %s",
+                        user.id(), agent, name, agent)))
+        .toList();
+  }
+}

@@ -1,0 +1,107 @@
+package io.systole.tools.takeover;
+
+import io.systole.cib.values.Values;
+import io.systole.posix.PrivateFiles;
+import io.systole.tools.ExitCode;
+import io.systole.tools.ToolException;
+import io.systole.tools.simulate.CibSource;
+import io.systole.xml.Element;
+import io.systole.xml.Xml;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.EnumSet;
+import java.util.Optional;
+
+/**
+ * How far a change of the manager has come. It is stored before each step.
+ *
+ * @param id names the folder that keeps the old state on each node
+ * @param maintenance the administrator's own value of {@code maintenance-mode}
+ * @param cib with its status, from the manager that is replaced
+ */
+record Journal(Manager to, Journal.Step next, String id, boolean maintenance, Element cib) {
+  static final Path FOLDER = Path.of("/var/lib/systole-takeover");
+
+  private static final Path FILE = FOLDER.resolve("journal.xml");
+
+  /** In order. From the end of the first to the end of the last, nothing is recovered. */
+  enum Step {
+    FREEZE,
+    STOP,
+    PREPARE,
+    START,
+    LOAD,
+    COMPARE,
+    THAW,
+    DONE
+  }
+
+  static Optional<Journal> read() throws ToolException {
+    if (!Files.exists(FILE)) {
+      return Optional.empty();
+    }
+    Element stored = CibSource.file(FILE.toString());
+    try {
+      return Optional.of(
+          new Journal(
+              Manager.valueOf(stored.attribute("to", "")),
+              Journal.Step.valueOf(stored.attribute("next", "")),
+              stored.id(),
+              Values.isTrue(stored.attribute("maintenance", "")),
+              stored.child("cib").orElseThrow(IllegalArgumentException::new)));
+    } catch (IllegalArgumentException e) {
+      throw new ToolException(
+          ExitCode.DATA,
+          FILE + " is no journal of this version",
+          "Finish with the version that began.");
+    }
+  }
+
+  Journal advanced(Element saved) {
+    return new Journal(
+        to,
+        EnumSet.range(next, Journal.Step.DONE).stream().skip(1).findFirst().orElse(next),
+        id,
+        maintenance,
+        saved);
+  }
+
+  /** The way back from here. */
+  Journal reversed() {
+    Journal.Step first =
+        switch (next) {
+          case FREEZE -> Journal.Step.THAW;
+          case STOP, PREPARE, START, LOAD, COMPARE -> Journal.Step.STOP;
+          case THAW, DONE -> Journal.Step.FREEZE;
+        };
+    return new Journal(to.other(), first, id + "-back", maintenance, cib);
+  }
+
+  void store() throws ToolException {
+    try {
+      if (next == Journal.Step.DONE) {
+        Files.deleteIfExists(FILE);
+      } else {
+        PrivateFiles.folder(FOLDER);
+        PrivateFiles.replace(
+            FILE,
+            Xml.writeIndented(
+                Element.of(
+                        "takeover",
+                        "id",
+                        id,
+                        "to",
+                        to.name(),
+                        "next",
+                        next.name(),
+                        "maintenance",
+                        Boolean.toString(maintenance))
+                    .plus(cib)));
+      }
+    } catch (IOException e) {
+      throw new ToolException(
+          ExitCode.CANNOT_CREATE, "cannot write " + FILE + ": " + e, "Run this as root.");
+    }
+  }
+}

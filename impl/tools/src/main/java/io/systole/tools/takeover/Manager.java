@@ -1,0 +1,69 @@
+package io.systole.tools.takeover;
+
+import static com.google.common.base.Strings.lenientFormat;
+
+import com.google.common.base.Ascii;
+import io.systole.tools.shell.Shell;
+import java.nio.file.Path;
+
+/** A cluster manager, with the scripts that hand a node to it. Each script may be repeated. */
+enum Manager {
+  PACEMAKER("/var/lib/pacemaker/lrm/secrets"),
+  SYSTOLE("/var/lib/systole/secrets");
+
+  /** The alias goes first; after it the name means Pacemaker's own unit. */
+  static final String STOP_BOTH =
+      "systemctl stop systole; systemctl disable systole; systemctl disable" + " --now pacemaker";
+
+  private static final String PREPARE =
+      """
+      if [ ! -e "$kept/done" ]; then
+        mkdir -p -m 700 "$kept" /var/lib/systole
+        for state in /var/lib/pacemaker/cib /var/lib/systole/cib /var/lib/systole/cib-history \\
+            /var/lib/systole/executor "$new"; do
+          [ ! -e "$state" ] || mv "$state" "$kept/$(echo "${state#/var/lib/}" | tr / -)"
+        done
+        touch "$kept/done"
+      fi
+      install -d -m 750 -o hacluster -g haclient /var/lib/pacemaker/cib
+      [ ! -d "$old" ] || { mkdir -p "$new" && cp -a "$old/." "$new"; }
+      [ -e /etc/systole/systole.xml ] || printf %s "$configuration" >/etc/systole/systole.xml
+      # A manager removes only its own file, and with the other's a unit could not stop before it.
+      for file in /run/systemd/system/*.d/"50-$from.conf"; do
+        [ ! -e "$file" ] || mv "$file" "${file%/*}/50-$to.conf"
+      done
+      systemctl daemon-reload
+      /usr/lib/systole/libexec/shared-paths "$paths"
+      """;
+
+  private final String secrets;
+
+  Manager(String secrets) {
+    this.secrets = secrets;
+  }
+
+  Manager other() {
+    return this == SYSTOLE ? PACEMAKER : SYSTOLE;
+  }
+
+  String unit() {
+    return Ascii.toLowerCase(name());
+  }
+
+  /**
+   * Moves the state of both managers aside, so that this one begins without resources, and gives it
+   * the secrets and the commands.
+   */
+  String prepare(Path kept, String configuration) {
+    return lenientFormat(
+        "from=%s to=%s kept=%s old=%s new=%s paths=%s configuration=%s\n%s",
+        other().unit(),
+        unit(),
+        Shell.quoted(kept.toString()),
+        other().secrets,
+        secrets,
+        this == SYSTOLE ? "claim" : "release",
+        Shell.quoted(configuration),
+        PREPARE);
+  }
+}

@@ -1,0 +1,175 @@
+package io.systole.tools.takeover;
+
+import static com.google.common.base.Strings.lenientFormat;
+
+import com.google.common.base.Ascii;
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Maps;
+import io.systole.cib.options.ClusterOption;
+import io.systole.scheduler.state.Resource;
+import io.systole.tools.ExitCode;
+import io.systole.tools.Terminal;
+import io.systole.tools.ToolException;
+import io.systole.tools.cluster.Setup;
+import io.systole.tools.shell.NodeShell;
+import io.systole.tools.shell.Shell;
+import io.systole.tools.status.Services;
+import io.systole.xml.Element;
+import io.systole.xml.Xml;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+
+/**
+ * Carries out the steps of a {@link Journal}. Both directions are the same, since both managers
+ * have the same commands; the ones on the path are those of the manager that has the node.
+ */
+record Takeover(Terminal terminal, Shell here, ImmutableList<NodeShell> nodes, boolean force) {
+  static final String QUERY = "cibadmin --query";
+
+  private static final String WAIT = "crm_resource --wait --timeout=600s";
+
+  /** Pacemaker has no event for it, and waits 20 s for a coordinator that is not there. */
+  private static final String AWAIT_NODES =
+      """
+      for try in $(seq 600); do
+        joined=$(cibadmin -Q -o status | grep -c '<node_state .* join="member"' || true)
+        [ "$joined" != "$count" ] || exit 0
+        sleep 0.3
+      done
+      echo 'not all nodes have joined' >&2; exit 1
+      """;
+
+  /** Attributes that each manager sets for itself. */
+  private static final Pattern OWN =
+      Pattern.compile("shutdown|terminate|#feature-set|#health-systole.*");
+
+  void run(Journal begun) throws ToolException {
+    Journal journal = begun;
+    for (journal.store(); journal.next() != Journal.Step.DONE; journal.store()) {
+      terminal.line("step: " + Ascii.toLowerCase(journal.next().name()));
+      take(journal);
+      journal = journal.advanced(journal.next() == Journal.Step.FREEZE ? frozen() : journal.cib());
+    }
+  }
+
+  private void take(Journal journal) throws ToolException {
+    switch (journal.next()) {
+      case FREEZE -> maintain(true);
+      case STOP -> onAll(_ -> Manager.STOP_BOTH);
+      case PREPARE ->
+          onAll(node ->
+              journal
+                  .to()
+                  .prepare(
+                      Journal.FOLDER.resolve(journal.id()),
+                      Setup.systoleXml(clusterName(journal.cib()), node)));
+      case START -> {
+        onAll(_ -> "systemctl enable --now " + journal.to().unit());
+        String _ = here.must("count=" + nodes.size() + "\n" + AWAIT_NODES);
+      }
+      case LOAD -> load(journal);
+      case COMPARE -> compare(journal);
+      case THAW -> maintain(journal.maintenance());
+      case DONE -> throw new IllegalStateException("nothing follows the last step");
+    }
+  }
+
+  private void maintain(boolean on) throws ToolException {
+    String _ = here.must("crm_attribute --name maintenance-mode --update " + on + "; " + WAIT);
+  }
+
+  /** A manager stops what it still manages when it is stopped itself. */
+  private Element frozen() throws ToolException {
+    Element cib = here.document(QUERY);
+    for (Resource resource : Services.present(cib).resources()) {
+      if (resource.status().managed() && !resource.status().running().isEmpty()) {
+        throw new ToolException(
+            ExitCode.UNSAFE,
+            resource.id() + " is managed in spite of maintenance-mode",
+            "Remove the setting or rule that overrides it.");
+      }
+    }
+    return cib;
+  }
+
+  private void onAll(UnaryOperator<String> scriptOfNode) throws ToolException {
+    for (NodeShell node : nodes) {
+      String _ = node.must(NodeShell.toTheEnd(scriptOfNode.apply(node.node())));
+    }
+  }
+
+  private static String clusterName(Element cib) {
+    String name = Services.present(cib).options().text(ClusterOption.CLUSTER_NAME);
+    return name.isEmpty() ? "cluster" : name;
+  }
+
+  /** The configuration comes last, so that its first plan knows scores, counts and tickets. */
+  private void load(Journal journal) throws ToolException {
+    String _ = here.must("sh -e", Shell.bytes(statusScript(journal.cib())));
+    String version =
+        Services.present(here.document(QUERY)).options().text(ClusterOption.DC_VERSION);
+    Element cib = TakeoverChecks.withOptions(journal.cib(), pair -> translated(pair, version));
+    String _ =
+        here.must(
+            "cibadmin --replace --scope configuration --xml-pipe",
+            Shell.bytes(Xml.write(cib.child("configuration").orElseThrow())));
+  }
+
+  /** An option under the name that every version of both managers knows. */
+  private static Element translated(Element pair, String version) {
+    String name = pair.attribute("name", "");
+    if (name.equals(ClusterOption.DC_VERSION.word())) {
+      return pair.with("value", version);
+    }
+    return Arrays.stream(ClusterOption.values())
+        .filter(option -> option.word().equals(name))
+        .flatMap(option -> option.facts().olderNames().stream())
+        .findFirst()
+        .map(older -> pair.with("name", older))
+        .orElse(pair);
+  }
+
+  static String statusScript(Element cib) {
+    Element root =
+        Element.builder("cib")
+            .attributes(
+                Maps.filterKeys(
+                    cib.attributes(), name -> name.matches("validate-with|remote-.*-port")))
+            .build();
+    List<String> commands = new ArrayList<>();
+    commands.add("cibadmin --modify --xml-text " + Shell.quoted(Xml.write(root)));
+    cib.at("status", "tickets")
+        .ifPresent(tickets ->
+            commands.add(
+                "cibadmin --modify --allow-create --scope status --xml-text "
+                    + Shell.quoted(Xml.write(Element.of("status").plus(tickets)))));
+    for (Element state : cib.child("status").orElseThrow().children("node_state")) {
+      state.children("transient_attributes").stream()
+          .flatMap(Element::descendants)
+          .filter(pair -> pair.has("value") && !OWN.matcher(pair.attribute("name", "")).matches())
+          .forEach(pair ->
+              commands.add(
+                  lenientFormat(
+                      "attrd_updater --node=%s --name=%s --update=%s",
+                      Shell.quoted(state.attribute("uname", "")),
+                      Shell.quoted(pair.attribute("name", "")),
+                      Shell.quoted(pair.attribute("value", "")))));
+    }
+    return String.join("\n", commands) + "\n";
+  }
+
+  private void compare(Journal journal) throws ToolException {
+    String _ = here.must(WAIT);
+    List<String> differences = TakeoverChecks.differences(journal.cib(), here.document(QUERY));
+    differences.forEach(terminal::line);
+    if (!differences.isEmpty() && !force) {
+      throw new ToolException(
+          ExitCode.UNSAFE,
+          "the end of the maintenance would change something",
+          "Remove the cause, or accept it with --force.");
+    }
+  }
+}

@@ -1,0 +1,129 @@
+package io.systole.tools.takeover;
+
+import com.google.common.collect.Sets;
+import io.systole.cib.Finding;
+import io.systole.cib.options.ClusterOption;
+import io.systole.scheduler.Origin;
+import io.systole.scheduler.Plan;
+import io.systole.scheduler.simulate.PlanDifference;
+import io.systole.scheduler.state.ClusterState;
+import io.systole.scheduler.state.Node;
+import io.systole.scheduler.state.Resource;
+import io.systole.scheduler.state.Role;
+import io.systole.tools.status.Services;
+import io.systole.tools.verify.Verdict;
+import io.systole.xml.Element;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** What speaks against changing the manager of a cluster, as far as its CIB shows it. */
+final class TakeoverChecks {
+  private TakeoverChecks() {}
+
+  /** Before anything is changed. */
+  static List<String> obstacles(Element cib, Manager to) {
+    ClusterState cluster = Services.present(cib);
+    List<String> found = new ArrayList<>();
+    for (Node node : cluster.nodes()) {
+      if (!node.isMember()) {
+        found.add(node.name() + " is a remote or guest node, which cannot be handed over");
+      } else if (!node.online() || node.unclean() || node.pending()) {
+        found.add(node.name() + " is not online; start it or remove it");
+      }
+    }
+    if (cluster.options().is(ClusterOption.HAVE_WATCHDOG)) {
+      found.add("the cluster uses a watchdog, which nobody would feed meanwhile");
+    }
+    if (sets(cib)
+            .flatMap(set -> set.children("nvpair").stream())
+            .filter(TakeoverChecks::isMaintenance)
+            .count()
+        > 1) {
+      found.add("maintenance-mode is set in several places; leave one");
+    }
+    cluster.resources().stream()
+        .filter(Resource::isPrimitive)
+        .forEach(
+            resource -> obstacle(resource).ifPresent(why -> found.add(resource.id() + " " + why)));
+    if (to == Manager.SYSTOLE) {
+      Verdict.of("", cib, false).findings().stream()
+          .filter(Finding::isError)
+          .forEach(finding -> found.add(finding.toString()));
+    }
+    return found;
+  }
+
+  /** What the scheduler would do without maintenance. Fence devices are always started anew. */
+  static List<String> plan(Element cib) {
+    Element thawed =
+        withOptions(cib, pair -> isMaintenance(pair) ? pair.with("value", "false") : pair);
+    return PlanDifference.lines(
+            Plan.of(thawed, Instant.now().getEpochSecond(), Origin.LIVE),
+            resource -> !resource.isFenceDevice())
+        .stream()
+        .filter(line -> !line.contains("blocked") && !line.startsWith("Fence (on)"))
+        .map(line -> "the scheduler would: " + line)
+        .toList();
+  }
+
+  /** What the new manager has found to be different, or would change. */
+  static List<String> differences(Element before, Element after) {
+    List<String> found = new ArrayList<>(plan(after));
+    Sets.difference(places(before), places(after))
+        .forEach(place -> found.add("no longer found: " + place));
+    Sets.difference(places(after), places(before))
+        .forEach(place -> found.add("newly found: " + place));
+    return found;
+  }
+
+  /** The CIB with each cluster option changed. */
+  static Element withOptions(Element element, UnaryOperator<Element> change) {
+    return switch (element.name()) {
+      case "cib", "configuration", "crm_config", "cluster_property_set" ->
+          element.withChildren(
+              element.children().stream().map(child -> withOptions(child, change)).toList());
+      case "nvpair" -> change.apply(element);
+      default -> element;
+    };
+  }
+
+  private static Optional<String> obstacle(Resource resource) {
+    if (!resource.standard().matches("ocf|stonith|systemd|lsb|service")) {
+      return Optional.of("has the class " + resource.standard() + ", which Systole cannot run");
+    }
+    if (resource.orphan() && !resource.status().running().isEmpty()) {
+      return Optional.of("runs and is not configured; stop it first");
+    }
+    return resource.xml().attribute("type", "").equals("controld")
+        ? Optional.of("is DLM, which needs Pacemaker's fencer")
+        : Optional.empty();
+  }
+
+  private static Set<String> places(Element cib) {
+    return Services.present(cib).resources().stream()
+        .filter(resource -> resource.isPrimitive() && !resource.isFenceDevice())
+        .flatMap(resource ->
+            resource.status().running().stream()
+                .map(node ->
+                    resource.configId()
+                        + (resource.status().role() == Role.PROMOTED ? " promoted on " : " on ")
+                        + node.name()))
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  private static Stream<Element> sets(Element cib) {
+    return cib.at("configuration", "crm_config").stream()
+        .flatMap(options -> options.children().stream());
+  }
+
+  private static boolean isMaintenance(Element pair) {
+    return pair.attribute("name", "").equals(ClusterOption.MAINTENANCE_MODE.word());
+  }
+}

@@ -1,0 +1,158 @@
+package io.systole.tools.takeover;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
+import io.systole.cib.options.ClusterOption;
+import io.systole.daemons.runtime.Builds;
+import io.systole.scheduler.state.Node;
+import io.systole.tools.Command;
+import io.systole.tools.Context;
+import io.systole.tools.ExitCode;
+import io.systole.tools.LongOptions;
+import io.systole.tools.ToolException;
+import io.systole.tools.shell.NodeShell;
+import io.systole.tools.shell.Shell;
+import io.systole.tools.status.Services;
+import io.systole.xml.Element;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.apache.commons.cli.CommandLine;
+import org.apache.commons.cli.Options;
+
+/** {@code systole takeover}. */
+public final class TakeoverCommand implements Command {
+  @Override
+  public Command.Usage usage() {
+    return new Command.Usage(
+        "takeover",
+        "",
+        "Replace Pacemaker on a running cluster, or go back",
+        "Corosync and all resources keep running. Nothing is recovered for"
+            + " about a minute. Run it as root on one node, with ssh to the others."
+            + " If it is interrupted, run it there again, in either direction.",
+        ImmutableList.of(
+            new Command.Example("systole takeover --check", "lists what speaks against it"),
+            new Command.Example("systole takeover --go", "hands the cluster to Systole")),
+        new Options()
+            .addOption(LongOptions.flag("check", "Look and change nothing."))
+            .addOption(LongOptions.flag("go", "Hand the cluster to Systole."))
+            .addOption(LongOptions.flag("back", "Hand the cluster to Pacemaker."))
+            .addOption(
+                LongOptions.flag("force", "Go on although the scheduler would change something.")));
+  }
+
+  @Override
+  public ExitCode run(Context context, CommandLine line) throws ToolException {
+    context.noArguments(line);
+    if (Stream.of("check", "go", "back").filter(line::hasOption).count() != 1) {
+      throw ToolException.usage("one of --check, --go and --back is needed", "Begin with --check.");
+    }
+    Manager to = line.hasOption("back") ? Manager.PACEMAKER : Manager.SYSTOLE;
+    Shell here = NodeShell.local(NodeShell.LONG);
+    Optional<Journal> begun = Journal.read();
+    if (begun.isPresent() && line.hasOption("check")) {
+      throw new ToolException(
+          ExitCode.UNSAFE, "a takeover is not finished", "Finish it with --go or --back.");
+    }
+    if (begun.isPresent()
+        || here.ask("systemctl is-active systole").isPresent() != (to == Manager.SYSTOLE)) {
+      Element cib = begun.isPresent() ? begun.get().cib() : here.document(Takeover.QUERY);
+      Takeover takeover =
+          new Takeover(context.terminal(), here, nodes(here, cib), line.hasOption("force"));
+      Journal journal = begun.isPresent() ? begun.get() : checked(takeover, cib, to);
+      if (line.hasOption("check")) {
+        context.terminal().line("Systole can take this cluster over: systole takeover --go");
+        return ExitCode.OK;
+      }
+      finish(takeover, journal.to() == to ? journal : journal.reversed());
+    }
+    String _ = here.must("systemctl is-active " + to.unit());
+    context.terminal().line("the cluster is managed by " + to.unit());
+    return ExitCode.OK;
+  }
+
+  private static void finish(Takeover takeover, Journal journal) throws ToolException {
+    try {
+      takeover.run(journal);
+    } catch (ToolException e) {
+      takeover
+          .terminal()
+          .err()
+          .println(
+              "Resources run, but nothing is recovered until you repeat the command"
+                  + " with --go or --back.");
+      throw e;
+    }
+  }
+
+  private static ImmutableList<NodeShell> nodes(Shell here, Element cib) throws ToolException {
+    String self = here.must("uname -n").strip();
+    ImmutableList.Builder<NodeShell> nodes = ImmutableList.builder();
+    for (Node node : Services.present(cib).nodes()) {
+      if (node.isMember()) {
+        nodes.add(NodeShell.of(node.name(), self, NodeShell.LONG));
+      }
+    }
+    return nodes.build();
+  }
+
+  private static Journal checked(Takeover takeover, Element cib, Manager to) throws ToolException {
+    List<String> obstacles = TakeoverChecks.obstacles(cib, to);
+    obstacles.addAll(takeover.force() ? List.of() : TakeoverChecks.plan(cib));
+    for (NodeShell node : takeover.nodes()) {
+      obstacle(node, to).ifPresent(why -> obstacles.add(node + ": " + why));
+    }
+    if (to == Manager.PACEMAKER) {
+      // Pacemaker's own schemas are set aside now, so its list of them has to do.
+      String schema = cib.attribute("validate-with", "");
+      if (takeover
+          .here()
+          .ask("test -e " + Shell.quoted("/usr/share/pacemaker/" + schema + ".rng.pacemaker"))
+          .isEmpty()) {
+        obstacles.add(
+            "the installed Pacemaker does not know the schema "
+                + schema
+                + "; set validate-with to an older one");
+      }
+    }
+    obstacles.forEach(obstacle -> takeover.terminal().line("problem: " + obstacle));
+    if (!obstacles.isEmpty()) {
+      throw new ToolException(
+          ExitCode.UNSAFE, "the cluster cannot be handed over now", "Nothing was changed.");
+    }
+    return new Journal(
+        to,
+        Journal.Step.FREEZE,
+        Instant.now().toString(),
+        Services.present(cib).options().is(ClusterOption.MAINTENANCE_MODE),
+        cib);
+  }
+
+  private static Optional<String> obstacle(NodeShell node, Manager to) throws ToolException {
+    ImmutableMap<String, String> conditions =
+        ImmutableMap.of(
+            "true",
+            "root cannot log in by ssh without a password",
+            "grep -qxF " + Shell.quoted(Builds.running()) + " /usr/lib/systole/build-id",
+            "this version of Systole is not installed",
+            "test -e /usr/sbin/pacemakerd" + (to == Manager.PACEMAKER ? ".pacemaker" : ""),
+            "Pacemaker is not installed",
+            "systemctl is-active " + to.other().unit(),
+            "systemd does not run " + to.other().unit(),
+            "corosync-cmapctl nodelist | grep -F " + Shell.quoted(".name (str) = " + node),
+            "corosync.conf has no name for it",
+            "! grep -qs 'state *=' /etc/systole/systole.xml",
+            "systole.xml names another state folder",
+            "test ! -e " + Journal.FOLDER + "/journal.xml",
+            "a takeover has begun there");
+    for (Map.Entry<String, String> condition : conditions.entrySet()) {
+      if (node.ask(condition.getKey()).isEmpty()) {
+        return Optional.of(condition.getValue());
+      }
+    }
+    return Optional.empty();
+  }
+}

@@ -1,0 +1,63 @@
+package io.systole.tools.cluster;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.systole.cluster.corosync.CorosyncConf;
+import io.systole.kernel.NodeName;
+import io.systole.tools.ExitCode;
+import io.systole.tools.Invocation;
+import io.systole.tools.ToolException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class SetupTest {
+
+  private static Setup setup(String nodes) throws ToolException {
+    return new Setup("shop", new NodeName("a"), Setup.places(nodes), 1000);
+  }
+
+  @Test
+  void theExampleOfAPackageIsToldFromAClustersFile() throws Exception {
+    String example =
+        """
+        totem {
+        \tversion: 2
+        \tcluster_name: debian
+        }
+        nodelist {
+        \tnode {
+        \t\tname: node1
+        \t\tnodeid: 1
+        \t\tring0_addr: 127.0.0.1
+        \t}
+        }
+        """;
+    assertTrue(Setup.isExample(example.getBytes(StandardCharsets.UTF_8)));
+    assertFalse(
+        Setup.isExample(setup("a=10.0.0.1").corosyncConf().getBytes(StandardCharsets.UTF_8)));
+  }
+
+  @Test
+  void whatSetupWritesIsWithoutFault(@TempDir Path folder) throws Exception {
+    String conf = setup("a=10.0.0.1+10.1.0.1,b=10.0.0.2+10.1.0.2").corosyncConf();
+    Path file = Files.writeString(folder.resolve("corosync.conf"), conf);
+    Invocation.Answer answer =
+        Invocation.answer("cluster", "check", "--conf", file.toString(), "--config", "none.xml");
+    assertEquals(ExitCode.OK, answer.code(), answer::text);
+    assertTrue(answer.text().contains("noticed after 1.0 s"), answer::text);
+    assertEquals(2, CorosyncConf.parse(conf).nodes().get(1).addresses().size());
+  }
+
+  @Test
+  void whatIsNoNodeIsRefused() {
+    assertThrows(ToolException.class, () -> Setup.places("a"));
+    assertThrows(ToolException.class, () -> Setup.places("a=1,a=2"));
+    assertThrows(ToolException.class, () -> Setup.places("a=1+2,b=3"));
+  }
+}
