@@ -68,7 +68,7 @@ class Cluster:
         self.each("printf %0256d 1 >key; systole cluster setup --name shop --token 5000 --force"
                   f" --key key --nodes {places}; systemctl restart corosync;"
                   f"systemctl enable --now {unit}")
-        self.until("crm_mon -1 | grep 'Online: . node1 node2 node3'")
+        self.until("cibadmin -Q | grep -c '<node_state .* join=.member' | grep -x 3")
         self.run("crm_attribute -t rsc_defaults -n resource-stickiness -v 100")
         for name, _, switch in TABLE:
             self.create(primitive(f"power-{name}", "stonith:fence_ipmilan", pcmk_host_list=name,
