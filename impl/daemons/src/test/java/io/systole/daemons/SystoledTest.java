@@ -26,7 +26,7 @@ class SystoledTest {
     "--nonsense, there is no option --nonsense",
     "cib controller, 'one role is expected, here are cib, controller'",
     "cib --config, --config needs a value",
-    "dancer, 'there is no role ''dancer''; there are supervisor, compact, messaging'",
+    "dancer, 'there is no role ''dancer''; there are node, supervisor, compact'",
     "'', a role is missing"
   })
   void aWrongCommandLineIsExplained(String arguments, String words) {

@@ -111,12 +111,13 @@ final class Resolver {
     }
   }
 
-  /** The start of a container that has no place only blocks. Nothing makes it needed. */
+  /** The start of a configured container that has no place only blocks. Nothing makes it needed. */
   private boolean isMootStart(Action action) {
     Resource resource = action.resource();
     return resource != null
         && action.is("start")
         && !resource.contents().isEmpty()
+        && !resource.orphan()
         && madeUp.contains(action);
   }
 }
