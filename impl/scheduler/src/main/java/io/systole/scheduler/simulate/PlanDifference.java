@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /** Tells what a plan would do, and how that differs from another one. */
@@ -23,7 +23,8 @@ public final class PlanDifference {
     return Changes.of(plan).stream()
         .filter(change ->
             !(change instanceof Change.OfResource one)
-                || meant.test(Objects.requireNonNull(plan.cluster().resource(one.resource()))))
+                || Optional.ofNullable(plan.cluster().resource(one.resource())).stream()
+                    .allMatch(meant))
         .map(change -> change.text(new Change.Widths(0, 0)).replaceAll(" +", " "))
         .toList();
   }

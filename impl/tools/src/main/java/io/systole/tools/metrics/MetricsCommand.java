@@ -18,6 +18,7 @@ import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Options;
 
 /** {@code systole metrics}: prints or serves them. No daemon shares a process with the port. */
+@SuppressForbidden("java.base has no HTTP server; jdk.httpserver exports this one")
 public final class MetricsCommand implements Command {
   private static final int PORT = 9664;
   private static final int MAX_CONNECTIONS = 32;

@@ -11,6 +11,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /** Applies what {@link DocumentDiff} or Pacemaker's {@code crm_diff} has made to a document. */
 final class DocumentPatch {
@@ -29,8 +30,14 @@ final class DocumentPatch {
           "Make it with crm_diff --original --new.");
     }
     Element version = DocumentDiff.version("source", document);
-    if (!diff.at("version", "source").orElse(version).equals(version)) {
-      throw failed("The patchset is for another version of the CIB.");
+    Element source = diff.at("version", "source").orElse(version);
+    if (!source.equals(version)) {
+      throw failed(
+          "The patchset is for a CIB of version "
+              + dotted(source)
+              + ", and this has "
+              + dotted(version)
+              + ".");
     }
     DocumentPatch patch = new DocumentPatch();
     for (Element change : diff.children("change")) {
@@ -63,6 +70,12 @@ final class DocumentPatch {
               : "";
     }
     return diff.withChildren(plain);
+  }
+
+  private static String dotted(Element version) {
+    return DocumentDiff.VERSION.stream()
+        .map(part -> version.attribute(part, "0"))
+        .collect(Collectors.joining("."));
   }
 
   private static boolean isOfComment(Element change) {
