@@ -145,8 +145,8 @@ class Node:
                 case _:
                     return f"Invalid chassis power command: {command}"
 
-    def run(self, command: str) -> str:
-        return call(NODE_TOOL, "exec", str(self.tree), "bash", "-ec", command)
+    def run(self, command: str, seconds: float = COMMAND_SECONDS) -> str:
+        return call(NODE_TOOL, "exec", str(self.tree), "bash", "-ec", command, seconds=seconds)
 
     def await_boot(self) -> None:
         end = time.monotonic() + BOOT_SECONDS

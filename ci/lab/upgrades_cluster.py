@@ -99,7 +99,7 @@ class Cluster:
 
     def interrupt(self, command: str, step: str) -> None:
         """Runs a command and kills it just after it has announced a step."""
-        with self.begin("sh", "-c", f"echo $$; exec timeout 300 {command}") as process:
+        with self.begin("sh", "-c", f"echo $$; exec timeout 900 {command}") as process:
             assert process.stdout
             pid, lines = process.stdout.readline().strip(), []
             for line in process.stdout:

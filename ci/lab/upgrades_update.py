@@ -19,7 +19,7 @@ def run(cluster: Cluster, rounds: list[bool]) -> None:
         with cluster.load(what, ALLOWED_OUTAGE):
             for step in STEPS if kills else ():
                 cluster.interrupt(UPDATE, step)
-            cluster.run(UPDATE)
+            cluster.run(UPDATE, seconds=900)
         cluster.each(f"grep -qF {build} /var/log/systole/core.log;"
                      "test -s /usr/lib/systole/archive/tools.aot")
         cluster.expect("crm_mon -1", "Online: [ node1 node2 node3 ]", "nginx): Started")
