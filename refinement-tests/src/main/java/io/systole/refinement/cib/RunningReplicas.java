@@ -66,7 +66,7 @@ public final class RunningReplicas implements Binding<CibState, CibEvent, CibEff
     return switch (kind) {
       case CONFIGURATION -> "conf";
       case STATUS -> "stat";
-      case NOTHING -> change.isAboutStatus() ? "none" : "same";
+      case NOTHING -> change.mayConfigure() ? "same" : "none";
     };
   }
 
