@@ -68,29 +68,32 @@ public final class Library {
    */
   public MethodHandle function(
       String symbol, FunctionDescriptor descriptor, Linker.Option... options) {
-    MemorySegment address =
-        symbols
+    return LINKER.downcallHandle(address(symbol), descriptor, options);
+}
+
+/** Where a function is. Fails as {@link #function} does. */
+public MemorySegment address(String symbol) {
+return symbols
             .find(symbol)
             .orElseThrow(() ->
                 new MissingLibraryException(
                     "the library " + name + " has no " + symbol + "; " + remedy, null));
-    return LINKER.downcallHandle(address, descriptor, options);
+    
   }
 
   /**
-   * A C function pointer on a method of an object. An exception that leaves the method ends the
+   * A C function pointer on a static method, for the life of the process. An exception that leaves the method ends the
    * process, so it must not.
    */
   public static MemorySegment callback(
       MethodHandles.Lookup lookup,
-      Object target,
+      
       String method,
-      FunctionDescriptor descriptor,
-      Arena arena) {
+      FunctionDescriptor descriptor) {
     MethodType type = descriptor.toMethodType();
     try {
-      MethodHandle handle = lookup.bind(target, method, type);
-      return LINKER.upcallStub(handle, descriptor, arena);
+      MethodHandle handle = lookup.findStatic(lookup.lookupClass(), method, type);
+      return LINKER.upcallStub(handle, descriptor, Arena.global());
     } catch (NoSuchMethodException | IllegalAccessException e) {
       throw new IllegalStateException("no method " + method + " of type " + type, e);
     }

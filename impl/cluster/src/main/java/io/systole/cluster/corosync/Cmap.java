@@ -27,25 +27,13 @@ final class Cmap {
   private static final Pattern NODE_ID = Pattern.compile("nodelist\\.node\\.\\d+\\.nodeid");
 
   private static final Library LIBRARY = Library.open("libcmap.so.4", Handles.install("libcmap4"));
-  private static final MethodHandle INITIALIZE =
-      LIBRARY.function("cmap_initialize", FunctionDescriptor.of(JAVA_INT, ADDRESS));
-  private static final MethodHandle FINALIZE = LIBRARY.function("cmap_finalize", Handles.ON_HANDLE);
-  private static final MethodHandle GET_NUMBER =
-      LIBRARY.function(
-          "cmap_get_uint32", FunctionDescriptor.of(JAVA_INT, JAVA_LONG, ADDRESS, ADDRESS));
-  private static final MethodHandle GET =
-      LIBRARY.function(
-          "cmap_get",
-          FunctionDescriptor.of(JAVA_INT, JAVA_LONG, ADDRESS, ADDRESS, ADDRESS, ADDRESS));
-  private static final MethodHandle ITERATE =
-      LIBRARY.function(
-          "cmap_iter_init", FunctionDescriptor.of(JAVA_INT, JAVA_LONG, ADDRESS, ADDRESS));
-  private static final MethodHandle NEXT =
-      LIBRARY.function(
-          "cmap_iter_next",
-          FunctionDescriptor.of(JAVA_INT, JAVA_LONG, JAVA_LONG, ADDRESS, ADDRESS, ADDRESS));
-  private static final MethodHandle END_ITERATION =
-      LIBRARY.function("cmap_iter_finalize", FunctionDescriptor.of(JAVA_INT, JAVA_LONG, JAVA_LONG));
+  private static final WordFunction INITIALIZE = new WordFunction(LIBRARY, "cmap_initialize");
+  private static final WordFunction FINALIZE = new WordFunction(LIBRARY, "cmap_finalize");
+  private static final WordFunction GET_NUMBER = new WordFunction(LIBRARY, "cmap_get_uint32");
+  private static final WordFunction GET = new WordFunction(LIBRARY, "cmap_get");
+  private static final WordFunction ITERATE = new WordFunction(LIBRARY, "cmap_iter_init");
+  private static final WordFunction NEXT = new WordFunction(LIBRARY, "cmap_iter_next");
+  private static final WordFunction END_ITERATION = new WordFunction(LIBRARY, "cmap_iter_finalize");
 
   private final Arena arena;
   private final long handle;
@@ -53,13 +41,7 @@ final class Cmap {
   private Cmap(Arena arena) throws CorosyncException {
     this.arena = arena;
     MemorySegment pointer = arena.allocate(JAVA_LONG);
-    try {
-      CorosyncException.check("cmap_initialize", (int) INITIALIZE.invokeExact(pointer));
-    } catch (CorosyncException e) {
-      throw e;
-    } catch (Throwable e) {
-      throw Library.broken("cmap_initialize", e);
-    }
+    INITIALIZE.check(pointer.address());
     this.handle = pointer.get(JAVA_LONG, 0);
   }
 
@@ -70,24 +52,18 @@ final class Cmap {
       try {
         return map.readNodes();
       } finally {
-        int _ = (int) FINALIZE.invokeExact(map.handle);
-      }
-    } catch (CorosyncException e) {
-      throw e;
-    } catch (Throwable e) {
-      throw Library.broken("cmap_get", e);
+        int _ = FINALIZE.call(map.handle); }
     }
   }
 
-  private ImmutableSortedMap<Integer, NodeName> readNodes() throws Throwable {
+  private ImmutableSortedMap<Integer, NodeName> readNodes() throws CorosyncException {
     TreeMap<Integer, NodeName> nodes = new TreeMap<>();
     MemorySegment pointer = arena.allocate(JAVA_LONG);
-    CorosyncException.check(
-        "cmap_iter_init", (int) ITERATE.invokeExact(handle, arena.allocateFrom(NODES), pointer));
+    ITERATE.check(handle, text(NODES), pointer.address());
     long iterator = pointer.get(JAVA_LONG, 0);
     MemorySegment key = arena.allocate(KEY_BYTES);
     while (CsError.of(
-            (int) NEXT.invokeExact(handle, iterator, key, MemorySegment.NULL, MemorySegment.NULL))
+            NEXT.call(handle, iterator, key.address()))
         == CsError.OK) {
       String name = key.getString(0);
       if (NODE_ID.matcher(name).matches()) {
@@ -95,25 +71,22 @@ final class Cmap {
         nodes.put(id, name(name.substring(0, name.lastIndexOf('.') + 1), id));
       }
     }
-    int _ = (int) END_ITERATION.invokeExact(handle, iterator);
+    int _ = END_ITERATION.call(handle, iterator);
     return ImmutableSortedMap.copyOfSorted(nodes);
   }
 
-  private int number(String key) throws Throwable {
+  private int number(String key) throws CorosyncException {
     MemorySegment value = arena.allocate(JAVA_INT);
-    CorosyncException.check(
-        "cmap_get_uint32", (int) GET_NUMBER.invokeExact(handle, arena.allocateFrom(key), value));
+    GET_NUMBER.check(handle, text(key), value.address());
     return value.get(JAVA_INT, 0);
   }
 
-  private NodeName name(String prefix, int id) throws Throwable {
+  private NodeName name(String prefix, int id) throws CorosyncException {
     MemorySegment value = arena.allocate(VALUE_BYTES);
     MemorySegment length = arena.allocate(JAVA_LONG);
     length.set(JAVA_LONG, 0, VALUE_BYTES);
     int code =
-        (int)
-            GET.invokeExact(
-                handle, arena.allocateFrom(prefix + "name"), value, length, MemorySegment.NULL);
+        GET.call(handle, text(prefix + "name"), value.address(), length.address());
     if (CsError.of(code) == CsError.NOT_EXIST) {
       throw new CorosyncException(
           "node "
@@ -127,4 +100,6 @@ final class Cmap {
       throw new CorosyncException("the name of node " + id + " can't be used: " + e.getMessage());
     }
   }
+
+private long text(String text) { return arena.allocateFrom(text).address(); }
 }

@@ -52,27 +52,21 @@ final class Cpg implements AutoCloseable {
       FunctionDescriptor.ofVoid(JAVA_LONG, Handles.RING_ID, JAVA_INT, ADDRESS);
 
   private static final Library LIBRARY = Library.open("libcpg.so.4", Handles.install("libcpg4"));
-  private static final MethodHandle INITIALIZE =
-      LIBRARY.function(
-          "cpg_model_initialize",
-          FunctionDescriptor.of(JAVA_INT, ADDRESS, JAVA_INT, ADDRESS, ADDRESS));
-  private static final MethodHandle FINALIZE = LIBRARY.function("cpg_finalize", Handles.ON_HANDLE);
-  private static final MethodHandle FD_GET =
-      LIBRARY.function("cpg_fd_get", Handles.ON_HANDLE_POINTER);
-  private static final MethodHandle LOCAL_GET =
-      LIBRARY.function("cpg_local_get", Handles.ON_HANDLE_POINTER);
-  private static final MethodHandle JOIN = LIBRARY.function("cpg_join", Handles.ON_HANDLE_POINTER);
-  private static final MethodHandle LEAVE =
-      LIBRARY.function("cpg_leave", Handles.ON_HANDLE_POINTER);
-  private static final MethodHandle DISPATCH =
-      LIBRARY.function("cpg_dispatch", Handles.ON_HANDLE_INT);
-  private static final MethodHandle MULTICAST =
-      LIBRARY.function(
-          "cpg_mcast_joined",
-          FunctionDescriptor.of(JAVA_INT, JAVA_LONG, JAVA_INT, ADDRESS, JAVA_INT));
+  private static final WordFunction INITIALIZE = new WordFunction(LIBRARY, "cpg_model_initialize");
+  private static final WordFunction FINALIZE = new WordFunction(LIBRARY, "cpg_finalize");
+  private static final WordFunction FD_GET = new WordFunction(LIBRARY, "cpg_fd_get");
+  private static final WordFunction LOCAL_GET = new WordFunction(LIBRARY, "cpg_local_get");
+  private static final WordFunction JOIN = new WordFunction(LIBRARY, "cpg_join");
+  private static final WordFunction LEAVE = new WordFunction(LIBRARY, "cpg_leave");
+  private static final WordFunction DISPATCH = new WordFunction(LIBRARY, "cpg_dispatch");
+  private static final WordFunction MULTICAST = new WordFunction(LIBRARY, "cpg_mcast_joined");
 
-  private final Arena arena = Arena.ofConfined();
-  private final List<News> news = new ArrayList<>();
+  /** Callbacks run on the thread that dispatches, so one set of them serves all connections. */
+private static final ThreadLocal<List<News>> NEWS = ThreadLocal.withInitial(ArrayList::new);
+
+private static final MemorySegment CALLBACKS = callbacks();
+
+private final Arena arena = Arena.ofConfined();
   private final MemorySegment name;
   private final long handle;
   private final int fd;
@@ -108,29 +102,25 @@ final class Cpg implements AutoCloseable {
     record Ring(int creator, long sequence, ImmutableList<Integer> nodes) implements News {}
   }
 
-  private Cpg(String group) throws CorosyncException {
-    MemorySegment model = arena.allocate(MODEL);
-    MethodHandles.Lookup lookup = MethodHandles.lookup();
-    model.set(JAVA_INT, 0, MODEL_V1);
-    model.set(ADDRESS, 8, Library.callback(lookup, this, "onDeliver", ON_DELIVER, arena));
-    model.set(ADDRESS, 16, Library.callback(lookup, this, "onMembers", ON_MEMBERS, arena));
-    model.set(ADDRESS, 24, Library.callback(lookup, this, "onRing", ON_RING, arena));
-    model.set(JAVA_INT, 32, DELIVER_INITIAL_TOTEM_CONF);
-    MemorySegment pointer = arena.allocate(JAVA_LONG);
-    try {
-      CorosyncException.check(
-          "cpg_model_initialize",
-          (int) INITIALIZE.invokeExact(pointer, MODEL_V1, model, MemorySegment.NULL));
-      handle = pointer.get(JAVA_LONG, 0);
-      MemorySegment number = arena.allocate(JAVA_INT);
-      CorosyncException.check("cpg_fd_get", (int) FD_GET.invokeExact(handle, number));
-      fd = number.get(JAVA_INT, 0);
-    } catch (CorosyncException e) {
-      arena.close();
-      throw e;
-    } catch (Throwable e) {
-      throw Library.broken("cpg_model_initialize", e);
-    }
+  private static MemorySegment callbacks() {
+MemorySegment model = Arena.global().allocate(MODEL);
+MethodHandles.Lookup lookup = MethodHandles.lookup();
+model.set(JAVA_INT, 0, MODEL_V1);
+model.set(ADDRESS, 8, Library.callback(lookup, "onDeliver", ON_DELIVER));
+model.set(ADDRESS, 16, Library.callback(lookup, "onMembers", ON_MEMBERS));
+model.set(ADDRESS, 24, Library.callback(lookup, "onRing", ON_RING));
+model.set(JAVA_INT, 32, DELIVER_INITIAL_TOTEM_CONF);
+return model;
+}
+
+private Cpg(String group) throws CorosyncException {
+MemorySegment result = arena.allocate(JAVA_LONG);
+try {
+INITIALIZE.check(result.address(), MODEL_V1, CALLBACKS.address());
+handle = result.get(JAVA_LONG, 0);
+FD_GET.check(handle, result.address());
+fd = result.get(JAVA_INT, 0);
+} catch (CorosyncException e) { arena.close(); throw e; }
     byte[] bytes = group.getBytes(StandardCharsets.UTF_8);
     if (bytes.length > MAX_NAME) {
       throw new IllegalArgumentException(
@@ -159,26 +149,10 @@ final class Cpg implements AutoCloseable {
   }
 
   /** This node's id. */
-  int localNode() throws CorosyncException {
-    try {
-      MemorySegment number = arena.allocate(JAVA_INT);
-      CorosyncException.check("cpg_local_get", (int) LOCAL_GET.invokeExact(handle, number));
-      return number.get(JAVA_INT, 0);
-    } catch (CorosyncException e) {
-      throw e;
-    } catch (Throwable e) {
-      throw Library.broken("cpg_local_get", e);
-    }
+  int localNode() throws CorosyncException { MemorySegment number = arena.allocate(JAVA_INT); LOCAL_GET.check(handle, number.address()); return number.get(JAVA_INT, 0);
   }
 
-  void join() throws CorosyncException {
-    try {
-      CorosyncException.check("cpg_join", (int) JOIN.invokeExact(handle, name));
-    } catch (CorosyncException e) {
-      throw e;
-    } catch (Throwable e) {
-      throw Library.broken("cpg_join", e);
-    }
+  void join() throws CorosyncException { JOIN.check(handle, name.address());
   }
 
   /** Sends to the group in the agreed order, and tells whether Corosync has taken it. */
@@ -187,56 +161,30 @@ final class Cpg implements AutoCloseable {
       MemorySegment vector = message.allocate(IOVEC);
       vector.set(ADDRESS, 0, message.allocateFrom(JAVA_BYTE, frame));
       vector.set(JAVA_LONG, ADDRESS.byteSize(), frame.length);
-      int code = (int) MULTICAST.invokeExact(handle, TYPE_AGREED, vector, 1);
-      if (CsError.of(code) == CsError.TRY_AGAIN) {
-        return false;
-      }
-      CorosyncException.check("cpg_mcast_joined", code);
-      return true;
-    } catch (CorosyncException e) {
-      throw e;
-    } catch (Throwable e) {
-      throw Library.broken("cpg_mcast_joined", e);
+      return MULTICAST.attempt(handle, TYPE_AGREED, vector.address(), 1);
     }
   }
 
   /** All that has come since the last call. */
   ImmutableList<News> dispatch() throws CorosyncException {
-    try {
-      int code = (int) DISPATCH.invokeExact(handle, Handles.DISPATCH_ALL);
-      ImmutableList<News> heard = ImmutableList.copyOf(news);
-      news.clear();
-      if (CsError.of(code) != CsError.TRY_AGAIN) {
-        CorosyncException.check("cpg_dispatch", code);
-      }
-      return heard;
-    } catch (CorosyncException e) {
-      throw e;
-    } catch (Throwable e) {
-      throw Library.broken("cpg_dispatch", e);
-    }
+try { boolean _ = DISPATCH.attempt(handle, Handles.DISPATCH_ALL);
+return ImmutableList.copyOf(NEWS.get()); } finally { NEWS.get().clear(); }
   }
 
   /** Leaves the group and disconnects. */
   @Override
   public void close() {
-    try {
-      int _ = (int) LEAVE.invokeExact(handle, name);
-      int _ = (int) FINALIZE.invokeExact(handle);
-    } catch (Throwable e) {
-      throw Library.broken("cpg_finalize", e);
-    }
-    arena.close();
+    int _ = LEAVE.call(handle, name.address()); int _ = FINALIZE.call(handle); arena.close();
   }
 
   @SuppressWarnings("unused") // libcpg calls it
-  private void onDeliver(
+  private static void onDeliver(
       long from, MemorySegment group, int node, int pid, MemorySegment message, long length) {
-    news.add(new News.Message(node, pid, message.reinterpret(length).toArray(JAVA_BYTE)));
+    NEWS.get().add(new News.Message(node, pid, message.reinterpret(length).toArray(JAVA_BYTE)));
   }
 
   @SuppressWarnings("unused") // libcpg calls it
-  private void onMembers(
+  private static void onMembers(
       long from,
       MemorySegment group,
       MemorySegment members,
@@ -245,7 +193,7 @@ final class Cpg implements AutoCloseable {
       long leftCount,
       MemorySegment joined,
       long joinedCount) {
-    news.add(
+    NEWS.get().add(
         new News.Members(
             addresses(members, memberCount),
             addresses(left, leftCount),
@@ -253,12 +201,12 @@ final class Cpg implements AutoCloseable {
   }
 
   @SuppressWarnings("unused") // libcpg calls it
-  private void onRing(long from, MemorySegment ring, int nodeCount, MemorySegment nodes) {
+  private static void onRing(long from, MemorySegment ring, int nodeCount, MemorySegment nodes) {
     ImmutableList.Builder<Integer> all = ImmutableList.builder();
     for (int node : Handles.nodes(nodes, nodeCount)) {
       all.add(node);
     }
-    news.add(
+    NEWS.get().add(
         new News.Ring(
             ring.get(JAVA_INT, 0), ring.get(JAVA_LONG, Handles.RING_ID_SEQUENCE), all.build()));
   }

@@ -24,21 +24,6 @@ final class Handles {
   static final long RING_ID_SEQUENCE =
       RING_ID.byteOffset(MemoryLayout.PathElement.groupElement("seq"));
 
-  /** {@code cs_error_t f(handle)}. */
-  static final FunctionDescriptor ON_HANDLE = FunctionDescriptor.of(JAVA_INT, JAVA_LONG);
-
-  /** {@code cs_error_t f(handle, int)}. */
-  static final FunctionDescriptor ON_HANDLE_INT =
-      FunctionDescriptor.of(JAVA_INT, JAVA_LONG, JAVA_INT);
-
-  /** {@code cs_error_t f(handle, something *)}. */
-  static final FunctionDescriptor ON_HANDLE_POINTER =
-      FunctionDescriptor.of(JAVA_INT, JAVA_LONG, ADDRESS);
-
-  /** {@code cs_error_t f(handle *, something *)}. */
-  static final FunctionDescriptor ON_TWO_POINTERS =
-      FunctionDescriptor.of(JAVA_INT, ADDRESS, ADDRESS);
-
   private Handles() {}
 
   /** An array of node ids that a callback was given. */

@@ -20,16 +20,11 @@ final class Poll implements AutoCloseable {
   private static final int EFD_CLOEXEC_NONBLOCK = 02000000 | 04000;
 
   private static final Library LIBC = Library.standard();
-  private static final MethodHandle POLL =
-      LIBC.function("poll", FunctionDescriptor.of(JAVA_INT, ADDRESS, JAVA_LONG, JAVA_INT));
-  private static final MethodHandle EVENTFD =
-      LIBC.function("eventfd", FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_INT));
-  private static final MethodHandle READ =
-      LIBC.function("read", FunctionDescriptor.of(JAVA_LONG, JAVA_INT, ADDRESS, JAVA_LONG));
-  private static final MethodHandle WRITE =
-      LIBC.function("write", FunctionDescriptor.of(JAVA_LONG, JAVA_INT, ADDRESS, JAVA_LONG));
-  private static final MethodHandle CLOSE =
-      LIBC.function("close", FunctionDescriptor.of(JAVA_INT, JAVA_INT));
+  private static final WordFunction POLL = new WordFunction(LIBC, "poll");
+  private static final WordFunction EVENTFD = new WordFunction(LIBC, "eventfd");
+  private static final WordFunction READ = new WordFunction(LIBC, "read");
+  private static final WordFunction WRITE = new WordFunction(LIBC, "write");
+  private static final WordFunction CLOSE = new WordFunction(LIBC, "close");
 
   private final Arena arena = Arena.ofShared();
   private final MemorySegment one = arena.allocate(JAVA_LONG);
@@ -39,11 +34,7 @@ final class Poll implements AutoCloseable {
 
   Poll() throws CorosyncException {
     one.set(JAVA_LONG, 0, 1);
-    try {
-      wakeup = (int) EVENTFD.invokeExact(0, EFD_CLOEXEC_NONBLOCK);
-    } catch (Throwable e) {
-      throw Library.broken("eventfd", e);
-    }
+    wakeup = EVENTFD.call(0, EFD_CLOEXEC_NONBLOCK);
     if (wakeup < 0) {
       arena.close();
       throw new CorosyncException("this process has no file descriptor left; raise its limit");
@@ -64,7 +55,7 @@ final class Poll implements AutoCloseable {
         set.set(JAVA_INT, (long) i * POLLFD_BYTES, i < fds.length ? fds[i] : wakeup);
         set.set(JAVA_SHORT, (long) i * POLLFD_BYTES + Integer.BYTES, POLLIN);
       }
-      if ((int) POLL.invokeExact(set, fds.length + 1L, millis) <= 0) {
+      if (POLL.call(set.address(), fds.length + 1L, millis) <= 0) {
         // Time is over, or a signal came: whoever waits looks again.
         return ready;
       }
@@ -72,12 +63,10 @@ final class Poll implements AutoCloseable {
         ready[i] = set.get(JAVA_SHORT, (long) i * POLLFD_BYTES + REVENTS) != 0;
       }
       if (set.get(JAVA_SHORT, (long) fds.length * POLLFD_BYTES + REVENTS) != 0) {
-        long _ = (long) READ.invokeExact(wakeup, counter, (long) Long.BYTES);
+        int _ = READ.call(wakeup, counter.address(), Long.BYTES);
       }
       return ready;
-    } catch (Throwable e) {
-      throw Library.broken("poll", e);
-    }
+    } 
   }
 
   /** Ends the present wait, or the next one at once. */
@@ -85,11 +74,7 @@ final class Poll implements AutoCloseable {
     if (!open) {
       return;
     }
-    try {
-      long _ = (long) WRITE.invokeExact(wakeup, one, (long) Long.BYTES);
-    } catch (Throwable e) {
-      throw Library.broken("write", e);
-    }
+    int _ = WRITE.call(wakeup, one.address(), Long.BYTES);
   }
 
   @Override
@@ -98,11 +83,7 @@ final class Poll implements AutoCloseable {
       return;
     }
     open = false;
-    try {
-      int _ = (int) CLOSE.invokeExact(wakeup);
-    } catch (Throwable e) {
-      throw Library.broken("close", e);
-    }
+    int _ = CLOSE.call(wakeup);
     arena.close();
   }
 }

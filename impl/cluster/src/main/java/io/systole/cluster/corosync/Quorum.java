@@ -32,37 +32,28 @@ final class Quorum implements AutoCloseable {
 
   private static final FunctionDescriptor ON_QUORUM =
       FunctionDescriptor.ofVoid(JAVA_LONG, JAVA_INT, Handles.RING_ID, JAVA_INT, ADDRESS);
-  private static final FunctionDescriptor ON_NODES =
-      FunctionDescriptor.ofVoid(
-          JAVA_LONG, Handles.RING_ID, JAVA_INT, ADDRESS, JAVA_INT, ADDRESS, JAVA_INT, ADDRESS);
+  
 
   private static final Library QUORUM =
       Library.open("libquorum.so.5", Handles.install("libquorum5"));
-  private static final MethodHandle INITIALIZE =
-      QUORUM.function(
-          "quorum_model_initialize",
-          FunctionDescriptor.of(JAVA_INT, ADDRESS, JAVA_INT, ADDRESS, ADDRESS, ADDRESS));
-  private static final MethodHandle FINALIZE =
-      QUORUM.function("quorum_finalize", Handles.ON_HANDLE);
-  private static final MethodHandle FD_GET =
-      QUORUM.function("quorum_fd_get", Handles.ON_HANDLE_POINTER);
-  private static final MethodHandle TRACK_START =
-      QUORUM.function("quorum_trackstart", Handles.ON_HANDLE_INT);
-  private static final MethodHandle DISPATCH =
-      QUORUM.function("quorum_dispatch", Handles.ON_HANDLE_INT);
+  private static final WordFunction INITIALIZE = new WordFunction(QUORUM, "quorum_model_initialize");
+  private static final WordFunction FINALIZE = new WordFunction(QUORUM, "quorum_finalize");
+  private static final WordFunction FD_GET = new WordFunction(QUORUM, "quorum_fd_get");
+  private static final WordFunction TRACK_START = new WordFunction(QUORUM, "quorum_trackstart");
+  private static final WordFunction DISPATCH = new WordFunction(QUORUM, "quorum_dispatch");
 
   private static final Library VOTES =
       Library.open("libvotequorum.so.8", Handles.install("libvotequorum8"));
-  private static final MethodHandle VOTES_INITIALIZE =
-      VOTES.function("votequorum_initialize", Handles.ON_TWO_POINTERS);
-  private static final MethodHandle VOTES_FINALIZE =
-      VOTES.function("votequorum_finalize", Handles.ON_HANDLE);
-  private static final MethodHandle VOTES_INFO =
-      VOTES.function(
-          "votequorum_getinfo", FunctionDescriptor.of(JAVA_INT, JAVA_LONG, JAVA_INT, ADDRESS));
+  private static final WordFunction VOTES_INITIALIZE = new WordFunction(VOTES, "votequorum_initialize");
+  private static final WordFunction VOTES_FINALIZE = new WordFunction(VOTES, "votequorum_finalize");
+  private static final WordFunction VOTES_INFO = new WordFunction(VOTES, "votequorum_getinfo");
 
-  private final Arena arena = Arena.ofConfined();
-  private final List<News> news = new ArrayList<>();
+  /** Callbacks run on the thread that dispatches, so one set of them serves all connections. */
+private static final ThreadLocal<List<News>> NEWS = ThreadLocal.withInitial(ArrayList::new);
+
+private static final MemorySegment CALLBACKS = callbacks();
+
+private final Arena arena = Arena.ofConfined();
   private final long handle;
   private final long votes;
   private final int fd;
@@ -74,32 +65,26 @@ final class Quorum implements AutoCloseable {
    */
   record News(int creator, long sequence, boolean quorate) {}
 
-  private Quorum() throws CorosyncException {
-    MemorySegment model = arena.allocate(MODEL);
-    MethodHandles.Lookup lookup = MethodHandles.lookup();
-    model.set(JAVA_INT, 0, MODEL_V1);
-    model.set(ADDRESS, 8, Library.callback(lookup, this, "onQuorum", ON_QUORUM, arena));
-    model.set(ADDRESS, 16, Library.callback(lookup, this, "onNodes", ON_NODES, arena));
-    MemorySegment pointer = arena.allocate(JAVA_LONG);
-    MemorySegment number = arena.allocate(JAVA_INT);
-    try {
-      CorosyncException.check(
-          "quorum_model_initialize",
-          (int) INITIALIZE.invokeExact(pointer, MODEL_V1, model, number, MemorySegment.NULL));
-      handle = pointer.get(JAVA_LONG, 0);
-      CorosyncException.check("quorum_fd_get", (int) FD_GET.invokeExact(handle, number));
-      fd = number.get(JAVA_INT, 0);
-      CorosyncException.check(
-          "votequorum_initialize", (int) VOTES_INITIALIZE.invokeExact(pointer, MemorySegment.NULL));
-      votes = pointer.get(JAVA_LONG, 0);
-      CorosyncException.check(
-          "quorum_trackstart", (int) TRACK_START.invokeExact(handle, TRACK_CURRENT_AND_CHANGES));
-    } catch (CorosyncException e) {
-      arena.close();
-      throw e;
-    } catch (Throwable e) {
-      throw Library.broken("quorum_model_initialize", e);
-    }
+  /** The list of nodes has no callback: groups receive it in order with their messages. */
+private static MemorySegment callbacks() {
+MemorySegment model = Arena.global().allocate(MODEL);
+model.set(JAVA_INT, 0, MODEL_V1);
+model.set(ADDRESS, 8, Library.callback(MethodHandles.lookup(), "onQuorum", ON_QUORUM));
+return model;
+}
+
+private Quorum() throws CorosyncException {
+MemorySegment pointer = arena.allocate(JAVA_LONG);
+MemorySegment number = arena.allocate(JAVA_INT);
+try {
+INITIALIZE.check(pointer.address(), MODEL_V1, CALLBACKS.address(), number.address());
+handle = pointer.get(JAVA_LONG, 0);
+FD_GET.check(handle, number.address());
+fd = number.get(JAVA_INT, 0);
+VOTES_INITIALIZE.check(pointer.address());
+votes = pointer.get(JAVA_LONG, 0);
+TRACK_START.check(handle, TRACK_CURRENT_AND_CHANGES);
+} catch (CorosyncException e) { arena.close(); throw e; }
   }
 
   /** Loads what a connection needs. */
@@ -121,63 +106,30 @@ final class Quorum implements AutoCloseable {
 
   /** All that has come since the last call. */
   ImmutableList<News> dispatch() throws CorosyncException {
-    try {
-      int code = (int) DISPATCH.invokeExact(handle, Handles.DISPATCH_ALL);
-      ImmutableList<News> heard = ImmutableList.copyOf(news);
-      news.clear();
-      if (CsError.of(code) != CsError.TRY_AGAIN) {
-        CorosyncException.check("quorum_dispatch", code);
-      }
-      return heard;
-    } catch (CorosyncException e) {
-      throw e;
-    } catch (Throwable e) {
-      throw Library.broken("quorum_dispatch", e);
-    }
+try { boolean _ = DISPATCH.attempt(handle, Handles.DISPATCH_ALL);
+return ImmutableList.copyOf(NEWS.get()); } finally { NEWS.get().clear(); }
   }
 
   /** How many votes are needed to be quorate. */
   int votesNeeded() throws CorosyncException {
     try (Arena call = Arena.ofConfined()) {
       MemorySegment info = call.allocate(INFO_BYTES, Integer.BYTES);
-      CorosyncException.check("votequorum_getinfo", (int) VOTES_INFO.invokeExact(votes, 0, info));
-      return Math.max(1, info.get(JAVA_INT, INFO_QUORUM));
-    } catch (CorosyncException e) {
-      throw e;
-    } catch (Throwable e) {
-      throw Library.broken("votequorum_getinfo", e);
+      VOTES_INFO.check(votes, 0, info.address()); return Math.max(1, info.get(JAVA_INT, INFO_QUORUM));
     }
   }
 
   @Override
   public void close() {
-    try {
-      int _ = (int) VOTES_FINALIZE.invokeExact(votes);
-      int _ = (int) FINALIZE.invokeExact(handle);
-    } catch (Throwable e) {
-      throw Library.broken("quorum_finalize", e);
-    }
-    arena.close();
+    int _ = VOTES_FINALIZE.call(votes); int _ = FINALIZE.call(handle); arena.close();
   }
 
   @SuppressWarnings("unused") // libquorum calls it
-  private void onQuorum(
+  private static void onQuorum(
       long from, int quorate, MemorySegment ring, int nodeCount, MemorySegment nodes) {
-    news.add(
+    NEWS.get().add(
         new News(
             ring.get(JAVA_INT, 0), ring.get(JAVA_LONG, Handles.RING_ID_SEQUENCE), quorate != 0));
   }
 
-  @SuppressWarnings("unused") // libquorum calls it
-  private void onNodes(
-      long from,
-      MemorySegment ring,
-      int nodeCount,
-      MemorySegment nodes,
-      int joinedCount,
-      MemorySegment joined,
-      int leftCount,
-      MemorySegment left) {
-    // Groups hear of nodes in order with their messages, which this is not.
-  }
+  
 }
