@@ -31,7 +31,8 @@ public record EarlyFencing(
     if (!considered || !step.state().daemons().has(Service.FENCER)) {
       release(step);
     }
-    if (!considered && round.isPresent()) {
+    // The replica may report the end of its term after the election is over.
+if (!considered && round.isPresent() && !step.state().daemons().synchronised()) {
       Optional<ControllerEffect.Fence> request = CertainFencing.of(step.state(), round.get());
       step.set(
           step.state()
