@@ -15,7 +15,7 @@ public final class LoopWatchdog implements AutoCloseable {
   /** An event that takes longer is worth the administrator's notice. */
   public static final Duration LIMIT = Duration.ofSeconds(5);
 
-  private static final int LOOKS_PER_LIMIT = 5;
+  
 
   private final EventLoop loop;
   private final Logger log;
@@ -41,9 +41,9 @@ public final class LoopWatchdog implements AutoCloseable {
   }
 
   private void run() {
-    long reported = 0;
+    long reported = 0; Duration rest = limit;
     try {
-      while (!closed.await(limit.toMillis() / LOOKS_PER_LIMIT, TimeUnit.MILLISECONDS)) {
+      while (!closed.await(rest.toNanos(), TimeUnit.NANOSECONDS)) { rest = limit;
         EventLoop.Busy busy = loop.busy().orElse(null);
         if (busy == null || busy.sinceNanos() == reported) {
           continue;
@@ -52,7 +52,7 @@ public final class LoopWatchdog implements AutoCloseable {
         if (taken.compareTo(limit) >= 0) {
           reported = busy.sinceNanos();
           report(busy, taken);
-        }
+        } else { rest = limit.minus(taken); }
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

@@ -35,7 +35,7 @@ public final class BriefCommands implements HostedCommands {
           ImmutableSet.of("one-shot", "output-as", "as-xml"),
           "crm_resource",
           ImmutableSet.of(
-              "list", "list-raw", "query-xml", "locate", "get-parameter", "move", "ban", "clear"),
+              "list", "list-raw", "query-xml", "locate", "get-parameter", "move", "ban", "clear", "list-standards", "list-ocf-providers", "list-ocf-alternatives", "list-options"),
           "crm_verify",
           ImmutableSet.of("live-check"),
           "pacemakerd",
