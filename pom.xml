@@ -27,6 +27,7 @@
     <module>impl/cluster</module>
     <module>impl/ipc</module>
     <module>impl/agents</module>
+    <module>impl/remote</module>
     <module>impl/daemons</module>
     <module>impl/tools</module>
     <module>impl/demo</module>
@@ -42,6 +43,7 @@
     <!-- Every version stands here and nowhere else. -->
     <version.aalto>1.4.0</version.aalto>
     <version.archunit>1.5.0</version.archunit>
+    <version.bouncycastle>1.87</version.bouncycastle>
     <version.commons-cli>1.11.0</version.commons-cli>
     <version.commons-compress>1.28.0</version.commons-compress>
     <version.dbus-java>5.2.2</version.dbus-java>
@@ -116,6 +118,11 @@
         <groupId>net.sf.saxon</groupId>
         <artifactId>Saxon-HE</artifactId>
         <version>${version.saxon}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.bouncycastle</groupId>
+        <artifactId>bctls-jdk18on</artifactId>
+        <version>${version.bouncycastle}</version>
       </dependency>
       <dependency>
         <groupId>jaxen</groupId>

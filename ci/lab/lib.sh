@@ -85,9 +85,9 @@ lab_prepare() {
   getent passwd hacluster >/dev/null || useradd --system --gid haclient --no-create-home hacluster
 }
 
-# Starts the lab's $1 nodes with the stack that was deployed; LAB_... variables are the lab's own.
+# Starts the lab's $1 nodes with the stack that was deployed, or with its script $2; LAB_... variables are the lab's own.
 lab_up() {
-  PATH=$lab_system_path LAB_STACK=$lab_stack/stack-systole.sh "$lab_folder/cluster.sh" up "$1" >/dev/null
+  PATH=$lab_system_path LAB_STACK=$lab_stack/${2:-stack-systole.sh} "$lab_folder/cluster.sh" up "$1" >/dev/null
   export LAB_PATH=$lab_stack/field:$lab_system_path
 }
 

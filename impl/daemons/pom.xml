@@ -65,5 +65,10 @@
       <artifactId>systole-agents</artifactId>
       <version>${project.version}</version>
     </dependency>
+    <dependency>
+      <groupId>io.systole</groupId>
+      <artifactId>systole-remote</artifactId>
+      <version>${project.version}</version>
+    </dependency>
   </dependencies>
 </project>

@@ -57,6 +57,7 @@
         <exclude>org.ow2.asm:*</exclude>
         <exclude>com.github.hypfvieh:*</exclude>
         <exclude>org.slf4j:*</exclude>
+        <exclude>org.bouncycastle:*</exclude>
       </excludes>
     </dependencySet>
     <dependencySet>
@@ -69,6 +70,7 @@
         <include>org.ow2.asm:*</include>
         <include>com.github.hypfvieh:*</include>
         <include>org.slf4j:*</include>
+        <include>org.bouncycastle:*</include>
       </includes>
       <excludes>
         <exclude>com.github.jnr:jffi:jar:native:*</exclude>

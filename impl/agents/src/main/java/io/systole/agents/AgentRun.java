@@ -8,7 +8,8 @@ public final class AgentRun {
   private final CompletableFuture<AgentResult> result;
   private final Runnable cancel;
 
-  AgentRun(CompletableFuture<AgentResult> result, Runnable cancel) {
+  /** A run whose result never completes exceptionally. */
+  public AgentRun(CompletableFuture<AgentResult> result, Runnable cancel) {
     this.result = result;
     this.cancel = cancel;
   }

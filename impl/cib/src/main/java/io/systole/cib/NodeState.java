@@ -72,4 +72,14 @@ public record NodeState(Element element) {
   public boolean isExpectedDown() {
     return element.attribute("expected", "").equals("down");
   }
+
+  /** Whether it is a remote or guest node. */
+  public boolean isRemote() {
+    return Values.isTrue(element.attribute("remote_node", ""));
+  }
+
+  /** Whether it is a remote node that was fenced since the cluster has last connected to it. */
+  public boolean isFencedRemote() {
+    return !element.attribute("node_fenced", "0").equals("0");
+  }
 }

@@ -1,6 +1,7 @@
 package io.systole.daemons;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.daemons.executor.RemoteExecutorRole;
 import io.systole.daemons.executor.ResourceHalt;
 import io.systole.daemons.runtime.Builds;
 import io.systole.daemons.runtime.ConfigurationException;
@@ -75,7 +76,7 @@ public final class Systoled {
   Exit run(List<String> arguments) {
     ImmutableList<String> names =
         ImmutableList.<String>builder()
-            .add(NODE, SupervisorRole.NAME, COMPACT, ProcessLayout.CORE)
+            .add(NODE, SupervisorRole.NAME, COMPACT, ProcessLayout.CORE, RemoteExecutorRole.NAME)
             .addAll(registry.names())
             .build();
     if (arguments.contains("--help") || arguments.contains("-h")) {
@@ -86,7 +87,9 @@ public final class Systoled {
       SystoledOptions options = SystoledOptions.parse(arguments, names);
       NodeConfiguration configuration = NodeConfiguration.read(options.config());
       logging(options, configuration);
-      Optional<String> refusal = StateFormat.refusal(configuration.state());
+      Optional<String> refusal =
+          StateFormat.refusal(configuration.state())
+              .or(() -> mismatch(options.role(), configuration));
       if (refusal.isPresent()) {
         log().severe(refusal.get());
         return Exit.CONFIGURATION;
@@ -147,6 +150,7 @@ public final class Systoled {
             host(ImmutableList.of(supervisor), configuration, supervisor::askStop, ended),
             configuration);
       }
+      case RemoteExecutorRole.NAME -> remote(configuration, ended);
       case COMPACT -> {
         CompactRole node =
             new CompactRole(registry.names(configuration), ending -> ended.complete(exit(ending)));
@@ -166,6 +170,21 @@ public final class Systoled {
             ended);
       }
     };
+  }
+
+  private Exit remote(NodeConfiguration configuration, CompletableFuture<Exit> ended) {
+    RemoteExecutorRole role = new RemoteExecutorRole(() -> ended.complete(Exit.OK));
+    return host(ImmutableList.of(role), configuration, role::askStop, ended);
+  }
+
+  private static Optional<String> mismatch(String role, NodeConfiguration configuration) {
+    boolean remote = configuration.engine().type() == NodeConfiguration.EngineType.REMOTE;
+    return remote == role.equals(RemoteExecutorRole.NAME)
+        ? Optional.empty()
+        : Optional.of(
+            "'systoled remote' and <engine type=\"remote\"> go together; correct"
+                + " the role or "
+                + configuration.file());
   }
 
   /** Nothing may go on that a fenced node runs, now that its daemons are gone. */

@@ -70,6 +70,7 @@ record SystoledOptions(String role, Path config, boolean logFile, boolean verbos
       node        starts and watches the executor, and one process (core) with the other roles
       supervisor  the same with one process per role
       compact     runs them all in one process
+      remote      the only process of a remote node
 
       --config FILE   the node's configuration (%CONFIG%)
       --no-log-file   log to standard error alone, and not to ROLE.log in the log folder

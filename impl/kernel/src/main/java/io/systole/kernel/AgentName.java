@@ -30,6 +30,11 @@ public record AgentName(String standard, String provider, String type) {
     return SAFE.matcher(name).matches();
   }
 
+  /** Whether it stands for the connection to a remote node, for which no program runs. */
+  public boolean isConnection() {
+    return type.equals("remote") && provider.equals("pacemaker") && standard.equals("ocf");
+  }
+
   /** Whether it manages a fence device: such a resource runs where it is started, not elsewhere. */
   public boolean isFenceDevice() {
     return standard.equals("stonith");

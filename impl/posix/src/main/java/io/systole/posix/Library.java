@@ -69,27 +69,24 @@ public final class Library {
   public MethodHandle function(
       String symbol, FunctionDescriptor descriptor, Linker.Option... options) {
     return LINKER.downcallHandle(address(symbol), descriptor, options);
-}
+  }
 
-/** Where a function is. Fails as {@link #function} does. */
-public MemorySegment address(String symbol) {
-return symbols
-            .find(symbol)
-            .orElseThrow(() ->
-                new MissingLibraryException(
-                    "the library " + name + " has no " + symbol + "; " + remedy, null));
-    
+  /** Where a function is. Fails as {@link #function} does. */
+  public MemorySegment address(String symbol) {
+    return symbols
+        .find(symbol)
+        .orElseThrow(() ->
+            new MissingLibraryException(
+                "the library " + name + " has no " + symbol + "; " + remedy, null));
   }
 
   /**
-   * A C function pointer on a static method, for the life of the process. An exception that leaves the method ends the
-   * process, so it must not.
+   * A C function pointer on a static method, for the life of the process. An exception that leaves
+   * the method ends the process, so it must not.
    */
   public static MemorySegment callback(
-      MethodHandles.Lookup lookup,
-      
-      String method,
-      FunctionDescriptor descriptor) {
+      MethodHandles.Lookup lookup, String method, FunctionDescriptor descriptor) {
+
     MethodType type = descriptor.toMethodType();
     try {
       MethodHandle handle = lookup.findStatic(lookup.lookupClass(), method, type);

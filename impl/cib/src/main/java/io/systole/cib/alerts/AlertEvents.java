@@ -66,7 +66,10 @@ public final class AlertEvents {
     }
     return Optional.of(
         new AlertEvent.OperationEnded(
-            node,
+            executed
+                .at("lrm_resource", "lrm_rsc_op")
+                .flatMap(entry -> entry.attribute("on_node"))
+                .orElse(node),
             executed.attribute("rsc", ""),
             operation,
             interval,

@@ -1,7 +1,9 @@
 package io.systole.cib.resources;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.kernel.NodeName;
 import io.systole.xml.Element;
+import java.util.Optional;
 
 /** Connections to remote and guest nodes that the histories tell of, configured or not. */
 public final class RemoteConnections {
@@ -27,5 +29,14 @@ public final class RemoteConnections {
                   .forEach(found::add));
     }
     return found.build();
+  }
+
+  /** The remote node on which an {@code <rsc_op>} of a graph runs; empty for a cluster node. */
+  public static Optional<NodeName> target(Element operation) {
+    return operation
+        .attribute("on_node")
+        .filter(node ->
+            !operation.attribute("router_node", node).equals(node) && NodeName.isValid(node))
+        .map(NodeName::new);
   }
 }

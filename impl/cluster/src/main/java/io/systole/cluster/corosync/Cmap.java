@@ -1,6 +1,5 @@
 package io.systole.cluster.corosync;
 
-import static java.lang.foreign.ValueLayout.ADDRESS;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
 
@@ -8,9 +7,7 @@ import com.google.common.collect.ImmutableSortedMap;
 import io.systole.kernel.NodeName;
 import io.systole.posix.Library;
 import java.lang.foreign.Arena;
-import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.MemorySegment;
-import java.lang.invoke.MethodHandle;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
@@ -52,7 +49,8 @@ final class Cmap {
       try {
         return map.readNodes();
       } finally {
-        int _ = FINALIZE.call(map.handle); }
+        int _ = FINALIZE.call(map.handle);
+      }
     }
   }
 
@@ -62,9 +60,7 @@ final class Cmap {
     ITERATE.check(handle, text(NODES), pointer.address());
     long iterator = pointer.get(JAVA_LONG, 0);
     MemorySegment key = arena.allocate(KEY_BYTES);
-    while (CsError.of(
-            NEXT.call(handle, iterator, key.address()))
-        == CsError.OK) {
+    while (CsError.of(NEXT.call(handle, iterator, key.address())) == CsError.OK) {
       String name = key.getString(0);
       if (NODE_ID.matcher(name).matches()) {
         int id = number(name);
@@ -85,8 +81,7 @@ final class Cmap {
     MemorySegment value = arena.allocate(VALUE_BYTES);
     MemorySegment length = arena.allocate(JAVA_LONG);
     length.set(JAVA_LONG, 0, VALUE_BYTES);
-    int code =
-        GET.call(handle, text(prefix + "name"), value.address(), length.address());
+    int code = GET.call(handle, text(prefix + "name"), value.address(), length.address());
     if (CsError.of(code) == CsError.NOT_EXIST) {
       throw new CorosyncException(
           "node "
@@ -101,5 +96,7 @@ final class Cmap {
     }
   }
 
-private long text(String text) { return arena.allocateFrom(text).address(); }
+  private long text(String text) {
+    return arena.allocateFrom(text).address();
+  }
 }

@@ -11,7 +11,6 @@ import java.lang.foreign.Arena;
 import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.MemoryLayout;
 import java.lang.foreign.MemorySegment;
-import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -62,11 +61,11 @@ final class Cpg implements AutoCloseable {
   private static final WordFunction MULTICAST = new WordFunction(LIBRARY, "cpg_mcast_joined");
 
   /** Callbacks run on the thread that dispatches, so one set of them serves all connections. */
-private static final ThreadLocal<List<News>> NEWS = ThreadLocal.withInitial(ArrayList::new);
+  private static final ThreadLocal<List<News>> NEWS = ThreadLocal.withInitial(ArrayList::new);
 
-private static final MemorySegment CALLBACKS = callbacks();
+  private static final MemorySegment CALLBACKS = callbacks();
 
-private final Arena arena = Arena.ofConfined();
+  private final Arena arena = Arena.ofConfined();
   private final MemorySegment name;
   private final long handle;
   private final int fd;
@@ -103,24 +102,27 @@ private final Arena arena = Arena.ofConfined();
   }
 
   private static MemorySegment callbacks() {
-MemorySegment model = Arena.global().allocate(MODEL);
-MethodHandles.Lookup lookup = MethodHandles.lookup();
-model.set(JAVA_INT, 0, MODEL_V1);
-model.set(ADDRESS, 8, Library.callback(lookup, "onDeliver", ON_DELIVER));
-model.set(ADDRESS, 16, Library.callback(lookup, "onMembers", ON_MEMBERS));
-model.set(ADDRESS, 24, Library.callback(lookup, "onRing", ON_RING));
-model.set(JAVA_INT, 32, DELIVER_INITIAL_TOTEM_CONF);
-return model;
-}
+    MemorySegment model = Arena.global().allocate(MODEL);
+    MethodHandles.Lookup lookup = MethodHandles.lookup();
+    model.set(JAVA_INT, 0, MODEL_V1);
+    model.set(ADDRESS, 8, Library.callback(lookup, "onDeliver", ON_DELIVER));
+    model.set(ADDRESS, 16, Library.callback(lookup, "onMembers", ON_MEMBERS));
+    model.set(ADDRESS, 24, Library.callback(lookup, "onRing", ON_RING));
+    model.set(JAVA_INT, 32, DELIVER_INITIAL_TOTEM_CONF);
+    return model;
+  }
 
-private Cpg(String group) throws CorosyncException {
-MemorySegment result = arena.allocate(JAVA_LONG);
-try {
-INITIALIZE.check(result.address(), MODEL_V1, CALLBACKS.address());
-handle = result.get(JAVA_LONG, 0);
-FD_GET.check(handle, result.address());
-fd = result.get(JAVA_INT, 0);
-} catch (CorosyncException e) { arena.close(); throw e; }
+  private Cpg(String group) throws CorosyncException {
+    MemorySegment result = arena.allocate(JAVA_LONG);
+    try {
+      INITIALIZE.check(result.address(), MODEL_V1, CALLBACKS.address());
+      handle = result.get(JAVA_LONG, 0);
+      FD_GET.check(handle, result.address());
+      fd = result.get(JAVA_INT, 0);
+    } catch (CorosyncException e) {
+      arena.close();
+      throw e;
+    }
     byte[] bytes = group.getBytes(StandardCharsets.UTF_8);
     if (bytes.length > MAX_NAME) {
       throw new IllegalArgumentException(
@@ -149,10 +151,14 @@ fd = result.get(JAVA_INT, 0);
   }
 
   /** This node's id. */
-  int localNode() throws CorosyncException { MemorySegment number = arena.allocate(JAVA_INT); LOCAL_GET.check(handle, number.address()); return number.get(JAVA_INT, 0);
+  int localNode() throws CorosyncException {
+    MemorySegment number = arena.allocate(JAVA_INT);
+    LOCAL_GET.check(handle, number.address());
+    return number.get(JAVA_INT, 0);
   }
 
-  void join() throws CorosyncException { JOIN.check(handle, name.address());
+  void join() throws CorosyncException {
+    JOIN.check(handle, name.address());
   }
 
   /** Sends to the group in the agreed order, and tells whether Corosync has taken it. */
@@ -167,14 +173,20 @@ fd = result.get(JAVA_INT, 0);
 
   /** All that has come since the last call. */
   ImmutableList<News> dispatch() throws CorosyncException {
-try { boolean _ = DISPATCH.attempt(handle, Handles.DISPATCH_ALL);
-return ImmutableList.copyOf(NEWS.get()); } finally { NEWS.get().clear(); }
+    try {
+      boolean _ = DISPATCH.attempt(handle, Handles.DISPATCH_ALL);
+      return ImmutableList.copyOf(NEWS.get());
+    } finally {
+      NEWS.get().clear();
+    }
   }
 
   /** Leaves the group and disconnects. */
   @Override
   public void close() {
-    int _ = LEAVE.call(handle, name.address()); int _ = FINALIZE.call(handle); arena.close();
+    int _ = LEAVE.call(handle, name.address());
+    int _ = FINALIZE.call(handle);
+    arena.close();
   }
 
   @SuppressWarnings("unused") // libcpg calls it
@@ -193,11 +205,12 @@ return ImmutableList.copyOf(NEWS.get()); } finally { NEWS.get().clear(); }
       long leftCount,
       MemorySegment joined,
       long joinedCount) {
-    NEWS.get().add(
-        new News.Members(
-            addresses(members, memberCount),
-            addresses(left, leftCount),
-            addresses(joined, joinedCount)));
+    NEWS.get()
+        .add(
+            new News.Members(
+                addresses(members, memberCount),
+                addresses(left, leftCount),
+                addresses(joined, joinedCount)));
   }
 
   @SuppressWarnings("unused") // libcpg calls it
@@ -206,9 +219,10 @@ return ImmutableList.copyOf(NEWS.get()); } finally { NEWS.get().clear(); }
     for (int node : Handles.nodes(nodes, nodeCount)) {
       all.add(node);
     }
-    NEWS.get().add(
-        new News.Ring(
-            ring.get(JAVA_INT, 0), ring.get(JAVA_LONG, Handles.RING_ID_SEQUENCE), all.build()));
+    NEWS.get()
+        .add(
+            new News.Ring(
+                ring.get(JAVA_INT, 0), ring.get(JAVA_LONG, Handles.RING_ID_SEQUENCE), all.build()));
   }
 
   private static ImmutableList<Address> addresses(MemorySegment list, long count) {

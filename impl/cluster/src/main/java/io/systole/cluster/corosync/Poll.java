@@ -1,15 +1,12 @@
 package io.systole.cluster.corosync;
 
-import static java.lang.foreign.ValueLayout.ADDRESS;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
 import static java.lang.foreign.ValueLayout.JAVA_SHORT;
 
 import io.systole.posix.Library;
 import java.lang.foreign.Arena;
-import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.MemorySegment;
-import java.lang.invoke.MethodHandle;
 
 /** Waits for file descriptors that are not the JVM's own. One thread waits; any may wake it up. */
 final class Poll implements AutoCloseable {
@@ -66,7 +63,7 @@ final class Poll implements AutoCloseable {
         int _ = READ.call(wakeup, counter.address(), Long.BYTES);
       }
       return ready;
-    } 
+    }
   }
 
   /** Ends the present wait, or the next one at once. */

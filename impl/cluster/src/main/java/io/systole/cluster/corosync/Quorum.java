@@ -10,7 +10,6 @@ import java.lang.foreign.Arena;
 import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.MemoryLayout;
 import java.lang.foreign.MemorySegment;
-import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,11 +31,11 @@ final class Quorum implements AutoCloseable {
 
   private static final FunctionDescriptor ON_QUORUM =
       FunctionDescriptor.ofVoid(JAVA_LONG, JAVA_INT, Handles.RING_ID, JAVA_INT, ADDRESS);
-  
 
   private static final Library QUORUM =
       Library.open("libquorum.so.5", Handles.install("libquorum5"));
-  private static final WordFunction INITIALIZE = new WordFunction(QUORUM, "quorum_model_initialize");
+  private static final WordFunction INITIALIZE =
+      new WordFunction(QUORUM, "quorum_model_initialize");
   private static final WordFunction FINALIZE = new WordFunction(QUORUM, "quorum_finalize");
   private static final WordFunction FD_GET = new WordFunction(QUORUM, "quorum_fd_get");
   private static final WordFunction TRACK_START = new WordFunction(QUORUM, "quorum_trackstart");
@@ -44,16 +43,17 @@ final class Quorum implements AutoCloseable {
 
   private static final Library VOTES =
       Library.open("libvotequorum.so.8", Handles.install("libvotequorum8"));
-  private static final WordFunction VOTES_INITIALIZE = new WordFunction(VOTES, "votequorum_initialize");
+  private static final WordFunction VOTES_INITIALIZE =
+      new WordFunction(VOTES, "votequorum_initialize");
   private static final WordFunction VOTES_FINALIZE = new WordFunction(VOTES, "votequorum_finalize");
   private static final WordFunction VOTES_INFO = new WordFunction(VOTES, "votequorum_getinfo");
 
   /** Callbacks run on the thread that dispatches, so one set of them serves all connections. */
-private static final ThreadLocal<List<News>> NEWS = ThreadLocal.withInitial(ArrayList::new);
+  private static final ThreadLocal<List<News>> NEWS = ThreadLocal.withInitial(ArrayList::new);
 
-private static final MemorySegment CALLBACKS = callbacks();
+  private static final MemorySegment CALLBACKS = callbacks();
 
-private final Arena arena = Arena.ofConfined();
+  private final Arena arena = Arena.ofConfined();
   private final long handle;
   private final long votes;
   private final int fd;
@@ -66,25 +66,28 @@ private final Arena arena = Arena.ofConfined();
   record News(int creator, long sequence, boolean quorate) {}
 
   /** The list of nodes has no callback: groups receive it in order with their messages. */
-private static MemorySegment callbacks() {
-MemorySegment model = Arena.global().allocate(MODEL);
-model.set(JAVA_INT, 0, MODEL_V1);
-model.set(ADDRESS, 8, Library.callback(MethodHandles.lookup(), "onQuorum", ON_QUORUM));
-return model;
-}
+  private static MemorySegment callbacks() {
+    MemorySegment model = Arena.global().allocate(MODEL);
+    model.set(JAVA_INT, 0, MODEL_V1);
+    model.set(ADDRESS, 8, Library.callback(MethodHandles.lookup(), "onQuorum", ON_QUORUM));
+    return model;
+  }
 
-private Quorum() throws CorosyncException {
-MemorySegment pointer = arena.allocate(JAVA_LONG);
-MemorySegment number = arena.allocate(JAVA_INT);
-try {
-INITIALIZE.check(pointer.address(), MODEL_V1, CALLBACKS.address(), number.address());
-handle = pointer.get(JAVA_LONG, 0);
-FD_GET.check(handle, number.address());
-fd = number.get(JAVA_INT, 0);
-VOTES_INITIALIZE.check(pointer.address());
-votes = pointer.get(JAVA_LONG, 0);
-TRACK_START.check(handle, TRACK_CURRENT_AND_CHANGES);
-} catch (CorosyncException e) { arena.close(); throw e; }
+  private Quorum() throws CorosyncException {
+    MemorySegment pointer = arena.allocate(JAVA_LONG);
+    MemorySegment number = arena.allocate(JAVA_INT);
+    try {
+      INITIALIZE.check(pointer.address(), MODEL_V1, CALLBACKS.address(), number.address());
+      handle = pointer.get(JAVA_LONG, 0);
+      FD_GET.check(handle, number.address());
+      fd = number.get(JAVA_INT, 0);
+      VOTES_INITIALIZE.check(pointer.address());
+      votes = pointer.get(JAVA_LONG, 0);
+      TRACK_START.check(handle, TRACK_CURRENT_AND_CHANGES);
+    } catch (CorosyncException e) {
+      arena.close();
+      throw e;
+    }
   }
 
   /** Loads what a connection needs. */
@@ -106,30 +109,38 @@ TRACK_START.check(handle, TRACK_CURRENT_AND_CHANGES);
 
   /** All that has come since the last call. */
   ImmutableList<News> dispatch() throws CorosyncException {
-try { boolean _ = DISPATCH.attempt(handle, Handles.DISPATCH_ALL);
-return ImmutableList.copyOf(NEWS.get()); } finally { NEWS.get().clear(); }
+    try {
+      boolean _ = DISPATCH.attempt(handle, Handles.DISPATCH_ALL);
+      return ImmutableList.copyOf(NEWS.get());
+    } finally {
+      NEWS.get().clear();
+    }
   }
 
   /** How many votes are needed to be quorate. */
   int votesNeeded() throws CorosyncException {
     try (Arena call = Arena.ofConfined()) {
       MemorySegment info = call.allocate(INFO_BYTES, Integer.BYTES);
-      VOTES_INFO.check(votes, 0, info.address()); return Math.max(1, info.get(JAVA_INT, INFO_QUORUM));
+      VOTES_INFO.check(votes, 0, info.address());
+      return Math.max(1, info.get(JAVA_INT, INFO_QUORUM));
     }
   }
 
   @Override
   public void close() {
-    int _ = VOTES_FINALIZE.call(votes); int _ = FINALIZE.call(handle); arena.close();
+    int _ = VOTES_FINALIZE.call(votes);
+    int _ = FINALIZE.call(handle);
+    arena.close();
   }
 
   @SuppressWarnings("unused") // libquorum calls it
   private static void onQuorum(
       long from, int quorate, MemorySegment ring, int nodeCount, MemorySegment nodes) {
-    NEWS.get().add(
-        new News(
-            ring.get(JAVA_INT, 0), ring.get(JAVA_LONG, Handles.RING_ID_SEQUENCE), quorate != 0));
+    NEWS.get()
+        .add(
+            new News(
+                ring.get(JAVA_INT, 0),
+                ring.get(JAVA_LONG, Handles.RING_ID_SEQUENCE),
+                quorate != 0));
   }
-
-  
 }

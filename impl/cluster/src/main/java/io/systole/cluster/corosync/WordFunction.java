@@ -1,14 +1,14 @@
 package io.systole.cluster.corosync;
 
-import io.systole.posix.Library;
-import java.lang.foreign.FunctionDescriptor;
-import java.lang.foreign.MemorySegment;
-import java.lang.invoke.MethodHandle;
-import java.util.Arrays;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
 
+import io.systole.posix.Library;
+import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.Linker;
+import java.lang.foreign.MemorySegment;
+import java.lang.invoke.MethodHandle;
+import java.util.Arrays;
 
 /**
  * A C function that returns an {@code int} and takes up to five numbers or pointers. On 64-bit
@@ -18,14 +18,20 @@ import java.lang.foreign.Linker;
 @SuppressWarnings("restricted") // calling C is what it is for
 record WordFunction(String name, MemorySegment address) {
   private static final int WORDS = 5;
-  private static final MethodHandle STUB = Linker.nativeLinker().downcallHandle(
-      FunctionDescriptor.of(JAVA_INT, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG));
+  private static final MethodHandle STUB =
+      Linker.nativeLinker()
+          .downcallHandle(
+              FunctionDescriptor.of(
+                  JAVA_INT, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG));
 
   WordFunction(Library library, String name) {
     this(name, library.address(name));
   }
 
-  /** Calls it. Missing arguments are 0 or NULL. The caller keeps the memory alive that the arguments point to. */
+  /**
+   * Calls it. Missing arguments are 0 or NULL. The caller keeps the memory alive that the arguments
+   * point to.
+   */
   int call(long... arguments) {
     long[] words = Arrays.copyOf(arguments, WORDS);
     try {

@@ -3,8 +3,10 @@ package io.systole.daemons.controller;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.primitives.Ints;
 import io.systole.cib.graph.TransitionKey;
+import io.systole.cib.resources.RemoteConnections;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.ipc.IpcException;
+import io.systole.kernel.NodeName;
 import io.systole.protocol.controller.ControllerEffect;
 import io.systole.protocol.controller.ControllerEvent;
 import io.systole.protocol.controller.Service;
@@ -73,6 +75,7 @@ final class ExecutorClient implements DaemonLink.Course, AutoCloseable {
     Element attributes = operation.child("attributes").orElseGet(() -> Element.of("attributes"));
     Element request =
         DaemonLink.under(cancel.epoch(), "cancel")
+            .attribute("node", RemoteConnections.target(operation).map(NodeName::value))
             .attribute("rsc", operation.child("primitive").map(Element::id).orElse(""))
             .attribute("operation", attributes.attribute("CRM_meta_operation", "monitor"))
             .attribute("interval", attributes.attribute("CRM_meta_interval", ""))
@@ -92,7 +95,7 @@ final class ExecutorClient implements DaemonLink.Course, AutoCloseable {
 
   void askHistory() {
     link.ask(
-        Element.of("history"),
+        Element.of("history", "remote-nodes", "true"),
         history -> link.tell(new ControllerEvent.HistoryTold(history)),
         reason -> link.warn("the executor does not tell its history: " + reason.error()));
   }

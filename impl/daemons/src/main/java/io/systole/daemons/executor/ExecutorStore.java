@@ -2,6 +2,7 @@ package io.systole.daemons.executor;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.daemons.runtime.RoleException;
+import io.systole.kernel.NodeName;
 import io.systole.posix.PrivateFiles;
 import io.systole.protocol.executor.ExecutorJournalCodec;
 import io.systole.protocol.executor.ExecutorState;
@@ -10,6 +11,7 @@ import io.systole.xml.Xml;
 import io.systole.xml.XmlException;
 import io.systole.xml.XmlLimits;
 import java.io.IOException;
+import java.net.URLEncoder;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
@@ -114,6 +116,14 @@ final class ExecutorStore implements AutoCloseable {
     } catch (IOException e) {
       abandon(e);
     }
+  }
+
+  /** Opens the journal of a remote node, in a folder below this one. */
+  ExecutorStore ofRemote(NodeName node) throws RoleException {
+    return open(
+        folder.resolve("remote-" + URLEncoder.encode(node.value(), StandardCharsets.UTF_8)),
+        mark,
+        log);
   }
 
   /** Whether the journal has all that was to be remembered. */

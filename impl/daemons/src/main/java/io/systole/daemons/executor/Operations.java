@@ -5,7 +5,6 @@ import io.systole.agents.AgentCall;
 import io.systole.agents.AgentMetadata;
 import io.systole.agents.AgentResult;
 import io.systole.agents.AgentRun;
-import io.systole.agents.AgentRunner;
 import io.systole.agents.Command;
 import io.systole.agents.OcfExitCode;
 import io.systole.agents.OperationStatus;
@@ -20,14 +19,15 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
 
 /** The agents that run. For the executor's event loop alone. */
 final class Operations {
 
-  private final AgentRunner agents;
-  private final AgentDescriptions descriptions;
+  private final Site site;
+
   private final Secrets secrets;
-  private final OpenCalls open;
+
   private final Listener listener;
   private final Map<Long, AgentRun> running = new LinkedHashMap<>();
 
@@ -45,11 +45,20 @@ final class Operations {
     }
   }
 
-  Operations(AgentRunner agents, RoleContext context, OpenCalls open, Listener listener) {
-    this.agents = agents;
-    this.descriptions = new AgentDescriptions(agents, context.log());
+  /**
+   * Where agents run.
+   *
+   * @param start may be called on any thread
+   * @param open notes the calls, if their processes are on this machine
+   */
+  record Site(
+      BiFunction<OperationOrder, AgentCall, AgentRun> start,
+      AgentDescriptions descriptions,
+      Optional<OpenCalls> open) {}
+
+  Operations(Site site, RoleContext context, Listener listener) {
+    this.site = site;
     this.secrets = Secrets.of(context.configuration());
-    this.open = open;
     this.listener = listener;
   }
 
@@ -89,7 +98,9 @@ final class Operations {
       return;
     }
     try {
-      open.open(call.id());
+      if (site.open().isPresent()) {
+        site.open().get().open(call.id());
+      }
     } catch (IOException e) {
       // What only looks or stops does no harm if it outlives us, and a refused stop gets us fenced.
       if (call.order().activates()) {
@@ -97,12 +108,14 @@ final class Operations {
         return;
       }
     }
-    CompletableFuture<Optional<AgentMetadata>> described = descriptions.of(call.order());
+    CompletableFuture<Optional<AgentMetadata>> described = site.descriptions().of(call.order());
     CompletableFuture<AgentResult> result;
     if (call.operation().name().equals("reload-agent")) {
-      result = described.thenCompose(known -> agents.start(reload(agentCall, known)).result());
+      result =
+          described.thenCompose(
+              known -> site.start().apply(call.order(), reload(agentCall, known)).result());
     } else {
-      AgentRun run = agents.start(agentCall);
+      AgentRun run = site.start().apply(call.order(), agentCall);
       running.put(call.id(), run);
       result = run.result();
     }
@@ -145,7 +158,9 @@ final class Operations {
 
   void forget(long callId) throws IOException {
     running.remove(callId);
-    open.close(callId);
+    if (site.open().isPresent()) {
+      site.open().get().close(callId);
+    }
   }
 
   void killAll() {
@@ -161,6 +176,6 @@ final class Operations {
         order.operation().name(),
         secrets.reveal(order.resource(), order.parameters()),
         Command.Limits.of(Duration.ofMillis(order.timeoutMillis())),
-        open.mark(call.id()));
+        site.open().map(open -> open.mark(call.id())).orElse(""));
   }
 }

@@ -87,7 +87,8 @@ public final class ResourceHalt {
   }
 
   private Optional<AgentCall> stop(ManagedResource resource) {
-    Optional<OperationOrder> last = resource.holdingOrder().filter(_ -> resource.isHeld());
+    Optional<OperationOrder> last =
+        resource.holdingOrder().filter(_ -> resource.isHeld() && !resource.agent().isConnection());
     if (last.isEmpty()) {
       return Optional.empty();
     }

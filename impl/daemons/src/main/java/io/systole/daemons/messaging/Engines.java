@@ -30,6 +30,7 @@ public final class Engines implements EngineFactory {
               configuration.node(),
               ClientOptions.of(configuration.socket(MessagingMessages.ROLE), role, build));
       case COROSYNC -> corosync.open(configuration.node());
+      case REMOTE -> throw new EngineException("a remote node has no engine");
     };
   }
 

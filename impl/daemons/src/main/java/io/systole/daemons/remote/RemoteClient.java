@@ -1,6 +1,7 @@
 package io.systole.daemons.remote;
 
 import io.systole.daemons.runtime.NodeConfiguration;
+import io.systole.remote.PacemakerFrames;
 import io.systole.xml.Element;
 import io.systole.xml.XmlLimits;
 import java.io.EOFException;

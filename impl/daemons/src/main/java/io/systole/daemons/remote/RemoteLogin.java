@@ -1,5 +1,6 @@
 package io.systole.daemons.remote;
 
+import io.systole.remote.PacemakerFrames;
 import io.systole.xml.Element;
 import io.systole.xml.XmlLimits;
 import java.io.IOException;

@@ -2,7 +2,11 @@ package io.systole.daemons.remote;
 
 import com.google.common.base.Splitter;
 import io.systole.daemons.runtime.NodeConfiguration;
+import io.systole.daemons.runtime.RemoteNodeTrust;
 import io.systole.posix.PrivateFiles;
+import io.systole.remote.CertificateHandshake;
+import io.systole.remote.Handshake;
+import io.systole.remote.SharedKeyHandshake;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -33,7 +37,7 @@ import javax.net.ssl.TrustManagerFactory;
  * does not come to the login. Or, where the node's configuration says so, without any: that keeps
  * what is said from those who listen, and not from those who stand in between.
  */
-final class RemoteTls {
+public final class RemoteTls {
 
   private static final int BACKLOG = 64;
   private static final char[] IN_MEMORY = new char[0];
@@ -103,7 +107,7 @@ final class RemoteTls {
   }
 
   /** A context that shows the certificate, and trusts what the authority has signed. */
-  static SSLContext context(NodeConfiguration.Certificates files)
+  public static SSLContext context(NodeConfiguration.Certificates files)
       throws IOException, GeneralSecurityException {
     KeyStore own = empty();
     own.setKeyEntry(
@@ -156,6 +160,18 @@ final class RemoteTls {
       return KeyFactory.getInstance("EC").generatePrivate(spec);
     } catch (InvalidKeySpecException e) {
       return KeyFactory.getInstance("RSA").generatePrivate(spec);
+    }
+  }
+
+  /** The handshake with remote nodes. It reads the files anew, so that they can be replaced. */
+  public static Handshake handshake(RemoteNodeTrust trust) throws Handshake.RejectedException {
+    if (trust.certificates().isEmpty()) {
+      return SharedKeyHandshake.read(trust.keyFile());
+    }
+    try {
+      return new CertificateHandshake(context(trust.certificates().get()));
+    } catch (IOException | GeneralSecurityException e) {
+      throw new Handshake.RejectedException("the certificates can't be used: " + e, e);
     }
   }
 }

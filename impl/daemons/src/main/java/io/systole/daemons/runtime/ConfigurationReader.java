@@ -15,6 +15,7 @@ import io.systole.daemons.runtime.NodeConfiguration.EngineType;
 import io.systole.daemons.runtime.NodeConfiguration.Member;
 import io.systole.daemons.runtime.NodeConfiguration.Remote;
 import io.systole.kernel.NodeName;
+import io.systole.remote.Lrmd;
 import io.systole.xml.Element;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -83,7 +84,7 @@ final class ConfigurationReader {
       throw root.error("the file's element is <" + name + ">, expected is <systole>");
     }
     root.allowAttributes("cluster", "node", "state", "run", "log", "group", "trace");
-    root.allowChildren("engine", "agents", "supervision", "remote");
+    root.allowChildren("engine", "agents", "supervision", "remote", "remote-nodes", "coordination");
     NodeConfiguration read =
         new NodeConfiguration(
             file,
@@ -97,7 +98,9 @@ final class ConfigurationReader {
             engine(root),
             agents(root),
             SupervisionReader.read(root),
-            remote(root));
+            remote(root),
+            RemoteNodeTrust.read(root),
+            CoordinationSettings.read(root));
     if (!read.engine().members().isEmpty() && read.member().isEmpty()) {
       throw root.error(
           "this node, '"
@@ -123,6 +126,7 @@ final class ConfigurationReader {
     return switch (engineType(engine)) {
       case COROSYNC -> corosync(engine);
       case JGROUPS -> jgroups(engine);
+      case REMOTE -> remoteEngine(engine, root.nodeName("node"));
     };
   }
 
@@ -134,7 +138,10 @@ final class ConfigurationReader {
         return known;
       }
     }
-    throw engine.error("there is no engine '" + type + "'; there are jgroups and corosync");
+    throw engine.error(
+        "there is no engine '"
+            + type
+            + "'; there are jgroups and corosync, and remote for a remote node");
   }
 
   private static Engine jgroups(ConfigurationElement engine) throws ConfigurationException {
@@ -186,10 +193,7 @@ final class ConfigurationReader {
       NodeName node = member.nodeName("node");
       int id = member.number("id", members.size() + 1);
       member.needed("port");
-      int port = member.number("port", 0);
-      if (port < 1 || port > MAX_PORT) {
-        throw member.wrong("port", "1 to " + MAX_PORT);
-      }
+      int port = port(member, 0);
       String address = member.needed("address");
       for (String once : ImmutableList.of("node " + node, "id " + id, address + ":" + port)) {
         if (!known.add(once)) {
@@ -249,15 +253,7 @@ final class ConfigurationReader {
     ConfigurationElement remote = given.get();
     remote.allowAttributes("address", "accounts", "anonymous", "certificate", "key", "ca");
     remote.allowChildren();
-    Optional<Certificates> certificates = Optional.empty();
-    if (remote.has("certificate") || remote.has("key") || remote.has("ca")) {
-      certificates =
-          Optional.of(
-              new Certificates(
-                  remote.neededPath("certificate"),
-                  remote.neededPath("key"),
-                  remote.neededPath("ca")));
-    }
+    Optional<Certificates> certificates = certificates(remote);
     boolean anonymous = remote.flag("anonymous");
     if (anonymous && certificates.isPresent()) {
       throw remote.error("anonymous and certificates exclude each other; remove one of them");
@@ -268,5 +264,30 @@ final class ConfigurationReader {
             remote.neededPath("accounts"),
             anonymous,
             certificates));
+  }
+
+  private static Engine remoteEngine(ConfigurationElement engine, NodeName node)
+      throws ConfigurationException {
+    engine.allowAttributes("type", "address", "port");
+    engine.allowChildren();
+    Member self = new Member(node, 0, engine.needed("address"), port(engine, Lrmd.PORT));
+    return new Engine(EngineType.REMOTE, 1, false, Optional.empty(), ImmutableList.of(self));
+  }
+
+  static int port(ConfigurationElement owner, int otherwise) throws ConfigurationException {
+    int port = owner.number("port", otherwise);
+    if (port < 1 || port > MAX_PORT) {
+      throw owner.wrong("port", "1 to " + MAX_PORT);
+    }
+    return port;
+  }
+
+  static Optional<Certificates> certificates(ConfigurationElement owner)
+      throws ConfigurationException {
+    return owner.has("certificate") || owner.has("key") || owner.has("ca")
+        ? Optional.of(
+            new Certificates(
+                owner.neededPath("certificate"), owner.neededPath("key"), owner.neededPath("ca")))
+        : Optional.empty();
   }
 }

@@ -15,8 +15,6 @@ public final class LoopWatchdog implements AutoCloseable {
   /** An event that takes longer is worth the administrator's notice. */
   public static final Duration LIMIT = Duration.ofSeconds(5);
 
-  
-
   private final EventLoop loop;
   private final Logger log;
   private final Duration limit;
@@ -41,9 +39,11 @@ public final class LoopWatchdog implements AutoCloseable {
   }
 
   private void run() {
-    long reported = 0; Duration rest = limit;
+    long reported = 0;
+    Duration rest = limit;
     try {
-      while (!closed.await(rest.toNanos(), TimeUnit.NANOSECONDS)) { rest = limit;
+      while (!closed.await(rest.toNanos(), TimeUnit.NANOSECONDS)) {
+        rest = limit;
         EventLoop.Busy busy = loop.busy().orElse(null);
         if (busy == null || busy.sinceNanos() == reported) {
           continue;
@@ -52,7 +52,9 @@ public final class LoopWatchdog implements AutoCloseable {
         if (taken.compareTo(limit) >= 0) {
           reported = busy.sinceNanos();
           report(busy, taken);
-        } else { rest = limit.minus(taken); }
+        } else {
+          rest = limit.minus(taken);
+        }
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

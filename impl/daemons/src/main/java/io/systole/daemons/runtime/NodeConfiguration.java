@@ -20,6 +20,8 @@ import java.util.Optional;
  * @param group whose members may use the sockets, besides root and the daemons' user
  * @param trace folder into which every machine's steps are written, if that is wanted
  * @param remote how tools on other machines reach the CIB, if they may
+ * @param remoteNodes how cluster nodes and remote nodes prove who they are
+ * @param coordination the store for applications, if the node has one
  */
 public record NodeConfiguration(
     Path file,
@@ -33,12 +35,16 @@ public record NodeConfiguration(
     Engine engine,
     Agents agents,
     Supervision supervision,
-    Optional<Remote> remote) {
+    Optional<Remote> remote,
+    RemoteNodeTrust remoteNodes,
+    Optional<CoordinationSettings> coordination) {
 
   /** Which engine the node uses. */
   public enum EngineType {
     JGROUPS,
-    COROSYNC
+    COROSYNC,
+    /** None: this is a remote node. Its only member is the node itself. */
+    REMOTE
   }
 
   /**
@@ -173,13 +179,28 @@ public record NodeConfiguration(
         engine,
         agents,
         supervision,
+        Optional.empty(),
+        RemoteNodeTrust.DEFAULT,
         Optional.empty());
   }
 
   /** The same node with another way to reach it. */
   public NodeConfiguration with(Optional<Remote> other) {
     return new NodeConfiguration(
-        file, cluster, node, state, run, log, group, trace, engine, agents, supervision, other);
+        file,
+        cluster,
+        node,
+        state,
+        run,
+        log,
+        group,
+        trace,
+        engine,
+        agents,
+        supervision,
+        other,
+        remoteNodes,
+        coordination);
   }
 
   /** Reads and checks a file. */

@@ -23,7 +23,7 @@ import java.util.function.Consumer;
  *
  * <p>It may wait, so it is called on the threads of connections and never on the role's loop.
  */
-final class RequestGate {
+public final class RequestGate {
 
   private static final String ROOT = "root";
 
@@ -31,16 +31,32 @@ final class RequestGate {
   private static final int MOST_AT_ONCE = 200;
 
   private final RoleContext context;
+  private final String served;
   private final String own = System.getProperty("user.name");
 
   RequestGate(RoleContext context) {
+    this(context, context.role());
+  }
+
+  /** A gate for requests that this process passes on to the role {@code served}. */
+  public RequestGate(RoleContext context, String served) {
     this.context = context;
+    this.served = served;
+  }
+
+  /** As {@link #admit}, but not even root of a remote node counts as a daemon. */
+  public void admitRemote(IpcRequest request, Consumer<IpcRequest> role) {
+    if (RequestRules.of(served, request.body()).senders() == RequestRule.Senders.DAEMONS) {
+      request.fail(refused(request, "a remote node may not send this").error());
+    } else {
+      admit(request, role);
+    }
   }
 
   /** Hands a request on if its sender may send it, and fails it otherwise. */
   void admit(IpcRequest request, Consumer<IpcRequest> role) {
     Credentials sender = request.peer().credentials();
-    RequestRule rule = RequestRules.of(context.role(), request.body());
+    RequestRule rule = RequestRules.of(served, request.body());
     if (sender.user().equals(ROOT) || sender.user().equals(own)) {
       role.accept(request);
       return;

@@ -36,7 +36,9 @@ final class SupervisorClock {
               ? stuck(state, role)
               : ping(state, role);
       case RUNNING ->
-          isOver(state, role.heard(), limits.pingTimeout()) ? stuck(state, role) : pingIfDue(state, role);
+          isOver(state, role.heard(), limits.pingTimeout())
+              ? stuck(state, role)
+              : pingIfDue(state, role);
       case STOPPING ->
           isOver(state, role.since(), limits.stopTimeout()) ? stuck(state, role) : Step.to(state);
       case FINISHING ->
@@ -54,11 +56,14 @@ final class SupervisorClock {
     return state.awake() - since >= limit;
   }
 
-  private static Step<SupervisorState, SupervisorEffect> pingIfDue(SupervisorState state, Watched role) {
-return isOver(state, role.heard(), state.limits().restAfterAnswer()) ? ping(state, role) : Step.to(state);
-}
+  private static Step<SupervisorState, SupervisorEffect> pingIfDue(
+      SupervisorState state, Watched role) {
+    return isOver(state, role.heard(), state.limits().restAfterAnswer())
+        ? ping(state, role)
+        : Step.to(state);
+  }
 
-private static Step<SupervisorState, SupervisorEffect> ping(SupervisorState state, Watched role) {
+  private static Step<SupervisorState, SupervisorEffect> ping(SupervisorState state, Watched role) {
     return Step.to(state, new SupervisorEffect.Ping(role.name()));
   }
 

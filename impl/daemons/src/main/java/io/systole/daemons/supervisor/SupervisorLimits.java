@@ -39,7 +39,7 @@ public record SupervisorLimits(
 
   private static final int PINGS_PER_TIMEOUT = 6;
 
-public static SupervisorLimits of(Supervision configured) {
+  public static SupervisorLimits of(Supervision configured) {
     return new SupervisorLimits(
         configured.pingInterval().toMillis(),
         configured.pingTimeout().toMillis(),
@@ -51,9 +51,11 @@ public static SupervisorLimits of(Supervision configured) {
   }
 
   /** How long a role that has answered is not pinged. A watchdog needs an answer per interval. */
-long restAfterAnswer() { return watchdogTimeout > 0 ? 0 : pingTimeout / PINGS_PER_TIMEOUT - pingInterval; }
+  long restAfterAnswer() {
+    return watchdogTimeout > 0 ? 0 : pingTimeout / PINGS_PER_TIMEOUT - pingInterval;
+  }
 
-/** Why the node gives up after this failure, if it does. */
+  /** Why the node gives up after this failure, if it does. */
   Optional<String> excess(int restartsInMinute, Watched failed) {
     if (restartsInMinute > restartsPerMinute) {
       return Optional.of(

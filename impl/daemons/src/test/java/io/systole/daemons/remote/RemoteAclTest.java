@@ -12,6 +12,7 @@ import io.systole.daemons.cib.CibNode;
 import io.systole.daemons.cib.LocalGroup;
 import io.systole.daemons.runtime.NodeConfiguration;
 import io.systole.posix.PrivateFiles;
+import io.systole.remote.PacemakerFrames;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import io.systole.xml.XmlLimits;

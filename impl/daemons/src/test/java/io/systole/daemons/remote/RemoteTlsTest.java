@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.systole.daemons.runtime.NodeConfiguration;
 import io.systole.ipc.IpcRequest;
 import io.systole.posix.PrivateFiles;
+import io.systole.remote.PacemakerFrames;
 import io.systole.xml.Element;
 import io.systole.xml.XmlLimits;
 import java.io.IOException;

@@ -14,6 +14,7 @@ import java.util.TreeMap;
  *
  * @param configuration whether the configuration is another
  * @param tickets whether the state of a ticket is another
+ * @param connected whether the connection to a remote node was started
  * @param attributes nodes whose transient attributes are others
  * @param forgotten nodes of whose history something is gone
  * @param results entries of histories that are new or other than they were
@@ -21,6 +22,7 @@ import java.util.TreeMap;
 record CibDifference(
     boolean configuration,
     boolean tickets,
+    boolean connected,
     ImmutableSortedSet<NodeName> attributes,
     ImmutableSortedSet<NodeName> forgotten,
     ImmutableList<SeenResult> results) {
@@ -36,12 +38,14 @@ record CibDifference(
             .addAll(old.keySet())
             .addAll(young.keySet())
             .build();
+    boolean connected = false;
     for (NodeName node : nodes) {
       Optional<Element> then = Optional.ofNullable(old.get(node));
       Optional<Element> now = Optional.ofNullable(young.get(node));
       if (then.equals(now)) {
         continue;
       }
+      connected |= !connection(then).equals(connection(now));
       if (!attributes(then).equals(attributes(now))) {
         attributes.add(node);
       }
@@ -59,6 +63,7 @@ record CibDifference(
     return new CibDifference(
         !before.configurationDigest().equals(after.configurationDigest()),
         !before.status().children("tickets").equals(after.status().children("tickets")),
+        connected,
         attributes.build(),
         forgotten.build(),
         results.build());
@@ -70,6 +75,10 @@ record CibDifference(
       NodeStates.name(state).ifPresent(node -> states.put(node, state));
     }
     return ImmutableSortedMap.copyOf(states);
+  }
+
+  private static Optional<String> connection(Optional<Element> state) {
+    return state.flatMap(element -> element.attribute(RemoteNodeWriter.STARTED_BY));
   }
 
   private static Optional<Element> attributes(Optional<Element> state) {

@@ -217,7 +217,7 @@ final class DcLifecycle {
     }
     for (Element state : cib.status().children("node_state")) {
       NodeStates.name(state)
-          .filter(node -> !view.members().contains(node))
+          .filter(node -> !view.members().contains(node) && !new NodeState(state).isRemote())
           .ifPresent(node -> gone(step, view, state, node, edits));
     }
     return edits.build();

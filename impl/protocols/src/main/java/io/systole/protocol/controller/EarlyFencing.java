@@ -32,7 +32,7 @@ public record EarlyFencing(
       release(step);
     }
     // The replica may report the end of its term after the election is over.
-if (!considered && round.isPresent() && !step.state().daemons().synchronised()) {
+    if (!considered && round.isPresent() && !step.state().daemons().synchronised()) {
       Optional<ControllerEffect.Fence> request = CertainFencing.of(step.state(), round.get());
       step.set(
           step.state()

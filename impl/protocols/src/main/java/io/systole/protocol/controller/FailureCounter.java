@@ -1,6 +1,7 @@
 package io.systole.protocol.controller;
 
 import com.google.common.collect.ImmutableSortedMap;
+import com.google.common.collect.Sets;
 import com.google.common.primitives.Longs;
 import io.systole.cib.FailCountKey;
 import io.systole.cib.graph.GraphAction;
@@ -67,7 +68,8 @@ final class FailureCounter {
     if (dc.isEmpty() || step.state().daemons().attributes().isEmpty()) {
       return;
     }
-    for (NodeName node : dc.get().members()) {
+    for (NodeName node :
+        Sets.union(dc.get().members(), NodeStates.remote(step.state().daemons().cib()).keySet())) {
       Optional<Element> state = step.state().daemons().cib().nodeState(node);
       for (SeenResult result : SeenResult.of(node, state)) {
         boolean failure = result.operation().id().endsWith("_last_failure_0");

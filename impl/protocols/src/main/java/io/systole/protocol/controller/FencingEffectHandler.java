@@ -36,6 +36,12 @@ final class FencingEffectHandler {
     if (dc.isEmpty()) {
       return;
     }
+    if (RemoteFencing.isFencing(action) && RemoteFencing.isEmpty(step, dc.get(), target)) {
+      RemoteFencing.succeeded(step, target, dc.get().epoch().number());
+      step.stepTransition(
+          new TransitionEvent.ActionEnded(step.state().transition().number(), action.id(), true));
+      return;
+    }
     step.set(step.state().withDc(dc.get().fencing(target, action.id())));
     if (!EarlyFencing.isRequested(step, target)) {
       ask(step, action, target);
@@ -152,7 +158,10 @@ final class FencingEffectHandler {
     Optional<Integer> action =
         step.state().coordination().map(DcState::fencing).map(all -> all.get(target));
     boolean requested = action.isPresent() || EarlyFencing.isRequested(step, target);
-    boolean awaited = (requested && heard.own()) || isDown(step, target);
+    // A late second report must not mark a remote node that is connected again.
+    boolean awaited =
+        (heard.own() && (requested || RemoteFencing.isRemote(step, target)))
+            || isDown(step, target);
     if (!down || awaited) {
       step.refuse(ControllerRefusal.NOTHING_TO_DO);
       return;
@@ -197,6 +206,10 @@ final class FencingEffectHandler {
    * absence leads to that round before this one's edits are made.
    */
   private static void succeeded(StepContext step, NodeName node, long asOf) {
+    if (RemoteFencing.isRemote(step, node)) {
+      RemoteFencing.succeeded(step, node, asOf);
+      return;
+    }
     step.set(step.state().withNodes(step.state().presence().fenced(node, asOf)));
     DcLifecycle.fenced(step, node);
     Optional<DcState> dc = step.state().coordination();

@@ -29,8 +29,11 @@ final class HistoryEdits {
 
   /** The whole history, in place of what the CIB had. */
   static ImmutableList<CibEdit> replace(String id, NodeName node, Element resources) {
-    return ImmutableList.of(
-        new CibEdit.Delete(STATUS, Element.of("lrm", "id", id)), inHistory(id, node, resources));
+    return ImmutableList.of(dropAll(id), inHistory(id, node, resources));
+  }
+
+  static CibEdit dropAll(String id) {
+    return new CibEdit.Delete(STATUS, Element.of("lrm", "id", id));
   }
 
   private static CibEdit inHistory(String id, NodeName node, Element resources) {
@@ -63,7 +66,7 @@ final class HistoryEdits {
   }
 
   /** Ids of entries are the same on all nodes, so the node has to be named too. */
-  private static CibEdit remove(Element operation) {
+  static CibEdit remove(Element operation) {
     return new CibEdit.Delete(
         STATUS,
         Element.of(

@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableList;
 import io.systole.cib.CibEdit;
 import io.systole.cib.graph.GraphAction;
 import io.systole.cib.graph.TransitionKey;
+import io.systole.cib.resources.RemoteConnections;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
 import io.systole.protocol.controller.ControllerMessage.OperationOrdered;
@@ -11,7 +12,6 @@ import io.systole.protocol.controller.ProposalQueue.Purpose;
 import io.systole.protocol.join.MemberPhase;
 import io.systole.xml.Element;
 import java.util.Optional;
-import java.util.function.Predicate;
 
 /** What a member does with the DC's orders, and how their results come into the CIB. */
 final class MemberOperations {
@@ -53,7 +53,7 @@ final class MemberOperations {
     if (!step.state().daemons().has(Service.EXECUTOR)) {
       return;
     }
-    Element operation = order.operation();
+    Element operation = RemoteNodeWriter.numbered(step, order.operation());
     step.emit(
         operation.attribute("operation", "").equals("cancel")
             ? new ControllerEffect.CancelOperation(order.epoch(), order.key(), operation)
@@ -75,7 +75,8 @@ final class MemberOperations {
 
   static void historyTold(StepContext step, Element told) {
     Optional<Element> known = step.state().daemons().cib().nodeState(step.self());
-    Element history = ShutdownLockWriter.kept(CleanedFailures.without(told, known), known);
+    Element own = told.withoutChildren(child -> child.is(RemoteNodeWriter.HISTORY));
+    Element history = ShutdownLockWriter.kept(CleanedFailures.without(own, known), known);
     MemberOrders orders = step.state().orders();
     CibProposer.dropResults(step);
     step.set(
@@ -92,7 +93,10 @@ final class MemberOperations {
     CibProposer.want(
         step,
         forRound ? Purpose.HISTORY : Purpose.RESULTS,
-        HistoryEdits.replace(NodeIds.of(step, step.self()), step.self(), history));
+        ImmutableList.<CibEdit>builder()
+            .addAll(HistoryEdits.replace(NodeIds.of(step, step.self()), step.self(), history))
+            .addAll(RemoteNodeWriter.reconciled(step, told))
+            .build());
     for (OperationOrdered order : orders.outstanding().values()) {
       // An executor that was restarted may have forgotten the epoch that replaced the order's DC.
       boolean replaced = order.epoch().compareTo(step.state().seen()) < 0;
@@ -116,13 +120,19 @@ final class MemberOperations {
     Optional<OperationOrdered> order =
         Optional.ofNullable(step.state().orders().outstanding().get(executed.key()));
     step.set(step.state().withOrders(step.state().orders().without(executed.key())));
+    NodeName node =
+        executed
+            .result()
+            .child("lrm_rsc_op")
+            .flatMap(entry -> entry.attribute("on_node"))
+            .map(NodeName::new)
+            .orElse(step.self());
     Optional<Element> known =
-        SeenResult.resource(
-            step.state().daemons().cib().nodeState(step.self()), executed.result().id());
+        SeenResult.resource(step.state().daemons().cib().nodeState(node), executed.result().id());
     Element result =
         ShutdownLockWriter.written(
             CleanedFailures.withoutIn(executed.result(), known), order, known);
-    if (result.children().isEmpty()) {
+    if (result.children().isEmpty() || (order.isEmpty() && RemoteFencing.isFenced(step, node))) {
       if (order.isPresent()) {
         end(step, executed.key(), executed.rc());
       } else {
@@ -131,26 +141,31 @@ final class MemberOperations {
       return;
     }
     ImmutableList.Builder<CibEdit> edits = ImmutableList.builder();
-    edits.add(HistoryEdits.add(NodeIds.of(step, step.self()), step.self(), result));
+    edits.add(HistoryEdits.add(NodeIds.of(step, node), node, result));
+    edits.addAll(RemoteNodeWriter.after(step, result));
+    RemoteNodeWriter.alive(step, node, result).ifPresent(edits::add);
     boolean stopped =
         result.children("lrm_rsc_op").stream()
             .anyMatch(operation ->
                 operation.attribute("operation", "").equals("stop")
                     && operation.attribute("rc-code", "").equals("0"));
     if (stopped) {
-      edits.addAll(remove(step, result.id(), MemberOperations::recurs));
+      edits.addAll(HistoryEdits.remove(step, node, result.id(), MemberOperations::recurs));
     }
     results(step, edits.build());
   }
 
-  private static boolean recurs(Element operation) {
+  static boolean recurs(Element operation) {
     return !operation.attribute("interval", "0").equals("0")
         && !operation.id().endsWith("_last_failure_0");
   }
 
-  private static ImmutableList<CibEdit> remove(
-      StepContext step, String resource, Predicate<Element> unwanted) {
-    return HistoryEdits.remove(step, step.self(), resource, unwanted);
+  /** The node whose history has the result of an order: this one, or a remote one. */
+  private static NodeName place(StepContext step, Optional<OperationOrdered> order) {
+    return order
+        .map(OperationOrdered::operation)
+        .flatMap(RemoteConnections::target)
+        .orElse(step.self());
   }
 
   /** Writes results, or tells the whole history later if more wait than is sensible. */
@@ -180,8 +195,9 @@ final class MemberOperations {
     String resource = resource(operation);
     results(
         step,
-        remove(
+        HistoryEdits.remove(
             step,
+            place(step, order),
             resource,
             entry ->
                 recurs(entry)
@@ -191,8 +207,9 @@ final class MemberOperations {
   }
 
   static void forgotten(StepContext step, TransitionKey key, String resource) {
+    NodeName node = place(step, outstanding(step, key));
     step.set(step.state().withOrders(step.state().orders().without(key)));
-    results(step, HistoryEdits.drop(NodeIds.of(step, step.self()), step.self(), resource));
+    results(step, HistoryEdits.drop(NodeIds.of(step, node), node, resource));
     end(step, key, 0);
   }
 
@@ -207,12 +224,11 @@ final class MemberOperations {
     if (order.get().epoch().compareTo(step.state().seen()) < 0) {
       return;
     }
-    Optional<Element> failure = HistoryEdits.notDone(step.self(), order.get(), refused.reason());
+    NodeName node = place(step, order);
+    Optional<Element> failure = HistoryEdits.notDone(node, order.get(), refused.reason());
     if (failure.isPresent()) {
       results(
-          step,
-          ImmutableList.of(
-              HistoryEdits.add(NodeIds.of(step, step.self()), step.self(), failure.get())));
+          step, ImmutableList.of(HistoryEdits.add(NodeIds.of(step, node), node, failure.get())));
     } else {
       end(step, refused.key(), GraphAction.RC_NOT_DONE);
     }

@@ -8,6 +8,8 @@ import io.systole.cib.NodeState;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.View;
 import io.systole.xml.Element;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -52,7 +54,7 @@ final class NodeStates {
   static ImmutableList<CibEdit> fenced(String id, NodeName node) {
     return ImmutableList.of(
         state(id, node, "false", "offline", "down", "down"),
-        new CibEdit.Delete(STATUS, Element.of("lrm", "id", id)),
+        HistoryEdits.dropAll(id),
         forgetAttributes(id));
   }
 
@@ -75,6 +77,18 @@ final class NodeStates {
   static Optional<NodeName> name(Element element) {
     String name = element.attribute("uname", "");
     return name.isEmpty() ? Optional.empty() : Optional.of(new NodeName(name));
+  }
+
+  /** The states of remote and guest nodes, by name. */
+  static Map<NodeName, Element> remote(Cib cib) {
+    Map<NodeName, Element> states = new LinkedHashMap<>();
+    for (Element state : cib.status().children()) {
+      NodeState read = new NodeState(state);
+      if (read.isRemote()) {
+        read.name().ifPresent(node -> states.put(node, state));
+      }
+    }
+    return states;
   }
 
   /** The nodes of the view that have no controller and did not leave in order. */

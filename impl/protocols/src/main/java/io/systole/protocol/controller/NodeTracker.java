@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.collect.Sets;
 import io.systole.kernel.NodeName;
+import io.systole.kernel.SortedCollections;
 import java.util.Collection;
 import java.util.TreeMap;
 
@@ -123,5 +124,16 @@ public record NodeTracker(
 
   NodeTracker fencedLately(ImmutableSortedMap<NodeName, Integer> counts) {
     return new NodeTracker(since, lastMember, fencings, awaited, givenUp, fencingFailures, counts);
+  }
+
+  NodeTracker withoutFailures(NodeName node) {
+    return new NodeTracker(
+        since,
+        lastMember,
+        fencings,
+        awaited,
+        givenUp,
+        SortedCollections.without(fencingFailures, node),
+        recent);
   }
 }

@@ -24,6 +24,10 @@ final class ResultReader {
       return;
     }
     CibDifference difference = CibDifference.between(before, after);
+    if (difference.connected()) {
+      // Before the results, which would let resources start there that were not probed.
+      SchedulerRequests.want(step, "a remote node has connected");
+    }
     TreeSet<String> runs = new TreeSet<>();
     for (SeenResult result : difference.results()) {
       // A failure leaves two entries: what was last done, and that it failed.
@@ -50,7 +54,8 @@ final class ResultReader {
   }
 
   private static boolean isFenced(StepContext step, NodeName node) {
-    return step.state().coordination().filter(dc -> dc.fenced().contains(node)).isPresent();
+    return RemoteFencing.isFenced(step, node)
+        || step.state().coordination().filter(dc -> dc.fenced().contains(node)).isPresent();
   }
 
   private static void seen(StepContext step, SeenResult result) {

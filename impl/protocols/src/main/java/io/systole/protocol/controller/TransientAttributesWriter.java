@@ -55,11 +55,24 @@ final class TransientAttributesWriter {
       return;
     }
     ImmutableList.Builder<CibEdit> edits = ImmutableList.builder();
+    ImmutableSortedMap<NodeName, ImmutableSortedMap<String, String>> wanted =
+        daemons.attributes().get();
     for (NodeName node : dc.get().members()) {
-      ImmutableSortedMap<String, String> wanted =
-          daemons.attributes().get().getOrDefault(node, ImmutableSortedMap.of());
-      edits.addAll(edits(NodeIds.of(step, node), node, daemons.cib().nodeState(node), wanted));
+      edits.addAll(
+          edits(
+              NodeIds.of(step, node),
+              node,
+              daemons.cib().nodeState(node),
+              wanted.getOrDefault(node, ImmutableSortedMap.of())));
     }
+    NodeStates.remote(daemons.cib())
+        .forEach((node, state) ->
+            edits.addAll(
+                edits(
+                    state.id(),
+                    node,
+                    Optional.of(state),
+                    wanted.getOrDefault(node, ImmutableSortedMap.of()))));
     CibProposer.want(step, Purpose.UPKEEP, edits.build());
     WatchdogFencing.record(step, dc.get());
   }

@@ -33,6 +33,9 @@ final class TransitionEffectHandler {
 
   private static void perform(StepContext step, long transition, GraphAction action) {
     if (action.kind() == ActionKind.PSEUDO) {
+      if (RemoteFencing.isFencing(action)) {
+        action.node().ifPresent(guest -> RemoteFencing.forget(step, guest));
+      }
       return;
     }
     Optional<NodeName> performer = action.performer();
@@ -62,7 +65,8 @@ final class TransitionEffectHandler {
     Optional<DcState> coordination = step.state().coordination();
     if (coordination.isEmpty()
         || !coordination.get().members().contains(node)
-        || UnseenStarts.forbid(step, action)) {
+        || UnseenStarts.forbid(step, action)
+        || RemoteFencing.forbids(step, action)) {
       fail(step, transition, action);
       return;
     }

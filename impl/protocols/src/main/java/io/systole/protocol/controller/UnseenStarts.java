@@ -82,7 +82,7 @@ final class UnseenStarts {
                 && !primitive.attribute("class", "").equals("stonith"));
   }
 
-  private static int lastCall(StepContext step, NodeName node) {
+  static int lastCall(StepContext step, NodeName node) {
     return SeenResult.of(node, step.state().daemons().cib().nodeState(node)).stream()
         .mapToInt(result -> SeenResult.callOf(result.operation()))
         .max()

@@ -10,11 +10,11 @@ import java.util.TreeMap;
  * The parameters of an agent as an element. Each is an attribute. One whose name XML does not allow
  * there is a child: {@code <param name="9lives" value="nine"/>}, as in Pacemaker's graphs.
  */
-final class AgentParameters {
+public final class AgentParameters {
 
   private AgentParameters() {}
 
-  static ImmutableSortedMap<String, String> read(Element element) {
+  public static ImmutableSortedMap<String, String> read(Element element) {
     Map<String, String> all = new TreeMap<>(element.attributes());
     for (Element param : element.children("param")) {
       all.put(param.attribute("name", ""), param.attribute("value", ""));
@@ -22,7 +22,7 @@ final class AgentParameters {
     return ImmutableSortedMap.copyOf(all);
   }
 
-  static Element write(String name, ImmutableSortedMap<String, String> parameters) {
+  public static Element write(String name, ImmutableSortedMap<String, String> parameters) {
     Element.Builder element = Element.builder(name);
     parameters.forEach((key, value) -> {
       if (XmlNames.isAttributeName(key)) {

@@ -39,9 +39,11 @@ public record ExecutorState(
     }
   }
 
-  /** How many calls run. */
+  /** How many calls run that count for the limit. */
   public long running() {
-    return resources.values().stream().filter(r -> r.running().isPresent()).count();
+    return resources.values().stream()
+        .filter(r -> r.running().isPresent() && r.isLimited())
+        .count();
   }
 
   /** How many resources may be active on the node. */
@@ -80,7 +82,8 @@ public record ExecutorState(
     return new ExecutorState(epoch, lastCallId + 1, limit, received.with(key), resources);
   }
 
-  ExecutorState withLastCall(long callId) {
+  /** The next call has a greater id than this. */
+  public ExecutorState withLastCall(long callId) {
     return new ExecutorState(epoch, callId, limit, received, resources);
   }
 

@@ -80,10 +80,12 @@ final class ExecutorStepBuilder {
 
   private void runWhatMayRun() {
     long running = state.running();
-    while (running < state.limit()) {
+    while (true) {
+      boolean room = running < state.limit();
       Optional<ManagedResource> next =
           state.resources().values().stream()
-              .filter(r -> r.running().isEmpty() && !r.waiting().isEmpty())
+              .filter(
+                  r -> r.running().isEmpty() && !r.waiting().isEmpty() && (room || !r.isLimited()))
               .min(FIRST_ORDERED);
       if (next.isEmpty()) {
         return;
@@ -91,7 +93,7 @@ final class ExecutorStepBuilder {
       ManagedResource resource = next.get().run();
       put(resource);
       act(new Run(resource.running().orElseThrow(), resource.isStartedFenceDevice()));
-      running++;
+      running += resource.isLimited() ? 1 : 0;
     }
   }
 

@@ -35,7 +35,8 @@ public final class LrmHistory {
     for (ManagedResource resource : state.resources().values()) {
       ImmutableList<Element> operations = operations(resource, node);
       if (!operations.isEmpty()) {
-        all.child(resource(resource.id(), resource.agent(), operations));
+        Element known = resource(resource.id(), resource.agent(), operations);
+        all.child(resource.holdingOrder().map(order -> contained(known, order)).orElse(known));
       }
     }
     return all.build();
@@ -52,7 +53,13 @@ public final class LrmHistory {
         entry.outcome().opStatus() == Outcome.CANCELLED
             ? ImmutableList.of()
             : operations(order.resource(), only, node);
-    return resource(order.resource(), order.agent(), operations);
+    return contained(resource(order.resource(), order.agent(), operations), order);
+  }
+
+  /** By this the scheduler knows a guest's machine after both have left the configuration. */
+  private static Element contained(Element resource, OperationOrder order) {
+    String container = order.parameters().get(META + "container");
+    return container == null ? resource : resource.with("container", container);
   }
 
   /**

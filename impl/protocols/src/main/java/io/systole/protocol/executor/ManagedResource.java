@@ -39,6 +39,31 @@ public record ManagedResource(
         Optional.empty());
   }
 
+  /**
+   * Whether its calls count for the node's limit. Attempts to reach a remote node do not: they
+   * would keep the node from stopping its own resources.
+   */
+  boolean isLimited() {
+    return !running
+        .map(call -> call.order().agent())
+        .or(() -> waiting.stream().findFirst().map(call -> call.order().agent()))
+        .orElse(agent)
+        .isConnection();
+  }
+
+  /** The order by which the node holds a connection that has not failed since, if it does. */
+  public Optional<OperationOrder> connection() {
+    return history
+        .last()
+        .filter(last ->
+            agent.isConnection()
+                && last.outcome().rcCode() == Outcome.RC_OK
+                && history.failure().filter(failed -> failed.callId() > last.callId()).isEmpty())
+        .map(Entry::order)
+        .filter(
+            order -> !order.operation().isStop() && !order.operation().name().equals("migrate_to"));
+  }
+
   /** Whether there is nothing that anybody would miss. */
   boolean isForgettable() {
     return waiting.isEmpty()

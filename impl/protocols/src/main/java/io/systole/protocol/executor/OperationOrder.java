@@ -25,6 +25,9 @@ public record OperationOrder(
   /** How long an agent may take if the order does not say. Source: the reference's default. */
   public static final long DEFAULT_TIMEOUT_MILLIS = 20_000;
 
+  /** The parameter of {@link #lastRemoteCall}. The controller adds it. */
+  public static final String LAST_REMOTE_CALL = "CRM_meta_last_remote_call";
+
   /** Longer ids are refused: no file system would keep them, and no reader would read them. */
   public static final int MAX_ID_LENGTH = 255;
 
@@ -87,6 +90,11 @@ public record OperationOrder(
   /** Whether the node holds more of the resource afterwards, which no other node may then. */
   public boolean activates() {
     return !agent.isFenceDevice() && (operation.isStart() || operation.name().equals("promote"));
+  }
+
+  /** The greatest id of a call that the CIB has of the remote node which this order is about. */
+  public long lastRemoteCall() {
+    return known(LAST_REMOTE_CALL);
   }
 
   /** How long the agent may take. */

@@ -6,6 +6,7 @@ import io.systole.cib.CibEdit;
 import io.systole.cib.CibEdits;
 import io.systole.cib.CibException;
 import io.systole.cib.EditResult;
+import io.systole.cib.resources.NodeDefinition;
 import io.systole.cib.xpath.CibXPath;
 import io.systole.tools.ExitCode;
 import io.systole.tools.ToolException;
@@ -13,6 +14,7 @@ import io.systole.xml.Element;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Finds elements in a CIB and makes the fragments by which they are changed. */
 public final class CibFragments {
@@ -30,23 +32,26 @@ public final class CibFragments {
 
   /** The names of all configured nodes. */
   public static ImmutableList<String> nodeNames(Element cib) {
-    return cib
-        .at("configuration", "nodes")
-        .map(Element::children)
-        .orElse(ImmutableList.of())
-        .stream()
+    return nodes(cib)
         .map(node -> node.attribute("uname", node.id()))
         .collect(ImmutableList.toImmutableList());
   }
 
+  /**
+   * The {@code <node>} of each node. A remote node has none until it is given an attribute; one is
+   * made up.
+   */
+  public static Stream<Element> nodes(Element cib) {
+    return cib.child("configuration").stream()
+        .flatMap(configuration -> NodeDefinition.all(configuration).stream())
+        .map(node ->
+            node.listed()
+                .orElseGet(() ->
+                    Element.of("node", "id", node.id(), "uname", node.name(), "type", "remote")));
+  }
+
   public static Optional<Element> node(Element cib, String name) {
-    return cib
-        .at("configuration", "nodes")
-        .map(Element::children)
-        .orElse(ImmutableList.of())
-        .stream()
-        .filter(node -> node.attribute("uname", node.id()).equals(name))
-        .findFirst();
+    return nodes(cib).filter(node -> node.attribute("uname", node.id()).equals(name)).findFirst();
   }
 
   /** Whether a node has an attribute that lasts until it leaves, and counts more than others. */

@@ -2,6 +2,7 @@ package io.systole.tools.node;
 
 import static com.google.common.base.Strings.lenientFormat;
 
+import com.google.common.collect.ImmutableList;
 import io.systole.daemons.runtime.NodeConfiguration;
 import io.systole.scheduler.simulate.PlanDifference;
 import io.systole.scheduler.simulate.Request;
@@ -104,7 +105,8 @@ public record Drain(Context context, String node, Duration limit) {
   /** The fragment that sets a lasting attribute of the node. */
   public Element attribute(Element cib, String name, String value) throws ToolException {
     Element listed = listed(cib);
-    return Element.of("node", "id", listed.id())
+    return listed
+        .withChildren(ImmutableList.of())
         .plus(
             CibFragments.attribute(
                 listed.with("id", "nodes-" + listed.id()), "instance_attributes", name, value));

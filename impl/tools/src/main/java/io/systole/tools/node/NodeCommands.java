@@ -142,7 +142,7 @@ public final class NodeCommands {
       Element node =
           CibFragments.node(cib, name)
               .orElseThrow(() -> context.noSuch("node", name, CibFragments.nodeNames(cib)));
-      Element owner = Element.of("node", "id", node.id());
+      Element owner = node.withChildren(ImmutableList.of());
       Element set = attributeOf(node);
       context.cluster().modify("nodes", owner.plus(set));
       for (String passing : ImmutableList.of(attribute, "fencing-hold")) {

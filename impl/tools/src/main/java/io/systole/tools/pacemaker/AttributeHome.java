@@ -70,8 +70,7 @@ record AttributeHome(
   }
 
   private static Element known(Element cib, String name) throws ToolException {
-    return cib.at("configuration", "nodes").stream()
-        .flatMap(nodes -> nodes.children("node").stream())
+    return CibFragments.nodes(cib)
         .filter(node -> node.attribute("uname", "").equals(name) || node.id().equals(name))
         .findFirst()
         .orElseThrow(() ->
@@ -147,7 +146,7 @@ record AttributeHome(
     String section = scope.equals("nodes") ? "nodes" : scope;
     Element fragment =
         scope.equals("nodes")
-            ? Element.of("node", "id", nodeId).plus(made)
+            ? holder.orElseThrow().withChildren(ImmutableList.of(made))
             : Element.of(scope).plus(made);
     return Element.of("modify", "section", section, "create", "true").plus(fragment);
   }

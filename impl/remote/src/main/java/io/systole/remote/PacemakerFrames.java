@@ -1,4 +1,4 @@
-package io.systole.daemons.remote;
+package io.systole.remote;
 
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
@@ -21,9 +21,9 @@ import java.util.Optional;
  * the whole, where the payload begins, its compressed size (0 if it is plain), its plain size. Then
  * XML that ends with a zero byte.
  */
-final class PacemakerFrames {
+public final class PacemakerFrames {
 
-  static final int HEADER = 40;
+  public static final int HEADER = 40;
 
   private static final int MARK = 0xBADADBBD;
   private static final int VERSION = 1;
@@ -36,7 +36,7 @@ final class PacemakerFrames {
    *
    * @throws IOException if it is no frame, too long, or no XML
    */
-  static Optional<Element> read(InputStream in, XmlLimits limits) throws IOException {
+  public static Optional<Element> read(InputStream in, XmlLimits limits) throws IOException {
     byte[] header = in.readNBytes(HEADER);
     if (header.length == 0) {
       return Optional.empty();
@@ -61,7 +61,7 @@ final class PacemakerFrames {
    * two writes and so two records of TLS: Pacemaker's tools wait for the socket between them, and
    * would not see a payload that came in the header's record.
    */
-  static void write(OutputStream out, long count, Element message) throws IOException {
+  public static void write(OutputStream out, long count, Element message) throws IOException {
     byte[] text = Xml.write(message).getBytes(StandardCharsets.UTF_8);
     ByteBuffer header = ByteBuffer.allocate(HEADER).order(ByteOrder.LITTLE_ENDIAN);
     header.putInt(MARK).putInt(VERSION).putLong(count).putLong(0);

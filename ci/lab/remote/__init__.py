@@ -1,0 +1,1 @@
+"""Trials of remote nodes and bundles. ci/lab/remote-nodes starts them."""

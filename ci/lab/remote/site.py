@@ -1,0 +1,97 @@
+"""A cluster with remote nodes, and an observer of what really runs on them."""
+import os
+import threading
+import time
+import xml.etree.ElementTree as ET
+from collections.abc import Callable
+
+from campaign.lab import LAB, POWER_LOG, Failure, wait_until
+from services.cluster import Cluster
+from services.configuration import pairs
+
+REMOTE = ("node4", "node5", "node6")
+LIMIT = int(os.environ.get("SYSTOLE_PATIENCE", "150"))
+
+
+def resource(name: str, kind: str, parameters: dict[str, str], interval: int = 3) -> str:
+    """A monitored resource of one of Pacemaker's own agents."""
+    return (f"<primitive id='{name}' class='ocf' provider='pacemaker' type='{kind}'>"
+            + pairs("instance_attributes", name, parameters)
+            + f"<operations><op id='{name}-monitor' name='monitor' interval='{interval}s'"
+            " timeout='15s'/></operations></primitive>")
+
+
+def location(name: str, node: str, score: str) -> str:
+    return f"<rsc_location id='{name}-on-{node}' rsc='{name}' node='{node}' score='{score}'/>"
+
+
+def expect(found: object, wanted: object, what: str) -> None:
+    if found != wanted:
+        raise Failure(f"{what}: found {found}, wanted {wanted}")
+
+
+class Site(Cluster):
+    """Each remote node nodeN has a resource job-nodeN, which prefers it."""
+
+    def __init__(self) -> None:
+        super().__init__()
+        self.twice: set[str] = set()
+        threading.Thread(target=self.observe, daemon=True).start()
+
+    def configure(self) -> None:
+        self.must("node1", "crm_resource", "-r", "power", "-p", "pcmk_host_list",
+                  "-v", " ".join([*self.names, *REMOTE]))
+        self.add("".join(resource(node, "remote", {})
+                         + resource(f"job-{node}", "Dummy", {"state": f"/run/lab-state/{node}"})
+                         for node in REMOTE),
+                 "".join(location(f"job-{node}", node, "1000") for node in REMOTE))
+        self.heal()
+
+    def observe(self) -> None:
+        while True:
+            # A single look may see both ends of a move.
+            self.twice.update(home for home in REMOTE
+                              if all(len(self.runs(home)) > 1 for _ in range(2)))
+            time.sleep(0.05)
+
+    def job_file(self, home: str, node: str) -> str:
+        return f"{LAB}/nodes/{node}/state/{home}"
+
+    def runs(self, home: str) -> list[str]:
+        """The nodes with power on which the job of a remote node runs."""
+        return [node for node in [*self.names, *REMOTE]
+                if os.path.exists(self.job_file(home, node)) and self.pid(node)]
+
+    def started_at(self) -> list[int]:
+        return [os.stat(self.job_file(node, node)).st_mtime_ns for node in REMOTE]
+
+    def state(self, node: str) -> ET.Element:
+        status = self.status()
+        found = None if status is None else status.find(f"node_state[@uname='{node}']")
+        return ET.Element("unknown") if found is None else found
+
+    def host(self, node: str) -> str:
+        return self.state(node).get("connection_host", "")
+
+    def fenced(self, since: float) -> list[str]:
+        with open(POWER_LOG) as log:
+            lines = [line.split("\t") for line in log]
+        return [line[2] for line in lines if float(line[0]) > since and line[1] == "reboot"]
+
+    def wait(self, condition: Callable[[], bool], what: str) -> None:
+        wait_until(condition, LIMIT, what)
+
+    def heal(self) -> None:
+        """Waits until all nodes are online, and each job is monitored at home."""
+        def monitored(node: str) -> bool:
+            return self.state(node).find(f".//*[@id='job-{node}_monitor_3000']") is not None
+
+        def members() -> bool:
+            return all(self.ask(node, "controller", "<ping/>") is not None
+                       and self.state(node).get("join") == "member" for node in self.names)
+
+        self.wait(members, "the cluster nodes")
+        self.wait(lambda: all(self.runs(node) == [node] and monitored(node) for node in REMOTE),
+                  "the jobs on their remote nodes")
+        self.settle()
+        expect(self.twice, set(), "jobs that ran twice")

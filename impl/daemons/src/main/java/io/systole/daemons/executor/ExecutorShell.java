@@ -1,0 +1,326 @@
+package io.systole.daemons.executor;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSortedSet;
+import io.systole.agents.AgentResult;
+import io.systole.daemons.runtime.EventLoop;
+import io.systole.daemons.runtime.RoleContext;
+import io.systole.ipc.IpcRequest;
+import io.systole.kernel.Cause;
+import io.systole.kernel.Epoch;
+import io.systole.kernel.NodeName;
+import io.systole.kernel.Runner;
+import io.systole.kernel.Step;
+import io.systole.protocol.executor.Call;
+import io.systole.protocol.executor.Entry;
+import io.systole.protocol.executor.ExecutorEffect;
+import io.systole.protocol.executor.ExecutorEvent;
+import io.systole.protocol.executor.ExecutorJournalCodec;
+import io.systole.protocol.executor.ExecutorMachine;
+import io.systole.protocol.executor.ExecutorRefusal;
+import io.systole.protocol.executor.ExecutorState;
+import io.systole.protocol.executor.LrmHistory;
+import io.systole.protocol.executor.OperationOrder;
+import io.systole.protocol.executor.Outcome;
+import io.systole.xml.Element;
+import io.systole.xml.XmlException;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.logging.Level;
+import java.util.stream.Stream;
+
+/**
+ * Carries out what {@link ExecutorMachine} decides for one node, this or a remote one. For the
+ * event loop alone.
+ */
+final class ExecutorShell {
+  private final RoleContext context;
+  private final Listener listener;
+  private final NodeName node;
+  private final ExecutorStore store;
+  private final Runner<ExecutorState, ExecutorEvent, ExecutorEffect> runner;
+  private final Operations operations;
+  private final Map<Long, EventLoop.Timer> timers = new LinkedHashMap<>();
+  private final List<CompletableFuture<Boolean>> awaitingIdle = new ArrayList<>();
+  private boolean closed;
+
+  /** What differs from node to node. */
+  record Parts(
+      NodeName node,
+      ExecutorStore store,
+      Runner<ExecutorState, ExecutorEvent, ExecutorEffect> runner,
+      Operations.Site site) {}
+
+  /** Receives what all executors of a process report. */
+  interface Listener {
+    void publish(Element executed);
+
+    void callEnded();
+  }
+
+  ExecutorShell(RoleContext context, Parts parts, Listener listener) {
+    this.context = context;
+    this.listener = listener;
+    this.node = parts.node();
+    this.store = parts.store();
+    this.runner = parts.runner();
+    this.operations =
+        new Operations(
+            parts.site(),
+            context,
+            (callId, result, started, restart) ->
+                context.loop().post("end of call", () -> ended(callId, result, started, restart)));
+  }
+
+  /** Continues with what an earlier process has left. */
+  void resume() {
+    step(new ExecutorEvent.Restarted(System.currentTimeMillis()), new Cause.Local("start"));
+  }
+
+  /** Nothing runs or is reported from now on. */
+  void close() {
+    closed = true;
+    timers.values().forEach(EventLoop.Timer::cancel);
+    operations.killAll();
+    store.close();
+  }
+
+  /** Completes on the event loop when nothing runs or waits but what recurs. */
+  CompletableFuture<Boolean> idle() {
+    CompletableFuture<Boolean> idle = new CompletableFuture<>();
+    awaitingIdle.add(idle);
+    reportIdle();
+    return idle;
+  }
+
+  private void reportIdle() {
+    while (!awaitingIdle.isEmpty() && !state().isBusy()) {
+      awaitingIdle.removeFirst().complete(true);
+    }
+  }
+
+  ExecutorStore store() {
+    return store;
+  }
+
+  ExecutorState state() {
+    return runner.state();
+  }
+
+  Element history() {
+    return LrmHistory.resources(state(), node);
+  }
+
+  /** Repeats the monitors of a resource ahead of their time. */
+  void monitorNow(String resource) {
+    Stream.ofNullable(state().resources().get(resource))
+        .flatMap(known -> known.recurring().values().stream())
+        .forEach(recurrence -> setTimer(recurrence.call().id(), 0));
+  }
+
+  void cancel(IpcRequest request) throws XmlException {
+    Element body = request.body();
+    answer(
+        request,
+        new ExecutorEvent.CancelOrdered(
+            ExecutorMessages.epoch(body),
+            body.attribute("rsc", ""),
+            ExecutorMessages.cancelled(body)),
+        Element.of("cancelled"));
+  }
+
+  void execute(IpcRequest request, OperationOrder order) throws XmlException {
+    Element body = request.body();
+    Epoch epoch = ExecutorMessages.epoch(body);
+
+    Element accepted = Element.of("accepted");
+    String key = order.key().toString();
+    switch (order.operation().name()) {
+      case "cancel" -> {
+        ExecutorEvent event =
+            new ExecutorEvent.CancelOrdered(
+                epoch, order.resource(), ExecutorMessages.cancelled(order, body));
+        if (answer(request, event, accepted)) {
+          listener.publish(ExecutorMessages.done(order.resource(), "cancel", key));
+        }
+      }
+      case "delete", "lrm_delete" ->
+          answer(
+              request,
+              new ExecutorEvent.ForgetOrdered(epoch, order.key(), order.resource()),
+              accepted);
+      default ->
+          answer(
+              request,
+              new ExecutorEvent.Ordered(epoch, order, System.currentTimeMillis()),
+              accepted);
+    }
+  }
+
+  /** Has the machine take an event and answers for it; whether that is as was asked. */
+  private boolean answer(IpcRequest request, ExecutorEvent event, Element answer) {
+    Step<ExecutorState, ExecutorEffect> step = decide(event, new Cause.Local("request"));
+    Optional<ExecutorRefusal> refusal = step.refusal().map(ExecutorRefusal.class::cast);
+    boolean isAsAsked =
+        refusal.isEmpty()
+            || refusal.get() == ExecutorRefusal.ALREADY_ORDERED
+            || refusal.get() == ExecutorRefusal.NOTHING_TO_CANCEL;
+    remember(step);
+    // The answer comes before any result of what it is about.
+    if (isAsAsked) {
+      request.reply(answer);
+    } else {
+      request.fail(ExecutorMessages.refused(refusal.get(), request.body(), state()));
+    }
+    act(step, Optional.empty());
+    return isAsAsked;
+  }
+
+  void epochSeen(Epoch epoch) {
+    step(new ExecutorEvent.EpochSeen(epoch), new Cause.Local("epoch"));
+  }
+
+  private void ended(
+      long callId,
+      AgentResult result,
+      long startedMillis,
+      Optional<ImmutableSortedSet<String>> restartParameters) {
+    if (closed) {
+      return;
+    }
+    try {
+      operations.forget(callId);
+    } catch (IOException e) {
+      context.log().log(
+          Level.WARNING, "the next executor will kill what call " + callId + " has started", e);
+    }
+    Step<ExecutorState, ExecutorEffect> step =
+        decide(
+            new ExecutorEvent.Ended(
+                callId,
+                new Outcome(
+                    result.exitCode(), result.status().code(), result.reason(), restartParameters),
+                startedMillis,
+                result.took().toMillis()),
+            new Cause.Local("result"));
+    remember(step);
+    act(step, Optional.of(result));
+    reportIdle();
+    listener.callEnded();
+  }
+
+  private void step(ExecutorEvent event, Cause cause) {
+    Step<ExecutorState, ExecutorEffect> step = decide(event, cause);
+    remember(step);
+    act(step, Optional.empty());
+  }
+
+  private Step<ExecutorState, ExecutorEffect> decide(ExecutorEvent event, Cause cause) {
+    return runner.step(event, cause).step();
+  }
+
+  private void remember(Step<ExecutorState, ExecutorEffect> step) {
+    ImmutableList.Builder<Element> news = ImmutableList.builder();
+    for (ExecutorEffect effect : step.effects()) {
+      switch (effect) {
+        case ExecutorEffect.RememberEpoch epoch -> news.add(ExecutorJournalCodec.of(epoch));
+        case ExecutorEffect.RememberOrder order -> news.add(ExecutorJournalCodec.of(order));
+        case ExecutorEffect.RememberResource resource ->
+            news.add(ExecutorJournalCodec.of(resource));
+        case ExecutorEffect.Run _,
+            ExecutorEffect.Kill _,
+            ExecutorEffect.SetTimer _,
+            ExecutorEffect.CancelTimer _,
+            ExecutorEffect.Tell _,
+            ExecutorEffect.TellForgotten _ -> {
+          // Acted on when all is remembered.
+        }
+      }
+    }
+    ImmutableList<Element> all = news.build();
+    if (!all.isEmpty()) {
+      store.remember(all, step.state());
+    }
+  }
+
+  /** Carries out what need not be remembered. */
+  private void act(Step<ExecutorState, ExecutorEffect> step, Optional<AgentResult> result) {
+    for (ExecutorEffect effect : step.effects()) {
+      switch (effect) {
+        case ExecutorEffect.Run(Call call, boolean started) -> run(call, started);
+        case ExecutorEffect.Kill(long callId) -> operations.kill(callId);
+        case ExecutorEffect.SetTimer(long callId, long delayMillis) ->
+            setTimer(callId, delayMillis);
+        case ExecutorEffect.CancelTimer(long callId) -> cancelTimer(callId);
+        case ExecutorEffect.Tell(Entry entry) -> tell(entry, result);
+        case ExecutorEffect.TellForgotten(String resource, String key) ->
+            listener.publish(ExecutorMessages.done(resource, "delete", key));
+        case ExecutorEffect.RememberEpoch _,
+            ExecutorEffect.RememberOrder _,
+            ExecutorEffect.RememberResource _ -> {
+          // That has been done, before all else.
+        }
+      }
+    }
+  }
+
+  /** What is done once counts as running during its delay, so that nothing overtakes it. */
+  private void run(Call call, boolean startedFenceDevice) {
+    Runnable run =
+        () -> {
+          if (!closed) {
+            operations.run(call, startedFenceDevice, store.isComplete());
+          }
+        };
+    long delayMillis = call.operation().isRecurring() ? 0 : call.order().startDelayMillis();
+    if (delayMillis > 0) {
+      var _ = context.loop().after(Duration.ofMillis(delayMillis), "start-delay", run);
+    } else {
+      run.run();
+    }
+  }
+
+  private void tell(Entry entry, Optional<AgentResult> result) {
+
+    context.log().log(
+        Level.INFO,
+        "{0}_{1}: rc {2}, status {3}, {4} ms {5}",
+        new Object[] {
+          (node.equals(context.node()) ? "" : node + ": ") + entry.order().resource(),
+          entry.order().operation(),
+          Integer.toString(entry.outcome().rcCode()),
+          Integer.toString(entry.outcome().opStatus()),
+          Long.toString(entry.times().tookMillis()),
+          entry.outcome().exitReason()
+        });
+    listener.publish(ExecutorMessages.executed(entry, result, node));
+  }
+
+  private void setTimer(long callId, long delayMillis) {
+    cancelTimer(callId);
+    timers.put(
+        callId,
+        context
+            .loop()
+            .after(
+                Duration.ofMillis(delayMillis),
+                "recurring call",
+                () -> {
+                  timers.remove(callId);
+                  step(new ExecutorEvent.TimerFired(callId), new Cause.Fired("call " + callId));
+                }));
+  }
+
+  private void cancelTimer(long callId) {
+    EventLoop.Timer timer = timers.remove(callId);
+    if (timer != null) {
+      timer.cancel();
+    }
+  }
+}

@@ -1,0 +1,109 @@
+package io.systole.daemons.executor;
+
+import io.systole.agents.AgentCall;
+import io.systole.agents.AgentResult;
+import io.systole.agents.AgentRun;
+import io.systole.agents.OcfExitCode;
+import io.systole.agents.OperationStatus;
+import io.systole.protocol.executor.AgentParameters;
+import io.systole.remote.Handshake;
+import io.systole.remote.RemoteLink;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+
+/** The agents of one remote node, for as long as one connection lasts. Safe for any thread. */
+final class RemoteAgents {
+  private static final String CLOSED = "this node has no connection to the remote node";
+
+  private final CompletableFuture<RemoteLink> link = new CompletableFuture<>();
+
+  @FunctionalInterface
+  private interface Work {
+    AgentResult on(RemoteLink link) throws IOException;
+  }
+
+  /**
+   * Begins to connect. Operations wait for that.
+   *
+   * @param lost runs when there is no connection any more, or none could be made
+   */
+  void connect(RemoteDialer dialer, Runnable lost) {
+    var _ = link.thenCompose(RemoteLink::ended).whenComplete((_, _) -> lost.run());
+    Thread.ofVirtual().name("remote-dialer").start(() -> dialer.dial(link));
+  }
+
+  void close() {
+    link.completeExceptionally(new IOException(CLOSED));
+    var _ = link.thenAccept(open -> open.close(CLOSED));
+  }
+
+  boolean isLost() {
+    return link.isDone() && (link.isCompletedExceptionally() || link.join().ended().isDone());
+  }
+
+  CompletableFuture<AgentResult> connected() {
+    return aside(_ -> ok(), OperationStatus.ERROR);
+  }
+
+  CompletableFuture<AgentResult> poke(Duration timeout) {
+    return aside(
+        open -> {
+          open.poke(timeout);
+          return ok();
+        },
+        OperationStatus.ERROR);
+  }
+
+  /** The protocol cannot kill an agent, so a cancelled one runs to its end. */
+  AgentRun start(AgentCall call) {
+    RemoteLink.Operation operation =
+        new RemoteLink.Operation(
+            call.resource(),
+            call.agent(),
+            call.action(),
+            AgentParameters.write("attributes", call.parameters()),
+            call.limits().timeout());
+    Work work =
+        open ->
+            open.execute(operation)
+                .map(RemoteResults::read)
+                .orElseGet(() ->
+                    AgentResult.notRun(
+                        OperationStatus.TIMEOUT,
+                        OcfExitCode.ERROR,
+                        "the remote node has reported no result"));
+    return new AgentRun(aside(work, OperationStatus.NOT_CONNECTED), () -> {});
+  }
+
+  static AgentResult broken(Throwable cause) {
+    return AgentResult.notRun(OperationStatus.ERROR, OcfExitCode.ERROR, cause.toString());
+  }
+
+  private CompletableFuture<AgentResult> aside(Work work, OperationStatus ifLost) {
+    return link.handleAsync(
+            (open, failure) -> {
+              try {
+                return open == null
+                    ? failed(Objects.requireNonNull(failure), ifLost)
+                    : work.on(open);
+              } catch (IOException e) {
+                return failed(e, ifLost);
+              }
+            },
+            Thread::startVirtualThread)
+        .exceptionally(RemoteAgents::broken);
+  }
+
+  private static AgentResult failed(Throwable cause, OperationStatus ifLost) {
+    String reason = String.valueOf(cause.getMessage());
+    return cause instanceof Handshake.RejectedException
+        ? AgentResult.notRun(OperationStatus.ERROR, OcfExitCode.INVALID_PARAMETER, reason)
+        : AgentResult.notRun(ifLost, OcfExitCode.ERROR, reason);
+  }
+
+  private static AgentResult ok() {
+    return AgentResult.notRun(OperationStatus.DONE, OcfExitCode.OK, "");
+  }
+}

@@ -1,0 +1,136 @@
+package io.systole.daemons.executor;
+
+import io.systole.daemons.remote.RemoteTls;
+import io.systole.daemons.runtime.EventLoop;
+import io.systole.daemons.runtime.LogRotation;
+import io.systole.daemons.runtime.NodeAgents;
+import io.systole.daemons.runtime.NodeConfiguration;
+import io.systole.daemons.runtime.Role;
+import io.systole.daemons.runtime.RoleContext;
+import io.systole.daemons.runtime.RoleException;
+import io.systole.ipc.IpcError;
+import io.systole.ipc.IpcException;
+import io.systole.ipc.IpcRequest;
+import io.systole.posix.PrivateFiles;
+import io.systole.remote.Handshake;
+import io.systole.remote.MessageChannel;
+import io.systole.remote.RemoteLink;
+import java.io.Closeable;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.util.Optional;
+import java.util.concurrent.Semaphore;
+import java.util.logging.Level;
+
+/**
+ * {@code systoled remote}: runs agents for the cluster node that has connected last. It decides and
+ * remembers nothing: queues, monitors and history are on the cluster node.
+ */
+public final class RemoteExecutorRole implements Role {
+  public static final String NAME = "remote";
+
+  /** Connections that have not proved who they are. */
+  private static final int MAX_HANDSHAKES = 64;
+
+  private final Runnable ended;
+  private final Semaphore handshakes = new Semaphore(MAX_HANDSHAKES);
+  private volatile Optional<Parts> parts = Optional.empty();
+
+  private record Parts(RoleContext context, ServerSocket server, RemoteExecutor executor) {}
+
+  /** Makes a role that runs {@code ended} when the process may end. */
+  public RemoteExecutorRole(Runnable ended) {
+    this.ended = ended;
+  }
+
+  @Override
+  public String name() {
+    return NAME;
+  }
+
+  @Override
+  public void start(RoleContext context) throws RoleException {
+    NodeConfiguration.Member self = context.configuration().member().orElseThrow();
+    try {
+      Handshake _ = RemoteTls.handshake(context.configuration().remoteNodes());
+      PrivateFiles.folder(NodeAgents.memory(context));
+      ServerSocket server =
+          new ServerSocket(self.port(), MAX_HANDSHAKES, InetAddress.getByName(self.address()));
+      Parts begun = new Parts(context, server, new RemoteExecutor(context, ended));
+      parts = Optional.of(begun);
+      LogRotation.begin(context);
+      Thread.ofVirtual().name("remote-listener").start(() -> listen(begun));
+    } catch (Handshake.RejectedException e) {
+      throw RoleException.misconfigured(String.valueOf(e.getMessage()), e);
+    } catch (IOException | IpcException e) {
+      throw new RoleException(
+          "can't serve " + self.address() + " port " + self.port() + ": " + e.getMessage(), e);
+    }
+  }
+
+  /** Asks the cluster to move all resources away. For any thread. */
+  public void askStop() {
+    parts.ifPresentOrElse(p -> p.context().loop().post("stop", p.executor()::leave), ended);
+  }
+
+  @Override
+  public void requested(IpcRequest request) {
+    request.fail(IpcError.unknownRequest(NAME, request.body().name()));
+  }
+
+  @Override
+  public void stop() {
+    parts.ifPresent(p -> {
+      close(p, p.server());
+      p.executor().close();
+    });
+  }
+
+  private void listen(Parts p) {
+    try {
+      while (true) {
+        handshakes.acquireUninterruptibly();
+        Socket socket = p.server().accept();
+        Thread.ofVirtual()
+            .name("remote-reader")
+            .start(() -> admit(p, socket).ifPresent(channel -> serve(p, channel)));
+      }
+    } catch (IOException e) {
+      if (!p.server().isClosed()) {
+        p.context().fatal(e);
+      }
+    }
+  }
+
+  private Optional<MessageChannel> admit(Parts p, Socket socket) {
+    EventLoop.Timer limit =
+        p.context().loop().after(RemoteLink.PATIENCE, "end of handshake", () -> close(p, socket));
+    try {
+      Handshake handshake = RemoteTls.handshake(p.context().configuration().remoteNodes());
+      return Optional.of(MessageChannel.open(socket, handshake.accept(socket)));
+    } catch (IOException e) {
+      p.context().log().warning(socket.getRemoteSocketAddress() + " is refused: " + e.getMessage());
+      close(p, socket);
+      return Optional.empty();
+    } finally {
+      limit.cancel();
+      handshakes.release();
+    }
+  }
+
+  private static void serve(Parts p, MessageChannel channel) {
+    EventLoop loop = p.context().loop();
+    channel.receive(message -> loop.post("request", () -> p.executor().received(channel, message)));
+    loop.post("end of connection", () -> p.executor().disconnected(channel));
+  }
+
+  private static void close(Parts p, Closeable socket) {
+    try {
+      socket.close();
+    } catch (IOException e) {
+      p.context().log().log(Level.FINE, "a socket was not closed in order", e);
+    }
+  }
+}

@@ -1,0 +1,51 @@
+package io.systole.daemons.remote;
+
+import io.systole.ipc.IpcException;
+import io.systole.remote.TunnelMessage;
+import io.systole.xml.Element;
+import java.util.Optional;
+
+/** Pacemaker's CIB manager, for a tool on a remote node. */
+final class CibTranslator implements Translator {
+  private final OlderSchema schema;
+  private final PacemakerSubscription subscription = new PacemakerSubscription();
+
+  CibTranslator(OlderSchema schema) {
+    this.schema = schema;
+  }
+
+  @Override
+  public void requested(TunnelSession session, TunnelMessage request, Element body)
+      throws IpcException {
+    // The element's name differs from request to request.
+    Element named =
+        Element.builder("cib_command")
+            .attributes(body.attributes())
+            .children(body.children())
+            .build();
+    PacemakerCommand command =
+        PacemakerCommand.parse(named).orElseThrow(() -> Translator.unsupported(body.name()));
+    PacemakerGateway.Ending ending =
+        (status, answer) -> {
+          if (command.isAnswered()) {
+            session.answer(request, command.reply(request.session(), status, answer));
+          } else {
+            session.acknowledge(request);
+          }
+        };
+    if (command.operation().equals("register")) {
+      ending.accept(PacemakerStatus.OK, Optional.empty());
+    } else {
+      new PacemakerGateway(session, asked -> session.pass("cib", asked), schema, subscription)
+          .carryOut(command, ending);
+    }
+  }
+
+  @Override
+  public Optional<Element> event(Element body) {
+    return body.child("diff")
+        .filter(_ -> subscription.isOn())
+        .map(schema::shownChange)
+        .map(PacemakerSubscription::news);
+  }
+}

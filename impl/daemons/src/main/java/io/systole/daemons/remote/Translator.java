@@ -1,0 +1,32 @@
+package io.systole.daemons.remote;
+
+import io.systole.ipc.IpcError;
+import io.systole.ipc.IpcException;
+import io.systole.remote.TunnelMessage;
+import io.systole.xml.Element;
+import java.util.Optional;
+
+/** Stands in for one daemon towards one tool of a remote node. */
+@FunctionalInterface
+interface Translator {
+  /**
+   * Answers a request. It may block.
+   *
+   * @throws IpcException to disconnect the tool, where its protocol has no other way to refuse
+   */
+  void requested(TunnelSession session, TunnelMessage request, Element body) throws IpcException;
+
+  /** What the tool receives of a daemon's event. */
+  default Optional<Element> event(Element body) {
+    return Optional.empty();
+  }
+
+  static IpcException unsupported(String request) {
+    return new IpcException(
+        IpcException.Kind.REFUSED,
+        new IpcError(
+            "unknown-request",
+            "'" + request + "' is not served for remote nodes",
+            "run the command on a cluster node"));
+  }
+}

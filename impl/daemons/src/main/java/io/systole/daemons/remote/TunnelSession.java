@@ -1,0 +1,219 @@
+package io.systole.daemons.remote;
+
+import com.google.common.util.concurrent.Uninterruptibles;
+import io.systole.daemons.runtime.RequestGate;
+import io.systole.daemons.runtime.RoleContext;
+import io.systole.ipc.ClientListener;
+import io.systole.ipc.ClientOptions;
+import io.systole.ipc.Credentials;
+import io.systole.ipc.IpcClient;
+import io.systole.ipc.IpcError;
+import io.systole.ipc.IpcException;
+import io.systole.ipc.IpcRequest;
+import io.systole.ipc.Peer;
+import io.systole.remote.TunnelMessage;
+import io.systole.xml.Element;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/** One tool on a remote node. A thread of its own handles its requests and events in order. */
+final class TunnelSession implements Peer {
+  private static final int MAX_WAITING = 256;
+
+  /** A fencing by several slow devices is the longest request. */
+  private static final Duration LONGEST_REQUEST = Duration.ofMinutes(30);
+
+  private final RoleContext context;
+  private final String id;
+  private final Translator translator;
+  private final Consumer<TunnelMessage> out;
+  private final BlockingQueue<Runnable> waiting = new LinkedBlockingQueue<>();
+  private final Map<String, IpcClient> daemons = new ConcurrentHashMap<>();
+  private volatile String user = "nobody";
+  private volatile boolean open = true;
+
+  private TunnelSession(
+      RoleContext context, String id, Translator translator, Consumer<TunnelMessage> out) {
+    this.context = context;
+    this.id = id;
+    this.translator = translator;
+    this.out = out;
+  }
+
+  static TunnelSession open(
+      RoleContext context, String id, Translator translator, Consumer<TunnelMessage> out) {
+    TunnelSession session = new TunnelSession(context, id, translator, out);
+    Thread.ofVirtual().name("tunnel").start(session::run);
+    return session;
+  }
+
+  void add(TunnelMessage request) {
+    request.body().ifPresent(body -> queue(() -> handle(request, body)));
+  }
+
+  /** Ends after the requests that have come: a tool may leave without waiting. */
+  void finish() {
+    waiting.add(() -> open = false);
+  }
+
+  /** Asks a daemon of this node with the rights of the tool's user. */
+  Element ask(String role, Element body) throws IpcException {
+    CompletableFuture<Element> answer = new CompletableFuture<>();
+    pass(
+        role,
+        new RemoteRequest(
+            this,
+            body,
+            answer::complete,
+            why -> answer.completeExceptionally(new IpcException(IpcException.Kind.REFUSED, why))));
+    try {
+      return answer.join();
+    } catch (CompletionException e) {
+      if (e.getCause() instanceof IpcException refused) {
+        throw refused;
+      }
+      throw e;
+    }
+  }
+
+  /** As {@link #ask}, for a request that takes its answer itself. */
+  void pass(String role, IpcRequest request) {
+    new RequestGate(context, role)
+        .admitRemote(
+            request,
+            admitted -> {
+              Element body = admitted.body();
+              // The CIB manager applies the lists itself, to all that has a part of the CIB in it.
+              boolean named =
+                  role.equals("cib")
+                      && !user.equals("root")
+                      && !body.is("state")
+                      && !body.is("ping");
+              try {
+                admitted.reply(
+                    daemon(role).request(named ? body.with("user", user) : body, LONGEST_REQUEST));
+              } catch (IpcException e) {
+                admitted.fail(e.error());
+              }
+            });
+  }
+
+  void answer(TunnelMessage request, Element body) {
+    out.accept(request.answer(body));
+  }
+
+  /** Pacemaker's answer to a request that has no other. */
+  void acknowledge(TunnelMessage request) {
+    if (request.wantsResponse()) {
+      answer(request, Element.of("ack", "status", "0"));
+    }
+  }
+
+  @Override
+  public long number() {
+    return id.hashCode();
+  }
+
+  @Override
+  public String role() {
+    return "tunnel";
+  }
+
+  @Override
+  public String build() {
+    return "unknown";
+  }
+
+  @Override
+  public Credentials credentials() {
+    return new Credentials(user, "");
+  }
+
+  @Override
+  public void event(Element body) {
+    out.accept(TunnelMessage.of("event", id).with(body));
+  }
+
+  @Override
+  public void latest(String key, Element body) {
+    event(body);
+  }
+
+  @Override
+  public void change(String key, String family, Element change, Supplier<Element> whole) {
+    event(change);
+  }
+
+  @Override
+  public void cutOff(IpcError why) {
+    if (open) {
+      open = false;
+      finish();
+      context.log().info("a tool of " + user + " on a remote node is disconnected: " + why);
+      out.accept(TunnelMessage.of("destroy", id));
+    }
+  }
+
+  @Override
+  public boolean isOpen() {
+    return open;
+  }
+
+  private void queue(Runnable task) {
+    if (waiting.size() < MAX_WAITING) {
+      waiting.add(task);
+    } else {
+      cutOff(IpcError.badRequest("more than " + MAX_WAITING + " messages wait"));
+    }
+  }
+
+  private void run() {
+    try {
+      while (open) {
+        Uninterruptibles.takeUninterruptibly(waiting).run();
+      }
+    } finally {
+      cutOff(IpcError.badRequest("a request could not be handled"));
+      daemons.values().forEach(IpcClient::close);
+    }
+  }
+
+  private void handle(TunnelMessage request, Element body) {
+    user = request.user();
+    try {
+      translator.requested(this, request, body);
+    } catch (IpcException e) {
+      cutOff(e.error());
+    }
+  }
+
+  private IpcClient daemon(String role) throws IpcException {
+    IpcClient client = daemons.get(role);
+    if (client == null) {
+      client =
+          IpcClient.connect(
+              ClientOptions.of(context.socket(role), role(), context.build()), new Events());
+      daemons.put(role, client);
+    }
+    return client;
+  }
+
+  private final class Events implements ClientListener {
+    @Override
+    public void event(Element body) {
+      queue(() -> translator.event(body).ifPresent(TunnelSession.this::event));
+    }
+
+    @Override
+    public void closed(IpcException reason) {
+      cutOff(reason.error());
+    }
+  }
+}

@@ -1,0 +1,139 @@
+package io.systole.protocol.controller;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
+import io.systole.cib.Cib;
+import io.systole.cib.CibSection;
+import io.systole.cib.NodeState;
+import io.systole.cib.graph.ActionKind;
+import io.systole.cib.graph.GraphAction;
+import io.systole.cib.graph.Synapse;
+import io.systole.cib.resources.NodeDefinition;
+import io.systole.cib.resources.NodeKind;
+import io.systole.cib.resources.RemoteConnections;
+import io.systole.kernel.NodeName;
+import io.systole.xml.Element;
+import java.util.Optional;
+
+/**
+ * The fencing of remote and guest nodes. They come back without a new epoch, so that one was fenced
+ * is kept in the CIB alone, until the next connection.
+ */
+final class RemoteFencing {
+  private RemoteFencing() {}
+
+  static boolean isRemote(StepContext step, NodeName node) {
+    return !step.constants().nodes().containsKey(node)
+        && (state(step, node).filter(NodeState::isRemote).isPresent()
+            || NodeDefinition.all(step.state().daemons().cib().configuration()).stream()
+                .anyMatch(
+                    known -> known.name().equals(node.value()) && known.kind() != NodeKind.MEMBER));
+  }
+
+  static boolean isFenced(StepContext step, NodeName node) {
+    return state(step, node).filter(NodeState::isFencedRemote).isPresent();
+  }
+
+  /**
+   * A remote node runs nothing any more. Only the DC that was in office at the request records it.
+   */
+  static void succeeded(StepContext step, NodeName node, long asOf) {
+    if (step.state().coordination().filter(dc -> dc.epoch().number() == asOf).isPresent()) {
+      String time = Long.toString(Math.max(1, step.state().daemons().cibAtSeconds()));
+      Element state =
+          RemoteNodeWriter.state(step, node).with("in_ccm", "false").with("node_fenced", time);
+      CibProposer.want(
+          step, ProposalQueue.Purpose.UPKEEP, ImmutableList.of(RemoteNodeWriter.modify(state)));
+      step.set(step.state().withNodes(step.state().presence().withoutFailures(node)));
+      forget(step, node);
+    }
+  }
+
+  /** All that is known of a node is void: it was fenced, or the machine of a guest has stopped. */
+  static void forget(StepContext step, NodeName node) {
+    CibProposer.want(
+        step,
+        ProposalQueue.Purpose.UPKEEP,
+        ImmutableList.of(HistoryEdits.dropAll(NodeIds.of(step, node))));
+    step.emit(new ControllerEffect.PurgeAttributes(node));
+  }
+
+  /**
+   * Whether an action would connect before the CIB has the fencing, which would then mark a working
+   * node.
+   */
+  static boolean forbids(StepContext step, GraphAction action) {
+    return action.operation().equals("start")
+        && action
+            .element()
+            .child("primitive")
+            .flatMap(RemoteNodeWriter::nodeOf)
+            .filter(node -> !isFenced(step, node) && isPlanned(step, node))
+            .isPresent();
+  }
+
+  private static boolean isPlanned(StepContext step, NodeName node) {
+    return step.state().transition().run().stream()
+        .flatMap(run -> run.graph().synapses().stream())
+        .map(Synapse::action)
+        .anyMatch(action ->
+            action.kind() != ActionKind.PSEUDO
+                && isFencing(action)
+                && action.node().equals(Optional.of(node)));
+  }
+
+  static boolean isFencing(GraphAction action) {
+    return action.operation().equals("stonith")
+        && !action.attribute("CRM_meta_stonith_action").equals(Optional.of("on"));
+  }
+
+  /**
+   * Whether a lost remote node is certain to hold nothing. Its host has reported the loss itself,
+   * so no start is unknown, and each resource was last seen stopped there.
+   */
+  static boolean isEmpty(StepContext step, DcState dc, NodeName node) {
+    Cib cib = step.state().daemons().cib();
+    Optional<Element> state = cib.nodeState(node);
+    boolean reported =
+        state
+            .flatMap(known -> known.attribute(RemoteNodeWriter.HOST))
+            .filter(NodeName::isValid)
+            .map(NodeName::new)
+            .filter(dc.members()::contains)
+            .flatMap(host -> SeenResult.resource(cib.nodeState(host), node.value()))
+            .filter(RemoteFencing::hasFailedMonitor)
+            .isPresent();
+    ImmutableMap<String, Element> history = SeenResult.resources(state);
+    return reported
+        && history.values().stream().allMatch(RemoteFencing::isStopped)
+        && cib.section(CibSection.RESOURCES)
+            .descendants()
+            .filter(RemoteFencing::mayRunThere)
+            .allMatch(resource -> history.containsKey(resource.id()));
+  }
+
+  private static boolean hasFailedMonitor(Element connection) {
+    return connection.children().stream()
+        .anyMatch(entry ->
+            SeenResult.isFailureEntry(entry) && !entry.attribute("interval", "0").equals("0"));
+  }
+
+  private static boolean isStopped(Element resource) {
+    return RemoteNodeWriter.last(resource)
+        .filter(entry -> entry.attribute("op-status", "").equals("0"))
+        .map(entry -> entry.attribute("operation", "") + "=" + entry.attribute("rc-code", ""))
+        .filter(result -> result.equals("stop=0") || result.equals("monitor=7"))
+        .isPresent();
+  }
+
+  private static boolean mayRunThere(Element resource) {
+    return resource.is("bundle")
+        || (resource.is("primitive")
+            && !resource.attribute("class", "").equals("stonith")
+            && !RemoteConnections.isConnection(resource));
+  }
+
+  private static Optional<NodeState> state(StepContext step, NodeName node) {
+    return step.state().daemons().cib().nodeState(node).map(NodeState::new);
+  }
+}

@@ -1,0 +1,28 @@
+package io.systole.remote;
+
+import com.google.common.primitives.Ints;
+import io.systole.xml.Element;
+import java.util.Objects;
+
+/** Names and numbers of the protocol. Its prefix is the former name of Pacemaker's executor. */
+public final class Lrmd {
+  public static final int PORT = 3121;
+
+  /** Pacemaker 2.1 and 3.0 accept it. A 3.0 node would ask a newer client for schemas. */
+  public static final String VERSION = "1.1";
+
+  public static final String TYPE = "lrmd_remote_msg_type";
+  public static final String ID = "lrmd_remote_msg_id";
+  public static final String OPERATION = "lrmd_op";
+  public static final String RESOURCE = "lrmd_rsc_id";
+
+  /** Chosen by who asks for an operation, and repeated in its result. */
+  public static final String TOKEN = "lrmd_rsc_userdata_str";
+
+  private Lrmd() {}
+
+  /** A number in a message, or {@code otherwise} if there is none. */
+  public static int number(Element message, String name, int otherwise) {
+    return Objects.requireNonNullElse(Ints.tryParse(message.attribute(name, "")), otherwise);
+  }
+}

@@ -1,0 +1,233 @@
+package io.systole.remote;
+
+import com.google.common.primitives.Ints;
+import com.google.common.util.concurrent.Uninterruptibles;
+import io.systole.kernel.AgentName;
+import io.systole.xml.Element;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+
+/**
+ * A cluster node's connection to a remote executor. Calls wait for their answer, and any number of
+ * threads may make them. Each operation runs once: repeating it is up to the caller.
+ */
+public final class RemoteLink {
+  /** How long a remote executor may take for what needs no agent. */
+  public static final Duration PATIENCE = Duration.ofSeconds(10);
+
+  private static final String NOTIFY_ONLY_US = "2";
+  private static final String POKE = "lrmd_rsc_poke";
+
+  private final MessageChannel channel;
+  private final AtomicInteger requests = new AtomicInteger();
+
+  /** By the id of a request, or the token of an operation. One per waiting thread. */
+  private final Map<String, CompletableFuture<Element>> awaited = new ConcurrentHashMap<>();
+
+  private final Map<String, AgentName> registered = new ConcurrentHashMap<>();
+  private volatile boolean welcomed;
+
+  /**
+   * One run of an agent.
+   *
+   * @param parameters an {@code <attributes>}
+   */
+  public record Operation(
+      String resource, AgentName agent, String action, Element parameters, Duration timeout) {}
+
+  private RemoteLink(MessageChannel channel) {
+    this.channel = channel;
+  }
+
+  /** Connects. Nothing can be asked before {@link #register}. */
+  public static RemoteLink connect(InetSocketAddress address, Handshake handshake, Duration timeout)
+      throws IOException {
+    Socket socket = new Socket();
+    int millis = Math.clamp(timeout.toMillis(), 1, Integer.MAX_VALUE);
+    try {
+      socket.connect(address, millis);
+      socket.setSoTimeout(millis);
+      return new RemoteLink(MessageChannel.open(socket, handshake.connect(socket)));
+    } catch (IOException e) {
+      boolean reached = socket.isConnected();
+      socket.close();
+      throw reached && !(e instanceof Handshake.RejectedException)
+          ? new IOException("TLS failed (" + e.getMessage() + "); compare the keys", e)
+          : e;
+    }
+  }
+
+  /**
+   * Takes the remote executor over from whoever had it.
+   *
+   * @param tunnel receives what the tools of the remote node send; it must not block
+   */
+  public void register(String name, Consumer<TunnelMessage> tunnel) throws IOException {
+    var _ =
+        channel
+            .ended()
+            .thenAccept(why ->
+                awaited
+                    .values()
+                    .forEach(answer -> answer.completeExceptionally(new IOException(why))));
+    Thread.ofVirtual()
+        .name("remote-reader")
+        .start(() -> channel.receive(message -> received(message, tunnel)));
+    Element hello =
+        command("register")
+            .with("lrmd_clientname", name)
+            .with("lrmd_protocol_version", Lrmd.VERSION)
+            .with("lrmd_is_ipc_provider", "true");
+    int code = request(hello, PATIENCE);
+    if (code != 0) {
+      String why = "it refuses protocol version " + Lrmd.VERSION + " with code " + code;
+      close(why);
+      throw new Handshake.RejectedException(why, null);
+    }
+  }
+
+  /** Completes with the reason when the connection has ended. */
+  public CompletableFuture<String> ended() {
+    return channel.ended();
+  }
+
+  public void close(String reason) {
+    channel.close(reason);
+  }
+
+  /** Returns if the remote executor answers in time. Otherwise the connection ends. */
+  public void poke(Duration timeout) throws IOException {
+    int _ = request(command(POKE, Element.of("lrmd_rsc")), timeout);
+  }
+
+  /**
+   * Runs an agent.
+   *
+   * @return the {@code <lrmd_notify>} with the result; empty if the remote executor lives, but has
+   *     none in time
+   * @throws Handshake.RejectedException if the remote executor does not take the operation
+   */
+  public Optional<Element> execute(Operation operation) throws IOException {
+    Element resource = Element.of("lrmd_rsc", Lrmd.RESOURCE, operation.resource());
+    AgentName agent = operation.agent();
+    if (!agent.equals(registered.get(operation.resource()))) {
+      Element named = resource.with("lrmd_class", agent.standard()).with("lrmd_type", agent.type());
+      demand(
+          "lrmd_rsc_register",
+          agent.provider().isEmpty() ? named : named.with("lrmd_provider", agent.provider()),
+          operation);
+      registered.put(operation.resource(), agent);
+    }
+    String token = UUID.randomUUID().toString();
+    CompletableFuture<Element> result = expect(token);
+    try {
+      demand(
+          "lrmd_rsc_exec",
+          resource.toBuilder()
+              .attribute("lrmd_rsc_action", operation.action())
+              .attribute(Lrmd.TOKEN, token)
+              .attribute("lrmd_rsc_interval", 0)
+              .attribute("lrmd_rsc_start_delay", 0)
+              .attribute("lrmd_timeout", Ints.saturatedCast(operation.timeout().toMillis()))
+              .child(operation.parameters())
+              .build(),
+          operation);
+      return Optional.of(await(result, operation.timeout().plus(PATIENCE)));
+    } catch (TimeoutException e) {
+      poke(PATIENCE);
+      return Optional.empty();
+    } finally {
+      awaited.remove(token);
+    }
+  }
+
+  /** Sends to a tool on the remote node. */
+  public void forward(TunnelMessage message) {
+    channel.send("request", nextId(), message.element().with(Lrmd.OPERATION, "ipc_fwd"));
+  }
+
+  private void demand(String name, Element data, Operation operation) throws IOException {
+    int code = request(command(name, data), operation.timeout().plus(PATIENCE));
+    if (code < 0) {
+      throw new Handshake.RejectedException("it refuses " + name + " with code " + code, null);
+    }
+  }
+
+  private static Element command(String name) {
+    return Element.of("lrmd_command", "t", "lrmd", Lrmd.OPERATION, name);
+  }
+
+  private static Element command(String name, Element data) {
+    return command(name)
+        .with("lrmd_callopt", NOTIFY_ONLY_US)
+        .plus(Element.of("lrmd_calldata").plus(data));
+  }
+
+  private int request(Element command, Duration timeout) throws IOException {
+    String id = nextId();
+    CompletableFuture<Element> reply = expect(id);
+    channel.send("request", id, command);
+    try {
+      return Lrmd.number(await(reply, timeout), "lrmd_rc", -1);
+    } catch (TimeoutException e) {
+      String why = "no answer within " + timeout.toMillis() + " ms";
+      close(why);
+      throw new IOException(why, e);
+    } finally {
+      awaited.remove(id);
+    }
+  }
+
+  private String nextId() {
+    return Integer.toString(requests.updateAndGet(last -> last % Integer.MAX_VALUE + 1));
+  }
+
+  private CompletableFuture<Element> expect(String key) {
+    CompletableFuture<Element> answer = new CompletableFuture<>();
+    awaited.put(key, answer);
+    if (ended().isDone()) {
+      answer.completeExceptionally(new IOException(ended().join()));
+    }
+    return answer;
+  }
+
+  private Element await(CompletableFuture<Element> answer, Duration timeout)
+      throws IOException, TimeoutException {
+    try {
+      return Uninterruptibles.getUninterruptibly(answer, timeout);
+    } catch (ExecutionException e) {
+      throw new IOException(ended().join(), e);
+    }
+  }
+
+  private void received(Element message, Consumer<TunnelMessage> tunnel) {
+    if (message.attribute(Lrmd.TYPE, "").equals("reply")) {
+      welcomed = true;
+      complete(message.attribute(Lrmd.ID, ""), message);
+    } else if (message.is(TunnelMessage.NAME)) {
+      tunnel.accept(new TunnelMessage(message));
+    } else if (welcomed && message.attribute(Lrmd.OPERATION, "").equals("lrmd_rsc_new_client")) {
+      close("another client has taken the remote node over");
+    } else {
+      complete(message.attribute(Lrmd.TOKEN, ""), message);
+    }
+  }
+
+  private void complete(String key, Element message) {
+    CompletableFuture<Element> answer = awaited.get(key);
+    if (answer != null) {
+      answer.complete(message);
+    }
+  }
+}

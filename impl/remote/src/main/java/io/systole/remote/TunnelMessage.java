@@ -1,0 +1,82 @@
+package io.systole.remote;
+
+import io.systole.xml.Element;
+import java.util.Optional;
+
+/**
+ * A step in the conversation of a tool on a remote node with a daemon of the cluster.
+ *
+ * @param element the {@code <lrmd_ipc_proxy>}
+ */
+public record TunnelMessage(Element element) {
+  public static final String NAME = "lrmd_ipc_proxy";
+
+  /** The session of the remote executor itself. */
+  public static final String OWN_SESSION = "0";
+
+  /** Servers whose name begins so speak Systole's IPC. The rest of the name is the role. */
+  public static final String NATIVE = "systole-";
+
+  private static final int WANTS_RESPONSE = 0x200;
+
+  public static TunnelMessage of(String operation, String session) {
+    return new TunnelMessage(
+        Element.of(NAME, "lrmd_ipc_op", operation, "lrmd_ipc_session", session));
+  }
+
+  public static TunnelMessage opening(String session, String server) {
+    return new TunnelMessage(of("new", session).element.with("lrmd_ipc_server", server));
+  }
+
+  public static TunnelMessage request(String session, String id, String user, Element body) {
+    return new TunnelMessage(
+        of("request", session)
+            .with(body)
+            .element
+            .with("lrmd_ipc_msg_id", id)
+            .with("lrmd_ipc_user", user)
+            .with("lrmd_ipc_msg_flags", Integer.toString(WANTS_RESPONSE)));
+  }
+
+  public String operation() {
+    return element.attribute("lrmd_ipc_op", "");
+  }
+
+  public String session() {
+    return element.attribute("lrmd_ipc_session", "");
+  }
+
+  public String server() {
+    return element.attribute("lrmd_ipc_server", "");
+  }
+
+  public String id() {
+    return element.attribute("lrmd_ipc_msg_id", "0");
+  }
+
+  /** Who runs the tool. */
+  public String user() {
+    return element.attribute("lrmd_ipc_user", "nobody");
+  }
+
+  public Optional<Element> body() {
+    return element.child("lrmd_ipc_msg").flatMap(inner -> inner.children().stream().findFirst());
+  }
+
+  public TunnelMessage with(Element body) {
+    return new TunnelMessage(element.plus(Element.of("lrmd_ipc_msg").plus(body)));
+  }
+
+  /** Whether the tool waits for a response to this request. */
+  public boolean wantsResponse() {
+    return (Lrmd.number(element, "lrmd_ipc_msg_flags", 0) & WANTS_RESPONSE) != 0;
+  }
+
+  /** The answer to this request. A tool that does not wait receives it as an event. */
+  public TunnelMessage answer(Element body) {
+    return wantsResponse()
+        ? new TunnelMessage(
+            of("response", session()).with(body).element.with("lrmd_ipc_msg_id", id()))
+        : of("event", session()).with(body);
+  }
+}

@@ -1,0 +1,5 @@
+/** The protocol between a cluster node and a remote executor, as pacemaker-remoted speaks it. */
+@NullMarked
+package io.systole.remote;
+
+import org.jspecify.annotations.NullMarked;
