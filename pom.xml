@@ -28,6 +28,8 @@
     <module>impl/ipc</module>
     <module>impl/agents</module>
     <module>impl/remote</module>
+    <module>impl/coordination</module>
+    <module>impl/client</module>
     <module>impl/daemons</module>
     <module>impl/tools</module>
     <module>impl/demo</module>
@@ -44,6 +46,9 @@
     <version.aalto>1.4.0</version.aalto>
     <version.archunit>1.5.0</version.archunit>
     <version.bouncycastle>1.87</version.bouncycastle>
+    <version.protobuf>4.36.2</version.protobuf>
+    <version.pcollections>5.0.0</version.pcollections>
+    <version.netty>4.2.21.Final</version.netty>
     <version.commons-cli>1.11.0</version.commons-cli>
     <version.commons-compress>1.28.0</version.commons-compress>
     <version.dbus-java>5.2.2</version.dbus-java>
@@ -68,6 +73,7 @@
     <version.maven-compiler-plugin>3.16.0</version.maven-compiler-plugin>
     <version.maven-dependency-plugin>3.8.1</version.maven-dependency-plugin>
     <version.maven-surefire-plugin>3.6.1</version.maven-surefire-plugin>
+    <version.protobuf-maven-plugin>3.10.3</version.protobuf-maven-plugin>
     <version.slf4j>2.0.18</version.slf4j>
     <version.saxon>13.1</version.saxon>
     <version.spotless>3.11.0</version.spotless>
@@ -123,6 +129,26 @@
         <groupId>org.bouncycastle</groupId>
         <artifactId>bctls-jdk18on</artifactId>
         <version>${version.bouncycastle}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.google.protobuf</groupId>
+        <artifactId>protobuf-java-util</artifactId>
+        <version>${version.protobuf}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.google.protobuf</groupId>
+        <artifactId>protobuf-java</artifactId>
+        <version>${version.protobuf}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.pcollections</groupId>
+        <artifactId>pcollections</artifactId>
+        <version>${version.pcollections}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.netty</groupId>
+        <artifactId>netty-codec-http2</artifactId>
+        <version>${version.netty}</version>
       </dependency>
       <dependency>
         <groupId>jaxen</groupId>
@@ -259,7 +285,7 @@
               <arg>-XDcompilePolicy=simple</arg>
               <arg>--should-stop=ifError=FLOW</arg>
               <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-              <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true</arg>
+              <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/generated-sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true</arg>
             </compilerArgs>
             <annotationProcessorPaths>
               <path>

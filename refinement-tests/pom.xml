@@ -22,6 +22,11 @@
   <dependencies>
     <dependency>
       <groupId>io.systole</groupId>
+      <artifactId>systole-coordination</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.systole</groupId>
       <artifactId>systole-kernel</artifactId>
       <version>${project.version}</version>
     </dependency>

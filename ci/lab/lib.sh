@@ -73,7 +73,7 @@ lab_deploy() {
     "$lab_stack" /var/lib/pacemaker/systole.xml "$lab_stack" >"$lab_stack/field/systole"
   chmod +x "$lab_stack/field/systole"
   local name
-  for name in crm_mon crm_resource crmadmin cibadmin stonith_admin crm_node crm_attribute; do
+  for name in crm_mon crm_resource crmadmin cibadmin stonith_admin crm_node crm_attribute attrd_updater; do
     ln -s systole "$lab_stack/field/$name"
   done
 }

@@ -3,6 +3,7 @@
 #   stack-systole.sh boot|start|stop|status      boot is both, start and stop are Systole's daemons alone
 # It lies in a copy of the image in /tmp/lab, beside the folder `systole`, with these variables in the file `stack.env`:
 #   JAVA_HOME   the JDK       SYSTOLE_MODE   node, supervisor or compact
+#   SYSTOLE_ELEMENTS   more elements for systole.xml
 #   SYSTOLE_TRACE   where daemons write what they do; without it they don't
 #   SYSTOLE_CLOCK   a library (libfaketime) that adds what the node's file /run/systole/clock says to its daemons' clock
 here=$(dirname "$(readlink -f "$0")")
@@ -20,6 +21,7 @@ configure() {
   <engine type="corosync"/>
   <agents ocf="/usr/lib/ocf" fence="$here/fence"/>
   <agents ocf="$here/ocf" fence="/usr/sbin"/>
+  ${SYSTOLE_ELEMENTS:-}
 </systole>
 X
 }

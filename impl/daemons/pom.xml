@@ -70,5 +70,10 @@
       <artifactId>systole-remote</artifactId>
       <version>${project.version}</version>
     </dependency>
+    <dependency>
+      <groupId>io.systole</groupId>
+      <artifactId>systole-coordination</artifactId>
+      <version>${project.version}</version>
+    </dependency>
   </dependencies>
 </project>

@@ -23,11 +23,6 @@
     </dependency>
     <dependency>
       <groupId>io.systole</groupId>
-      <artifactId>systole-posix</artifactId>
-      <version>${project.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>io.systole</groupId>
       <artifactId>systole-xml</artifactId>
       <version>${project.version}</version>
     </dependency>

@@ -3,7 +3,8 @@ import os
 import time
 
 from campaign.lab import lab
-from remote.site import Site, expect
+from remote.site import Site
+from services.cluster import expect
 
 
 def resource_fails(site: Site, node: str) -> None:
@@ -72,10 +73,17 @@ def host_fails(site: Site, node: str) -> None:
 
 
 def stops_in_order(site: Site, node: str) -> None:
+    def connection(role: str) -> None:
+        site.must("node1", "crm_resource", "-r", node, "-m", "-p", "target-role", "-v", role)
+
     since = time.time()
+    if node != "node6":  # pacemaker-remoted 2.1.5 ends without waiting for the cluster
+        connection("Stopped")
+        site.settle()
     expect(lab("stop", node).returncode, 0, "status of the stop")
     expect(node in site.runs(node), False, "the job on a stopped node")
     lab("start", node)
+    connection("Started")
     site.heal()
     expect(site.fenced(since), [], "fenced")
 

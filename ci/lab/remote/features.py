@@ -2,7 +2,8 @@
 import time
 
 from campaign.lab import lab
-from remote.site import REMOTE, Site, expect, location, resource
+from remote.site import REMOTE, Site, location, resource
+from services.cluster import expect
 from services.configuration import pairs
 
 

@@ -5,8 +5,8 @@ import time
 import xml.etree.ElementTree as ET
 from collections.abc import Callable
 
-from campaign.lab import LAB, POWER_LOG, Failure, wait_until
-from services.cluster import Cluster
+from campaign.lab import LAB, POWER_LOG, wait_until
+from services.cluster import Cluster, expect
 from services.configuration import pairs
 
 REMOTE = ("node4", "node5", "node6")
@@ -23,11 +23,6 @@ def resource(name: str, kind: str, parameters: dict[str, str], interval: int = 3
 
 def location(name: str, node: str, score: str) -> str:
     return f"<rsc_location id='{name}-on-{node}' rsc='{name}' node='{node}' score='{score}'/>"
-
-
-def expect(found: object, wanted: object, what: str) -> None:
-    if found != wanted:
-        raise Failure(f"{what}: found {found}, wanted {wanted}")
 
 
 class Site(Cluster):

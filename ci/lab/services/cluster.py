@@ -16,9 +16,14 @@ def must(*command: str) -> str:
     return result.stdout
 
 
+def expect(found: object, wanted: object, what: str) -> None:
+    if found != wanted:
+        raise Failure(f"{what}: found {found}, wanted {wanted}")
+
+
 class Cluster(Nodes):
-    def __init__(self) -> None:
-        super().__init__(3)
+    def __init__(self, count: int = 3) -> None:
+        super().__init__(count)
 
     def must(self, node: str, *command: str) -> str:
         result = self.exec(node, *command, timeout=LIMIT)

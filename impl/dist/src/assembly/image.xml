@@ -57,6 +57,11 @@
         <exclude>org.ow2.asm:*</exclude>
         <exclude>com.github.hypfvieh:*</exclude>
         <exclude>org.slf4j:*</exclude>
+        <exclude>io.netty:*</exclude>
+        <exclude>org.pcollections:*</exclude>
+        <exclude>com.google.code.findbugs:*</exclude>
+        <exclude>com.google.code.gson:*</exclude>
+        <exclude>com.google.protobuf:*</exclude>
         <exclude>org.bouncycastle:*</exclude>
       </excludes>
     </dependencySet>
@@ -70,6 +75,11 @@
         <include>org.ow2.asm:*</include>
         <include>com.github.hypfvieh:*</include>
         <include>org.slf4j:*</include>
+        <include>io.netty:*</include>
+        <include>org.pcollections:*</include>
+        <include>com.google.code.findbugs:*</include>
+        <include>com.google.code.gson:*</include>
+        <include>com.google.protobuf:*</include>
         <include>org.bouncycastle:*</include>
       </includes>
       <excludes>

@@ -1,5 +1,6 @@
 package io.systole.daemons;
 
+import io.systole.daemons.coordination.CoordinationRole;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import io.systole.daemons.attributes.AttributesRole;
@@ -33,7 +34,7 @@ public record RoleRegistry(ImmutableMap<String, Supplier<Role>> roles, EngineFac
             .put(ExecutorRole.NAME, ExecutorRole::new)
             .put(FencerRole.NAME, FencerRole::new)
             .put(AttributesRole.NAME, AttributesRole::new)
-            .put(ControllerRole.NAME, ControllerRole::new)
+            .put(CoordinationRole.NAME, CoordinationRole::new).put(ControllerRole.NAME, ControllerRole::new)
             .buildOrThrow(),
         new Engines());
   }
@@ -46,7 +47,7 @@ public record RoleRegistry(ImmutableMap<String, Supplier<Role>> roles, EngineFac
   public ImmutableList<String> names(NodeConfiguration configuration) {
     boolean embedded = configuration.engine().type() == NodeConfiguration.EngineType.JGROUPS;
     return names().stream()
-        .filter(role -> embedded || !role.equals(MessagingRole.NAME))
+        .filter(role -> configuration.coordination().isPresent() || !role.equals(CoordinationRole.NAME)).filter(role -> embedded || !role.equals(MessagingRole.NAME))
         .collect(ImmutableList.toImmutableList());
   }
 

@@ -1,5 +1,6 @@
 package io.systole.remote;
 
+import org.bouncycastle.tls.PskKeyExchangeMode;
 import com.google.common.collect.Streams;
 import java.io.IOException;
 import java.io.InputStream;
@@ -27,9 +28,7 @@ import org.bouncycastle.tls.TlsServerProtocol;
 import org.bouncycastle.tls.crypto.impl.bc.BcTlsCrypto;
 
 /**
- * TLS 1.3 with a pre-shared key and elliptic curves. In TLS 1.2 pacemaker-remoted has forward
- * secrecy only by finite-field Diffie-Hellman, which some systems forbid.
- */
+ * TLS 1.3 with a pre-shared key. */
 @SuppressWarnings({"JdkObsolete", "rawtypes"}) // the library's interfaces have raw vectors
 public final class SharedKeyHandshake implements Handshake {
   /** The most that TLS can carry. */
@@ -117,7 +116,10 @@ public final class SharedKeyHandshake implements Handshake {
       return suites();
     }
 
-    @Override
+    /** pacemaker-remoted has only the second mode, without forward secrecy, where its system forbids DHE-PSK. */
+@Override public short[] getPskKeyExchangeModes() { return new short[] {PskKeyExchangeMode.psk_dhe_ke, PskKeyExchangeMode.psk_ke}; }
+
+@Override
     public Vector getExternalPSKs() {
       return new Vector<>(List.of(sharedKey()));
     }

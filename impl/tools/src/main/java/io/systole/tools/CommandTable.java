@@ -1,5 +1,6 @@
 package io.systole.tools;
 
+import io.systole.tools.coordination.StoreTool;
 import com.google.common.base.Suppliers;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
@@ -74,7 +75,7 @@ final class CommandTable {
             .add(new SimulateCommand())
             .add(new WhyCommand())
             .add(new PlanCommand())
-            .add(new AccountCommand())
+            .add(new AccountCommand()).addAll(StoreTool.all())
             .addAll(TraceCommands.all())
             .build(),
         () -> ServiceLoader.load(Command.class));

@@ -33,7 +33,7 @@ public final class RemoteAccounts {
 
   private final Path file;
 
-  RemoteAccounts(Path file) {
+  public RemoteAccounts(Path file) {
     this.file = file;
   }
 
@@ -55,7 +55,7 @@ public final class RemoteAccounts {
    *
    * @throws IOException if the file can't be read, or if everyone can read or change it
    */
-  boolean admits(String user, String password) throws IOException {
+  public boolean admits(String user, String password) throws IOException {
     Optional<String> exposure = PrivateFiles.exposure(file);
     if (exposure.isPresent()) {
       throw new IOException("nobody may log in, since " + exposure.get());

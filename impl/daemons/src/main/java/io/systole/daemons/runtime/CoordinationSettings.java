@@ -21,7 +21,7 @@ public record CoordinationSettings(
     Optional<Path> accounts,
     ImmutableSortedMap<String, String> prefixes) {
   private static final int DEFAULT_MEBIBYTES = 16;
-  private static final int MAX_MEBIBYTES = 64;
+  private static final int MAX_MEBIBYTES = 32;
 
   static Optional<CoordinationSettings> read(ConfigurationElement root)
       throws ConfigurationException {

@@ -1,5 +1,6 @@
 package io.systole.daemons.runtime;
 
+import com.google.common.collect.Maps;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import io.systole.daemons.runtime.RequestRule.Senders;
@@ -69,7 +70,7 @@ final class RequestRules {
               RequestRule.one(Senders.WRITERS, RequestRules::nodeState)),
           "scheduler",
           ImmutableMap.of("schedule", ADMITTED, "command", DAEMONS),
-          "executor",
+          "coordination", Maps.toMap(ImmutableList.of("get", "changes", "put", "delete", "grant", "renew", "revoke"), _ -> UNRESTRICTED), "executor",
           daemons("execute", "cancel", "history", "subscribe", "executor-state", "finish"),
           "messaging",
           daemons("join", "leave", "multicast", "alive", "messaging-state"));

@@ -73,7 +73,10 @@ final class MonitorTool implements PacemakerCommand {
 
   private static ExitCode run(Context context, CommandLine line, MonitorDisplay display)
       throws ToolException {
-    String file = line.getOptionValue("xml-file", "");
+    if (line.hasOption("daemonize")) {
+MonitorDaemon daemon = new MonitorDaemon(context, line, display);
+return line.hasOption("foreground") ? daemon.run() : daemon.detach(); }
+String file = line.getOptionValue("xml-file", "");
     if (!file.isEmpty()
         || CibAccess.isOfFile(context)
         || !context.environment(CibAccess.PORT_VARIABLE).isEmpty()) {

@@ -1,0 +1,1 @@
+"""Trials of the store for applications. ci/lab/coordination starts them."""

@@ -1,0 +1,76 @@
+"""Clients on all nodes use one key while faults happen.
+
+Revisions name the only order that the calls can have had. A history is linearizable if each
+revision has one value, and no call sees less than a call that had ended before it began.
+"""
+import random
+import threading
+import time
+
+from campaign.lab import lab
+from services.cluster import expect
+from store.servers import Client, Servers, text, wait
+
+KEY = {"key": text("register")}
+
+
+class History:
+    def __init__(self) -> None:
+        self.values: dict[int, str] = {}
+        self.newest = self.calls = 0
+        self.faults: list[str] = []
+        self.running = True
+        self.lock = threading.Lock()
+
+    def saw(self, revision: str, value: str, least: int) -> None:
+        with self.lock:
+            if int(revision) < least or self.values.setdefault(int(revision), value) != value:
+                self.faults.append(f"{value} at {revision}, after {least}")
+            self.newest = max(self.newest, int(revision))
+
+    def use(self, node: str) -> None:
+        client = Client(node)
+        while self.running:
+            before, value = self.newest, text(f"{node} {time.time_ns()}")
+            done = client.call("kv/put", {**KEY, "value": value, "prev_kv": True})
+            if "prev_kv" in done:
+                self.saw(done["prev_kv"]["mod_revision"], done["prev_kv"]["value"], before)
+                self.saw(done["header"]["revision"], value, before + 1)
+                self.calls += 1
+            time.sleep(0.05)
+            before = self.newest
+            for pair in client.call("kv/range", KEY).get("kvs", []):
+                self.saw(pair["mod_revision"], pair["value"], before)
+                self.calls += 1
+
+
+def inject(servers: Servers, kind: str, node: str) -> None:
+    machine = servers.pid(node)
+    if kind in ("kill", "cut"):
+        servers.wait_until_online()
+        lab(kind, node)
+        wait(lambda: servers.pid(node) not in (None, machine), f"the fencing of {node}")
+        lab("heal", node)
+        return
+    for victim in servers.names if kind == "all" else [node]:
+        pong = servers.ask(victim, "coordination", "<ping/>")
+        assert pong is not None
+        pid = pong.get("pid")
+        servers.script(victim, f"kill -STOP {pid}; sleep 1; kill -CONT {pid}" if kind == "pause"
+                       else f"kill -KILL {pid}")
+
+
+def trial(servers: Servers, count: int) -> None:
+    history, draw = History(), random.Random(count)
+    for node in servers.names:
+        threading.Thread(target=history.use, args=(node,), daemon=True).start()
+    kinds = draw.choices(["kill", "cut", "all", "process", "pause"], [2, 2, 1, 8, 7], k=count)
+    for kind in kinds:
+        inject(servers, kind, draw.choice(servers.names))
+        wait(lambda: all(map(servers.serves, servers.names)), f"the store after {kind}")
+        goal = history.newest + 10
+        wait(lambda: history.newest > goal, "writes")
+        expect(history.faults, [], f"history after {kind}")
+    history.running = False
+    print(f"  {history.calls} calls are linearizable under",
+          ", ".join(f"{kinds.count(kind)} {kind}" for kind in sorted(set(kinds))))
