@@ -4,10 +4,14 @@ import io.systole.cib.graph.GraphDocument;
 import io.systole.scheduler.actions.Actions;
 import io.systole.scheduler.assignment.Assignment;
 import io.systole.scheduler.graph.GraphBuilder;
+import io.systole.scheduler.graph.MigrationCycles;
 import io.systole.scheduler.ordering.OrderedActions;
 import io.systole.scheduler.preferences.Preferences;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.xml.Element;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.BiFunction;
 
 /**
  * One run of the scheduler with the value of every phase, for those who ask how it came to its
@@ -32,18 +36,29 @@ public record Plan(
 
   /** Plans from a state that has been read already. */
   public static Plan of(ClusterState cluster) {
-    Preferences preferences = Preferences.of(cluster);
-    return of(cluster, preferences, Assignment.of(cluster, preferences));
+    return of(cluster, Assignment::of);
   }
 
   /** The same plan, whose assignment also keeps what it did to scores and why. */
   public static Plan explained(Element cib, long nowEpochSeconds, Origin origin) {
-    ClusterState cluster = ClusterState.read(cib, nowEpochSeconds, origin);
-    Preferences preferences = Preferences.of(cluster);
-    return of(cluster, preferences, Assignment.explained(cluster, preferences));
+    return of(ClusterState.read(cib, nowEpochSeconds, origin), Assignment::explained);
   }
 
-  private static Plan of(ClusterState cluster, Preferences preferences, Assignment assignment) {
+  /** A resource whose migration would never begin is stopped and started instead. */
+  private static Plan of(
+      ClusterState cluster, BiFunction<ClusterState, Preferences, Assignment> assign) {
+    Plan plan = once(cluster, assign);
+    Set<String> restarting = new TreeSet<>();
+    while (restarting.addAll(MigrationCycles.in(plan.graph))) {
+      plan = once(cluster.withoutMigration(restarting), assign);
+    }
+    return plan;
+  }
+
+  private static Plan once(
+      ClusterState cluster, BiFunction<ClusterState, Preferences, Assignment> assign) {
+    Preferences preferences = Preferences.of(cluster);
+    Assignment assignment = assign.apply(cluster, preferences);
     OrderedActions ordered = OrderedActions.of(Actions.of(cluster, preferences, assignment));
     return new Plan(cluster, preferences, assignment, ordered, GraphBuilder.build(ordered));
   }

@@ -11,6 +11,7 @@ import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /**
  * Executes a plan's graph on a copy of the cluster's state: every operation succeeds at once, but
@@ -47,8 +48,18 @@ final class Execution {
 
   /** Executes a plan; the operations in {@code failures} fail. */
   static Result of(Plan plan, ImmutableList<OperationSpec> failures) {
+    return of(plan, failures, _ -> true);
+  }
+
+  /**
+   * Executes a plan. {@code possible} is asked before each action; one that is not fails without a
+   * trace.
+   */
+  static Result of(Plan plan, ImmutableList<OperationSpec> failures, Predicate<Synapse> possible) {
     Execution execution = new Execution(plan, failures);
-    GraphRunner.End end = new GraphRunner(plan.graph()).run(execution::execute);
+    GraphRunner.End end =
+        new GraphRunner(plan.graph())
+            .run(synapse -> possible.test(synapse) && execution.execute(synapse));
     return new Result(execution.draft.build(), execution.executed.build(), end);
   }
 

@@ -8,6 +8,7 @@ import io.systole.cib.resources.AttributeSets;
 import io.systole.cib.resources.References;
 import io.systole.scheduler.Origin;
 import io.systole.xml.Element;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Everything that the CIB says, understood. The first phase's value. */
@@ -220,5 +221,14 @@ public final class ClusterState {
   /** Whether a node can be fenced from here. */
   public boolean canFence(Node node) {
     return Fencing.possible(node, options.fencing() && hasFenceDevice, quorate, noQuorumPolicy);
+  }
+
+  /** The same state, in which the resources with these ids cannot migrate. */
+  public ClusterState withoutMigration(Set<String> ids) {
+    ClusterState fresh = read(cib, now, origin);
+    fresh.resources.stream()
+        .filter(resource -> ids.contains(resource.id()))
+        .forEach(resource -> resource.status.unmigratable = true);
+    return fresh;
   }
 }

@@ -10,6 +10,7 @@ import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.state.Role;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,7 +33,9 @@ public final class Why {
 
   /** The resource of a name: of an instance, or of the configuration. */
   public static @Nullable Resource find(Plan plan, String name) {
-    Resource named = plan.cluster().resource(name);
+    Resource named =
+        Optional.ofNullable(plan.cluster().resource(name))
+            .orElse(plan.cluster().resource(name + ":0"));
     if (named != null && named.instance() >= 0 && !named.id().equals(name)) {
       // The name of what is cloned means all of its instances.
       return named.top();

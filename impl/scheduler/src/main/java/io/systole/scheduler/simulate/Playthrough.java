@@ -1,0 +1,127 @@
+package io.systole.scheduler.simulate;
+
+import com.google.common.collect.ImmutableList;
+import io.systole.cib.graph.GraphDocument.Synapse;
+import io.systole.scheduler.Plan;
+import io.systole.scheduler.state.ClusterState;
+import io.systole.xml.Element;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+
+/**
+ * Plans and executes, again and again, until the cluster is at rest.
+ *
+ * @param cluster how it is then
+ * @param steps all operations and fencings, each as early as its graph allows
+ * @param atRest false if a graph has a cycle, or if the plans do not end
+ */
+public record Playthrough(ClusterState cluster, ImmutableList<Timed> steps, boolean atRest) {
+  private static final int MAX_TRANSITIONS = 16;
+
+  /** What the world does to a transition. */
+  public interface Conditions {
+    /** The operations that fail each time. */
+    ImmutableList<OperationSpec> failures();
+
+    boolean canFence(ClusterState cluster, String target);
+
+    /** How long an {@code <rsc_op>} or a fencing takes. */
+    long millis(Element action);
+  }
+
+  /**
+   * One action.
+   *
+   * @param resource empty for a fencing
+   */
+  public record Timed(String resource, String task, String node, long fromMillis, long toMillis) {}
+
+  /** A state with these changes. */
+  public static ClusterState inject(ClusterState cluster, Injections changes) {
+    return read(cluster, changes.apply(cluster).cib());
+  }
+
+  public static Playthrough from(ClusterState first, Conditions conditions) {
+    ClusterState cluster = first;
+    List<Timed> steps = new ArrayList<>();
+    for (int count = 0; count < MAX_TRANSITIONS; count++) {
+      int before = steps.size();
+      Execution.Result result = execute(Plan.of(cluster), conditions, steps);
+      cluster = read(cluster, result.cib());
+      if (steps.size() == before) {
+        return new Playthrough(
+            cluster, ImmutableList.copyOf(steps), result.end() == GraphRunner.End.COMPLETE);
+      }
+    }
+    return new Playthrough(cluster, ImmutableList.copyOf(steps), false);
+  }
+
+  private static Execution.Result execute(Plan plan, Conditions conditions, List<Timed> steps) {
+    long begin = steps.stream().mapToLong(Timed::toMillis).max().orElse(0);
+    Map<Integer, Long> ends = new TreeMap<>();
+    Set<String> fenced = new TreeSet<>();
+    Predicate<Synapse> possible =
+        synapse -> {
+          Element action = synapse.action();
+          String task = action.attribute("operation", "");
+          String node = action.attribute("on_node", "");
+          boolean fencing =
+              action.is("crm_event")
+                  && task.equals("stonith")
+                  && !action
+                      .child("attributes")
+                      .flatMap(given -> given.attribute("CRM_meta_stonith_action"))
+                      .equals(Optional.of("on"));
+          if (fencing && !conditions.canFence(plan.cluster(), node)) {
+            return false;
+          }
+          long from =
+              synapse.inputs().stream()
+                  .mapToLong(input -> ends.getOrDefault(input, begin))
+                  .max()
+                  .orElse(begin);
+          boolean counts =
+              fencing || (action.is("rsc_op") && !task.equals("delete") && !task.equals("cancel"));
+          long to = counts ? from + conditions.millis(action) : from;
+          ends.put(synapse.actionId(), to);
+          if (counts) {
+            steps.add(
+                new Timed(
+                    action.child("primitive").map(Element::id).orElse(""),
+                    fencing ? "fence" : task,
+                    node,
+                    from,
+                    to));
+          }
+          if (fencing) {
+            fenced.add(node);
+          }
+          return true;
+        };
+    Execution.Result result = Execution.of(plan, conditions.failures(), possible);
+    return new Execution.Result(
+        recorded(plan.cluster(), result.cib(), fenced), result.executed(), result.end());
+  }
+
+  /**
+   * What the controller writes of fenced remote nodes, and a single transition's display does not
+   * need.
+   */
+  private static Element recorded(ClusterState cluster, Element cib, Set<String> fenced) {
+    StatusDraft draft = new StatusDraft(cib);
+    cluster.nodes().stream()
+        .filter(node -> node.isRemote() && fenced.contains(node.name()))
+        .forEach(node -> draft.node(node.name(), node.id()).set("node_fenced", "1"));
+    return draft.build();
+  }
+
+  private static ClusterState read(ClusterState before, Element cib) {
+    return ClusterState.read(cib, before.now(), before.origin());
+  }
+}
