@@ -49,6 +49,7 @@
     <version.protobuf>4.36.2</version.protobuf>
     <version.pcollections>5.0.0</version.pcollections>
     <version.netty>4.2.21.Final</version.netty>
+    <version.gson>2.15.0</version.gson>
     <version.commons-cli>1.11.0</version.commons-cli>
     <version.commons-compress>1.28.0</version.commons-compress>
     <version.dbus-java>5.2.2</version.dbus-java>
@@ -149,6 +150,11 @@
         <groupId>io.netty</groupId>
         <artifactId>netty-codec-http2</artifactId>
         <version>${version.netty}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.google.code.gson</groupId>
+        <artifactId>gson</artifactId>
+        <version>${version.gson}</version>
       </dependency>
       <dependency>
         <groupId>jaxen</groupId>

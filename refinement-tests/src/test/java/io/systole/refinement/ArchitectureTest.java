@@ -34,7 +34,18 @@ class ArchitectureTest {
 
   private static final ImmutableList<String> BELOW_DAEMONS =
       ImmutableList.of(
-          "kernel", "posix", "xml", "cib", "scheduler", "protocol", "cluster", "ipc", "agents", "remote", "coordination", "client");
+          "kernel",
+          "posix",
+          "xml",
+          "cib",
+          "scheduler",
+          "protocol",
+          "cluster",
+          "ipc",
+          "agents",
+          "remote",
+          "coordination",
+          "client");
 
   /** The table of ARCHITECTURE.md; a module's package, and what it knows beside itself. */
   private static final ImmutableMap<String, ImmutableList<String>> KNOWN =
@@ -48,7 +59,10 @@ class ArchitectureTest {
           .put("cluster", ImmutableList.of("kernel", "posix", "xml"))
           .put("ipc", ImmutableList.of("kernel", "posix", "xml"))
           .put("agents", ImmutableList.of("kernel", "posix", "xml"))
-          .put("remote", ImmutableList.of("kernel", "xml")).put("coordination", ImmutableList.of("kernel", "posix")).put("client", ImmutableList.of("xml", "ipc")).put("daemons", BELOW_DAEMONS)
+          .put("remote", ImmutableList.of("kernel", "xml"))
+          .put("coordination", ImmutableList.of("kernel", "posix"))
+          .put("client", ImmutableList.of("xml", "ipc"))
+          .put("daemons", BELOW_DAEMONS)
           .put("tools", below("daemons", BELOW_DAEMONS))
           .put("demo", below("tools", below("daemons", BELOW_DAEMONS)))
           .buildOrThrow();
@@ -58,13 +72,22 @@ class ArchitectureTest {
   }
 
   private static final ImmutableList<String> CORES =
-      Stream.of("kernel", "xml", "cib", "scheduler", "protocol", "coordination.store", "coordination.replica").map(module -> HOUSE + "." + module)
+      Stream.of(
+              "kernel",
+              "xml",
+              "cib",
+              "scheduler",
+              "protocol",
+              "coordination.store",
+              "coordination.replica")
+          .map(module -> HOUSE + "." + module)
           .collect(ImmutableList.toImmutableList());
 
   private static final JavaClasses HOUSE_CLASSES =
       new ClassFileImporter()
           .withImportOption(new ImportOption.DoNotIncludeTests())
-          .withImportOption(generated -> !generated.contains("/coordination/wire/")).importPackages(HOUSE);
+          .withImportOption(generated -> !generated.contains("/coordination/wire/"))
+          .importPackages(HOUSE);
 
   private static final JavaClasses FIXTURES = new ClassFileImporter().importPackages(FIXTURE);
 

@@ -7,39 +7,67 @@ import java.util.Optional;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 
-/** A lock, or the lead in an election. Who asks first has it first. It excludes the holders of {@code etcdctl lock} and {@code elect} with the same name. */
-public final class ClusterLock implements AutoCloseable {
-private final Lease lease;
-private final Coordinator.Entry own;
-
-private ClusterLock(Lease lease, Coordinator.Entry own) { this.lease = lease; this.own = own; }
-
 /**
- * Waits for the lock. It is held until it is closed or the lease is lost. One lease is one holder.
- *
- * @param holder what others see, such as a node's name
- * @throws TimeoutException if the time is over or the lease is lost first
+ * A lock, or the lead in an election. Who asks first has it first. It excludes the holders of
+ * {@code etcdctl lock} and {@code elect} with the same name.
  */
-public static ClusterLock acquire(Lease lease, String name, String holder, Duration timeout) throws IpcException, TimeoutException {
-Coordinator store = lease.store();
-String key = name + "/" + lease.name();
-Function<Coordinator.Entries, Optional<Coordinator.Entry>> held = all -> first(name, all).filter(entry -> entry.key().equals(key));
-lease.put(key, holder);
-try {
-Coordinator.Entries queue = store.await(name + "/", all -> lease.lost().isDone() || held.apply(all).isPresent(), timeout);
-return new ClusterLock(lease, held.apply(queue).filter(_ -> !lease.lost().isDone()).orElseThrow(TimeoutException::new));
-} catch (TimeoutException e) { store.delete(key); throw e; }
-}
+public final class ClusterLock implements AutoCloseable {
+  private final Lease lease;
+  private final Coordinator.Entry own;
 
-/** Who has a lock now. */
-public static Optional<String> holder(Coordinator store, String name) throws IpcException { return first(name, store.list(name + "/")).map(Coordinator.Entry::value); }
+  private ClusterLock(Lease lease, Coordinator.Entry own) {
+    this.lease = lease;
+    this.own = own;
+  }
 
-/** Greater than that of every earlier holder. Storage that refuses lesser tokens is safe from a holder that was paused. */
-public long token() { return own.created(); }
+  /**
+   * Waits for the lock. It is held until it is closed or the lease is lost. One lease is one
+   * holder.
+   *
+   * @param holder what others see, such as a node's name
+   * @throws TimeoutException if the time is over or the lease is lost first
+   */
+  public static ClusterLock acquire(Lease lease, String name, String holder, Duration timeout)
+      throws IpcException, TimeoutException {
+    Coordinator store = lease.store();
+    String key = name + "/" + lease.name();
+    Function<Coordinator.Entries, Optional<Coordinator.Entry>> held =
+        all -> first(name, all).filter(entry -> entry.key().equals(key));
+    lease.put(key, holder);
+    try {
+      Coordinator.Entries queue =
+          store.await(
+              name + "/", all -> lease.lost().isDone() || held.apply(all).isPresent(), timeout);
+      return new ClusterLock(
+          lease,
+          held.apply(queue).filter(_ -> !lease.lost().isDone()).orElseThrow(TimeoutException::new));
+    } catch (TimeoutException e) {
+      store.delete(key);
+      throw e;
+    }
+  }
 
-@Override public void close() throws IpcException { lease.store().delete(own.key()); }
+  /** Who has a lock now. */
+  public static Optional<String> holder(Coordinator store, String name) throws IpcException {
+    return first(name, store.list(name + "/")).map(Coordinator.Entry::value);
+  }
 
-private static Optional<Coordinator.Entry> first(String name, Coordinator.Entries queue) {
-return queue.all().stream().filter(entry -> entry.key().lastIndexOf('/') == name.length()).min(Comparator.comparingLong(Coordinator.Entry::created));
-}
+  /**
+   * Greater than that of every earlier holder. Storage that refuses lesser tokens is safe from a
+   * holder that was paused.
+   */
+  public long token() {
+    return own.created();
+  }
+
+  @Override
+  public void close() throws IpcException {
+    lease.store().delete(own.key());
+  }
+
+  private static Optional<Coordinator.Entry> first(String name, Coordinator.Entries queue) {
+    return queue.all().stream()
+        .filter(entry -> entry.key().lastIndexOf('/') == name.length())
+        .min(Comparator.comparingLong(Coordinator.Entry::created));
+  }
 }

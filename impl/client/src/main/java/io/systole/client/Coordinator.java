@@ -1,5 +1,6 @@
 package io.systole.client;
 
+import com.google.common.base.Stopwatch;
 import com.google.common.collect.ImmutableList;
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.systole.ipc.ClientOptions;
@@ -14,118 +15,186 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Predicate;
-import com.google.common.base.Stopwatch;
 
-/** The store of this node. It connects at first use, and again after a restart of the daemon. Safe for any thread. */
+/**
+ * The store of this node. It connects at first use, and again after a restart of the daemon. Safe
+ * for any thread.
+ */
 public final class Coordinator implements AutoCloseable {
-/** Where an installed node has the store. */
-public static final Path SOCKET = Path.of("/run/systole/coordination.sock");
+  /** Where an installed node has the store. */
+  public static final Path SOCKET = Path.of("/run/systole/coordination.sock");
 
-private static final Duration LONGEST_WAIT = Duration.ofSeconds(5);
-private static final Duration PAUSE = Duration.ofMillis(100);
+  private static final Duration LONGEST_WAIT = Duration.ofSeconds(5);
+  private static final Duration PAUSE = Duration.ofMillis(100);
 
-private final ClientOptions options;
-private final CountDownLatch closed = new CountDownLatch(1);
-private Optional<IpcClient> client = Optional.empty();
+  private final ClientOptions options;
+  private final CountDownLatch closed = new CountDownLatch(1);
+  private Optional<IpcClient> client = Optional.empty();
 
-/**
- * A key.
- *
- * @param created the revision of its creation; 0 in a change that has deleted it
- * @param changed the revision of its last change
- */
-public record Entry(String key, String value, long created, long changed) {}
+  /**
+   * A key.
+   *
+   * @param created the revision of its creation; 0 in a change that has deleted it
+   * @param changed the revision of its last change
+   */
+  public record Entry(String key, String value, long created, long changed) {}
 
-/** Keys or changes up to a revision. */
-public record Entries(long revision, ImmutableList<Entry> all) {}
+  /** Keys or changes up to a revision. */
+  public record Entries(long revision, ImmutableList<Entry> all) {}
 
-/** Something that may be repeated without harm. */
-@FunctionalInterface
-public interface Attempt<T> { T run() throws IpcException; }
+  /** Something that may be repeated without harm. */
+  @FunctionalInterface
+  public interface Attempt<T> {
+    T run() throws IpcException;
+  }
 
-public Coordinator(Path socket) { this.options = ClientOptions.of(socket, "application", "client"); }
+  public Coordinator(Path socket) {
+    this.options = ClientOptions.of(socket, "application", "client");
+  }
 
-/** A key, with every write that was acknowledged before. */
-public Optional<Entry> get(String key) throws IpcException { return entries(about("get", key)).all().stream().findFirst(); }
+  /** A key, with every write that was acknowledged before. */
+  public Optional<Entry> get(String key) throws IpcException {
+    return entries(about("get", key)).all().stream().findFirst();
+  }
 
-/** The keys that begin with {@code prefix}, sorted. */
-public Entries list(String prefix) throws IpcException { return entries(about("get", prefix).with("prefix", "true")); }
+  /** The keys that begin with {@code prefix}, sorted. */
+  public Entries list(String prefix) throws IpcException {
+    return entries(about("get", prefix).with("prefix", "true"));
+  }
 
-public void put(String key, String value) throws IpcException { Element _ = ask(putting(key, value)); }
+  public void put(String key, String value) throws IpcException {
+    Element _ = ask(putting(key, value));
+  }
 
-/** Writes a key if it has last changed at that revision, or with 0 if it does not exist. */
-public boolean putIf(String key, String value, long changed) throws IpcException { return ask(putting(key, value).with("if-changed", Long.toString(changed))).attribute("done", "").equals("true"); }
+  /** Writes a key if it has last changed at that revision, or with 0 if it does not exist. */
+  public boolean putIf(String key, String value, long changed) throws IpcException {
+    return ask(putting(key, value).with("if-changed", Long.toString(changed)))
+        .attribute("done", "")
+        .equals("true");
+  }
 
-public void delete(String key) throws IpcException { Element _ = ask(about("delete", key)); }
+  public void delete(String key) throws IpcException {
+    Element _ = ask(about("delete", key));
+  }
 
-public void deleteAll(String prefix) throws IpcException { Element _ = ask(about("delete", prefix).with("prefix", "true")); }
+  public void deleteAll(String prefix) throws IpcException {
+    Element _ = ask(about("delete", prefix).with("prefix", "true"));
+  }
 
-/**
- * Waits for changes after a revision, at most {@code wait} and at most 5 s.
- *
- * @throws IpcException with the code {@code compacted} if the store has forgotten some of them
- */
-public Entries changes(String prefix, long after, Duration wait) throws IpcException {
-long millis = Math.clamp(wait.toMillis(), 0, LONGEST_WAIT.toMillis());
-return entries(about("changes", prefix).with("prefix", "true").with("after", Long.toString(after)).with("wait", Long.toString(millis)));
-}
+  /**
+   * Waits for changes after a revision, at most {@code wait} and at most 5 s.
+   *
+   * @throws IpcException with the code {@code compacted} if the store has forgotten some of them
+   */
+  public Entries changes(String prefix, long after, Duration wait) throws IpcException {
+    long millis = Math.clamp(wait.toMillis(), 0, LONGEST_WAIT.toMillis());
+    return entries(
+        about("changes", prefix)
+            .with("prefix", "true")
+            .with("after", Long.toString(after))
+            .with("wait", Long.toString(millis)));
+  }
 
-/** Waits until the keys that begin with {@code prefix} are as wanted, also through a loss of quorum. */
-public Entries await(String prefix, Predicate<Entries> wanted, Duration timeout) throws IpcException, TimeoutException {
-Stopwatch watch = Stopwatch.createStarted();
-return retrying(timeout, () -> {
-Entries now = list(prefix);
-while (!wanted.test(now)) {
-Duration left = timeout.minus(watch.elapsed());
-if (!left.isPositive()) { return Optional.<Entries>empty(); }
-Entries _ = changes(prefix, now.revision(), left);
-now = list(prefix);
-}
-return Optional.of(now);
-}).orElseThrow(TimeoutException::new);
-}
+  /**
+   * Waits until the keys that begin with {@code prefix} are as wanted, also through a loss of
+   * quorum.
+   */
+  public Entries await(String prefix, Predicate<Entries> wanted, Duration timeout)
+      throws IpcException, TimeoutException {
+    Stopwatch watch = Stopwatch.createStarted();
+    return retrying(
+            timeout,
+            () -> {
+              Entries now = list(prefix);
+              while (!wanted.test(now)) {
+                Duration left = timeout.minus(watch.elapsed());
+                if (!left.isPositive()) {
+                  return Optional.<Entries>empty();
+                }
+                Entries _ = changes(prefix, now.revision(), left);
+                now = list(prefix);
+              }
+              return Optional.of(now);
+            })
+        .orElseThrow(TimeoutException::new);
+  }
 
-/** Repeats an attempt while the store is not available, at most for {@code timeout}. */
-public <T> T retrying(Duration timeout, Attempt<T> attempt) throws IpcException {
-Stopwatch watch = Stopwatch.createStarted();
-while (true) {
-try { return attempt.run(); } catch (IpcException e) {
+  /** Repeats an attempt while the store is not available, at most for {@code timeout}. */
+  public <T> T retrying(Duration timeout, Attempt<T> attempt) throws IpcException {
+    Stopwatch watch = Stopwatch.createStarted();
+    while (true) {
+      try {
+        return attempt.run();
+      } catch (IpcException e) {
 
-// Nothing announces that the daemon or its quorum is back.
-if (!mayPass(e) || watch.elapsed().compareTo(timeout) >= 0 || Uninterruptibles.awaitUninterruptibly(closed, PAUSE)) { throw e; }
-}
-}
-}
+        // Nothing announces that the daemon or its quorum is back.
+        if (!mayPass(e)
+            || watch.elapsed().compareTo(timeout) >= 0
+            || Uninterruptibles.awaitUninterruptibly(closed, PAUSE)) {
+          throw e;
+        }
+      }
+    }
+  }
 
-@Override public synchronized void close() { closed.countDown(); client.ifPresent(IpcClient::close); }
+  @Override
+  public synchronized void close() {
+    closed.countDown();
+    client.ifPresent(IpcClient::close);
+  }
 
-Element ask(Element request) throws IpcException { return connection().request(request); }
+  Element ask(Element request) throws IpcException {
+    return connection().request(request);
+  }
 
-static Element putting(String key, String value) { return about("put", key).with("value", encode(value)); }
+  static Element putting(String key, String value) {
+    return about("put", key).with("value", encode(value));
+  }
 
-static long number(Element element, String name) { return Long.parseLong(element.attribute(name, "0")); }
+  static long number(Element element, String name) {
+    return Long.parseLong(element.attribute(name, "0"));
+  }
 
-private static boolean mayPass(IpcException failure) {
-return switch (failure.kind()) {
-case ABSENT, TIMED_OUT, CLOSED, BUSY -> true;
-case REFUSED, MALFORMED, UNUSABLE -> false;
-case FAILED -> failure.error().code().equals("unavailable") || failure.error().code().equals("busy");
-};
-}
+  private static boolean mayPass(IpcException failure) {
+    return switch (failure.kind()) {
+      case ABSENT, TIMED_OUT, CLOSED, BUSY -> true;
+      case REFUSED, MALFORMED, UNUSABLE -> false;
+      case FAILED ->
+          failure.error().code().equals("unavailable") || failure.error().code().equals("busy");
+    };
+  }
 
-private synchronized IpcClient connection() throws IpcException {
-if (closed.getCount() > 0 && client.filter(IpcClient::isOpen).isEmpty()) { client = Optional.of(IpcClient.connect(options)); }
-return client.orElseThrow(() -> new IllegalStateException("it is closed"));
-}
+  private synchronized IpcClient connection() throws IpcException {
+    if (closed.getCount() > 0 && client.filter(IpcClient::isOpen).isEmpty()) {
+      client = Optional.of(IpcClient.connect(options));
+    }
+    return client.orElseThrow(() -> new IllegalStateException("it is closed"));
+  }
 
-private Entries entries(Element request) throws IpcException {
-Element answer = ask(request);
-return new Entries(number(answer, "revision"), answer.children().stream().map(entry -> new Entry(decode(entry, "key"), decode(entry, "value"), number(entry, "created"), number(entry, "changed"))).collect(ImmutableList.toImmutableList()));
-}
+  private Entries entries(Element request) throws IpcException {
+    Element answer = ask(request);
+    return new Entries(
+        number(answer, "revision"),
+        answer.children().stream()
+            .map(entry ->
+                new Entry(
+                    decode(entry, "key"),
+                    decode(entry, "value"),
+                    number(entry, "created"),
+                    number(entry, "changed")))
+            .collect(ImmutableList.toImmutableList()));
+  }
 
-private static Element about(String request, String key) { return Element.of(request, "key", encode(key)); }
+  private static Element about(String request, String key) {
+    return Element.of(request, "key", encode(key));
+  }
 
-private static String encode(String text) { return Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8)); }
+  private static String encode(String text) {
+    return Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8));
+  }
 
-private static String decode(Element element, String name) { return new String(Base64.getDecoder().decode(element.attribute(name, "")), StandardCharsets.UTF_8); }
+  private static String decode(Element element, String name) {
+    return new String(
+        Base64.getDecoder().decode(element.attribute(name, "")), StandardCharsets.UTF_8);
+  }
 }

@@ -1,4 +1,5 @@
-/** Keys, locks and commits for applications on the nodes of a cluster.
+/**
+ * Keys, locks and commits for applications on the nodes of a cluster.
  *
  * {@snippet :
  * try (Coordinator store = new Coordinator(Coordinator.SOCKET);

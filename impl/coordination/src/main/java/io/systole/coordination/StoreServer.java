@@ -3,12 +3,21 @@ package io.systole.coordination;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.collect.Sets;
+import io.systole.coordination.replica.Copy;
+import io.systole.coordination.replica.ReplicaState;
 import io.systole.coordination.replica.StoreEffect;
 import io.systole.coordination.replica.StoreEvent;
 import io.systole.coordination.replica.StoreReplica;
+import io.systole.coordination.store.Applied;
+import io.systole.coordination.store.Store;
 import io.systole.coordination.store.StoreError;
 import io.systole.coordination.store.StoreException;
+import io.systole.coordination.wire.ReplicaWire.LeaseRecord;
+import io.systole.coordination.wire.ReplicaWire.ReplicaMessage;
+import io.systole.coordination.wire.ReplicaWire.StoreCommand;
 import io.systole.kernel.NodeName;
+import io.systole.kernel.Step;
+import io.systole.kernel.View;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -19,182 +28,238 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import io.systole.coordination.store.Applied;
-import io.systole.coordination.store.Store;
-import io.systole.coordination.replica.Copy;
-import io.systole.coordination.replica.ReplicaState;
-
-import io.systole.coordination.wire.ReplicaWire.LeaseRecord;
-import io.systole.coordination.wire.ReplicaWire.StoreCommand;
-import io.systole.coordination.wire.ReplicaWire.ReplicaMessage;
-import io.systole.kernel.View;
-import io.systole.kernel.Step;
 
 /** The shell of a replica, the same in production and in simulation. For one thread. */
 public final class StoreServer {
-/** How often {@link #tick} is to be called. */
-public static final Duration TICK = Duration.ofMillis(200);
+  /** How often {@link #tick} is to be called. */
+  public static final Duration TICK = Duration.ofMillis(200);
 
-private static final Duration PATIENCE = Duration.ofSeconds(3);
-private static final int MAX_REQUESTS = 8192;
-private static final long MAX_WAITING_BYTES = 16 << 20;
+  private static final Duration PATIENCE = Duration.ofSeconds(3);
+  private static final int MAX_REQUESTS = 8192;
+  private static final long MAX_WAITING_BYTES = 16 << 20;
 
-/** Batches of this node under way. Requests that come meanwhile share the next one. */
-private static final int MAX_BATCHES = 2;
+  private static final int MAX_BATCH_BYTES = 1 << 20;
 
-private static final int MAX_BATCH_BYTES = 1 << 20;
+  private final StoreReplica machine;
+  private final World world;
+  private final LeaseClock leases = new LeaseClock();
+  private final Deque<Waiting> unsent = new ArrayDeque<>();
+  private final TreeMap<Long, Waiting> sent = new TreeMap<>();
+  private final Map<NodeName, Duration> joinedAt = new HashMap<>();
+  private final Set<Runnable> observers = new LinkedHashSet<>();
+  private ReplicaState state = ReplicaState.of(Copy.EMPTY);
+  private Store committed = Store.EMPTY;
+  private boolean current;
 
-private final StoreReplica machine;
-private final World world;
-private final LeaseClock leases = new LeaseClock();
-private final Deque<Waiting> unsent = new ArrayDeque<>();
-private final TreeMap<Long, Waiting> sent = new TreeMap<>();
-private final Map<NodeName, Duration> joinedAt = new HashMap<>();
-private final Set<Runnable> observers = new LinkedHashSet<>();
-private ReplicaState state = ReplicaState.of(Copy.EMPTY);
-private Store committed = Store.EMPTY;
-private boolean current;
-private int batches;
-private long numbers;
-private long unsentBytes;
+  /** Whether a batch of this node is under way. Requests that come meanwhile share the next one. */
+  private boolean sending;
 
-/** What is outside. No call blocks or calls back. */
-public interface World {
-/** A clock that never jumps. */
-Duration now();
+  private long numbers;
+  private long unsentBytes;
 
-void multicast(ReplicaMessage message);
+  /** What is outside. No call blocks or calls back. */
+  public interface World {
+    /** A clock that never jumps. */
+    Duration now();
 
-void save(StoreEffect.Save save);
-}
+    void multicast(ReplicaMessage message);
 
-private record Waiting(StoreCommand command, Duration since, CompletableFuture<Applied> result) {
-void fail(StoreError why) { result.completeExceptionally(new StoreException(why)); }
-}
+    void save(StoreEffect.Save save);
+  }
 
-public StoreServer(StoreReplica machine, World world) { this.machine = machine; this.world = world; }
+  private record Waiting(StoreCommand command, Duration since, CompletableFuture<Applied> result) {
+    void fail(StoreError why) {
+      result.completeExceptionally(new StoreException(why));
+    }
+  }
 
-/** Begins as a new process would. To be called whenever the node has left the group. */
-public void reset(Copy copy) { state = ReplicaState.of(copy); interrupt(); }
+  public StoreServer(StoreReplica machine, World world) {
+    this.machine = machine;
+    this.world = world;
+  }
 
-public void viewChanged(View view) {
-Set<NodeName> before = state.round().map(round -> round.view().members()).orElse(ImmutableSortedSet.of());
-Sets.difference(view.members(), before).forEach(node -> joinedAt.put(node, world.now()));
-step(new StoreEvent.ViewChanged(view));
-interrupt();
-}
+  /** Begins as a new process would. To be called whenever the node has left the group. */
+  public void reset(Copy copy) {
+    state = ReplicaState.of(copy);
+    interrupt();
+  }
 
-public void delivered(NodeName sender, ReplicaMessage message) { step(new StoreEvent.Delivered(sender, message)); flush(); }
+  public void viewChanged(View view) {
+    Set<NodeName> before =
+        state.round().map(round -> round.view().members()).orElse(ImmutableSortedSet.of());
+    Sets.difference(view.members(), before).forEach(node -> joinedAt.put(node, world.now()));
+    step(new StoreEvent.ViewChanged(view));
+    interrupt();
+  }
 
-/**
- * A fencing has succeeded. It says nothing of a replica that has joined since it began.
- *
- * @param age how long ago it began, at most
- */
-public void fenced(NodeName node, Duration age) {
-Duration joined = joinedAt.get(node);
-if (joined != null && joined.plus(age).compareTo(world.now()) < 0 && !node.equals(machine.self())) {
-leases.fenced(node, state.copy().store());
-step(new StoreEvent.PeerFenced());
-tick();
-}
-}
+  public void delivered(NodeName sender, ReplicaMessage message) {
+    step(new StoreEvent.Delivered(sender, message));
+    flush();
+  }
 
-/** Has a command done. The result comes on this thread, or fails with a {@link StoreException}. */
-public CompletableFuture<Applied> submit(StoreCommand.Builder command) {
-Waiting request = new Waiting(command.setOrigin(machine.self().value()).setNumber(++numbers).build(), world.now(), new CompletableFuture<>());
-if (!machine.mayLead(state)) { request.fail(StoreError.UNAVAILABLE); }
-else if (unsent.size() >= MAX_REQUESTS || unsentBytes >= MAX_WAITING_BYTES) { request.fail(StoreError.BUSY); }
-else { unsent.add(request); unsentBytes += request.command().getSerializedSize(); flush(); }
-return request.result();
-}
+  /**
+   * A fencing has succeeded. It says nothing of a replica that has joined since it began.
+   *
+   * @param age how long ago it began, at most
+   */
+  public void fenced(NodeName node, Duration age) {
+    Duration joined = joinedAt.get(node);
+    if (joined != null
+        && joined.plus(age).compareTo(world.now()) < 0
+        && !node.equals(machine.self())) {
+      leases.fenced(node, state.copy().store());
+      step(new StoreEvent.PeerFenced());
+      tick();
+    }
+  }
 
-/**
- * The store with every write that was acknowledged before.
- *
- * @param stale whether this node's newest committed store will do
- */
-public CompletableFuture<Applied> read(boolean stale) { return stale && current ? CompletableFuture.completedFuture(Applied.to(committed)) : submit(StoreCommand.newBuilder()); }
+  /**
+   * Has a command done. The result comes on this thread, or fails with a {@link StoreException}.
+   */
+  public CompletableFuture<Applied> submit(StoreCommand.Builder command) {
+    Waiting request =
+        new Waiting(
+            command.setOrigin(machine.self().value()).setNumber(++numbers).build(),
+            world.now(),
+            new CompletableFuture<>());
+    if (!machine.mayLead(state)) {
+      request.fail(StoreError.UNAVAILABLE);
+    } else if (unsent.size() >= MAX_REQUESTS || unsentBytes >= MAX_WAITING_BYTES) {
+      request.fail(StoreError.BUSY);
+    } else {
+      unsent.add(request);
+      unsentBytes += request.command().getSerializedSize();
+      flush();
+    }
+    return request.result();
+  }
 
-public void tick() {
-failBefore(world.now().minus(PATIENCE));
-if (current) {
-boolean leading = state.round().orElseThrow().leader().equals(machine.self());
-leases.due(committed, world.now(), leading).stream().limit(Math.max(0, MAX_REQUESTS / 2 - unsent.size())).forEach(lease -> {
-// What fails is due again at the next tick.
-var _ = submit(StoreCommand.newBuilder().setExpire(lease));
-});
-}
-notifyObservers();
-}
+  /**
+   * The store with every write that was acknowledged before.
+   *
+   * @param stale whether this node's newest committed store will do
+   */
+  public CompletableFuture<Applied> read(boolean stale) {
+    return stale && current
+        ? CompletableFuture.completedFuture(Applied.to(committed))
+        : submit(StoreCommand.newBuilder());
+  }
 
-/** Runs {@code observer} at each new revision and each tick, until the result is run. */
-public Runnable observe(Runnable observer) { observers.add(observer); return () -> observers.remove(observer); }
+  public void tick() {
+    failBefore(world.now().minus(PATIENCE));
+    if (current) {
+      boolean leading = state.round().orElseThrow().leader().equals(machine.self());
+      leases.due(committed, world.now(), leading).stream()
+          .limit(Math.max(0, MAX_REQUESTS / 2 - unsent.size()))
+          .forEach(lease -> {
+            // What fails is due again at the next tick.
+            var _ = submit(StoreCommand.newBuilder().setExpire(lease));
+          });
+    }
+    notifyObservers();
+  }
 
-/** Counts only after a request has succeeded. */
-public Store committed() { return committed; }
+  /** Runs {@code observer} at each new revision and each tick, until the result is run. */
+  public Runnable observe(Runnable observer) {
+    observers.add(observer);
+    return () -> observers.remove(observer);
+  }
 
-public ReplicaState state() { return state; }
+  /** Counts only after a request has succeeded. */
+  public Store committed() {
+    return committed;
+  }
 
-public NodeName self() { return machine.self(); }
+  public ReplicaState state() {
+    return state;
+  }
 
-public Duration now() { return world.now(); }
+  public NodeName self() {
+    return machine.self();
+  }
 
-public Duration timeLeft(LeaseRecord lease) { return leases.left(lease, world.now()); }
+  public Duration now() {
+    return world.now();
+  }
 
-/** What was sent in the last view may have been done or not. */
-private void interrupt() {
-current = false;
-batches = 0;
-leases.restart();
-while (!sent.isEmpty()) { sent.pollFirstEntry().getValue().fail(StoreError.UNAVAILABLE); }
-if (!machine.mayLead(state)) { failBefore(world.now()); }
-}
+  public Duration timeLeft(LeaseRecord lease) {
+    return leases.left(lease, world.now());
+  }
 
-private void failBefore(Duration time) {
-while (!sent.isEmpty() && sent.firstEntry().getValue().since().compareTo(time) <= 0) { sent.pollFirstEntry().getValue().fail(StoreError.UNAVAILABLE); }
-while (!unsent.isEmpty() && unsent.getFirst().since().compareTo(time) <= 0) { next().fail(StoreError.UNAVAILABLE); }
-}
+  /** What was sent in the last view may have been done or not. */
+  private void interrupt() {
+    current = false;
+    sending = false;
+    leases.restart();
+    while (!sent.isEmpty()) {
+      sent.pollFirstEntry().getValue().fail(StoreError.UNAVAILABLE);
+    }
+    if (!machine.mayLead(state)) {
+      failBefore(world.now());
+    }
+  }
 
-private Waiting next() { unsentBytes -= unsent.getFirst().command().getSerializedSize(); return unsent.removeFirst(); }
+  private void failBefore(Duration time) {
+    while (!sent.isEmpty() && sent.firstEntry().getValue().since().compareTo(time) <= 0) {
+      sent.pollFirstEntry().getValue().fail(StoreError.UNAVAILABLE);
+    }
+    while (!unsent.isEmpty() && unsent.getFirst().since().compareTo(time) <= 0) {
+      next().fail(StoreError.UNAVAILABLE);
+    }
+  }
 
-private void flush() {
-while (state.isServing() && batches < MAX_BATCHES && !unsent.isEmpty()) {
-ImmutableList.Builder<StoreCommand> batch = ImmutableList.builder();
-long rest = Math.max(0, unsentBytes - MAX_BATCH_BYTES);
-while (unsentBytes > rest) {
-Waiting request = next();
-sent.put(request.command().getNumber(), request);
-batch.add(request.command());
-}
-batches++;
-step(new StoreEvent.Requested(batch.build()));
-}
-}
+  private Waiting next() {
+    unsentBytes -= unsent.getFirst().command().getSerializedSize();
+    return unsent.removeFirst();
+  }
 
-private void step(StoreEvent event) {
-Step<ReplicaState, StoreEffect> step = machine.step(state, event);
-state = step.state();
-for (StoreEffect effect : step.effects()) {
-switch (effect) {
-case StoreEffect.Multicast(ReplicaMessage message) -> world.multicast(message);
-case StoreEffect.Save save -> world.save(save);
-case StoreEffect.Commit commit -> commit(commit);
-}
-}
-}
+  private void flush() {
+    if (state.isServing() && !sending && !unsent.isEmpty()) {
+      ImmutableList.Builder<StoreCommand> batch = ImmutableList.builder();
+      long rest = Math.max(0, unsentBytes - MAX_BATCH_BYTES);
+      while (unsentBytes > rest) {
+        Waiting request = next();
+        sent.put(request.command().getNumber(), request);
+        batch.add(request.command());
+      }
+      sending = true;
+      step(new StoreEvent.Requested(batch.build()));
+    }
+  }
 
-private void commit(StoreEffect.Commit commit) {
-boolean changed = commit.store().revision() != committed.revision();
-committed = commit.store();
-current = true;
-batches -= commit.results().isEmpty() ? 0 : 1;
-commit.results().forEach((number, applied) -> {
-Waiting request = sent.remove(number);
-if (request != null) { applied.error().ifPresentOrElse(request::fail, () -> request.result().complete(applied)); }
-});
-if (changed) { notifyObservers(); }
-}
+  private void step(StoreEvent event) {
+    Step<ReplicaState, StoreEffect> step = machine.step(state, event);
+    state = step.state();
+    for (StoreEffect effect : step.effects()) {
+      switch (effect) {
+        case StoreEffect.Multicast(ReplicaMessage message) -> world.multicast(message);
+        case StoreEffect.Save save -> world.save(save);
+        case StoreEffect.Commit commit -> commit(commit);
+      }
+    }
+  }
 
-private void notifyObservers() { List.copyOf(observers).forEach(Runnable::run); }
+  private void commit(StoreEffect.Commit commit) {
+    boolean changed = commit.store().revision() != committed.revision();
+    committed = commit.store();
+    current = true;
+    sending &= commit.results().isEmpty();
+    commit
+        .results()
+        .forEach((number, applied) -> {
+          Waiting request = sent.remove(number);
+          if (request != null) {
+            applied
+                .error()
+                .ifPresentOrElse(request::fail, () -> request.result().complete(applied));
+          }
+        });
+    if (changed) {
+      notifyObservers();
+    }
+  }
+
+  private void notifyObservers() {
+    List.copyOf(observers).forEach(Runnable::run);
+  }
 }

@@ -1,11 +1,11 @@
 package io.systole.daemons;
 
-import io.systole.daemons.coordination.CoordinationRole;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import io.systole.daemons.attributes.AttributesRole;
 import io.systole.daemons.cib.CibRole;
 import io.systole.daemons.controller.ControllerRole;
+import io.systole.daemons.coordination.CoordinationRole;
 import io.systole.daemons.executor.ExecutorRole;
 import io.systole.daemons.fencer.FencerRole;
 import io.systole.daemons.messaging.Engines;
@@ -34,7 +34,8 @@ public record RoleRegistry(ImmutableMap<String, Supplier<Role>> roles, EngineFac
             .put(ExecutorRole.NAME, ExecutorRole::new)
             .put(FencerRole.NAME, FencerRole::new)
             .put(AttributesRole.NAME, AttributesRole::new)
-            .put(CoordinationRole.NAME, CoordinationRole::new).put(ControllerRole.NAME, ControllerRole::new)
+            .put(CoordinationRole.NAME, CoordinationRole::new)
+            .put(ControllerRole.NAME, ControllerRole::new)
             .buildOrThrow(),
         new Engines());
   }
@@ -47,7 +48,9 @@ public record RoleRegistry(ImmutableMap<String, Supplier<Role>> roles, EngineFac
   public ImmutableList<String> names(NodeConfiguration configuration) {
     boolean embedded = configuration.engine().type() == NodeConfiguration.EngineType.JGROUPS;
     return names().stream()
-        .filter(role -> configuration.coordination().isPresent() || !role.equals(CoordinationRole.NAME)).filter(role -> embedded || !role.equals(MessagingRole.NAME))
+        .filter(
+            role -> configuration.coordination().isPresent() || !role.equals(CoordinationRole.NAME))
+        .filter(role -> embedded || !role.equals(MessagingRole.NAME))
         .collect(ImmutableList.toImmutableList());
   }
 

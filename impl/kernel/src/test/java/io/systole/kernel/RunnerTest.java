@@ -59,6 +59,12 @@ class RunnerTest {
   }
 
   @Test
+  void invariantsAreCheckedAfterEachStep() {
+    var _ = runner.step(new Till.PaidIn(1), CAUSE);
+    assertThrows(BrokenInvariant.class, () -> runner.step(new Till.Robbed(), CAUSE));
+  }
+
+  @Test
   void theTraceCountsTheSteps() {
     runner.step(new Till.PaidIn(1), CAUSE);
     runner.step(new Till.Asked(2), CAUSE);

@@ -1,6 +1,5 @@
 package io.systole.remote;
 
-import com.google.common.primitives.Ints;
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.systole.kernel.AgentName;
 import io.systole.xml.Element;
@@ -139,7 +138,8 @@ public final class RemoteLink {
               .attribute(Lrmd.TOKEN, token)
               .attribute("lrmd_rsc_interval", 0)
               .attribute("lrmd_rsc_start_delay", 0)
-              .attribute("lrmd_timeout", Ints.saturatedCast(operation.timeout().toMillis()))
+              .attribute(
+                  "lrmd_timeout", Math.min(operation.timeout().toMillis(), Integer.MAX_VALUE))
               .child(operation.parameters())
               .build(),
           operation);

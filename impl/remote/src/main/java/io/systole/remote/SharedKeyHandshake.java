@@ -1,6 +1,5 @@
 package io.systole.remote;
 
-import org.bouncycastle.tls.PskKeyExchangeMode;
 import com.google.common.collect.Streams;
 import java.io.IOException;
 import java.io.InputStream;
@@ -18,6 +17,7 @@ import org.bouncycastle.tls.BasicTlsPSKExternal;
 import org.bouncycastle.tls.CipherSuite;
 import org.bouncycastle.tls.PRFAlgorithm;
 import org.bouncycastle.tls.ProtocolVersion;
+import org.bouncycastle.tls.PskKeyExchangeMode;
 import org.bouncycastle.tls.TlsAuthentication;
 import org.bouncycastle.tls.TlsClientProtocol;
 import org.bouncycastle.tls.TlsCredentials;
@@ -27,8 +27,7 @@ import org.bouncycastle.tls.TlsPSKExternal;
 import org.bouncycastle.tls.TlsServerProtocol;
 import org.bouncycastle.tls.crypto.impl.bc.BcTlsCrypto;
 
-/**
- * TLS 1.3 with a pre-shared key. */
+/** TLS 1.3 with a pre-shared key. */
 @SuppressWarnings({"JdkObsolete", "rawtypes"}) // the library's interfaces have raw vectors
 public final class SharedKeyHandshake implements Handshake {
   /** The most that TLS can carry. */
@@ -116,10 +115,16 @@ public final class SharedKeyHandshake implements Handshake {
       return suites();
     }
 
-    /** pacemaker-remoted has only the second mode, without forward secrecy, where its system forbids DHE-PSK. */
-@Override public short[] getPskKeyExchangeModes() { return new short[] {PskKeyExchangeMode.psk_dhe_ke, PskKeyExchangeMode.psk_ke}; }
+    /**
+     * pacemaker-remoted has only the second mode, without forward secrecy, where its system forbids
+     * DHE-PSK.
+     */
+    @Override
+    public short[] getPskKeyExchangeModes() {
+      return new short[] {PskKeyExchangeMode.psk_dhe_ke, PskKeyExchangeMode.psk_ke};
+    }
 
-@Override
+    @Override
     public Vector getExternalPSKs() {
       return new Vector<>(List.of(sharedKey()));
     }

@@ -1,6 +1,5 @@
 package io.systole.tools;
 
-import io.systole.tools.coordination.StoreTool;
 import com.google.common.base.Suppliers;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
@@ -8,10 +7,12 @@ import com.google.common.collect.Iterables;
 import io.systole.tools.alerts.AlertTestCommand;
 import io.systole.tools.cib.CibCommands;
 import io.systole.tools.cib.UpgradeCommand;
+import io.systole.tools.coordination.StoreTool;
 import io.systole.tools.metrics.MetricsCommand;
 import io.systole.tools.node.FenceCommands;
 import io.systole.tools.node.NodeCommands;
 import io.systole.tools.options.OptionsCommand;
+import io.systole.tools.rehearse.RehearseCommand;
 import io.systole.tools.remote.AccountCommand;
 import io.systole.tools.report.ReportCommand;
 import io.systole.tools.report.TimelineCommand;
@@ -75,7 +76,9 @@ final class CommandTable {
             .add(new SimulateCommand())
             .add(new WhyCommand())
             .add(new PlanCommand())
-            .add(new AccountCommand()).addAll(StoreTool.all())
+            .add(new RehearseCommand())
+            .add(new AccountCommand())
+            .addAll(StoreTool.all())
             .addAll(TraceCommands.all())
             .build(),
         () -> ServiceLoader.load(Command.class));

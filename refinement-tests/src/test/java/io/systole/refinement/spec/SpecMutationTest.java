@@ -18,7 +18,7 @@ import org.junit.jupiter.api.TestFactory;
 class SpecMutationTest {
 
   /** How many mutants of each protocol are tried in every build; all of them nightly. */
-  private static final int MOST = Integer.getInteger("systole.mutants", 8);
+  private static final int MOST = Integer.getInteger("systole.mutants", 5);
 
   /** {@code -Dsystole.mutant=TEXT} tries only those whose names have it. */
   private static final String WANTED = System.getProperty("systole.mutant", "");

@@ -7,5 +7,8 @@ import org.junit.jupiter.api.TestFactory;
 
 /** The replicas of the store and their specification have one graph. */
 class StoreGraphTest {
-@TestFactory Stream<DynamicTest> sameGraphs() { return GraphCheck.sameGraphs("store", StoreComposition::new); }
+  @TestFactory
+  Stream<DynamicTest> sameGraphs() {
+    return GraphCheck.sameGraphs("store", StoreComposition::new);
+  }
 }

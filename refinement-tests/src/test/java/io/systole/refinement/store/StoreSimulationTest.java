@@ -1,8 +1,17 @@
 package io.systole.refinement.store;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import com.google.common.collect.Sets;
+import com.google.protobuf.ByteString;
 import io.systole.coordination.StoreCalls;
+import io.systole.coordination.store.Store;
 import io.systole.coordination.store.StoreException;
+import io.systole.coordination.wire.EtcdWire.GrantRequest;
+import io.systole.coordination.wire.EtcdWire.LeaseResponse;
+import io.systole.coordination.wire.EtcdWire.PutRequest;
+import io.systole.coordination.wire.EtcdWire.RangeRequest;
 import io.systole.kernel.NodeName;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -14,125 +23,163 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import io.systole.coordination.replica.Copy;
-import io.systole.coordination.replica.ReplicaState;
-import io.systole.coordination.store.Store;
-import io.systole.coordination.store.Applied;
-
-import io.systole.coordination.wire.EtcdWire.RangeRequest;
-import io.systole.coordination.wire.EtcdWire.PutRequest;
-import io.systole.coordination.wire.EtcdWire.GrantRequest;
-import io.systole.coordination.wire.EtcdWire.LeaseResponse;
-import com.google.protobuf.ByteString;
 
 /** Clients of the store under faults. {@code -Dsystole.store.seeds=N} runs more seeds. */
 class StoreSimulationTest {
-private static final ByteString KEY = ByteString.copyFromUtf8("key");
-private static final NodeName FIRST = new NodeName("n1");
-private static final NodeName SECOND = new NodeName("n2");
+  private static final ByteString KEY = ByteString.copyFromUtf8("key");
+  private static final NodeName FIRST = new NodeName("n1");
+  private static final NodeName SECOND = new NodeName("n2");
 
-/** What clients have learnt. Revisions name the only possible order, so no search is needed. */
-private static final class Observations {
-final Map<Long, ByteString> values = new TreeMap<>();
-final List<String> faults = new ArrayList<>();
-long newest;
-long writes;
+  /** What clients have learnt. Revisions name the only possible order, so no search is needed. */
+  private static final class Observations {
+    final Map<Long, ByteString> values = new TreeMap<>();
+    final List<String> faults = new ArrayList<>();
+    long newest;
+    long writes;
 
-void call(StoreCalls calls, boolean write) throws StoreException {
-long before = newest;
-ByteString value = ByteString.copyFromUtf8("v" + ++writes);
-var _ = write ? calls.put(PutRequest.newBuilder().setKey(KEY).setValue(value).build()).thenAccept(done -> saw(done.getHeader().getRevision(), value, before + 1)) : calls.range(RangeRequest.newBuilder().setKey(KEY).build()).thenAccept(read -> saw(read.getHeader().getRevision(), read.getCount() == 0 ? ByteString.EMPTY : read.getKvs(0).getValue(), before));
-}
+    void call(StoreCalls calls, boolean write) throws StoreException {
+      long before = newest;
+      ByteString value = ByteString.copyFromUtf8("v" + ++writes);
+      var _ =
+          write
+              ? calls
+                  .put(PutRequest.newBuilder().setKey(KEY).setValue(value).build())
+                  .thenAccept(done -> saw(done.getHeader().getRevision(), value, before + 1))
+              : calls
+                  .range(RangeRequest.newBuilder().setKey(KEY).build())
+                  .thenAccept(read ->
+                      saw(
+                          read.getHeader().getRevision(),
+                          read.getCount() == 0 ? ByteString.EMPTY : read.getKvs(0).getValue(),
+                          before));
+    }
 
-void saw(long revision, ByteString value, long least) {
-if (revision < least || !values.computeIfAbsent(revision, _ -> value).equals(value)) { faults.add(value.toStringUtf8() + " at " + revision + ", after " + least); }
-newest = Math.max(newest, revision);
-}
-}
+    void saw(long revision, ByteString value, long least) {
+      if (revision < least || !values.computeIfAbsent(revision, _ -> value).equals(value)) {
+        faults.add(value.toStringUtf8() + " at " + revision + ", after " + least);
+      }
+      newest = Math.max(newest, revision);
+    }
+  }
 
-@Test void historiesAreLinearizable() throws StoreException {
-int seeds = Integer.getInteger("systole.store.seeds", Boolean.getBoolean("systole.nightly") ? 1000 : 150);
-long revisions = 0;
-for (int seed = 1; seed <= seeds; seed++) {
-Observations seen = run(seed);
-assertEquals(List.of(), seen.faults, "seed " + seed);
-revisions += seen.values.size();
-}
-assertTrue(revisions > 20L * seeds, revisions + " revisions were seen");
-}
+  @Test
+  void historiesAreLinearizable() throws StoreException {
+    int seeds =
+        Integer.getInteger(
+            "systole.store.seeds", Boolean.getBoolean("systole.nightly") ? 1000 : 150);
+    long revisions = 0;
+    for (int seed = 1; seed <= seeds; seed++) {
+      Observations seen = run(seed);
+      assertEquals(List.of(), seen.faults, "seed " + seed);
+      revisions += seen.values.size();
+    }
+    assertTrue(revisions > 20L * seeds, revisions + " revisions were seen");
+  }
 
-private static Observations run(int seed) throws StoreException {
-Random random = new Random(seed * 7919L);
-SimulatedStores stores = new SimulatedStores(seed, List.of(2, 3, 5).get(seed % 3));
-Observations seen = new Observations();
-for (int step = 0; step < 400; step++) {
-NodeName node = stores.network.names().asList().get(random.nextInt(stores.network.names().size()));
-SimulatedStores.Replica replica = stores.running.get(node);
-if (replica != null && !stores.network.isPaused(node)) { seen.call(replica.calls, random.nextBoolean()); }
-stores.run(Duration.ofMillis(random.nextInt(random.nextBoolean() ? 40 : 900)));
-switch (random.nextInt(100)) {
-case 0 -> stores.powerOff(node);
-case 1 -> stores.kill(node);
-case 2, 3 -> stores.fence(node, Duration.ofMillis(random.nextInt(8000)));
-case 4, 5 -> stores.network.partition(List.of(Set.of(node), Sets.difference(stores.network.names(), Set.of(node))));
-case 6 -> Optional.of(node).filter(stores.network::isUp).filter(up -> !stores.network.isPaused(up)).ifPresent(stores.network::pause);
-case 7, 8, 9, 10, 11 -> stores.heal();
-default -> {}
-}
-}
-for (int round = 0; round < 2; round++) { stores.heal(); stores.run(Duration.ofSeconds(15)); }
-for (SimulatedStores.Replica replica : stores.running.values()) {
-Store last = answer(stores, replica.server.read(false)).store();
-assertTrue(last.revision() >= seen.newest, "seed " + seed);
-last.history().kept().forEach((revision, change) -> seen.saw(revision, change.getEvents(0).getKv().getValue(), 0));
-}
-assertEquals(seen.values.size(), Set.copyOf(seen.values.values()).size(), "a write was done twice, seed " + seed);
-return seen;
-}
+  private static Observations run(int seed) throws StoreException {
+    Random random = new Random(seed * 7919L);
+    SimulatedStores stores = new SimulatedStores(seed, List.of(2, 3, 5).get(seed % 3));
+    Observations seen = new Observations();
+    for (int step = 0; step < 400; step++) {
+      NodeName node =
+          stores.network.names().asList().get(random.nextInt(stores.network.names().size()));
+      SimulatedStores.Replica replica = stores.running.get(node);
+      if (replica != null && !stores.network.isPaused(node)) {
+        seen.call(replica.calls, random.nextBoolean());
+      }
+      stores.run(Duration.ofMillis(random.nextInt(random.nextBoolean() ? 40 : 900)));
+      switch (random.nextInt(100)) {
+        case 0 -> stores.powerOff(node);
+        case 1 -> stores.kill(node);
+        case 2, 3 -> stores.fence(node, Duration.ofMillis(random.nextInt(8000)));
+        case 4, 5 ->
+            stores.network.partition(
+                List.of(Set.of(node), Sets.difference(stores.network.names(), Set.of(node))));
+        case 6 ->
+            Optional.of(node)
+                .filter(stores.network::isUp)
+                .filter(up -> !stores.network.isPaused(up))
+                .ifPresent(stores.network::pause);
+        case 7, 8, 9, 10, 11 -> stores.heal();
+        default -> {}
+      }
+    }
+    for (int round = 0; round < 2; round++) {
+      stores.heal();
+      stores.run(Duration.ofSeconds(15));
+    }
+    for (SimulatedStores.Replica replica : stores.running.values()) {
+      Store last = answer(stores, replica.server.read(false)).store();
+      assertTrue(last.revision() >= seen.newest, "seed " + seed);
+      last.history()
+          .kept()
+          .forEach(
+              (revision, change) -> seen.saw(revision, change.getEvents(0).getKv().getValue(), 0));
+    }
+    assertEquals(
+        seen.values.size(),
+        Set.copyOf(seen.values.values()).size(),
+        "a write was done twice, seed " + seed);
+    return seen;
+  }
 
-@Test void ofTwoNodesOneWritesOnlyAfterFencingTheOther() {
-SimulatedStores stores = settled(2);
-stores.network.partition(List.of(Set.of(FIRST), Set.of(SECOND)));
-stores.run(Duration.ofSeconds(15));
-stores.running.values().forEach(replica -> assertTrue(grant(replica, 60).isCompletedExceptionally()));
+  @Test
+  void ofTwoNodesOneWritesOnlyAfterFencingTheOther() {
+    SimulatedStores stores = settled(2);
+    stores.network.partition(List.of(Set.of(FIRST), Set.of(SECOND)));
+    stores.run(Duration.ofSeconds(15));
+    stores
+        .running
+        .values()
+        .forEach(replica -> assertTrue(grant(replica, 60).isCompletedExceptionally()));
 
-stores.fence(FIRST, Duration.ZERO);
-stores.run(Duration.ofSeconds(1));
-assertEquals(60, answer(stores, grant(stores.running.get(SECOND), 60)).getTTL());
-}
+    stores.fence(FIRST, Duration.ZERO);
+    stores.run(Duration.ofSeconds(1));
+    assertEquals(60, answer(stores, grant(stores.replica(SECOND), 60)).getTTL());
+  }
 
-@Test void aLeaseEndsWithItsTimeOrWithTheFencingOfItsNode() {
-SimulatedStores stores = settled(3);
-SimulatedStores.Replica survivor = stores.running.get(SECOND);
-long fenced = answer(stores, grant(stores.running.get(FIRST), 600)).getID();
-long other = answer(stores, grant(survivor, 30)).getID();
-stores.powerOff(FIRST);
-stores.run(Duration.ofSeconds(15));
-assertEquals(Set.of(fenced, other), survivor.server.committed().leases().keySet());
+  @Test
+  void aLeaseEndsWithItsTimeOrWithTheFencingOfItsNode() {
+    SimulatedStores stores = settled(3);
+    SimulatedStores.Replica survivor = stores.replica(SECOND);
+    long fenced = answer(stores, grant(stores.replica(FIRST), 600)).getID();
+    long other = answer(stores, grant(survivor, 30)).getID();
+    stores.powerOff(FIRST);
+    stores.run(Duration.ofSeconds(15));
+    assertEquals(Set.of(fenced, other), survivor.server.committed().leases().keySet());
 
-stores.fence(FIRST, Duration.ZERO);
-stores.run(Duration.ofSeconds(1));
-assertEquals(Set.of(other), survivor.server.committed().leases().keySet());
-stores.run(Duration.ofSeconds(30));
-assertEquals(Set.of(), survivor.server.committed().leases().keySet());
-}
+    stores.fence(FIRST, Duration.ZERO);
+    stores.run(Duration.ofSeconds(1));
+    assertEquals(Set.of(other), survivor.server.committed().leases().keySet());
+    stores.run(Duration.ofSeconds(30));
+    assertEquals(Set.of(), survivor.server.committed().leases().keySet());
+  }
 
-@Test void aLateFencingSparesTheLeasesOfANodeThatIsBack() {
-SimulatedStores stores = settled(3);
-stores.fence(FIRST, Duration.ofSeconds(40));
-stores.run(Duration.ofSeconds(15));
-stores.heal();
-stores.run(Duration.ofSeconds(15));
-long lease = answer(stores, grant(stores.running.get(FIRST), 600)).getID();
-stores.run(Duration.ofSeconds(30));
-assertEquals(Set.of(lease), stores.running.get(SECOND).server.committed().leases().keySet());
-}
+  @Test
+  void aLateFencingSparesTheLeasesOfANodeThatIsBack() {
+    SimulatedStores stores = settled(3);
+    stores.fence(FIRST, Duration.ofSeconds(40));
+    stores.run(Duration.ofSeconds(15));
+    stores.heal();
+    stores.run(Duration.ofSeconds(15));
+    long lease = answer(stores, grant(stores.replica(FIRST), 600)).getID();
+    stores.run(Duration.ofSeconds(30));
+    assertEquals(Set.of(lease), stores.replica(SECOND).server.committed().leases().keySet());
+  }
 
-private static SimulatedStores settled(int size) { SimulatedStores stores = new SimulatedStores(1, size); stores.run(Duration.ofSeconds(15)); return stores; }
+  private static SimulatedStores settled(int size) {
+    SimulatedStores stores = new SimulatedStores(1, size);
+    stores.run(Duration.ofSeconds(15));
+    return stores;
+  }
 
-private static CompletableFuture<LeaseResponse> grant(SimulatedStores.Replica replica, int seconds) { return replica.calls.grant(GrantRequest.newBuilder().setTTL(seconds).build()); }
+  private static CompletableFuture<LeaseResponse> grant(
+      SimulatedStores.Replica replica, int seconds) {
+    return replica.calls.grant(GrantRequest.newBuilder().setTTL(seconds).build());
+  }
 
-private static <T> T answer(SimulatedStores stores, CompletableFuture<T> call) { stores.run(Duration.ofSeconds(1)); return call.resultNow(); }
+  private static <T> T answer(SimulatedStores stores, CompletableFuture<T> call) {
+    stores.run(Duration.ofSeconds(1));
+    return call.resultNow();
+  }
 }

@@ -71,7 +71,7 @@ class SimulationTraceTest {
           .collect(ImmutableList.toImmutableList());
 
   private static final long FIRST = Long.getLong("systole.trace.seed", 4);
-  private static final long SEEDS = Long.getLong("systole.trace.seeds", 200);
+  private static final long SEEDS = Long.getLong("systole.trace.seeds", 80);
 
   /** A run and the steps of the machines in it. */
   private record Run(

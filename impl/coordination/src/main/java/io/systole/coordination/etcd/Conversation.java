@@ -1,16 +1,15 @@
 package io.systole.coordination.etcd;
 
-import io.systole.coordination.store.StoreException;
-
 import com.google.protobuf.Message;
+import io.systole.coordination.store.StoreException;
 
 /** One call, with any number of requests. For the thread of the server. */
 interface Conversation {
-void request(Message request) throws StoreException;
+  void request(Message request) throws StoreException;
 
-/** The client sends no more. */
-default void lastRequest() {}
+  /** The client sends no more. */
+  default void lastRequest() {}
 
-/** The client has gone. */
-default void cancel() {}
+  /** The client has gone. */
+  default void cancel() {}
 }

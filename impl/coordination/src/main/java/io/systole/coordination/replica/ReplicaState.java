@@ -10,11 +10,20 @@ import java.util.Optional;
  * @param round what has happened in the present view
  */
 public record ReplicaState(Copy copy, boolean inStep, boolean peerOut, Optional<ViewRound> round) {
-public static ReplicaState of(Copy copy) { return new ReplicaState(copy, false, false, Optional.empty()); }
+  public static ReplicaState of(Copy copy) {
+    return new ReplicaState(copy, false, false, Optional.empty());
+  }
 
-public boolean isServing() { return round.filter(present -> present.phase() == ViewRound.Phase.SERVING).isPresent(); }
+  public boolean isServing() {
+    return round.filter(present -> present.phase() == ViewRound.Phase.SERVING).isPresent();
+  }
 
-ReplicaState with(Copy next, ViewRound now) { return new ReplicaState(next, inStep || now.phase() == ViewRound.Phase.SERVING, peerOut, Optional.of(now)); }
+  ReplicaState with(Copy next, ViewRound now) {
+    return new ReplicaState(
+        next, inStep || now.phase() == ViewRound.Phase.SERVING, peerOut, Optional.of(now));
+  }
 
-ReplicaState with(ViewRound now) { return with(copy, now); }
+  ReplicaState with(ViewRound now) {
+    return with(copy, now);
+  }
 }

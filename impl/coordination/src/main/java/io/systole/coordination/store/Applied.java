@@ -1,13 +1,12 @@
 package io.systole.coordination.store;
 
+import io.systole.coordination.wire.EtcdWire.GrantRequest;
+import io.systole.coordination.wire.EtcdWire.TxnResponse;
+import io.systole.coordination.wire.ReplicaWire.LeaseRecord;
+import io.systole.coordination.wire.ReplicaWire.LogEntry;
+import io.systole.coordination.wire.ReplicaWire.StoreCommand;
 import java.util.Objects;
 import java.util.Optional;
-
-import io.systole.coordination.wire.EtcdWire.TxnResponse;
-import io.systole.coordination.wire.EtcdWire.GrantRequest;
-import io.systole.coordination.wire.ReplicaWire.LeaseRecord;
-import io.systole.coordination.wire.ReplicaWire.StoreCommand;
-import io.systole.coordination.wire.ReplicaWire.LogEntry;
 
 /**
  * What a command has made of the store. One that fails changes nothing.
@@ -15,53 +14,83 @@ import io.systole.coordination.wire.ReplicaWire.LogEntry;
  * @param answer of a transaction
  */
 public record Applied(Store store, TxnResponse answer, Optional<StoreError> error) {
-private static final long SHORTEST_LEASE_SECONDS = 2;
-private static final long LONGEST_LEASE_SECONDS = 9_000_000_000L;
+  private static final long SHORTEST_LEASE_SECONDS = 2;
+  private static final long LONGEST_LEASE_SECONDS = 9_000_000_000L;
 
-/** Carries out one command of an entry. */
-public static Applied of(Store store, StoreCommand command, LogEntry entry) {
-try {
-Applied applied = run(store, command, entry.getIndex());
-StoreError.FULL.when(applied.store.bytes() > Math.max(store.bytes(), entry.getMaxBytes()));
-return applied;
-} catch (StoreException e) {
-return new Applied(store, TxnResponse.getDefaultInstance(), Optional.of(e.error()));
-}
-}
+  /** Carries out one command of an entry. */
+  public static Applied of(Store store, StoreCommand command, LogEntry entry) {
+    try {
+      Applied applied = run(store, command, entry.getIndex());
+      StoreError.FULL.when(applied.store.bytes() > Math.max(store.bytes(), entry.getMaxBytes()));
+      return applied;
+    } catch (StoreException e) {
+      return new Applied(store, TxnResponse.getDefaultInstance(), Optional.of(e.error()));
+    }
+  }
 
-private static Applied run(Store store, StoreCommand command, long index) throws StoreException {
-return switch (command.getKindCase()) {
-case TXN -> {
-Transaction transaction = new Transaction(store, command.getUser());
-TxnResponse answer = transaction.run(command.getTxn());
-yield new Applied(transaction.end(), answer, Optional.empty());
-}
-case GRANT -> to(grant(store, command, index));
-case RENEW -> to(store.lease(command.getRenew(), command.getUser()).map(lease -> store.with(lease.toBuilder().setStamp(index).setNode(command.getNode()).build())).orElse(store));
-case REVOKE -> to(end(store, store.lease(command.getRevoke(), command.getUser()).orElseThrow(() -> new StoreException(StoreError.NO_LEASE))));
-// A renewal that came first has given the lease another stamp.
-case EXPIRE -> to(store.lease(command.getExpire().getId(), "").filter(command.getExpire()::equals).map(lease -> end(store, lease)).orElse(store));
-case COMPACT -> {
-StoreError.COMPACTED.when(command.getCompact() <= store.history().compacted());
-StoreError.FUTURE.when(command.getCompact() > store.revision());
-yield to(store.at(store.revision(), store.history().from(command.getCompact())));
-}
-case KIND_NOT_SET -> to(store);
-};
-}
+  private static Applied run(Store store, StoreCommand command, long index) throws StoreException {
+    return switch (command.getKindCase()) {
+      case TXN -> {
+        Transaction transaction = new Transaction(store, command.getUser());
+        TxnResponse answer = transaction.run(command.getTxn());
+        yield new Applied(transaction.end(), answer, Optional.empty());
+      }
+      case GRANT -> to(grant(store, command, index));
+      case RENEW ->
+          to(
+              store
+                  .lease(command.getRenew(), command.getUser())
+                  .map(lease ->
+                      store.with(
+                          lease.toBuilder().setStamp(index).setNode(command.getNode()).build()))
+                  .orElse(store));
+      case REVOKE ->
+          to(
+              end(
+                  store,
+                  store
+                      .lease(command.getRevoke(), command.getUser())
+                      .orElseThrow(() -> new StoreException(StoreError.NO_LEASE))));
+      // A renewal that came first has given the lease another stamp.
+      case EXPIRE ->
+          to(
+              store
+                  .lease(command.getExpire().getId(), "")
+                  .filter(command.getExpire()::equals)
+                  .map(lease -> end(store, lease))
+                  .orElse(store));
+      case COMPACT -> {
+        StoreError.COMPACTED.when(command.getCompact() <= store.history().compacted());
+        StoreError.FUTURE.when(command.getCompact() > store.revision());
+        yield to(store.at(store.revision(), store.history().from(command.getCompact())));
+      }
+      case KIND_NOT_SET -> to(store);
+    };
+  }
 
-public static Applied to(Store store) { return new Applied(store, TxnResponse.getDefaultInstance(), Optional.empty()); }
+  public static Applied to(Store store) {
+    return new Applied(store, TxnResponse.getDefaultInstance(), Optional.empty());
+  }
 
-private static Store grant(Store store, StoreCommand command, long index) throws StoreException {
-GrantRequest request = command.getGrant();
-StoreError.LEASE_TOO_LONG.when(request.getTTL() > LONGEST_LEASE_SECONDS);
-StoreError.LEASE_EXISTS.when(store.leases().containsKey(request.getID()));
-return store.with(LeaseRecord.newBuilder().setId(request.getID()).setSeconds(Math.max(SHORTEST_LEASE_SECONDS, request.getTTL())).setNode(command.getNode()).setUser(command.getUser()).setStamp(index).build());
-}
+  private static Store grant(Store store, StoreCommand command, long index) throws StoreException {
+    GrantRequest request = command.getGrant();
+    StoreError.LEASE_TOO_LONG.when(request.getTTL() > LONGEST_LEASE_SECONDS);
+    StoreError.LEASE_EXISTS.when(store.leases().containsKey(request.getID()));
+    return store.with(
+        LeaseRecord.newBuilder()
+            .setId(request.getID())
+            .setSeconds(Math.max(SHORTEST_LEASE_SECONDS, request.getTTL()))
+            .setNode(command.getNode())
+            .setUser(command.getUser())
+            .setStamp(index)
+            .build());
+  }
 
-private static Store end(Store store, LeaseRecord lease) {
-Transaction transaction = new Transaction(store, "");
-store.keysOf(lease.getId()).forEach(key -> transaction.remove(Objects.requireNonNull(store.keys().get(key))));
-return transaction.end().without(lease);
-}
+  private static Store end(Store store, LeaseRecord lease) {
+    Transaction transaction = new Transaction(store, "");
+    store
+        .keysOf(lease.getId())
+        .forEach(key -> transaction.remove(Objects.requireNonNull(store.keys().get(key))));
+    return transaction.end().without(lease);
+  }
 }

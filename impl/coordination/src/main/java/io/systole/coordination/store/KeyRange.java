@@ -1,12 +1,11 @@
 package io.systole.coordination.store;
 
 import com.google.common.collect.ImmutableList;
+import com.google.protobuf.ByteString;
+import io.systole.coordination.wire.EtcdWire.KeyValue;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.stream.Stream;
-
-import io.systole.coordination.wire.EtcdWire.KeyValue;
-import com.google.protobuf.ByteString;
+import java.util.Optional;
 import org.pcollections.TreePMap;
 
 /**
@@ -15,35 +14,48 @@ import org.pcollections.TreePMap;
  * @param end empty for the one key {@code from}; one zero byte for no end
  */
 public record KeyRange(ByteString from, ByteString end) {
-static final Comparator<ByteString> ORDER = ByteString.unsignedLexicographicalComparator();
+  static final Comparator<ByteString> ORDER = ByteString.unsignedLexicographicalComparator();
 
-private static final ByteString ZERO = ByteString.copyFrom(new byte[1]);
+  private static final ByteString ZERO = ByteString.copyFrom(new byte[1]);
 
-public static KeyRange of(ByteString key) { return new KeyRange(key, ByteString.EMPTY); }
+  public static KeyRange of(ByteString key) {
+    return new KeyRange(key, ByteString.EMPTY);
+  }
 
-public static KeyRange prefix(ByteString prefix) {
-byte[] end = prefix.toByteArray();
-for (int last = end.length - 1; last >= 0; last--) {
-if (++end[last] != 0) { return new KeyRange(prefix, ByteString.copyFrom(end, 0, last + 1)); }
-}
-return new KeyRange(prefix.isEmpty() ? ZERO : prefix, ZERO);
-}
+  public static KeyRange prefix(ByteString prefix) {
+    byte[] end = prefix.toByteArray();
+    for (int last = end.length - 1; last >= 0; last--) {
+      if (++end[last] != 0) {
+        return new KeyRange(prefix, ByteString.copyFrom(end, 0, last + 1));
+      }
+    }
+    return new KeyRange(prefix.isEmpty() ? ZERO : prefix, ZERO);
+  }
 
-public boolean contains(ByteString key) {
-return end.isEmpty() ? key.equals(from) : ORDER.compare(from, key) <= 0 && (end.equals(ZERO) || ORDER.compare(key, end) < 0);
-}
+  public boolean contains(ByteString key) {
+    return end.isEmpty()
+        ? key.equals(from)
+        : ORDER.compare(from, key) <= 0 && (end.equals(ZERO) || ORDER.compare(key, end) < 0);
+  }
 
-/** Whether all its keys begin with {@code prefix}. */
-public boolean isBelow(ByteString prefix) {
-ByteString limit = prefix(prefix).end;
-return from.startsWith(prefix) && (limit.equals(ZERO) || (!end.equals(ZERO) && ORDER.compare(end, limit) <= 0));
-}
+  /** Whether all its keys begin with {@code prefix}. */
+  public boolean isBelow(ByteString prefix) {
+    ByteString limit = prefix(prefix).end;
+    return from.startsWith(prefix)
+        && (limit.equals(ZERO) || (!end.equals(ZERO) && ORDER.compare(end, limit) <= 0));
+  }
 
-public boolean isEmpty() { return !contains(from); }
+  public boolean isEmpty() {
+    return !contains(from);
+  }
 
-Collection<KeyValue> in(TreePMap<ByteString, KeyValue> keys) {
-if (end.isEmpty()) { return Stream.ofNullable(keys.get(from)).toList(); }
-if (isEmpty()) { return ImmutableList.of(); }
-return (end.equals(ZERO) ? keys.tailMap(from) : keys.subMap(from, end)).values();
-}
+  Collection<KeyValue> in(TreePMap<ByteString, KeyValue> keys) {
+    if (end.isEmpty()) {
+      return Optional.ofNullable(keys.get(from)).stream().toList();
+    }
+    if (isEmpty()) {
+      return ImmutableList.of();
+    }
+    return (end.equals(ZERO) ? keys.tailMap(from) : keys.subMap(from, end)).values();
+  }
 }

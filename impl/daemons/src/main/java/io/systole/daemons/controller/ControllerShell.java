@@ -3,7 +3,7 @@ package io.systole.daemons.controller;
 import com.google.common.collect.ImmutableSortedMap;
 import io.systole.cib.options.ClusterOption;
 import io.systole.daemons.runtime.Builds;
-import io.systole.daemons.runtime.EventLoop;
+import io.systole.daemons.runtime.KeyedTimers;
 import io.systole.daemons.runtime.MachineShell;
 import io.systole.daemons.runtime.NodeConfiguration;
 import io.systole.daemons.runtime.RoleContext;
@@ -48,7 +48,7 @@ final class ControllerShell implements AutoCloseable {
   private final DaemonClients services;
   private final ControllerGroups groups;
   private final AlertSender alerts;
-  private final TreeMap<Timer, EventLoop.Timer> timers = new TreeMap<>();
+  private final KeyedTimers<Timer> timers;
   private final List<IpcRequest> leaving = new ArrayList<>();
   private final Subscribers subscribers = new Subscribers();
 
@@ -65,6 +65,7 @@ final class ControllerShell implements AutoCloseable {
 
   ControllerShell(RoleContext context) throws RoleException {
     this.context = context;
+    this.timers = new KeyedTimers<>(context.loop());
     ControllerConstants constants =
         new ControllerConstants(
             context.node(),
@@ -151,7 +152,7 @@ final class ControllerShell implements AutoCloseable {
   @Override
   public void close() {
     closed = true;
-    timers.values().forEach(EventLoop.Timer::cancel);
+    timers.cancelAll();
     groups.close();
     services.close();
     alerts.close();
@@ -183,7 +184,7 @@ final class ControllerShell implements AutoCloseable {
         groups.announce(announced.epoch(), id.orElseThrow());
       }
       case ControllerEffect.StartTimer start -> start(start.timer(), start.after());
-      case ControllerEffect.CancelTimer cancel -> cancel(cancel.timer());
+      case ControllerEffect.CancelTimer cancel -> timers.cancel(cancel.timer());
       case ControllerEffect.StopAtOnce stop -> stopAtOnce(stop);
       case ControllerEffect.EndMisconfigured end ->
           context.fatal(RoleException.misconfigured(end.reason()));
@@ -214,26 +215,10 @@ final class ControllerShell implements AutoCloseable {
   }
 
   private void start(Timer timer, Duration after) {
-    cancel(timer);
-    timers.put(
+    timers.start(
         timer,
-        context
-            .loop()
-            .after(
-                after,
-                timer.toString(),
-                () -> {
-                  timers.remove(timer);
-                  happened(
-                      new ControllerEvent.TimerFired(timer), new Cause.Fired(timer.toString()));
-                }));
-  }
-
-  private void cancel(Timer timer) {
-    EventLoop.Timer running = timers.remove(timer);
-    if (running != null) {
-      running.cancel();
-    }
+        after,
+        () -> happened(new ControllerEvent.TimerFired(timer), new Cause.Fired(timer.toString())));
   }
 
   /** The supervisor is told first, since it ends what the node runs. */

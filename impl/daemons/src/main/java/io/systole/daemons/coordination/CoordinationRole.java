@@ -1,39 +1,65 @@
 package io.systole.daemons.coordination;
 
+import com.google.protobuf.ByteString;
 import io.systole.coordination.StoreCalls;
 import io.systole.coordination.StoreServer;
 import io.systole.daemons.runtime.CoordinationSettings;
+import io.systole.daemons.runtime.Role;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.daemons.runtime.RoleException;
 import io.systole.ipc.IpcRequest;
 import java.util.Optional;
-import io.systole.daemons.runtime.Role;
-
-import com.google.protobuf.ByteString;
 
 /** {@code systoled coordination}. Its troubles never end the node: it logs them and tries again. */
 public final class CoordinationRole implements Role {
-public static final String NAME = "coordination";
+  public static final String NAME = "coordination";
 
-private Optional<Parts> parts = Optional.empty();
+  private Optional<Parts> parts = Optional.empty();
 
-private record Parts(StoreGroup group, LocalRequests requests, FencingNews news, Optional<EtcdPort> port) {}
+  private record Parts(
+      StoreGroup group, LocalRequests requests, FencingNews news, Optional<EtcdPort> port) {}
 
-@Override public String name() { return NAME; }
+  @Override
+  public String name() {
+    return NAME;
+  }
 
-@Override public void start(RoleContext context) throws RoleException {
-CoordinationSettings settings = context.configuration().coordination().orElseThrow(() -> RoleException.misconfigured("add <coordination/> to " + context.configuration().file()));
-StoreGroup group = new StoreGroup(context, settings);
-StoreServer server = group.server();
-StoreCalls calls = new StoreCalls(server, context.configuration().cluster(), "", ByteString.EMPTY, true);
-Optional<EtcdPort> port = settings.port() == 0 ? Optional.empty() : Optional.of(new EtcdPort(context, settings, calls));
-parts = Optional.of(new Parts(group, new LocalRequests(calls), new FencingNews(context, server), port));
-group.join();
-port.ifPresent(EtcdPort::open);
-var _ = context.loop().every(StoreServer.TICK, "leases", server::tick);
-}
+  @Override
+  public void start(RoleContext context) throws RoleException {
+    CoordinationSettings settings =
+        context
+            .configuration()
+            .coordination()
+            .orElseThrow(() ->
+                RoleException.misconfigured(
+                    "add <coordination/> to " + context.configuration().file()));
+    StoreGroup group = new StoreGroup(context, settings);
+    StoreServer server = group.server();
+    StoreCalls calls =
+        new StoreCalls(server, context.configuration().cluster(), "", ByteString.EMPTY, true);
+    Optional<EtcdPort> port =
+        settings.port() == 0
+            ? Optional.empty()
+            : Optional.of(new EtcdPort(context, settings, calls));
+    parts =
+        Optional.of(
+            new Parts(group, new LocalRequests(calls), new FencingNews(context, server), port));
+    group.join();
+    port.ifPresent(EtcdPort::open);
+    var _ = context.loop().every(StoreServer.TICK, "leases", server::tick);
+  }
 
-@Override public void requested(IpcRequest request) { parts.orElseThrow().requests().requested(request); }
+  @Override
+  public void requested(IpcRequest request) {
+    parts.orElseThrow().requests().requested(request);
+  }
 
-@Override public void stop() { parts.ifPresent(p -> { p.port().ifPresent(EtcdPort::close); p.news().close(); p.group().leave(); }); }
+  @Override
+  public void stop() {
+    parts.ifPresent(p -> {
+      p.port().ifPresent(EtcdPort::close);
+      p.news().close();
+      p.group().leave();
+    });
+  }
 }

@@ -21,42 +21,74 @@ import javax.net.ssl.SSLContext;
 
 /** Opens the etcd interface as it is configured, and again if that fails. */
 final class EtcdPort {
-private final RoleContext context;
-private final CoordinationSettings settings;
-private final StoreCalls calls;
-private Optional<EtcdServer> server = Optional.empty();
+  private final RoleContext context;
+  private final CoordinationSettings settings;
+  private final StoreCalls calls;
+  private Optional<EtcdServer> server = Optional.empty();
 
-EtcdPort(RoleContext context, CoordinationSettings settings, StoreCalls calls) { this.context = context; this.settings = settings; this.calls = calls; }
+  EtcdPort(RoleContext context, CoordinationSettings settings, StoreCalls calls) {
+    this.context = context;
+    this.settings = settings;
+    this.calls = calls;
+  }
 
-void open() {
-try {
-InetAddress address = InetAddress.getByName(settings.address());
-if (!address.isLoopbackAddress() && (settings.certificates().isEmpty() || settings.accounts().isEmpty())) {
-throw new IOException("an address other than loopback needs certificate, key, ca and accounts" + " in <coordination>");
-}
-if (!settings.prefixes().isEmpty() && settings.accounts().isEmpty()) { throw new IOException("a <user> needs accounts in <coordination>"); }
-Optional<SSLContext> tls = settings.certificates().isEmpty() ? Optional.empty() : Optional.of(RemoteTls.context(settings.certificates().get()));
-EtcdApi api = new EtcdApi(calls, context.loop(), urls(address), settings.accounts().map(this::logins));
-server = Optional.of(EtcdServer.listen(new InetSocketAddress(address, settings.port()), api, tls));
-} catch (IOException | GeneralSecurityException e) {
-context.log().severe("the etcd interface stays closed: " + e.getMessage());
-var _ = context.loop().after(StoreGroup.RETRY, "etcd interface", this::open);
-}
-}
+  void open() {
+    try {
+      InetAddress address = InetAddress.getByName(settings.address());
+      if (!address.isLoopbackAddress()
+          && (settings.certificates().isEmpty() || settings.accounts().isEmpty())) {
+        throw new IOException(
+            "an address other than loopback needs certificate, key, ca and accounts"
+                + " in <coordination>");
+      }
+      if (!settings.prefixes().isEmpty() && settings.accounts().isEmpty()) {
+        throw new IOException("a <user> needs accounts in <coordination>");
+      }
+      Optional<SSLContext> tls =
+          settings.certificates().isEmpty()
+              ? Optional.empty()
+              : Optional.of(RemoteTls.context(settings.certificates().get()));
+      EtcdApi api =
+          new EtcdApi(calls, context.loop(), urls(address), settings.accounts().map(this::logins));
+      server =
+          Optional.of(EtcdServer.listen(new InetSocketAddress(address, settings.port()), api, tls));
+    } catch (IOException | GeneralSecurityException e) {
+      context.log().severe("the etcd interface stays closed: " + e.getMessage());
+      var _ = context.loop().after(StoreGroup.RETRY, "etcd interface", this::open);
+    }
+  }
 
-void close() { server.ifPresent(EtcdServer::close); }
+  void close() {
+    server.ifPresent(EtcdServer::close);
+  }
 
-/** A client on loopback has to stay with its own node. Others reach each node by its name. */
-private ImmutableMap<String, String> urls(InetAddress address) {
-if (address.isLoopbackAddress()) { return ImmutableMap.of(context.node().value(), url(settings.address())); }
-return Maps.toMap(context.configuration().engine().members().stream().map(member -> member.node().value()).toList(), this::url);
-}
+  /** A client on loopback has to stay with its own node. Others reach each node by its name. */
+  private ImmutableMap<String, String> urls(InetAddress address) {
+    if (address.isLoopbackAddress()) {
+      return ImmutableMap.of(context.node().value(), url(settings.address()));
+    }
+    return Maps.toMap(
+        context.configuration().engine().members().stream()
+            .map(member -> member.node().value())
+            .toList(),
+        this::url);
+  }
 
-private String url(String host) { return (settings.certificates().isEmpty() ? "http://" : "https://") + HostAndPort.fromParts(host, settings.port()); }
+  private String url(String host) {
+    return (settings.certificates().isEmpty() ? "http://" : "https://")
+        + HostAndPort.fromParts(host, settings.port());
+  }
 
-private Logins logins(Path file) {
-return new Logins(settings.prefixes(), (user, password) -> {
-try { return new RemoteAccounts(file).admits(user, password); } catch (IOException e) { context.log().warning("a login is refused: " + e); return false; }
-});
-}
+  private Logins logins(Path file) {
+    return new Logins(
+        settings.prefixes(),
+        (user, password) -> {
+          try {
+            return new RemoteAccounts(file).admits(user, password);
+          } catch (IOException e) {
+            context.log().warning("a login is refused: " + e);
+            return false;
+          }
+        });
+  }
 }

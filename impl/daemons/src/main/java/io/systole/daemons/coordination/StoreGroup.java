@@ -5,12 +5,15 @@ import com.google.common.collect.ImmutableMap;
 import io.systole.cluster.EngineListener;
 import io.systole.coordination.StoreJournal;
 import io.systole.coordination.StoreServer;
+import io.systole.coordination.replica.Copy;
 import io.systole.coordination.replica.StoreEffect;
 import io.systole.coordination.replica.StoreReplica;
+import io.systole.coordination.wire.ReplicaWire.ReplicaMessage;
 import io.systole.daemons.runtime.CoordinationSettings;
 import io.systole.daemons.runtime.EngineLink;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.kernel.NodeName;
+import io.systole.kernel.View;
 import io.systole.xml.Element;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -21,103 +24,141 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
-import io.systole.coordination.replica.Copy;
 
-import io.systole.coordination.wire.ReplicaWire.ReplicaMessage;
-import io.systole.kernel.View;
-
-/** The engine and the disk of a replica. One whose disk fails leaves the group until it works again. For the event loop. */
+/**
+ * The engine and the disk of a replica. One whose disk fails leaves the group until it works again.
+ * For the event loop.
+ */
 final class StoreGroup implements StoreServer.World, EngineListener {
-static final Duration RETRY = Duration.ofSeconds(10);
+  static final Duration RETRY = Duration.ofSeconds(10);
 
-private static final String GROUP = "store";
+  private static final String GROUP = "store";
 
-/** Replicas of another version might apply a command differently. */
-private static final String VERSION = "1";
+  /** Replicas of another version might apply a command differently. */
+  private static final String VERSION = "1";
 
-/** A disk that falls further behind counts as failed. */
-private static final int MAX_UNSAVED = 16_384;
+  /** A disk that falls further behind counts as failed. */
+  private static final int MAX_UNSAVED = 16_384;
 
-private final RoleContext context;
-private final StoreServer server;
-private final BlockingQueue<StoreEffect.Save> unsaved = new LinkedBlockingQueue<>(MAX_UNSAVED);
-private Optional<EngineLink> engine = Optional.empty();
-private Optional<Thread> writer = Optional.empty();
-private boolean alone;
+  private final RoleContext context;
+  private final StoreServer server;
+  private final BlockingQueue<StoreEffect.Save> unsaved = new LinkedBlockingQueue<>(MAX_UNSAVED);
+  private Optional<EngineLink> engine = Optional.empty();
+  private Optional<Thread> writer = Optional.empty();
+  private boolean alone;
 
-StoreGroup(RoleContext context, CoordinationSettings settings) {
-this.context = context;
-this.server = new StoreServer(new StoreReplica(context.node(), context.configuration().engine().expectedVotes(), settings.maxBytes()), this);
-}
+  StoreGroup(RoleContext context, CoordinationSettings settings) {
+    this.context = context;
+    this.server =
+        new StoreServer(
+            new StoreReplica(
+                context.node(),
+                context.configuration().engine().expectedVotes(),
+                settings.maxBytes()),
+            this);
+  }
 
-StoreServer server() { return server; }
+  StoreServer server() {
+    return server;
+  }
 
-void join() { unsaved.clear(); writer = Optional.of(Thread.ofPlatform().daemon().name("store-journal").start(this::write)); }
+  void join() {
+    unsaved.clear();
+    writer = Optional.of(Thread.ofPlatform().daemon().name("store-journal").start(this::write));
+  }
 
-void leave() {
-engine.ifPresent(EngineLink::close);
-engine = Optional.empty();
-writer.ifPresent(Thread::interrupt);
-server.reset(Copy.EMPTY);
-}
+  void leave() {
+    engine.ifPresent(EngineLink::close);
+    engine = Optional.empty();
+    writer.ifPresent(Thread::interrupt);
+    server.reset(Copy.EMPTY);
+  }
 
-@Override public Duration now() { return Duration.ofNanos(System.nanoTime()); }
+  @Override
+  public Duration now() {
+    return Duration.ofNanos(System.nanoTime());
+  }
 
-@Override public void multicast(ReplicaMessage message) {
-if (alone) {
-context.loop().post("own message", () -> server.delivered(context.node(), message));
-} else {
-engine.ifPresent(link -> link.multicast(GROUP, Element.builder(GROUP).attribute("version", VERSION).text(Base64.getEncoder().encodeToString(message.toByteArray())).build()));
-}
-}
+  @Override
+  public void multicast(ReplicaMessage message) {
+    if (alone) {
+      context.loop().post("own message", () -> server.delivered(context.node(), message));
+    } else {
+      engine.ifPresent(link ->
+          link.multicast(
+              GROUP,
+              Element.builder(GROUP)
+                  .attribute("version", VERSION)
+                  .text(Base64.getEncoder().encodeToString(message.toByteArray()))
+                  .build()));
+    }
+  }
 
-@Override public void save(StoreEffect.Save save) {
-if (engine.isPresent() && !unsaved.offer(save)) {
-// Nothing after the gap may be written or confirmed.
-engine.get().close();
-engine = Optional.empty();
-context.loop().post("slow disk", () -> disconnected("the disk is too slow"));
-}
-}
+  @Override
+  public void save(StoreEffect.Save save) {
+    if (engine.isPresent() && !unsaved.offer(save)) {
+      // Nothing after the gap may be written or confirmed.
+      engine.get().close();
+      engine = Optional.empty();
+      context.loop().post("slow disk", () -> disconnected("the disk is too slow"));
+    }
+  }
 
-@Override public void viewChanged(View view) {
-context.log().info("the store has the members " + view.members());
-alone = view.members().size() == 1;
-server.viewChanged(view);
-}
+  @Override
+  public void viewChanged(View view) {
+    context.log().info("the store has the members " + view.members());
+    alone = view.members().size() == 1;
+    server.viewChanged(view);
+  }
 
-@Override public void delivered(NodeName sender, Element message) {
-ReplicaMessage parsed;
-try {
-Preconditions.checkArgument(message.attribute("version", "").equals(VERSION), "it is of another version");
-parsed = ReplicaMessage.parseFrom(Base64.getDecoder().decode(message.text()));
-} catch (IllegalArgumentException | IOException e) { disconnected("a message of " + sender + " can't be read: " + e.getMessage()); return; }
-server.delivered(sender, parsed);
-}
+  @Override
+  public void delivered(NodeName sender, Element message) {
+    ReplicaMessage parsed;
+    try {
+      Preconditions.checkArgument(
+          message.attribute("version", "").equals(VERSION), "it is of another version");
+      parsed = ReplicaMessage.parseFrom(Base64.getDecoder().decode(message.text()));
+    } catch (IllegalArgumentException | IOException e) {
+      disconnected("a message of " + sender + " can't be read: " + e.getMessage());
+      return;
+    }
+    server.delivered(sender, parsed);
+  }
 
-@Override public void disconnected(String reason) { context.log().warning("this node leaves the store: " + reason); leave(); }
+  @Override
+  public void disconnected(String reason) {
+    context.log().warning("this node leaves the store: " + reason);
+    leave();
+  }
 
-private void write() {
-Path file = context.configuration().state().resolve(CoordinationRole.NAME).resolve("journal");
-try {
-Copy copy = StoreJournal.read(file);
-try (StoreJournal journal = new StoreJournal(file, copy)) {
-context.loop().post("journal", () -> { server.reset(copy); engine = Optional.of(EngineLink.open(context, ImmutableMap.of(GROUP, this))); });
-while (true) {
-List<StoreEffect.Save> saves = new ArrayList<>(List.of(unsaved.take()));
-unsaved.drainTo(saves);
-journal.append(saves);
-// The last message says all that those before it do, or their view is over.
-context.loop().post("saved", () -> multicast(saves.getLast().afterwards()));
-}
-}
-} catch (IOException e) {
-boolean _ = Thread.interrupted(); // or the loop would not take the event
-context.loop().post("disk", () -> disconnected("its journal can't be used: " + e));
-} catch (InterruptedException e) {
-context.log().fine("the journal is closed");
-} finally {
-var _ = context.loop().after(RETRY, "join", this::join);
-}
-}
+  private void write() {
+    Path file = context.configuration().state().resolve(CoordinationRole.NAME).resolve("journal");
+    try {
+      Copy copy = StoreJournal.read(file);
+      try (StoreJournal journal = new StoreJournal(file, copy)) {
+        context
+            .loop()
+            .post(
+                "journal",
+                () -> {
+                  server.reset(copy);
+                  engine = Optional.of(EngineLink.open(context, ImmutableMap.of(GROUP, this)));
+                });
+        while (true) {
+          List<StoreEffect.Save> saves = new ArrayList<>(List.of(unsaved.take()));
+          unsaved.drainTo(saves);
+          journal.append(saves);
+          // The last message says all that those before it do, or their view is over.
+          context.loop().post("saved", () -> multicast(saves.getLast().afterwards()));
+        }
+      }
+    } catch (IOException e) {
+      boolean _ = Thread.interrupted(); // or the loop would not take the event
+      context.loop().post("disk", () -> disconnected("its journal can't be used: " + e));
+    } catch (InterruptedException e) {
+      context.log().fine("the journal is closed");
+    } finally {
+      var _ = context.loop().after(RETRY, "join", this::join);
+    }
+  }
 }

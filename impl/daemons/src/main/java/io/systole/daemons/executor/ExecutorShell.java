@@ -3,7 +3,7 @@ package io.systole.daemons.executor;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedSet;
 import io.systole.agents.AgentResult;
-import io.systole.daemons.runtime.EventLoop;
+import io.systole.daemons.runtime.KeyedTimers;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.ipc.IpcRequest;
 import io.systole.kernel.Cause;
@@ -27,9 +27,7 @@ import io.systole.xml.XmlException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.logging.Level;
@@ -46,7 +44,7 @@ final class ExecutorShell {
   private final ExecutorStore store;
   private final Runner<ExecutorState, ExecutorEvent, ExecutorEffect> runner;
   private final Operations operations;
-  private final Map<Long, EventLoop.Timer> timers = new LinkedHashMap<>();
+  private final KeyedTimers<Long> timers;
   private final List<CompletableFuture<Boolean>> awaitingIdle = new ArrayList<>();
   private boolean closed;
 
@@ -66,6 +64,7 @@ final class ExecutorShell {
 
   ExecutorShell(RoleContext context, Parts parts, Listener listener) {
     this.context = context;
+    this.timers = new KeyedTimers<>(context.loop());
     this.listener = listener;
     this.node = parts.node();
     this.store = parts.store();
@@ -86,7 +85,7 @@ final class ExecutorShell {
   /** Nothing runs or is reported from now on. */
   void close() {
     closed = true;
-    timers.values().forEach(EventLoop.Timer::cancel);
+    timers.cancelAll();
     operations.killAll();
     store.close();
   }
@@ -257,7 +256,7 @@ final class ExecutorShell {
         case ExecutorEffect.Kill(long callId) -> operations.kill(callId);
         case ExecutorEffect.SetTimer(long callId, long delayMillis) ->
             setTimer(callId, delayMillis);
-        case ExecutorEffect.CancelTimer(long callId) -> cancelTimer(callId);
+        case ExecutorEffect.CancelTimer(long callId) -> timers.cancel(callId);
         case ExecutorEffect.Tell(Entry entry) -> tell(entry, result);
         case ExecutorEffect.TellForgotten(String resource, String key) ->
             listener.publish(ExecutorMessages.done(resource, "delete", key));
@@ -303,24 +302,9 @@ final class ExecutorShell {
   }
 
   private void setTimer(long callId, long delayMillis) {
-    cancelTimer(callId);
-    timers.put(
+    timers.start(
         callId,
-        context
-            .loop()
-            .after(
-                Duration.ofMillis(delayMillis),
-                "recurring call",
-                () -> {
-                  timers.remove(callId);
-                  step(new ExecutorEvent.TimerFired(callId), new Cause.Fired("call " + callId));
-                }));
-  }
-
-  private void cancelTimer(long callId) {
-    EventLoop.Timer timer = timers.remove(callId);
-    if (timer != null) {
-      timer.cancel();
-    }
+        Duration.ofMillis(delayMillis),
+        () -> step(new ExecutorEvent.TimerFired(callId), new Cause.Fired("call " + callId)));
   }
 }

@@ -6,7 +6,7 @@ import io.systole.cib.values.Values;
 import io.systole.cluster.EngineListener;
 import io.systole.daemons.runtime.EngineLink;
 import io.systole.daemons.runtime.EpochGroup;
-import io.systole.daemons.runtime.EventLoop;
+import io.systole.daemons.runtime.KeyedTimers;
 import io.systole.daemons.runtime.MachineShell;
 import io.systole.daemons.runtime.MessageLabels;
 import io.systole.daemons.runtime.RoleContext;
@@ -57,7 +57,7 @@ final class Fencer {
   private final DeviceAgents agents;
   private final FencerPeers peers;
   private final Subscribers subscribers = new Subscribers();
-  private final Map<FencingTimer, EventLoop.Timer> timers = new HashMap<>();
+  private final KeyedTimers<FencingTimer> timers;
   private final Map<Long, IpcRequest> waiting = new HashMap<>();
   private final RandomGenerator random = RandomGenerator.getDefault();
   private Element configured = Element.of("devices");
@@ -67,6 +67,7 @@ final class Fencer {
 
   Fencer(RoleContext context) throws RoleException {
     this.context = context;
+    this.timers = new KeyedTimers<>(context.loop());
     this.machine =
         MachineShell.open(
             context,
@@ -240,7 +241,7 @@ final class Fencer {
             .post("delay", () -> local(new FencingEvent.DelayDrawn(draw.call(), delay), "draw"));
       }
       case FencingEffect.StartTimer start -> startTimer(start.timer(), start.after());
-      case FencingEffect.CancelTimer cancel -> cancelTimer(cancel.timer());
+      case FencingEffect.CancelTimer cancel -> timers.cancel(cancel.timer());
       case FencingEffect.ReplyToClient reply -> {
         IpcRequest request = waiting.remove(reply.handle());
         if (request != null) {
@@ -258,27 +259,13 @@ final class Fencer {
   }
 
   private void startTimer(FencingTimer timer, Duration after) {
-    cancelTimer(timer);
-    timers.put(
+    timers.start(
         timer,
-        context
-            .loop()
-            .after(
-                after,
-                "timer",
-                () -> {
-                  timers.remove(timer);
-                  tellTime();
-                  machine.step(
-                      new FencingEvent.TimerFired(timer), new Cause.Fired(timer.toString()));
-                }));
-  }
-
-  private void cancelTimer(FencingTimer timer) {
-    EventLoop.Timer running = timers.remove(timer);
-    if (running != null) {
-      running.cancel();
-    }
+        after,
+        () -> {
+          tellTime();
+          machine.step(new FencingEvent.TimerFired(timer), new Cause.Fired(timer.toString()));
+        });
   }
 
   private Duration draw(DelayRange range) {

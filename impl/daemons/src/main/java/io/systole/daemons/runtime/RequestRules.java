@@ -1,8 +1,8 @@
 package io.systole.daemons.runtime;
 
-import com.google.common.collect.Maps;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Maps;
 import io.systole.daemons.runtime.RequestRule.Senders;
 import io.systole.xml.Element;
 
@@ -70,7 +70,11 @@ final class RequestRules {
               RequestRule.one(Senders.WRITERS, RequestRules::nodeState)),
           "scheduler",
           ImmutableMap.of("schedule", ADMITTED, "command", DAEMONS),
-          "coordination", Maps.toMap(ImmutableList.of("get", "changes", "put", "delete", "grant", "renew", "revoke"), _ -> UNRESTRICTED), "executor",
+          "coordination",
+          Maps.toMap(
+              ImmutableList.of("get", "changes", "put", "delete", "grant", "renew", "revoke"),
+              _ -> UNRESTRICTED),
+          "executor",
           daemons("execute", "cancel", "history", "subscribe", "executor-state", "finish"),
           "messaging",
           daemons("join", "leave", "multicast", "alive", "messaging-state"));

@@ -17,9 +17,13 @@ public record ProcessLayout(ImmutableList<String> roles, boolean shared) {
   /** The argument of {@code systoled} for the shared process. */
   public static final String CORE = "core";
 
-  /** The membership and the running agents outlive the restart of everything else. Applications must not exhaust the core. */
+  /**
+   * The membership and the running agents outlive the restart of everything else. Applications must
+   * not exhaust the core.
+   */
   private static final ImmutableSet<String> ALONE =
-      ImmutableSet.of(SupervisorMachine.MESSAGING, SupervisorMachine.EXECUTOR, SupervisorMachine.COORDINATION);
+      ImmutableSet.of(
+          SupervisorMachine.MESSAGING, SupervisorMachine.EXECUTOR, SupervisorMachine.COORDINATION);
 
   /** The layout of the daemons that an earlier supervisor has left, or else the wanted one. */
   public ProcessLayout orAsRunning(NodeConfiguration configuration) {

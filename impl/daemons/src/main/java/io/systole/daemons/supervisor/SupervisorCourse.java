@@ -111,7 +111,9 @@ final class SupervisorCourse {
             .build());
   }
 
-  /** The first role, then the others. The controller waits for all but the executor and the store. */
+  /**
+   * The first role, then the others. The controller waits for all but the executor and the store.
+   */
   private static Step<SupervisorState, SupervisorEffect> startNext(SupervisorState before) {
     SupervisorState state = before;
     ImmutableList.Builder<SupervisorEffect> finds = ImmutableList.builder();
@@ -130,7 +132,8 @@ final class SupervisorCourse {
         ? state.roles().stream()
             .allMatch(r ->
                 r.equals(role)
-                    || r.name().equals(SupervisorMachine.EXECUTOR) || r.name().equals(SupervisorMachine.COORDINATION)
+                    || r.name().equals(SupervisorMachine.EXECUTOR)
+                    || r.name().equals(SupervisorMachine.COORDINATION)
                     || r.phase() == RolePhase.RUNNING)
         : role.equals(first) || first.phase() == RolePhase.RUNNING;
   }

@@ -34,7 +34,7 @@ public final class SupervisorMachine
   /** The role that knows which resources the node holds. */
   static final String EXECUTOR = "executor";
 
-static final String COORDINATION = "coordination";
+  static final String COORDINATION = "coordination";
 
   @Override
   public Step<SupervisorState, SupervisorEffect> step(SupervisorState before, SupervisorEvent e) {

@@ -10,7 +10,7 @@ import java.security.KeyStore;
 import java.util.Base64;
 
 /** Certificates that are their own authorities, as files in PEM. */
-final class TestCertificates {
+public final class TestCertificates {
 
   private final Path folder;
 
@@ -18,7 +18,7 @@ final class TestCertificates {
     this.folder = folder;
   }
 
-  static TestCertificates make(Path folder, String... names) throws Exception {
+  public static TestCertificates make(Path folder, String... names) throws Exception {
     TestCertificates certificates = new TestCertificates(folder);
     for (String name : names) {
       certificates.makeCertificate(name);
@@ -27,7 +27,7 @@ final class TestCertificates {
   }
 
   /** What a side needs that shows {@code own} and trusts in {@code trusted}. */
-  NodeConfiguration.Certificates of(String own, String trusted) {
+  public NodeConfiguration.Certificates of(String own, String trusted) {
     return new NodeConfiguration.Certificates(
         folder.resolve(own + ".crt"),
         folder.resolve(own + ".key"),

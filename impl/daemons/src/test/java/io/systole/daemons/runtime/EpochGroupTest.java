@@ -2,7 +2,6 @@ package io.systole.daemons.runtime;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedSet;
 import io.systole.cluster.ClusterEngine;
 import io.systole.cluster.EngineException;
@@ -12,14 +11,11 @@ import io.systole.kernel.NodeName;
 import io.systole.kernel.View;
 import io.systole.kernel.ViewId;
 import io.systole.xml.Element;
-import java.nio.file.Path;
-import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.logging.Level;
-import java.util.logging.Logger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -34,7 +30,7 @@ final class EpochGroupTest {
 
   private final BlockingQueue<Epoch> seen = new LinkedBlockingQueue<>();
   private final Engine engine = new Engine();
-  private final Context context = new Context(engine);
+  private final BareContext context = new BareContext(engine);
 
   @BeforeEach
   void begin() {
@@ -131,73 +127,6 @@ final class EpochGroupTest {
     @Override
     public void close() {
       // There is nothing to give back.
-    }
-  }
-
-  /** A role's surroundings without the role. */
-  private record Context(ClusterEngine engine, EventLoop loop) implements RoleContext {
-
-    Context(ClusterEngine engine) {
-      this(
-          engine,
-          new EventLoop(
-              "test",
-              cause -> {
-                throw new AssertionError(cause);
-              }));
-    }
-
-    @Override
-    public String role() {
-      return "test";
-    }
-
-    @Override
-    public NodeConfiguration configuration() {
-      Path folder = Path.of("/nowhere");
-      return new NodeConfiguration(
-          folder.resolve("systole.xml"),
-          "test",
-          NODE,
-          folder,
-          folder,
-          folder,
-          Optional.empty(),
-          Optional.empty(),
-          new NodeConfiguration.Engine(
-              NodeConfiguration.EngineType.JGROUPS, 1, false, Optional.empty(), ImmutableList.of()),
-          new NodeConfiguration.Agents(ImmutableList.of(), ImmutableList.of()),
-          NodeConfiguration.Supervision.DEFAULT);
-    }
-
-    @Override
-    public Logger log() {
-      return Logger.getLogger("test");
-    }
-
-    @Override
-    public String build() {
-      return "test";
-    }
-
-    @Override
-    public long incarnation() {
-      return 1;
-    }
-
-    @Override
-    public Optional<Path> image() {
-      return Optional.empty();
-    }
-
-    @Override
-    public ClusterEngine openEngine() {
-      return engine;
-    }
-
-    @Override
-    public void fatal(Throwable cause) {
-      throw new AssertionError(cause);
     }
   }
 }

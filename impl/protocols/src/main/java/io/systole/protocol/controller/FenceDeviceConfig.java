@@ -20,7 +20,7 @@ import java.util.TreeMap;
  * Sends this node's fencer its devices and the levels of each node, as the CIB has them: a fencer
  * reads no CIB.
  */
-final class FenceDeviceConfig {
+public final class FenceDeviceConfig {
 
   private FenceDeviceConfig() {}
 
@@ -57,7 +57,7 @@ final class FenceDeviceConfig {
    *
    * @param nowSeconds the time for which rules are evaluated, since 1970
    */
-  static Element devices(Cib cib, long nowSeconds, NodeName self) {
+  public static Element devices(Cib cib, long nowSeconds, NodeName self) {
     ResolvedConfiguration configuration = ResolvedConfiguration.of(cib.root(), nowSeconds);
     ImmutableSortedSet<String> running = running(cib, self);
     Element.Builder devices = Element.builder("devices");

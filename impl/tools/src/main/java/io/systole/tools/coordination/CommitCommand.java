@@ -6,6 +6,7 @@ import com.google.common.collect.ImmutableSortedSet;
 import io.systole.client.AtomicCommit;
 import io.systole.client.Coordinator;
 import io.systole.ipc.IpcException;
+import io.systole.tools.Command;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
 import io.systole.tools.ToolException;
@@ -19,25 +20,71 @@ import org.apache.commons.cli.Options;
 
 /** {@code systole commit}. */
 final class CommitCommand implements StoreTool {
-@Override public Usage usage() {
-return new Usage("commit", "NAME", "Decide together whether all commit", "Each participant runs this command. All end with 0 for commit, or all" + " with 1 for abort. With 69 the result is not known: run it again. The" + " result stays in the store until --forget.",
-ImmutableList.of(new Example("systole commit v2 --among n1,n2 --prepare ./stage", "commits if ./stage succeeds on both")),
-new Options().addOption(StoreTool.option("among", "LIST", "All participants, with commas.")).addOption(StoreTool.option("as", "NAME", "This participant (the node's name).")).addOption(StoreTool.option("prepare", "COMMAND", "A shell command whose success is the vote.")).addOption(StoreTool.option("pre-commit", "COMMAND", "Adds a third phase: it runs when all are prepared.")).addOption(StoreTool.option("timeout", "SECONDS", "How long to wait in each phase (60).")).addOption(StoreTool.option("forget", "", "Remove the commit from the store.")));
-}
+  @Override
+  public Usage usage() {
+    return new Usage(
+        "commit",
+        "NAME",
+        "Decide together whether all commit",
+        "Each participant runs this command. All end with 0 for commit, or all"
+            + " with 1 for abort. With 69 the result is not known: run it again. The"
+            + " result stays in the store until --forget.",
+        ImmutableList.of(
+            new Example(
+                "systole commit v2 --among n1,n2 --prepare ./stage",
+                "commits if ./stage succeeds on both")),
+        new Options()
+            .addOption(Command.option("among", "LIST", "All participants, with commas."))
+            .addOption(Command.option("as", "NAME", "This participant (the node's name)."))
+            .addOption(
+                Command.option("prepare", "COMMAND", "A shell command whose success is the vote."))
+            .addOption(
+                Command.option(
+                    "pre-commit", "COMMAND", "Adds a third phase: it runs when all are prepared."))
+            .addOption(Command.option("timeout", "SECONDS", "How long to wait in each phase (60)."))
+            .addOption(Command.option("forget", "", "Remove the commit from the store.")));
+  }
 
-@Override public ExitCode run(Context context, CommandLine line, Coordinator store) throws ToolException, IpcException {
-String name = context.oneArgument(line, "NAME");
-if (line.hasOption("forget")) { AtomicCommit.forget(store, name); return ExitCode.OK; }
-String self = line.getOptionValue("as", context.configuration().node().value());
-ImmutableSortedSet<String> all = ImmutableSortedSet.copyOf(Splitter.on(',').trimResults().omitEmptyStrings().split(line.getOptionValue("among", "")));
-if (!all.contains(self)) { throw ToolException.usage("'" + self + "' is no participant", "Name all participants with --among, and this one with --as."); }
-List<BooleanSupplier> votes = Stream.concat(Stream.of(line.getOptionValue("prepare", "true")), Stream.ofNullable(line.getOptionValue("pre-commit"))).<BooleanSupplier>map(command -> () -> vote(context, command)).toList();
-boolean committed = new AtomicCommit(store, name, self, all, context.seconds(line, "timeout", Duration.ofMinutes(1))).run(votes);
-context.terminal().line(committed ? "commit" : "abort");
-return committed ? ExitCode.OK : ExitCode.ERROR;
-}
+  @Override
+  public ExitCode run(Context context, CommandLine line, Coordinator store)
+      throws ToolException, IpcException {
+    String name = context.oneArgument(line, "NAME");
+    if (line.hasOption("forget")) {
+      AtomicCommit.forget(store, name);
+      return ExitCode.OK;
+    }
+    String self = line.getOptionValue("as", context.configuration().node().value());
+    ImmutableSortedSet<String> all =
+        ImmutableSortedSet.copyOf(
+            Splitter.on(',')
+                .trimResults()
+                .omitEmptyStrings()
+                .split(line.getOptionValue("among", "")));
+    if (!all.contains(self)) {
+      throw ToolException.usage(
+          "'" + self + "' is no participant",
+          "Name all participants with --among, and this one with --as.");
+    }
+    List<BooleanSupplier> votes =
+        Stream.concat(
+                Stream.of(line.getOptionValue("prepare", "true")),
+                Stream.ofNullable(line.getOptionValue("pre-commit")))
+            .<BooleanSupplier>map(command -> () -> vote(context, command))
+            .toList();
+    boolean committed =
+        new AtomicCommit(
+                store, name, self, all, context.seconds(line, "timeout", Duration.ofMinutes(1)))
+            .run(votes);
+    context.terminal().line(committed ? "commit" : "abort");
+    return committed ? ExitCode.OK : ExitCode.ERROR;
+  }
 
-private static boolean vote(Context context, String command) {
-try { return StoreTool.succeeds(List.of("/bin/sh", "-c", command)); } catch (IOException e) { context.terminal().err().println("the vote is no: " + e.getMessage()); return false; }
-}
+  private static boolean vote(Context context, String command) {
+    try {
+      return StoreTool.succeeds(List.of("/bin/sh", "-c", command));
+    } catch (IOException e) {
+      context.terminal().err().println("the vote is no: " + e.getMessage());
+      return false;
+    }
+  }
 }

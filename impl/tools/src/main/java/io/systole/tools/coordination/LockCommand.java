@@ -1,10 +1,12 @@
 package io.systole.tools.coordination;
 
+import com.google.common.base.Stopwatch;
 import com.google.common.collect.ImmutableList;
 import io.systole.client.ClusterLock;
 import io.systole.client.Coordinator;
 import io.systole.client.Lease;
 import io.systole.ipc.IpcException;
+import io.systole.tools.Command;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
 import io.systole.tools.ToolException;
@@ -16,7 +18,6 @@ import java.util.OptionalInt;
 import java.util.concurrent.TimeoutException;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Options;
-import com.google.common.base.Stopwatch;
 
 /**
  * {@code systole lock} and {@code systole elect}.
@@ -24,53 +25,92 @@ import com.google.common.base.Stopwatch;
  * @param elect whether it stands again after a loss
  */
 record LockCommand(boolean elect) implements StoreTool {
-private static final Duration LEASE = Duration.ofSeconds(20);
+  private static final Duration LEASE = Duration.ofSeconds(20);
 
-@Override public Usage usage() {
-String word = elect ? "elect" : "lock";
-return new Usage(word, "NAME [-- COMMAND...]", elect ? "Run a command while this node leads" : "Run a command under a lock of the cluster",
-"The command finds a number that only grows in SYSTOLE_FENCING_TOKEN." + " If the lease can't be renewed, the command is stopped before anybody" + " else can begin. " + (elect ? "Then this node stands again." : "Then the status is 69.") + " Otherwise the status is the command's. Without a command it prints" + " the holder.",
-ImmutableList.of(new Example("systole " + word + " reports -- ./make-reports", "runs on one node at a time")),
-new Options().addOption(StoreTool.option("ttl", "SECONDS", "How long the lease lasts without renewal (20).")).addOption(StoreTool.option("timeout", "SECONDS", "How long to wait (for ever).")));
-}
+  @Override
+  public Usage usage() {
+    String word = elect ? "elect" : "lock";
+    return new Usage(
+        word,
+        "NAME [-- COMMAND...]",
+        elect ? "Run a command while this node leads" : "Run a command under a lock of the cluster",
+        "The command finds a number that only grows in SYSTOLE_FENCING_TOKEN."
+            + " If the lease can't be renewed, the command is stopped before anybody"
+            + " else can begin. "
+            + (elect ? "Then this node stands again." : "Then the status is 69.")
+            + " Otherwise the status is the command's. Without a command it prints"
+            + " the holder.",
+        ImmutableList.of(
+            new Example(
+                "systole " + word + " reports -- ./make-reports", "runs on one node at a time")),
+        new Options()
+            .addOption(
+                Command.option("ttl", "SECONDS", "How long the lease lasts without renewal (20)."))
+            .addOption(Command.option("timeout", "SECONDS", "How long to wait (for ever).")));
+  }
 
-@Override public ExitCode run(Context context, CommandLine line, Coordinator store) throws ToolException, IpcException, TimeoutException, IOException {
-List<String> words = line.getArgList();
-if (words.size() < 2) {
-Optional<String> holder = ClusterLock.holder(store, context.oneArgument(line, "NAME"));
-holder.ifPresent(context.terminal()::line);
-return holder.isPresent() ? ExitCode.OK : ExitCode.NO_SUCH;
-}
-do {
-OptionalInt status = acquire(context, line, store).run(words.subList(1, words.size()), context.terminal());
-if (status.isPresent()) { return exactly(status.getAsInt()); }
-context.terminal().err().println("the lease is lost, so the command was stopped");
-} while (elect);
-return ExitCode.UNAVAILABLE;
-}
+  @Override
+  public ExitCode run(Context context, CommandLine line, Coordinator store)
+      throws ToolException, IpcException, TimeoutException, IOException {
+    List<String> words = line.getArgList();
+    if (words.size() < 2) {
+      Optional<String> holder = ClusterLock.holder(store, context.oneArgument(line, "NAME"));
+      holder.ifPresent(context.terminal()::line);
+      return holder.isPresent() ? ExitCode.OK : ExitCode.NO_SUCH;
+    }
+    do {
+      OptionalInt status =
+          acquire(context, line, store).run(words.subList(1, words.size()), context.terminal());
+      if (status.isPresent()) {
+        return exactly(status.getAsInt());
+      }
+      context.terminal().err().println("the lease is lost, so the command was stopped");
+    } while (elect);
+    return ExitCode.UNAVAILABLE;
+  }
 
-/** A lease that is lost in the queue is replaced. */
-private static LeasedRun acquire(Context context, CommandLine line, Coordinator store) throws ToolException, IpcException, TimeoutException {
-Duration life = context.seconds(line, "ttl", LEASE);
-Duration timeout = context.seconds(line, "timeout", FOR_EVER);
-String node = context.configuration().node().value();
-Stopwatch watch = Stopwatch.createStarted();
-Coordinator.Attempt<Optional<LeasedRun>> attempt = () -> {
-Lease lease = Lease.grant(store, life);
-try { return Optional.of(new LeasedRun(lease, ClusterLock.acquire(lease, line.getArgList().getFirst(), node, timeout.minus(watch.elapsed())).token())); }
-catch (TimeoutException e) { lease.close(); return Optional.empty(); }
-catch (IpcException e) { lease.close(); throw e; }
-};
-do {
-Optional<LeasedRun> held = store.retrying(timeout.minus(watch.elapsed()), attempt);
-if (held.isPresent()) { return held.get(); }
-} while (watch.elapsed().compareTo(timeout) < 0);
-throw new TimeoutException();
-}
+  /** A lease that is lost in the queue is replaced. */
+  private static LeasedRun acquire(Context context, CommandLine line, Coordinator store)
+      throws ToolException, IpcException, TimeoutException {
+    Duration life = context.seconds(line, "ttl", LEASE);
+    Duration timeout = context.seconds(line, "timeout", FOR_EVER);
+    String node = context.configuration().node().value();
+    Stopwatch watch = Stopwatch.createStarted();
+    Coordinator.Attempt<Optional<LeasedRun>> attempt =
+        () -> {
+          Lease lease = Lease.grant(store, life);
+          try {
+            return Optional.of(
+                new LeasedRun(
+                    lease,
+                    ClusterLock.acquire(
+                            lease,
+                            line.getArgList().getFirst(),
+                            node,
+                            timeout.minus(watch.elapsed()))
+                        .token()));
+          } catch (TimeoutException e) {
+            lease.close();
+            return Optional.empty();
+          } catch (IpcException e) {
+            lease.close();
+            throw e;
+          }
+        };
+    do {
+      Optional<LeasedRun> held = store.retrying(timeout.minus(watch.elapsed()), attempt);
+      if (held.isPresent()) {
+        return held.get();
+      }
+    } while (watch.elapsed().compareTo(timeout) < 0);
+    throw new TimeoutException();
+  }
 
-/** A command may end with a status that has no name here. */
-private static ExitCode exactly(int status) {
-if (ExitCode.of(status).status() != status) { Runtime.getRuntime().exit(status); }
-return ExitCode.of(status);
-}
+  /** A command may end with a status that has no name here. */
+  private static ExitCode exactly(int status) {
+    if (ExitCode.of(status).status() != status) {
+      Runtime.getRuntime().exit(status);
+    }
+    return ExitCode.of(status);
+  }
 }

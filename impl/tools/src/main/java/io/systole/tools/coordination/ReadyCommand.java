@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableList;
 import io.systole.client.Coordinator;
 import io.systole.client.Readiness;
 import io.systole.ipc.IpcException;
+import io.systole.tools.Command;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
 import io.systole.tools.ToolException;
@@ -15,23 +16,47 @@ import org.apache.commons.cli.Options;
 
 /** {@code systole ready}. */
 final class ReadyCommand implements StoreTool {
-@Override public Usage usage() {
-return new Usage("ready", "[-- COMMAND...]", "Report that a service is ready, or wait for that", "With a command, an earlier report is withdrawn, the command starts the" + " service, and the new report is awaited. An agent's start needs no" + " more.",
-ImmutableList.of(new Example("systole ready --name db -- systemctl start db", "returns when db is ready"), new Example("systole ready --name db", "is what db calls then")),
-new Options().addOption(StoreTool.option("name", "NAME", "The service (the resource of the calling agent).")).addOption(StoreTool.option("wait", "", "Only wait for the report.")).addOption(StoreTool.option("timeout", "SECONDS", "How long to wait (for ever).")));
-}
+  @Override
+  public Usage usage() {
+    return new Usage(
+        "ready",
+        "[-- COMMAND...]",
+        "Report that a service is ready, or wait for that",
+        "With a command, an earlier report is withdrawn, the command starts the"
+            + " service, and the new report is awaited. An agent's start needs no"
+            + " more.",
+        ImmutableList.of(
+            new Example(
+                "systole ready --name db -- systemctl start db", "returns when db is ready"),
+            new Example("systole ready --name db", "is what db calls then")),
+        new Options()
+            .addOption(
+                Command.option("name", "NAME", "The service (the resource of the calling agent)."))
+            .addOption(Command.option("wait", "", "Only wait for the report."))
+            .addOption(Command.option("timeout", "SECONDS", "How long to wait (for ever).")));
+  }
 
-@Override public ExitCode run(Context context, CommandLine line, Coordinator store) throws ToolException, IpcException, TimeoutException, IOException {
-String name = line.getOptionValue("name", context.environment("OCF_RESOURCE_INSTANCE"));
-if (name.isEmpty()) { throw ToolException.usage("the service has no name", "Give --name."); }
-Readiness readiness = new Readiness(store, context.configuration().node().value(), name);
-Duration timeout = context.seconds(line, "timeout", FOR_EVER);
-boolean starts = !line.getArgList().isEmpty();
-if (starts) {
-readiness.reset(timeout);
-if (!StoreTool.succeeds(line.getArgList())) { return ExitCode.ERROR; }
-}
-if (starts || line.hasOption("wait")) { readiness.await(timeout); } else { readiness.report(timeout); }
-return ExitCode.OK;
-}
+  @Override
+  public ExitCode run(Context context, CommandLine line, Coordinator store)
+      throws ToolException, IpcException, TimeoutException, IOException {
+    String name = line.getOptionValue("name", context.environment("OCF_RESOURCE_INSTANCE"));
+    if (name.isEmpty()) {
+      throw ToolException.usage("the service has no name", "Give --name.");
+    }
+    Readiness readiness = new Readiness(store, context.configuration().node().value(), name);
+    Duration timeout = context.seconds(line, "timeout", FOR_EVER);
+    boolean starts = !line.getArgList().isEmpty();
+    if (starts) {
+      readiness.reset(timeout);
+      if (!StoreTool.succeeds(line.getArgList())) {
+        return ExitCode.ERROR;
+      }
+    }
+    if (starts || line.hasOption("wait")) {
+      readiness.await(timeout);
+    } else {
+      readiness.report(timeout);
+    }
+    return ExitCode.OK;
+  }
 }

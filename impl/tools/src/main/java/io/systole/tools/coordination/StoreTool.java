@@ -3,6 +3,7 @@ package io.systole.tools.coordination;
 import com.google.common.collect.ImmutableList;
 import io.systole.client.Coordinator;
 import io.systole.ipc.IpcException;
+import io.systole.tools.Command;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
 import io.systole.tools.ToolException;
@@ -11,32 +12,46 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeoutException;
 import org.apache.commons.cli.CommandLine;
-import org.apache.commons.cli.Option;
-import io.systole.tools.Command;
 
 /** A command that uses the node's store. */
 public interface StoreTool extends Command {
-Duration FOR_EVER = Duration.ofDays(36_500);
+  Duration FOR_EVER = Duration.ofDays(36_500);
 
-static ImmutableList<Command> all() { return ImmutableList.of(new LockCommand(false), new LockCommand(true), new CommitCommand(), new WatchCommand(), new ReadyCommand()); }
+  static ImmutableList<Command> all() {
+    return ImmutableList.of(
+        new LockCommand(false),
+        new LockCommand(true),
+        new CommitCommand(),
+        new WatchCommand(),
+        new ReadyCommand());
+  }
 
-ExitCode run(Context context, CommandLine line, Coordinator store) throws ToolException, IpcException, TimeoutException, IOException;
+  ExitCode run(Context context, CommandLine line, Coordinator store)
+      throws ToolException, IpcException, TimeoutException, IOException;
 
-@Override default ExitCode run(Context context, CommandLine line) throws ToolException {
-if (context.configuration().coordination().isEmpty()) {
-throw new ToolException(ExitCode.NOT_CONFIGURED, "this node has no store for applications", "Add <coordination/> to systole.xml on all nodes, and restart them.");
-}
-try (Coordinator store = new Coordinator(context.configuration().socket("coordination"))) {
-return run(context, line, store);
-} catch (IpcException e) { throw new ToolException(ExitCode.UNAVAILABLE, e.error().reason(), e.error().remedy()); }
-catch (TimeoutException e) { throw new ToolException(ExitCode.TIMEOUT, "the time to wait is over", "Give a longer --timeout."); }
-catch (IOException e) { throw new ToolException(ExitCode.ERROR, "the command can't be run: " + e.getMessage(), "Correct its name."); }
-}
+  @Override
+  default ExitCode run(Context context, CommandLine line) throws ToolException {
+    if (context.configuration().coordination().isEmpty()) {
+      throw new ToolException(
+          ExitCode.NOT_CONFIGURED,
+          "this node has no store for applications",
+          "Add <coordination/> to systole.xml on all nodes, and restart them.");
+    }
+    try (Coordinator store = new Coordinator(context.configuration().socket("coordination"))) {
+      return run(context, line, store);
+    } catch (IpcException e) {
+      throw new ToolException(ExitCode.UNAVAILABLE, e.error().reason(), e.error().remedy());
+    } catch (TimeoutException e) {
+      throw new ToolException(
+          ExitCode.TIMEOUT, "the time to wait is over", "Give a longer --timeout.");
+    } catch (IOException e) {
+      throw new ToolException(
+          ExitCode.ERROR, "the command can't be run: " + e.getMessage(), "Correct its name.");
+    }
+  }
 
-static Option option(String name, String value, String text) {
-return Option.builder().longOpt(name).hasArg(!value.isEmpty()).argName(value).desc(text).get();
-}
-
-/** Runs a program on this terminal, and returns whether it has succeeded. */
-static boolean succeeds(List<String> command) throws IOException { return new ProcessBuilder(command).inheritIO().start().onExit().join().exitValue() == 0; }
+  /** Runs a program on this terminal, and returns whether it has succeeded. */
+  static boolean succeeds(List<String> command) throws IOException {
+    return new ProcessBuilder(command).inheritIO().start().onExit().join().exitValue() == 0;
+  }
 }

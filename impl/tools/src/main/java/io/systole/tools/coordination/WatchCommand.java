@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableList;
 import io.systole.client.Coordinator;
 import io.systole.ipc.IpcException;
 import io.systole.kernel.PlainText;
+import io.systole.tools.Command;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
 import io.systole.tools.ToolException;
@@ -12,21 +13,39 @@ import org.apache.commons.cli.Options;
 
 /** {@code systole watch}. */
 final class WatchCommand implements StoreTool {
-@Override public Usage usage() {
-return new Usage("watch", "PREFIX", "Show keys of the store, and each change", "Each line has the revision, put or delete, the key and the value, with" + " tabs between.",
-ImmutableList.of(new Example("systole watch /service/", "follows Patroni, until Ctrl-C")), new Options().addOption(StoreTool.option("once", "", "Show the keys and end.")));
-}
+  @Override
+  public Usage usage() {
+    return new Usage(
+        "watch",
+        "PREFIX",
+        "Show keys of the store, and each change",
+        "Each line has the revision, put or delete, the key and the value, with" + " tabs between.",
+        ImmutableList.of(new Example("systole watch /service/", "follows Patroni, until Ctrl-C")),
+        new Options().addOption(Command.option("once", "", "Show the keys and end.")));
+  }
 
-@Override public ExitCode run(Context context, CommandLine line, Coordinator store) throws ToolException, IpcException {
-String prefix = context.oneArgument(line, "PREFIX");
-Coordinator.Entries news = store.list(prefix);
-while (true) {
-for (Coordinator.Entry entry : news.all()) {
-context.terminal().line(String.join("\t", Long.toString(entry.changed()), entry.created() == 0 ? "delete" : "put", PlainText.line(entry.key()), PlainText.line(entry.value())));
-}
-if (line.hasOption("once") || context.terminal().out().checkError()) { return ExitCode.OK; }
-long seen = news.revision();
-news = store.retrying(FOR_EVER, () -> store.changes(prefix, seen, FOR_EVER));
-}
-}
+  @Override
+  public ExitCode run(Context context, CommandLine line, Coordinator store)
+      throws ToolException, IpcException {
+    String prefix = context.oneArgument(line, "PREFIX");
+    Coordinator.Entries news = store.list(prefix);
+    while (true) {
+      for (Coordinator.Entry entry : news.all()) {
+        context
+            .terminal()
+            .line(
+                String.join(
+                    "\t",
+                    Long.toString(entry.changed()),
+                    entry.created() == 0 ? "delete" : "put",
+                    PlainText.line(entry.key()),
+                    PlainText.line(entry.value())));
+      }
+      if (line.hasOption("once") || context.terminal().out().checkError()) {
+        return ExitCode.OK;
+      }
+      long seen = news.revision();
+      news = store.retrying(FOR_EVER, () -> store.changes(prefix, seen, FOR_EVER));
+    }
+  }
 }

@@ -58,7 +58,8 @@ public final class BriefCommands implements HostedCommands {
       ImmutableSet.of("help", "help-all", "version");
 
   private static final ImmutableSet<String> NEED_A_PROCESS =
-      ImmutableSet.of("config", "daemonize", "output-to", "save-xml", "xml-file", "xml-pipe", "wait");
+      ImmutableSet.of(
+          "config", "daemonize", "output-to", "save-xml", "xml-file", "xml-pipe", "wait");
 
   @Override
   public OptionalInt run(

@@ -57,7 +57,20 @@ final class MonitorOptions {
                 .value("i", "interval", "TIME", "Changes nothing: each change is shown at once.")
                 .value("x", "xml-file", "FILE", "Show the CIB in a file; - is standard input.")
                 .flag("W", "watch-fencing", "Leave out what was fenced.")
-                .flag("d", "daemonize", "Go on in the background, and write at each change.").flag("", "foreground", "With --daemonize: stay in the foreground.").value("p", "pid-file", "FILE", "With --daemonize: write the process id there.").value("E", "external-agent", "PROGRAM", "With --daemonize: run it for each result of an operation.").value("e", "external-recipient", "TEXT", "What the agent finds in CRM_notify_recipient.").flag("V", "verbose", "Changes nothing.")
+                .flag("d", "daemonize", "Go on in the background, and write at each change.")
+                .flag("", "foreground", "With --daemonize: stay in the foreground.")
+                .value("p", "pid-file", "FILE", "With --daemonize: write the process id there.")
+                .value(
+                    "E",
+                    "external-agent",
+                    "PROGRAM",
+                    "With --daemonize: run it for each result of an operation.")
+                .value(
+                    "e",
+                    "external-recipient",
+                    "TEXT",
+                    "What the agent finds in CRM_notify_recipient.")
+                .flag("V", "verbose", "Changes nothing.")
                 .flag("Q", "quiet", "Leave out the times."))
         .get();
   }

@@ -74,9 +74,10 @@ final class MonitorTool implements PacemakerCommand {
   private static ExitCode run(Context context, CommandLine line, MonitorDisplay display)
       throws ToolException {
     if (line.hasOption("daemonize")) {
-MonitorDaemon daemon = new MonitorDaemon(context, line, display);
-return line.hasOption("foreground") ? daemon.run() : daemon.detach(); }
-String file = line.getOptionValue("xml-file", "");
+      MonitorDaemon daemon = new MonitorDaemon(context, line, display);
+      return line.hasOption("foreground") ? daemon.run() : daemon.detach();
+    }
+    String file = line.getOptionValue("xml-file", "");
     if (!file.isEmpty()
         || CibAccess.isOfFile(context)
         || !context.environment(CibAccess.PORT_VARIABLE).isEmpty()) {

@@ -35,7 +35,7 @@ public final class CibSource {
    * Why a CIB is refused that is valid neither by its own schema nor by a later one: the scheduler
    * would pass over what it does not know, and its plan would mislead.
    */
-  static Optional<String> refusal(Element document) throws ToolException {
+  public static Optional<String> refusal(Element document) throws ToolException {
     if (!document.is("cib")) {
       throw new ToolException(
           ExitCode.CONFIGURATION,

@@ -1,0 +1,39 @@
+package io.systole.daemons.runtime;
+
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** At most one timer per key. For the event loop alone. */
+public final class KeyedTimers<K> {
+  private final EventLoop loop;
+  private final Map<K, EventLoop.Timer> running = new HashMap<>();
+
+  public KeyedTimers(EventLoop loop) {
+    this.loop = loop;
+  }
+
+  /** Replaces the timer of that key. */
+  public void start(K key, Duration delay, Runnable handler) {
+    cancel(key);
+    running.put(
+        key,
+        loop.after(
+            delay,
+            "timer " + key,
+            () -> {
+              running.remove(key);
+              handler.run();
+            }));
+  }
+
+  public void cancel(K key) {
+    Optional.ofNullable(running.remove(key)).ifPresent(EventLoop.Timer::cancel);
+  }
+
+  public void cancelAll() {
+    List.copyOf(running.keySet()).forEach(this::cancel);
+  }
+}

@@ -1,0 +1,172 @@
+package io.systole.daemons.executor;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.systole.agents.AgentResult;
+import io.systole.agents.OperationStatus;
+import io.systole.daemons.messaging.Engines;
+import io.systole.daemons.remote.RemoteTls;
+import io.systole.daemons.remote.TestCertificates;
+import io.systole.daemons.runtime.NodeConfiguration;
+import io.systole.daemons.runtime.RoleHost;
+import io.systole.kernel.AgentName;
+import io.systole.remote.CertificateHandshake;
+import io.systole.remote.Handshake;
+import io.systole.remote.Lrmd;
+import io.systole.remote.MessageChannel;
+import io.systole.remote.RemoteLink;
+import io.systole.remote.SharedKeyHandshake;
+import io.systole.xml.Element;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.FutureTask;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Assertions;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code systoled remote} on loopback, and a link that plays the cluster. */
+@Timeout(60)
+class RemoteExecutorTest {
+  @TempDir Path folder;
+  private final List<AutoCloseable> open = new ArrayList<>();
+
+  @AfterEach
+  void close() throws Exception {
+    for (AutoCloseable one : open) {
+      one.close();
+    }
+  }
+
+  private InetSocketAddress serve(String trust) throws Exception {
+    InetSocketAddress address;
+    try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      address = (InetSocketAddress) free.getLocalSocketAddress();
+    }
+    Path agent =
+        Files.writeString(
+            Files.createDirectories(folder.resolve("resource.d/test")).resolve("Exits"),
+            "#!/bin/sh\nexit $OCF_RESKEY_code\n");
+    assertTrue(agent.toFile().setExecutable(true));
+    Path file =
+        Files.writeString(
+            folder.resolve("systole.xml"),
+            """
+            <systole cluster="c" node="far" state="state" run="run" log="log">
+              <engine type="remote" address="127.0.0.1" port="%d"/><agents ocf="."/><remote-nodes %s/>
+            </systole>
+            """
+                .formatted(address.getPort(), trust));
+    open.add(
+        RoleHost.start(
+            new RemoteExecutorRole(() -> {}),
+            new RoleHost.Surroundings(
+                NodeConfiguration.read(file), new Engines(), "test", Assertions::fail)));
+    return address;
+  }
+
+  private Handshake key(String name) throws IOException {
+    return SharedKeyHandshake.read(Files.writeString(folder.resolve(name), name.repeat(20)));
+  }
+
+  private RemoteLink connect(InetSocketAddress address, Handshake handshake) throws IOException {
+    RemoteLink link = RemoteLink.connect(address, handshake, RemoteLink.PATIENCE);
+    open.add(() -> link.close("the test is over"));
+    link.register("test", _ -> {});
+    return link;
+  }
+
+  private static AgentResult run(RemoteLink link, String type) throws IOException {
+    return RemoteResults.read(
+        link.execute(
+                new RemoteLink.Operation(
+                    "web",
+                    AgentName.ocf("test", type),
+                    "monitor",
+                    Element.of("attributes", "code", "7"),
+                    RemoteLink.PATIENCE))
+            .orElseThrow());
+  }
+
+  @Test
+  void onlyTheKeyAdmitsAndTheLastClientHoldsTheNode() throws Exception {
+    Handshake right = key("right");
+    InetSocketAddress address = serve("key-file='right'");
+    RemoteLink first = connect(address, right);
+    assertThrows(Handshake.RejectedException.class, () -> connect(address, key("wrong")));
+    assertEquals(7, run(first, "Exits").exitCode());
+
+    RemoteLink second = connect(address, right);
+    assertThrows(IOException.class, () -> run(first, "Exits"));
+    assertEquals(OperationStatus.NOT_INSTALLED, run(second, "Missing").status());
+  }
+
+  @Test
+  void certificatesAreCheckedBothWays() throws Exception {
+    TestCertificates made = TestCertificates.make(folder, "far", "near");
+    InetSocketAddress address = serve("certificate='far.crt' key='far.key' ca='near.crt'");
+    assertEquals(
+        7,
+        run(
+                connect(
+                    address, new CertificateHandshake(RemoteTls.context(made.of("near", "far")))),
+                "Exits")
+            .exitCode());
+    for (String both : List.of("near", "far")) {
+      assertThrows(
+          IOException.class,
+          () -> connect(address, new CertificateHandshake(RemoteTls.context(made.of(both, both)))));
+    }
+    assertThrows(IOException.class, () -> connect(address, key("any")));
+  }
+
+  /** A mock of 3.0: a newer version in its welcome, news before replies, and then silence. */
+  @Test
+  void aNewerPacemakerIsUnderstoodAndItsSilenceEndsTheLink() throws Exception {
+    Handshake key = key("key");
+    try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      Thread.startVirtualThread(
+          new FutureTask<>(() -> {
+            Socket socket = server.accept();
+            MessageChannel channel = MessageChannel.open(socket, key.accept(socket));
+            channel.receive(request -> answerAsVersion3(channel, request));
+            return true;
+          }));
+      RemoteLink link = connect((InetSocketAddress) server.getLocalSocketAddress(), key);
+      assertEquals(8, run(link, "Any").exitCode());
+      assertThrows(IOException.class, () -> link.poke(Duration.ofMillis(50)));
+      assertEquals("no answer within 50 ms", link.ended().resultNow());
+    }
+  }
+
+  private static void answerAsVersion3(MessageChannel channel, Element request) {
+    String operation = request.attribute(Lrmd.OPERATION, "");
+    if (!operation.equals("lrmd_rsc_poke")) {
+      String token =
+          request
+              .at("lrmd_calldata", "lrmd_rsc")
+              .flatMap(data -> data.attribute(Lrmd.TOKEN))
+              .orElse("");
+      channel.send(
+          "notify",
+          "0",
+          Element.of(
+              "lrmd_notify", Lrmd.OPERATION, operation, Lrmd.TOKEN, token, "lrmd_exec_rc", "8"));
+      channel.send(
+          "reply",
+          request.attribute(Lrmd.ID, ""),
+          Element.of("lrmd_reply", "lrmd_rc", "0", "lrmd_protocol_version", "1.2", "uptime", "5"));
+    }
+  }
+}

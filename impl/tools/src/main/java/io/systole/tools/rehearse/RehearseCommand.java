@@ -1,0 +1,156 @@
+package io.systole.tools.rehearse;
+
+import static com.google.common.base.Strings.lenientFormat;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.primitives.Ints;
+import io.systole.cib.Cib;
+import io.systole.cib.CibException;
+import io.systole.kernel.trace.Canonical;
+import io.systole.tools.Command;
+import io.systole.tools.Context;
+import io.systole.tools.ExitCode;
+import io.systole.tools.Terminal;
+import io.systole.tools.ToolException;
+import io.systole.tools.simulate.CibSource;
+import io.systole.xml.Element;
+import io.systole.xml.Xml;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.apache.commons.cli.CommandLine;
+import org.apache.commons.cli.Options;
+
+/** {@code systole rehearse}. */
+public final class RehearseCommand implements Command {
+  @Override
+  public Usage usage() {
+    return new Usage(
+        "rehearse",
+        "[CIB]",
+        "Find the failures that stop a service",
+        "Plays failures of nodes, resources and fence devices on a copy of the"
+            + " CIB, alone and in pairs. Nothing is changed. The status is 1 if a"
+            + " single failure stops a service for good.",
+        ImmutableList.of(
+            new Example("systole rehearse --picture worst.svg", "rehearses the running cluster")),
+        new Options()
+            .addOption(
+                Command.option("pairs", "NUMBER", "How many pairs of failures to play (2000)."))
+            .addOption(
+                Command.option("picture", "FILE", "Draw the worst single failure there, as SVG."))
+            .addOption(Command.option("json", "", "Print for programs.")));
+  }
+
+  @Override
+  public ExitCode run(Context context, CommandLine line) throws ToolException {
+    Integer pairs = Ints.tryParse(line.getOptionValue("pairs", "2000"));
+    if (pairs == null || pairs < 0 || pairs > 1_000_000) {
+      throw ToolException.usage("--pairs is no such number", "Give 0 to 1000000.");
+    }
+    Rehearsal rehearsal = new Rehearsal(cib(context, line), System.currentTimeMillis() / 1000);
+    Terminal terminal = context.terminal();
+    Set<Integer> shown = new HashSet<>(List.of(0));
+    Rehearsal.Findings found =
+        rehearsal.run(
+            pairs,
+            percent -> {
+              if (terminal.interactive() && shown.add(percent / 10)) {
+                terminal.err().print(percent + (percent == 100 ? " %\n" : " % "));
+              }
+            });
+    if (line.hasOption("json")) {
+      terminal.document(Canonical.json(found) + "\n");
+    } else {
+      print(found, terminal);
+    }
+    if (line.hasOption("picture") && rehearsal.worst().isPresent()) {
+      try {
+        Files.writeString(
+            Path.of(line.getOptionValue("picture")),
+            Xml.writeIndented(Picture.of(rehearsal.worst().get())));
+      } catch (IOException e) {
+        throw new ToolException(
+            ExitCode.CANNOT_CREATE, "the picture can't be written: " + e, "Name another file.");
+      }
+    }
+    return found.hasSinglePoint() ? ExitCode.ERROR : ExitCode.OK;
+  }
+
+  static String seconds(long millis) {
+    return String.format(Locale.ROOT, "%.1f s", millis / 1000.0);
+  }
+
+  private static Element cib(Context context, CommandLine line) throws ToolException {
+    Element cib =
+        line.getArgList().isEmpty()
+            ? CibSource.named(context, line)
+            : CibSource.file(context.oneArgument(line, "CIB"));
+    Optional<String> refusal = CibSource.refusal(cib);
+    if (refusal.isPresent()) {
+      throw new ToolException(ExitCode.CONFIGURATION, refusal.get(), "See systole verify.");
+    }
+    try {
+      return Cib.of(cib).root();
+    } catch (CibException e) {
+      throw new ToolException(ExitCode.DATA, String.valueOf(e.getMessage()), "See systole verify.");
+    }
+  }
+
+  private static void print(Rehearsal.Findings found, Terminal terminal) {
+    terminal.line(
+        lenientFormat(
+            "Played %s of %s courses of one or two failures.", found.played(), found.possible()));
+    found.warnings().forEach(warning -> terminal.line("Warning: " + warning));
+    section(
+        terminal,
+        "Single points of failure",
+        found.stoppages().stream()
+            .filter(one -> one.failures().size() == 1)
+            .flatMap(RehearseCommand::lines));
+    section(
+        terminal,
+        "Pairs of failures that stop a service",
+        found.stoppages().stream()
+            .filter(one -> one.failures().size() > 1)
+            .flatMap(RehearseCommand::lines));
+    section(
+        terminal,
+        "Longest outages that end by themselves",
+        found.outages().stream()
+            .map(one ->
+                one.service()
+                    + ": "
+                    + seconds(one.millis())
+                    + " if "
+                    + String.join(", then ", one.failures())));
+  }
+
+  private static Stream<String> lines(Rehearsal.Stoppage one) {
+    String head =
+        one.service()
+            + " stays down if "
+            + String.join(", then ", one.failures())
+            + (one.similar() == 0 ? "" : " (and " + one.similar() + " more)");
+    return Stream.concat(
+        Stream.of(head),
+        Stream.concat(
+            one.causes().stream().map("  cause: "::concat),
+            one.remedies().isEmpty()
+                ? Stream.of("  none of the tested changes helps")
+                : one.remedies().stream().map("  helps: "::concat)));
+  }
+
+  private static void section(Terminal terminal, String title, Stream<String> lines) {
+    List<String> all = lines.toList();
+    terminal.line("");
+    terminal.line(terminal.bold(title + (all.isEmpty() ? ": none" : ":")));
+    all.forEach(text -> terminal.line("  " + text));
+  }
+}
