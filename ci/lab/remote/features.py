@@ -12,6 +12,24 @@ def count(site: Site, path: str) -> int:
     return 0 if status is None else len(status.findall(path))
 
 
+def restricted(site: Site) -> None:
+    """A user whom the lists let read, on a remote node."""
+    def works(line: str) -> bool:
+        return site.exec("node4", "setpriv", "--reuid=nobody", "--regid=haclient", "--clear-groups",
+                         *f"/usr/sbin/{line}".split()).returncode == 0
+
+    site.cibadmin("--modify", "--allow-create", "-o", "configuration", "-X",
+                  "<configuration><acls><acl_role id='reader'><acl_permission id='all' kind='read'"
+                  " xpath='/cib'/></acl_role><acl_target id='nobody'><role id='reader'/>"
+                  "</acl_target></acls></configuration>")
+    site.must("node1", "crm_attribute", "-n", "enable-acl", "-v", "true")
+    expect(works("cibadmin -Q"), True, "a read")
+    expect(works("crm_attribute -n maintenance-mode -v true"), False, "a change")
+    works("attrd_updater -n colour -U red")
+    expect("green" in site.must("node4", "/usr/sbin/attrd_updater", "-Qn", "colour"), True,
+           "an attribute after a refused update")
+
+
 def tools(site: Site) -> None:
     for node, folder in (("node4", "/usr/sbin/"), ("node6", "")):
         def tool(line: str) -> str:
@@ -24,6 +42,8 @@ def tools(site: Site) -> None:
         tool(f"crm_attribute -N {node} -n rack -v 7")
         expect(tool(f"crm_attribute -N {node} -n rack -G -q").strip(), "7", "crm_attribute")
         expect(f"Started {node}" in tool("crm_mon -1"), True, "crm_mon")
+
+    restricted(site)
 
     # The agent sets the promotion score on each remote node.
     meta = pairs("meta_attributes", "roles", {"promotable": "true", "promoted-max": "3"})

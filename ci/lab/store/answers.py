@@ -50,7 +50,7 @@ def level(clients: list[Client]) -> int:
 def events(client: Client, first: int) -> list[Json]:
     """All that a watch reports from a revision on."""
     last = client.call("kv/put", {"key": text("end")})["header"]["revision"]
-    watch = {**EVERYTHING, "start_revision": first, "prev_kv": True}
+    watch: Json = {**EVERYTHING, "start_revision": first, "prev_kv": True}
     client.request("POST", "/v3/watch", json.dumps({"create_request": watch}))
     stream = client.getresponse()
     found: list[Json] = []
@@ -92,7 +92,8 @@ class Requests(random.Random):
         if kind == "range":
             order = {"sort_order": self.choice(["ASCEND", "DESCEND"]),
                      "sort_target": self.choice(["KEY", "MOD", "CREATE", "VALUE", "VERSION"])}
-            return self.keys() | self.choice([{}, order]) | self.some(
+            orders: list[Json] = [{}, order]
+            return self.keys() | self.choice(orders) | self.some(
                 limit=2, keys_only=True, count_only=True, max_create_revision=self.revision())
         return self.keys() | self.some(prev_kv=True)
 
