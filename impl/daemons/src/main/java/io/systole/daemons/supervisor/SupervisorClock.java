@@ -38,7 +38,7 @@ final class SupervisorClock {
       case RUNNING ->
           isOver(state, role.heard(), limits.pingTimeout())
               ? stuck(state, role)
-              : pingIfDue(state, role);
+              : ping(state, role);
       case STOPPING ->
           isOver(state, role.since(), limits.stopTimeout()) ? stuck(state, role) : Step.to(state);
       case FINISHING ->
@@ -54,13 +54,6 @@ final class SupervisorClock {
 
   private static boolean isOver(SupervisorState state, long since, long limit) {
     return state.awake() - since >= limit;
-  }
-
-  private static Step<SupervisorState, SupervisorEffect> pingIfDue(
-      SupervisorState state, Watched role) {
-    return isOver(state, role.heard(), state.limits().restAfterAnswer())
-        ? ping(state, role)
-        : Step.to(state);
   }
 
   private static Step<SupervisorState, SupervisorEffect> ping(SupervisorState state, Watched role) {

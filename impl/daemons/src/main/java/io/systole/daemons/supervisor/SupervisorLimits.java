@@ -37,8 +37,6 @@ public record SupervisorLimits(
   /** The rests keep a role that cannot start below the restarts per minute for ever. */
   static final int FAILURES_IN_A_ROW = 20;
 
-  private static final int PINGS_PER_TIMEOUT = 6;
-
   public static SupervisorLimits of(Supervision configured) {
     return new SupervisorLimits(
         configured.pingInterval().toMillis(),
@@ -48,11 +46,6 @@ public record SupervisorLimits(
         configured.shutdownEscalation().toMillis(),
         configured.restartsPerMinute(),
         configured.watchdog().map(watchdog -> watchdog.timeout().toMillis()).orElse(0L));
-  }
-
-  /** How long a role that has answered is not pinged. A watchdog needs an answer per interval. */
-  long restAfterAnswer() {
-    return watchdogTimeout > 0 ? 0 : pingTimeout / PINGS_PER_TIMEOUT - pingInterval;
   }
 
   /** Why the node gives up after this failure, if it does. */

@@ -248,26 +248,34 @@ final class ConfigurationSchemaTest {
   void theDefaultsOfTheSchemaAreTheReaders() throws Exception {
     Pattern line =
         Pattern.compile(
-            "element ([a-z]+) \\{|a:defaultValue = \"(.*)\" \\]\\s*attribute ([a-z-]+)");
+            "element ([a-z-]+) \\{|a:defaultValue = \"(.*)\" \\]\\s*attribute ([a-z-]+)");
     Matcher found = line.matcher(Files.readString(SCHEMAS.resolve("systole.rnc")));
     Element bare =
         Xml.parse(
             FILES
                 .getFirst()
                 .replaceAll("(state|run|log|two-node)=\"[a-z]*\"", "")
-                .replace("</systole>", "<supervision/><agents/><remote accounts='a'/></systole>"));
+                .replace(
+                    "</systole>",
+                    "<supervision/><agents/><remote accounts='a'/><remote-nodes/>"
+                        + "<coordination port='2379'/></systole>"));
+    Element remoteNode =
+        bare.withChildren(List.of(Xml.parse("<engine type='remote' address='127.0.0.1'/>")));
     Element full = bare;
     String element = "";
     int defaults = 0;
     while (found.find()) {
       if (found.group(1) != null) {
         element = found.group(1);
+      } else if (element.equals("engine") && found.group(3).equals("port")) {
+        assertEquals(read(remoteNode), read(with(remoteNode, element, "port", found.group(2))));
+        defaults++;
       } else if (!found.group(3).equals("corosync-conf")) {
         full = with(full, element, found.group(3), found.group(2));
         defaults++;
       }
     }
-    assertEquals(14, defaults, full::toString);
+    assertEquals(18, defaults, full::toString);
     assertEquals(read(bare), read(full));
   }
 
