@@ -15,7 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /**
- * Runs a command no longer than a lease lasts. A guard process kills it if this process is killed
+ * Runs a command only while its lease is held. A guard process kills it if this process is killed
  * or paused.
  */
 record LeasedRun(Lease lease, long token) {
