@@ -1,6 +1,5 @@
 package io.systole.scheduler;
 
-import com.google.common.collect.ImmutableList;
 import io.systole.cib.graph.GraphDocument;
 import io.systole.xml.Element;
 
@@ -8,9 +7,8 @@ import io.systole.xml.Element;
  * What one run of the scheduler decided.
  *
  * @param graph the actions that must run and what each waits for
- * @param reasons why, in the order in which the decisions were made
  */
-public record Schedule(GraphDocument graph, ImmutableList<Reason> reasons) {
+public record Schedule(GraphDocument graph) {
 
   /** The graph as Pacemaker writes it: {@code transition_graph} with a synapse an action. */
   public Element graphXml() {

@@ -1,12 +1,5 @@
 package io.systole.scheduler;
 
-import com.google.common.collect.ImmutableList;
-import io.systole.cib.values.Score;
-import io.systole.scheduler.actions.Action;
-import io.systole.scheduler.ordering.OrderedActions;
-import io.systole.scheduler.preferences.Contribution;
-import io.systole.scheduler.preferences.Preferences;
-import io.systole.scheduler.state.ClusterState;
 import io.systole.xml.Element;
 
 /**
@@ -32,25 +25,6 @@ public final class Scheduler {
 
   /** As above, for a CIB that may come from a file. */
   public static Schedule schedule(Element cib, long nowEpochSeconds, Origin origin) {
-    Plan plan = Plan.of(ClusterState.read(cib, nowEpochSeconds, origin));
-    return new Schedule(plan.graph(), reasons(plan.preferences(), plan.ordered()));
-  }
-
-  private static ImmutableList<Reason> reasons(Preferences preferences, OrderedActions ordered) {
-    ImmutableList.Builder<Reason> reasons = ImmutableList.builder();
-    for (Contribution c : preferences.contributions()) {
-      reasons.add(
-          new Reason(
-              c.resource().id(),
-              c.element(),
-              c.reason() + ": " + Score.text(c.score()) + " on " + c.node().name()));
-    }
-    for (Action action : ordered.all()) {
-      String reason = ordered.reason(action);
-      if (!reason.isEmpty()) {
-        reasons.add(new Reason(action.toString(), "", reason));
-      }
-    }
-    return reasons.build();
+    return new Schedule(Plan.of(cib, nowEpochSeconds, origin).graph());
   }
 }

@@ -2,6 +2,8 @@ package io.systole.scheduler;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.util.Arrays;
+import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -9,7 +11,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** No depth of a configuration uses up the stack. */
 class LongChainsTest {
-  private static final int LENGTH = 3000;
+  private static final int LENGTH = 20_000;
   private static final String[] RESOURCES =
       IntStream.range(0, LENGTH).mapToObj(i -> TinyCib.primitive("r" + i)).toArray(String[]::new);
 
@@ -35,6 +37,41 @@ class LongChainsTest {
             .resources(TinyCib.primitive("off", "target-role=Stopped"))
             .constraints("<rsc_order id='o' first='off' then='r0'/>");
     assertEquals(0, startsOnFirstNode(cib));
+  }
+
+  @Test
+  void theLastMemberOfALongGroupHasASayInItsPlace() {
+    TinyCib cib =
+        TinyCib.nodes("n", "m")
+            .resources(TinyCib.group("g", RESOURCES))
+            .constraints(
+                "<rsc_location id='l' rsc='r%s' node='n' score='-INFINITY'/>"
+                    .formatted(LENGTH - 1));
+    assertEquals(LENGTH, startsOnFirstNode(cib));
+  }
+
+  @Test
+  void branchesThatMeetAgainAreNotFollowedPathByPath() {
+    int length = 100;
+    TinyCib cib = TinyCib.nodes("m", "n").resources(Arrays.copyOf(RESOURCES, length));
+    for (int i = 1; i < length; i++) {
+      for (int primary = Math.max(0, i - 2); primary < i; primary++) {
+        cib.constraints(
+            "<rsc_colocation id='c%s-%s' rsc='r%s' with-rsc='r%s' score='INFINITY'/>"
+                .formatted(i, primary, i, primary));
+      }
+    }
+    assertEquals(length, startsOnFirstNode(cib));
+  }
+
+  @Test
+  void instancesThatNoNodeCanTakeAreNotMade() {
+    GraphWords plan =
+        TinyCib.nodes("m", "n")
+            .resources(TinyCib.cloned("c", RESOURCES[0], "clone-max=1000000"))
+            .plan();
+    assertEquals(List.of("r0:0_start_0 m", "r0:1_start_0 n"), plan.work());
+    assertEquals("1000000", plan.attribute("r0:0_start_0 m", "CRM_meta_clone_max"));
   }
 
   private static TinyCib chain(int dependent, int primary) {

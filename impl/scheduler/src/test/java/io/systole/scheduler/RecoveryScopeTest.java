@@ -1,5 +1,6 @@
 package io.systole.scheduler;
 
+import static io.systole.scheduler.TinyCib.cloned;
 import static io.systole.scheduler.TinyCib.group;
 import static io.systole.scheduler.TinyCib.primitive;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -18,6 +19,40 @@ class RecoveryScopeTest {
             .ran("n", "a", "start=0")
             .ran("n", "b", "start=5");
     assertEquals(List.of("b_stop_0 n"), cib.plan().work());
+  }
+
+  @Test
+  void aUniqueInstanceThatIsNotInstalledStopsAlone() {
+    TinyCib cib =
+        TinyCib.nodes("n")
+            .resources(cloned("c", primitive("a"), "clone-max=2", "clone-node-max=2"))
+            .ran("n", "a:0", "start=5")
+            .ran("n", "a:1", "start=0");
+    assertEquals(List.of("a:0_stop_0 n"), cib.plan().work());
+  }
+
+  @Test
+  void anInstanceThatNobodyHasSeenIsNotPromotedWithoutAScore() {
+    TinyCib cib =
+        TinyCib.nodes("n", "new")
+            .resources(cloned("c", primitive("a"), "promotable=true"))
+            .constraints("<rsc_location id='l' rsc='c' node='n' score='-50'/>")
+            .ran("n", "a", "monitor=7");
+    assertEquals(List.of("a:0_start_0 new"), cib.plan().work());
+  }
+
+  @Test
+  void whatMustBeWithTwoResourcesFollowsTheOneThatHasToMove() {
+    TinyCib cib =
+        TinyCib.nodes("m", "n")
+            .resources(primitive("both"), primitive("a"), primitive("b"))
+            .constraints(
+                "<rsc_location id='l' rsc='b' node='m' score='-INFINITY'/>",
+                "<rsc_colocation id='c' score='INFINITY'>"
+                    + "<resource_set id='s1'><resource_ref id='both'/></resource_set>"
+                    + "<resource_set id='s2' sequential='false'>"
+                    + "<resource_ref id='a'/><resource_ref id='b'/></resource_set></rsc_colocation>");
+    assertEquals(List.of("a_start_0 n", "b_start_0 n", "both_start_0 n"), cib.plan().work());
   }
 
   @Test

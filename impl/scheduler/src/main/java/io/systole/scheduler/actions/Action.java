@@ -36,7 +36,7 @@ public final class Action {
   String cancelledTask = "";
   String reason = "";
   Map<String, String> configured = ImmutableMap.of();
-  final Map<String, String> meta = new LinkedHashMap<>();
+  final Map<String, String> meta = LinkedHashMap.newLinkedHashMap(1);
 
   /**
    * Names an action.

@@ -14,8 +14,10 @@ import io.systole.scheduler.state.OperationMeta;
 import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.state.ResourceStatus;
 import io.systole.xml.Element;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 
 /** Compares what the nodes ran with what is configured now. */
 final class HistoryChecks {
@@ -49,14 +51,18 @@ final class HistoryChecks {
     // What was not reached before is not known to be as its history says.
     NodeConditions present = NodeConditions.of(actions.cluster.nodes());
     for (Resource owner : actions.cluster.resources()) {
-      owner.status().histories().entrySet().stream()
-          .filter(entry -> entry.getKey().configured())
-          .filter(entry -> entry.getKey().maintenance() || present.available(entry.getKey()))
-          .sorted(Comparator.comparingInt(entry -> entry.getKey().index()))
-          .forEach(entry -> {
-            check(owner, entry.getKey(), entry.getValue());
-            checkNamesakes(owner, entry.getKey(), entry.getValue());
-          });
+      List<Map.Entry<Node, ResourceStatus.History>> relevant = new ArrayList<>();
+      for (Map.Entry<Node, ResourceStatus.History> entry : owner.status().histories().entrySet()) {
+        Node node = entry.getKey();
+        if (node.configured() && (node.maintenance() || present.available(node))) {
+          relevant.add(entry);
+        }
+      }
+      relevant.sort(Comparator.comparingInt(entry -> entry.getKey().index()));
+      for (Map.Entry<Node, ResourceStatus.History> entry : relevant) {
+        check(owner, entry.getKey(), entry.getValue());
+        checkNamesakes(owner, entry.getKey(), entry.getValue());
+      }
     }
   }
 

@@ -119,8 +119,10 @@ final class Probes {
       flags |= Order.bits(UNRUNNABLE_FIRST_BLOCKS);
     }
     actions.orders.add(
-        new Order(Order.End.of(probe), Order.End.of(top, "start_0"), flags, "probe"));
-    actions.order(Order.End.of(probe), Order.End.of(resource, "reload-agent_0"), "probe", ORDERED);
+        new Order(Order.End.of(probe), Order.End.of(top, "start", 0), flags, "probe"));
+    for (Action reload : actions.table.of(resource, "reload-agent", 0)) {
+      actions.order(Order.End.of(probe), Order.End.of(reload), "probe", ORDERED);
+    }
     return true;
   }
 

@@ -102,7 +102,9 @@ final class RemoteOrders {
   }
 
   private void afterConnection(Action action, Resource connection) {
-    if (action.interval > 0) {
+    Resource resource = action.resource;
+    boolean removed = resource != null && resource.orphan();
+    if (action.interval > 0 && !removed) {
       // What watches over a resource is begun anew with the connection.
       after(connection, action, FIRST_IMPLIES_THEN);
     } else {

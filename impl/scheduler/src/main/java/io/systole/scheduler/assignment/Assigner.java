@@ -48,7 +48,7 @@ final class Assigner {
   }
 
   Assignment assign() {
-    List<Resource> sequence = new java.util.ArrayList<>(cluster.topLevel());
+    List<Resource> sequence = cluster.topLevel();
     if (assignment.capacity.counts()) {
       sequence = new ResourceOrder(assignment, order, colocationScores).sorted(sequence);
     }
@@ -236,17 +236,16 @@ final class Assigner {
       return;
     }
     Scores table = assignment.scores(resource);
-    List<Node> nodes = order.sorted(table, AssignmentBuilder.current(resource));
+    Node best = order.best(table, AssignmentBuilder.current(resource));
     Node chosen = null;
-    if (!nodes.isEmpty()) {
-      Node best = nodes.getFirst();
+    if (best != null) {
       boolean preferable =
           prefer != null
               && table.has(prefer.index())
               && table.get(prefer.index()) >= table.get(best.index())
               && table.get(prefer.index()) >= 0
               && assignment.available(prefer);
-      chosen = preferable ? prefer : settle(resource, table, nodes);
+      chosen = preferable ? prefer : settle(resource, table, best);
     }
     // What runs in a container ends with it, and is not first moved out of it.
     boolean forced = resource.inReplica() && (chosen == null || table.get(chosen.index()) >= 0);
@@ -254,8 +253,7 @@ final class Assigner {
   }
 
   /** The best node; among equally good ones that on which the resource runs. */
-  private Node settle(Resource resource, Scores table, List<Node> nodes) {
-    Node best = nodes.getFirst();
+  private Node settle(Resource resource, Scores table, Node best) {
     Resource parent = resource.parent();
     boolean uniqueInstance = parent != null && parent.isClone() && parent.unique();
     Node running =

@@ -23,7 +23,7 @@ public final class Assignment {
   private final boolean[] managed;
   private final int[] priorities;
   private final Scores[] scores;
-  private final ImmutableList<ScoreLine> lines;
+  private final ScoreLog log;
   private final ImmutableList<ImmutableList<Resource>> children;
   private final ImmutableList<Resource> order;
   private final Capacity capacity;
@@ -71,7 +71,7 @@ public final class Assignment {
       }
     }
     this.scores = assignment.scores.clone();
-    this.lines = ImmutableList.copyOf(assignment.lines);
+    this.log = assignment.log;
     ImmutableList.Builder<ImmutableList<Resource>> all = ImmutableList.builder();
     for (Resource resource : cluster.resources()) {
       all.add(ImmutableList.copyOf(assignment.children(resource)));
@@ -162,6 +162,6 @@ public final class Assignment {
   }
 
   public List<ScoreLine> lines() {
-    return lines;
+    return log.lines();
   }
 }

@@ -36,12 +36,13 @@ final class AssignmentBuilder {
   NodeConditions conditions;
 
   final @Nullable ScoreTrace trace;
-  final List<Assignment.ScoreLine> lines = new ArrayList<>();
+  final ScoreLog log;
 
   @SuppressWarnings({"unchecked", "rawtypes"})
   AssignmentBuilder(ClusterState cluster, Preferences preferences, boolean traced) {
     this.cluster = cluster;
     this.preferences = preferences;
+    this.log = new ScoreLog(cluster.nodes());
     this.trace = traced ? new ScoreTrace(cluster.nodes()) : null;
     int count = cluster.resources().size();
     scores = new Scores[count];
@@ -229,16 +230,15 @@ final class AssignmentBuilder {
   }
 
   private void show(Resource resource, Assignment.Step step) {
-    Scores table = scores(resource);
-    for (int i = 0; i < table.size(); i++) {
-      if (table.has(i) && !resource.orphan()) {
-        lines.add(new Assignment.ScoreLine(step, resource.id(), node(i).name(), table.get(i)));
-      }
+    if (!resource.orphan()) {
+      log.add(step, resource, scores(resource));
     }
     Resource content = resource.isBundle() ? resource.content() : null;
-    resource.children().stream()
-        .filter(child -> child != content)
-        .forEach(child -> show(child, step));
+    for (Resource child : resource.children()) {
+      if (child != content) {
+        show(child, step);
+      }
+    }
     if (content != null) {
       show(content, step);
     }

@@ -21,14 +21,33 @@ final class ColocationScores {
 
   private static final double FULL = Score.INFINITY;
 
+  /**
+   * How many colocations a resource follows if its primary has followed all of them already.
+   * Without this limit each member of a chain would walk to its end.
+   */
+  private static final int NEAR = 200;
+
   private final AssignmentBuilder assignment;
   private final Colocations colocations;
   private final boolean[] hearing;
+
+  /** The resources whose wishes have reached a primary at full weight. */
+  private final boolean[] represented;
+
+  /** How many colocations any other resource follows. Branches that meet have 2^n paths. */
+  private final int far;
 
   ColocationScores(AssignmentBuilder assignment, Colocations colocations) {
     this.assignment = assignment;
     this.colocations = colocations;
     this.hearing = new boolean[assignment.scores.length];
+    this.represented = new boolean[assignment.scores.length];
+    this.far =
+        NEAR
+            + 2
+                * assignment.cluster.resources().stream()
+                    .mapToInt(resource -> assignment.preferences.dependents(resource).size())
+                    .sum();
   }
 
   /** Which way colocations are followed, and what is done with scores that fall below zero. */
@@ -42,7 +61,7 @@ final class ColocationScores {
 
   /** A resource's own scores with the wishes of those that it depends on. */
   Scores withPrimaries(Resource resource) {
-    return addInfluence(resource, null, null, 1, Mode.PRIMARIES);
+    return new Walk(Mode.PRIMARIES, NEAR, false).from(resource, null, null, 1);
   }
 
   /** Adds a dependent's wishes to the scores of the primary. */
@@ -53,9 +72,9 @@ final class ColocationScores {
     double factor = colocation.score() / FULL;
     // One node that a dependent avoids must not cost a clone an instance.
     Mode mode = new Mode(false, primary.isClone(), true);
-    Scores withPrimaries =
-        addInfluence(colocation.dependent(), assignment.scores(primary), colocation, factor, mode);
-    assignment.scores(primary, withPrimaries);
+    Walk walk = new Walk(mode, represented[primary.index()] ? NEAR : far, true);
+    assignment.scores(
+        primary, walk.from(colocation.dependent(), assignment.scores(primary), colocation, factor));
   }
 
   boolean influences(Colocation colocation) {
@@ -71,32 +90,78 @@ final class ColocationScores {
 
   /** The table with the wishes of {@code source}; the table itself is not touched. */
   Scores addInfluence(
-      Resource source,
-      @Nullable Scores table,
-      @Nullable Colocation colocation,
-      double factor,
-      Mode mode) {
-    // A chain of colocations may be longer than the call stack is deep.
-    Deque<Visit> path = new ArrayDeque<>();
-    Resource first = speaker(source, mode.primaries() && table == null);
-    Scores heard = table == null ? assignment.scores(first).copy() : table.copy();
-    if (!canSpeak(first)) {
+      Resource source, Scores table, Colocation colocation, double factor, Mode mode) {
+    return new Walk(mode, far, false).from(source, table, colocation, factor);
+  }
+
+  /** One search along colocations. It has its own stack, since a chain may be very long. */
+  private final class Walk {
+    private final Deque<Visit> path = new ArrayDeque<>();
+    private final Mode mode;
+    private final boolean represents;
+    private int stepsLeft;
+
+    Walk(Mode mode, int steps, boolean represents) {
+      this.mode = mode;
+      this.stepsLeft = steps;
+      this.represents = represents;
+    }
+
+    Scores from(
+        Resource source, @Nullable Scores table, @Nullable Colocation colocation, double factor) {
+      Resource first = speaker(source, mode.primaries() && table == null);
+      Scores heard = table == null ? assignment.scores(first).copy() : table.copy();
+      if (!canSpeak(first)) {
+        return heard;
+      }
+      if (table != null && colocation != null) {
+        addMatching(heard, first, colocation, factor, mode.nonNegative());
+      }
+      if (assignment.anyAvailable(heard)) {
+        enter(first, factor);
+      } else if (mode.active() && table != null) {
+        return table;
+      } else {
+        settle(heard, mode);
+      }
+      while (!path.isEmpty()) {
+        heard = step(heard);
+      }
       return heard;
     }
-    if (table != null && colocation != null) {
-      addMatching(heard, first, colocation, factor, mode.nonNegative());
+
+    private void enter(Resource source, double factor) {
+      hearing[source.index()] = true;
+      represented[source.index()] |= represents && factor >= 1;
+      List<Colocation> next =
+          mode.primaries() ? colocations.thisWith(source) : colocations.withThis(source);
+      path.push(new Visit(source, factor, next.iterator()));
     }
-    if (assignment.anyAvailable(heard)) {
-      enter(path, first, factor, mode);
-    } else if (mode.active() && table != null) {
-      return table;
-    } else {
-      settle(heard, mode);
+
+    /** Follows one colocation or goes back by one. Wishes that would leave no node are ignored. */
+    private Scores step(Scores table) {
+      Visit visit = path.element();
+      if (!visit.next.hasNext() || stepsLeft == 0 || visit.factor == 0) {
+        settle(table, mode);
+        hearing[path.pop().source.index()] = false;
+        return table;
+      }
+      stepsLeft--;
+      Colocation colocation = visit.next.next();
+      Resource other =
+          speaker(mode.primaries() ? colocation.primary() : colocation.dependent(), false);
+      if (!canSpeak(other) || !(mode.primaries() || influences(colocation))) {
+        return table;
+      }
+      double factor = visit.factor * colocation.score() / FULL;
+      Scores heard = table.copy();
+      addMatching(heard, other, colocation, factor, mode.nonNegative());
+      if (!assignment.anyAvailable(heard)) {
+        return table;
+      }
+      enter(other, factor);
+      return heard;
     }
-    while (!path.isEmpty()) {
-      heard = step(path, heard, mode);
-    }
-    return heard;
   }
 
   /** A resource that has been heard, and its colocations that are still to be followed. */
@@ -112,37 +177,6 @@ final class ColocationScores {
 
   private boolean canSpeak(Resource speaker) {
     return !speaker.isGroup() && !hearing[speaker.index()];
-  }
-
-  private void enter(Deque<Visit> path, Resource source, double factor, Mode mode) {
-    hearing[source.index()] = true;
-    List<Colocation> next =
-        mode.primaries() ? colocations.thisWith(source) : colocations.withThis(source);
-    path.push(new Visit(source, factor, next.iterator()));
-  }
-
-  /** Follows one colocation or goes back by one. Wishes that would leave no node are ignored. */
-  private Scores step(Deque<Visit> path, Scores table, Mode mode) {
-    Visit visit = path.element();
-    if (!visit.next.hasNext()) {
-      settle(table, mode);
-      hearing[path.pop().source.index()] = false;
-      return table;
-    }
-    Colocation colocation = visit.next.next();
-    Resource other =
-        speaker(mode.primaries() ? colocation.primary() : colocation.dependent(), false);
-    if (!canSpeak(other) || !(mode.primaries() || influences(colocation))) {
-      return table;
-    }
-    double factor = visit.factor * colocation.score() / FULL;
-    Scores heard = table.copy();
-    addMatching(heard, other, colocation, factor, mode.nonNegative());
-    if (!assignment.anyAvailable(heard)) {
-      return table;
-    }
-    enter(path, other, factor, mode);
-    return heard;
   }
 
   private static void settle(Scores table, Mode mode) {

@@ -6,6 +6,7 @@ import io.systole.cib.options.ResourceOption;
 import io.systole.cib.values.Score;
 import io.systole.scheduler.preferences.Colocation;
 import io.systole.scheduler.preferences.Preferences;
+import io.systole.scheduler.preferences.Scores;
 import io.systole.scheduler.state.Resource;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -16,6 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -27,6 +29,7 @@ final class Colocations {
   private final Preferences preferences;
   private final Map<Resource, List<Colocation>> thisWith = new LinkedHashMap<>();
   private final Map<Resource, List<Colocation>> withThis = new LinkedHashMap<>();
+  private final Map<Resource, Integer> firstUnmanaged = new LinkedHashMap<>();
 
   Colocations(Preferences preferences) {
     this.preferences = preferences;
@@ -38,7 +41,8 @@ final class Colocations {
     if (known == null) {
       Set<Colocation> found = new LinkedHashSet<>();
       collect(resource, resource, true, found);
-      known = sorted(found, Colocation::primary);
+      // The first primary decides for the others, so one that has less choice comes first.
+      known = sorted(found, importance(Colocation::primary).thenComparingInt(this::choice));
       thisWith.put(resource, known);
     }
     return known;
@@ -50,7 +54,7 @@ final class Colocations {
     if (known == null) {
       Set<Colocation> found = new LinkedHashSet<>();
       collect(resource, resource, false, found);
-      known = sorted(found, Colocation::dependent);
+      known = sorted(found, importance(Colocation::dependent));
       withThis.put(resource, known);
     }
     return known;
@@ -91,15 +95,24 @@ final class Colocations {
     return all;
   }
 
-  private static List<Colocation> sorted(
-      Set<Colocation> found, Function<Colocation, Resource> other) {
+  private static List<Colocation> sorted(Set<Colocation> found, Comparator<Colocation> order) {
     List<Colocation> list = new ArrayList<>(found);
-    list.sort(
-        Comparator.<Colocation>comparingInt(c -> -other.apply(c).priority())
-            .thenComparing(c -> other.apply(c).kind(), Comparator.reverseOrder())
-            .thenComparing(c -> !other.apply(c).promotable())
-            .thenComparing(Colocation::id));
+    list.sort(order);
     return list;
+  }
+
+  private static Comparator<Colocation> importance(Function<Colocation, Resource> other) {
+    return Comparator.<Colocation>comparingInt(c -> -other.apply(c).priority())
+        .thenComparing(c -> other.apply(c).kind(), Comparator.reverseOrder())
+        .thenComparing(c -> !other.apply(c).promotable())
+        .thenComparing(Colocation::id);
+  }
+
+  /** On how many nodes the primary may run. One that runs has a little less choice. */
+  private int choice(Colocation colocation) {
+    Scores scores = preferences.scores(colocation.primary());
+    long nodes = IntStream.range(0, scores.size()).filter(node -> scores.get(node) >= 0).count();
+    return 2 * (int) nodes - (colocation.primary().status().running().isEmpty() ? 0 : 1);
   }
 
   private List<Colocation> own(Resource resource, boolean depends) {
@@ -161,14 +174,18 @@ final class Colocations {
 
   /** An unmanaged member stays where it is, so those after it do not hear of the group's wishes. */
   private void collectPastUnmanaged(Resource group, Resource asked, Set<Colocation> into) {
-    for (Resource member : group.children()) {
-      if (member == asked) {
-        return;
-      }
-      if (!member.status().managed()) {
-        own(group, true).stream().filter(c -> c.score() >= Score.INFINITY).forEach(into::add);
-        return;
-      }
+    // Members are numbered in the order of their group.
+    int first =
+        firstUnmanaged.computeIfAbsent(
+            group,
+            _ ->
+                group.children().stream()
+                    .filter(member -> !member.status().managed())
+                    .mapToInt(Resource::index)
+                    .findFirst()
+                    .orElse(Integer.MAX_VALUE));
+    if (first < asked.index()) {
+      own(group, true).stream().filter(c -> c.score() >= Score.INFINITY).forEach(into::add);
     }
   }
 }

@@ -65,11 +65,16 @@ final class InstanceOrder {
     if (byCount != 0) {
       return byCount;
     }
-    if (a.status().failed() != b.status().failed()) {
-      return a.status().failed() ? 1 : -1;
+    if (failed(a) != failed(b)) {
+      return failed(a) ? 1 : -1;
     }
     int byWishes = compareWishes(a, at, b, bt);
     return byWishes != 0 ? byWishes : byNumber(a, b);
+  }
+
+  private static boolean failed(Resource resource) {
+    return resource.status().failed()
+        || resource.children().stream().anyMatch(InstanceOrder::failed);
   }
 
   static int byNumber(Resource a, Resource b) {

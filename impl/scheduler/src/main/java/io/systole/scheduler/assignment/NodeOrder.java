@@ -11,9 +11,11 @@ import org.jspecify.annotations.Nullable;
 final class NodeOrder {
 
   private final AssignmentBuilder assignment;
+  private final String strategy;
 
   NodeOrder(AssignmentBuilder assignment) {
     this.assignment = assignment;
+    this.strategy = assignment.cluster.options().placementStrategy();
   }
 
   /** The nodes of a table, best first; {@code active} is where the resource runs. */
@@ -28,12 +30,23 @@ final class NodeOrder {
     return nodes;
   }
 
+  /** The first of {@link #sorted}; null if the table is empty. */
+  @Nullable Node best(Scores scores, @Nullable Node active) {
+    Node best = null;
+    for (int i = 0; i < scores.size(); i++) {
+      if (scores.has(i)
+          && (best == null || compare(scores, active, assignment.node(i), best) < 0)) {
+        best = assignment.node(i);
+      }
+    }
+    return best;
+  }
+
   private int compare(Scores scores, @Nullable Node active, Node a, Node b) {
     int order = Integer.compare(effective(scores, b), effective(scores, a));
     if (order != 0) {
       return order;
     }
-    String strategy = assignment.cluster.options().placementStrategy();
     if (!strategy.equals("minimal")) {
       if (strategy.equals("balanced")) {
         order = assignment.capacity.compare(a, b);

@@ -69,7 +69,7 @@ final class PromotionRule {
       return any ? OptionalInt.of(sum) : OptionalInt.empty();
     }
     if (!applies(resource, node)) {
-      return OptionalInt.of(0);
+      return OptionalInt.empty();
     }
     String name = resource.status().historyName();
     String own = name.isEmpty() ? resource.id() : name;
@@ -102,7 +102,7 @@ final class PromotionRule {
       return tolerated;
     }
     boolean knownSomewhere =
-        !resource.status().running().isEmpty() || !resource.status().known().isEmpty();
+        !resource.status().running().isEmpty() || resource.status().knownAnywhere();
     boolean knownHere =
         resource.status().running().contains(node) || resource.status().knownOn(node);
     return (!knownSomewhere || knownHere) && tolerated;
@@ -146,7 +146,7 @@ final class PromotionRule {
     int[] perNode = new int[assignment.cluster.nodes().size()];
     for (Resource instance : assignment.children(clone)) {
       Node node = assignment.location(instance);
-      assignment.lines.add(
+      assignment.log.add(
           new Assignment.ScoreLine(
               Assignment.Step.PROMOTION,
               instance.id(),

@@ -4,6 +4,7 @@ import io.systole.cib.values.Score;
 import io.systole.scheduler.preferences.Scores;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -29,26 +30,32 @@ final class UtilizationRule {
     if (!assignment.capacity.counts()) {
       return null;
     }
-    Map<String, Integer> all = companions.needs(resource);
     Scores table = assignment.scores(resource);
-    boolean fits = false;
-    Node roomiest = null;
-    for (Node node : assignment.cluster.nodes()) {
-      if (!possible(table, node)) {
-        continue;
-      }
-      fits |= assignment.capacity.suffices(node, all);
-      if (roomiest == null || assignment.capacity.compare(node, roomiest) < 0) {
-        roomiest = node;
-      }
-    }
+    List<Node> possible =
+        assignment.cluster.nodes().stream().filter(n -> possible(table, n)).toList();
+    // Without a choice the companions do not matter, and there may be thousands.
+    Map<String, Integer> all =
+        possible.size() > 1 ? companions.needs(resource) : assignment.capacity.needs(resource);
+    boolean fits = possible.stream().anyMatch(node -> assignment.capacity.suffices(node, all));
     Map<String, Integer> required = fits ? all : assignment.capacity.needs(resource);
-    for (Node node : assignment.cluster.nodes()) {
-      if (possible(table, node) && !assignment.capacity.suffices(node, required)) {
+    for (Node node : possible) {
+      if (!assignment.capacity.suffices(node, required)) {
         table.set(node.index(), -Score.INFINITY);
       }
     }
-    return fits ? null : roomiest;
+    return fits ? null : roomiest(possible, AssignmentBuilder.current(resource));
+  }
+
+  /** Among equal nodes the present one, so that nothing moves without a gain. */
+  private @Nullable Node roomiest(List<Node> nodes, @Nullable Node current) {
+    Node roomiest = null;
+    for (Node node : nodes) {
+      int order = roomiest == null ? -1 : assignment.capacity.compare(node, roomiest);
+      if (order < 0 || (order == 0 && node == current)) {
+        roomiest = node;
+      }
+    }
+    return roomiest;
   }
 
   private boolean possible(Scores table, Node node) {

@@ -30,6 +30,7 @@ final class ActionAttributes {
   private final OrderedActions ordered;
   private final RemoteRouting routing;
   private final ClusterState cluster;
+  private final Map<String, String> metaNames = new LinkedHashMap<>();
 
   /** By the resource's index: what its actions for one task on all nodes have in common. */
   private final @Nullable List<Common>[] common;
@@ -135,8 +136,9 @@ final class ActionAttributes {
     return new Common(action.task(), action.interval(), action.configured(), all, others);
   }
 
-  private static String meta(String name) {
-    return META + name.replace('-', '_');
+  /** All actions share the few names, which a graph would otherwise hold once per action. */
+  private String meta(String name) {
+    return metaNames.computeIfAbsent(name, _ -> META + name.replace('-', '_'));
   }
 
   private static String value(String name, String value) {

@@ -78,7 +78,7 @@ final class Blocking {
       }
     }
     // What is in a container follows from that.
-    (task.equals("start") ? resource.instances() : resource.children())
+    (task.equals("start") ? resource.located() : resource.children())
         .forEach(child -> block(child, task, primary));
   }
 

@@ -4,14 +4,7 @@ import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.actions.Order;
 import io.systole.scheduler.preferences.Relation;
 import io.systole.scheduler.state.Resource;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.BitSet;
-import java.util.Deque;
-import java.util.Iterator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Has probes come before what depends on their outcome. */
@@ -25,8 +18,10 @@ final class ProbeLinks {
   private static final int HERE_OR_TARGET = Order.bits(Relation.IF_ON_SAME_NODE_OR_TARGET);
 
   private final ActionGraph graph;
+  private final RestartsAfterProbes restarts;
 
-  ProbeLinks(ActionGraph graph) {
+  ProbeLinks(ActionGraph graph, RestartsAfterProbes restarts) {
+    this.restarts = restarts;
     this.graph = graph;
   }
 
@@ -50,14 +45,12 @@ final class ProbeLinks {
       resource.children().forEach(this::addForStarts);
       return;
     }
-    // What a link leads to is the same for the probes on all nodes, so it is looked for once.
-    Map<Action, List<Action>> waiting = new LinkedHashMap<>();
     for (Action probe : probes(resource)) {
-      for (Link link : List.copyOf(graph.after(probe))) {
+      int known = graph.after(probe).size();
+      for (int i = 0; i < known; i++) {
+        Link link = graph.after(probe).get(i);
         blockInstances(probe, link);
-        for (Action down : waiting.computeIfAbsent(link.then, t -> waitingBehind(resource, t))) {
-          graph.link(probe, down, ORDERED, "probe");
-        }
+        restarts.note(resource, link);
       }
     }
   }
@@ -93,70 +86,6 @@ final class ProbeLinks {
   private static @Nullable Resource top(Action action) {
     Resource resource = action.resource();
     return resource == null ? null : resource.top();
-  }
-
-  /**
-   * What will be restarted after a start waits with its stop until the probe has been made: the
-   * stops and demotions of all that a link leads to.
-   */
-  private List<Action> waitingBehind(Resource probed, Action after) {
-    List<Action> found = new ArrayList<>();
-    BitSet seen = new BitSet();
-    Deque<Iterator<Link>> path = new ArrayDeque<>();
-    path.push(visit(probed, after, seen, found));
-    while (!path.isEmpty()) {
-      Iterator<Link> links = path.element();
-      if (!links.hasNext()) {
-        path.pop();
-        continue;
-      }
-      Link link = links.next();
-      boolean leads =
-          link.has(Relation.FIRST_IMPLIES_THEN) || leadsToPart(probed, link.first, link.then);
-      if (leads && !seen.get(link.then.index())) {
-        path.push(visit(probed, link.then, seen, found));
-      }
-    }
-    return found;
-  }
-
-  private Iterator<Link> visit(Resource probed, Action action, BitSet seen, List<Action> found) {
-    graph.countWalked();
-    seen.set(action.index());
-    Resource resource = action.resource();
-    if (resource != null && resource.isPrimitive() && resource != probed) {
-      String down = action.is("start") ? "stop" : action.is("promote") ? "demote" : "";
-      if (!down.isEmpty()) {
-        for (Action each : graph.find(resource, down, 0)) {
-          if (!graph.flags.has(each, Flags.PSEUDO)) {
-            found.add(each);
-          }
-        }
-      }
-    }
-    return graph.after(action).iterator();
-  }
-
-  private boolean leadsToPart(Resource probed, Action after, Action part) {
-    Resource whole = after.resource();
-    Resource inner = part.resource();
-    if (whole == null
-        || whole.isPrimitive()
-        || inner == null
-        || inner.isClone()
-        || inner.parent() != whole
-        || probed.parent() == whole) {
-      return false;
-    }
-    if (!whole.isClone() || !whole.interleave()) {
-      return true;
-    }
-    return sameNode(probed, inner);
-  }
-
-  private boolean sameNode(Resource probed, Resource instance) {
-    var place = graph.actions.assignment().location(probed);
-    return place != null && place == graph.actions.assignment().location(instance);
   }
 
   // What waits for a stop

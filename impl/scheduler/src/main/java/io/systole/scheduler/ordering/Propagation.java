@@ -59,7 +59,8 @@ final class Propagation {
 
   void run() {
     List.copyOf(graph.all()).forEach(blocking::blockDependents);
-    new ProbeLinks(graph).add();
+    RestartsAfterProbes restarts = new RestartsAfterProbes(graph);
+    new ProbeLinks(graph, restarts).add();
     for (Action action : List.copyOf(graph.all()).reversed()) {
       visit(action);
       while (!waiting.isEmpty()) {
@@ -69,6 +70,7 @@ final class Propagation {
         }
       }
     }
+    restarts.link();
   }
 
   /** Puts an action off. What waits already comes to the front. */

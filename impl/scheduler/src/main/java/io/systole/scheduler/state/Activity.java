@@ -53,7 +53,7 @@ final class Activity {
 
   private static void noteKnown(Resource resource, Node node) {
     for (Resource r = resource; r != null; r = r.parent) {
-      r.status.known.add(node);
+      r.status.known.set(node.index);
       if ((r.isClone() && r.unique()) || (r.instance >= 0 && r.uniqueInstance())) {
         return;
       }

@@ -26,6 +26,9 @@ public final class Digests {
   private final OperationMeta metas;
   private final ContainerHost.Places places;
 
+  /** Most operations of a resource, and all instances of a clone, have the same parameters. */
+  private final Map<Map<String, String>, String> computed = new LinkedHashMap<>();
+
   /** How the parameters of an operation compare with those that it ran with. */
   public enum Change {
     SAME,
@@ -70,10 +73,10 @@ public final class Digests {
     Map<String, String> all = parameters(resource, node, entry.task(), entry.intervalMillis());
     String restart = entry.xml().attribute("op-restart-digest", "");
     String digest = entry.xml().attribute("op-digest", "");
-    if (!restart.isEmpty() && !digest(strict(all, entry)).equals(restart)) {
+    if (!restart.isEmpty() && !digestOnce(strict(all, entry)).equals(restart)) {
       return Change.RESTART;
     }
-    if (digest(all).equals(digest)) {
+    if (digestOnce(all).equals(digest)) {
       return Change.SAME;
     }
     if (entry.intervalMillis() > 0) {
@@ -86,9 +89,10 @@ public final class Digests {
 
   /** The same as far as it can be told: a CIB that was saved may have had its secrets taken out. */
   public Change compareOpenly(Resource resource, Node node, HistoryEntry entry) {
-    return origin == Origin.SAVED && onlySecretsDiffer(resource, node, entry)
-        ? Change.SAME
-        : compare(resource, node, entry);
+    Change change = compare(resource, node, entry);
+    boolean excused =
+        change != Change.SAME && origin == Origin.SAVED && onlySecretsDiffer(resource, node, entry);
+    return excused ? Change.SAME : change;
   }
 
   private boolean onlySecretsDiffer(Resource resource, Node node, HistoryEntry entry) {
@@ -101,7 +105,7 @@ public final class Digests {
         Splitter.on(' ')
             .omitEmptyStrings()
             .splitToList(entry.xml().attribute("op-secure-params", ""));
-    return digest(withoutSecrets(open, secrets, resource)).equals(digest.get());
+    return digestOnce(withoutSecrets(open, secrets, resource)).equals(digest.get());
   }
 
   /** What of a resource's parameters may be told, and what of a device's its agent is given. */
@@ -157,6 +161,10 @@ public final class Digests {
           operation.xml(), SetKind.PARAMETERS, RuleInput.at(now).withNode(node.attributes), own);
     }
     return own;
+  }
+
+  private String digestOnce(Map<String, String> parameters) {
+    return computed.computeIfAbsent(parameters, Digests::digest);
   }
 
   /** The digest that Pacemaker keeps of parameters. */

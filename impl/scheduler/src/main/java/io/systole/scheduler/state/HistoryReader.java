@@ -5,10 +5,13 @@ import io.systole.xml.Element;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Reads a node's history, resource by resource, oldest entry first. */
 final class HistoryReader {
+
+  private static final Pattern NUMBER = Pattern.compile(":\\d+$");
 
   private final ClusterReader cluster;
   private final ResourceReader resources;
@@ -29,25 +32,26 @@ final class HistoryReader {
     }
     Optional<Element> all = state.at("lrm", "lrm_resources");
     if (all.isPresent()) {
-      for (Element history : all.get().children("lrm_resource")) {
-        readResource(node, history);
-      }
-      all.get().children("lrm_resource").forEach(this::linkRemovedGuest);
+      List<Element> histories = all.get().children("lrm_resource");
+      histories.forEach(history -> readResource(node, history));
+      histories.forEach(this::linkRemovedGuest);
     }
   }
 
   /** What is no longer configured was in a container, which may be read after it. */
   private void linkRemovedGuest(Element history) {
-    Resource resource = cluster.resourcesById.get(history.id());
-    if (history.has("container") && resource != null && resource.orphan) {
+    Resource resource = history.has("container") ? cluster.resourcesById.get(history.id()) : null;
+    if (resource != null && resource.orphan) {
       resources.putInto(resource, history.attribute("container", ""));
     }
   }
 
   private void readResource(Node node, Element history) {
-    List<HistoryEntry> entries = new ArrayList<>();
-    for (Element entry : history.children("lrm_rsc_op")) {
-      entries.add(HistoryEntry.of(entry));
+    List<HistoryEntry> entries = new ArrayList<>(history.children().size());
+    for (Element entry : history.children()) {
+      if (entry.is("lrm_rsc_op")) {
+        entries.add(HistoryEntry.of(entry));
+      }
     }
     Resource resource = find(node, history.id());
     if (resource == null) {
@@ -92,8 +96,7 @@ final class HistoryReader {
 
   /** The recurring operations that are active: those that began after the last start. */
   private static List<HistoryEntry> recurring(Node node, List<HistoryEntry> entries) {
-    boolean any = entries.stream().anyMatch(entry -> entry.intervalMillis() > 0);
-    if (!node.online || !any) {
+    if (!node.online || (entries.size() == 1 && entries.getFirst().intervalMillis() == 0)) {
       return List.of();
     }
     List<HistoryEntry> active = new ArrayList<>();
@@ -135,7 +138,7 @@ final class HistoryReader {
   private @Nullable Resource find(Node node, String name) {
     Resource named = cluster.resourcesById.get(name);
     if (named == null) {
-      String zero = name.replaceFirst(":\\d+$", "") + ":0";
+      String zero = NUMBER.matcher(name).replaceFirst("") + ":0";
       named = cluster.resourcesById.get(zero);
       if (named == null || named.uniqueInstance()) {
         return null;

@@ -37,8 +37,14 @@ public final class Parameters {
         RuleInput.at(now)
             .withResource(resource.agent())
             .withNode(node == null ? null : node.attributes);
-    for (Resource r = resource; r != null; r = r.parent) {
-      sets.read(r.xml, SetKind.PARAMETERS, input, found);
+    sets.read(resource.xml, SetKind.PARAMETERS, input, found);
+    for (Resource around = resource.parent; around != null; around = around.parent) {
+      if (!ruled(sets, around)) {
+        // A long group is searched for its sets once, and not once per member.
+        of(sets, now, around, null).forEach(found::putIfAbsent);
+        break;
+      }
+      sets.read(around.xml, SetKind.PARAMETERS, input, found);
     }
     found.putAll(resource.given);
     ImmutableMap<String, String> parameters = ImmutableMap.copyOf(found);
@@ -50,15 +56,12 @@ public final class Parameters {
 
   /** Whether they are the same on every node. */
   public static boolean fixed(ClusterState cluster, Resource resource) {
-    return resource.fixedParameters != null || !ruled(cluster.sets, resource);
+    return !ruled(cluster.sets, resource);
   }
 
   private static boolean ruled(AttributeSets sets, Resource resource) {
-    for (Resource r = resource; r != null; r = r.parent) {
-      if (sets.ruled(r.xml, SetKind.PARAMETERS)) {
-        return true;
-      }
-    }
-    return false;
+    return resource.fixedParameters == null
+        && (sets.ruled(resource.xml, SetKind.PARAMETERS)
+            || (resource.parent != null && ruled(sets, resource.parent)));
   }
 }

@@ -58,6 +58,12 @@ public final class Resource {
   final boolean orphan;
   final List<Resource> children = new ArrayList<>();
   final ImmutableList<Operation> operations;
+  private final boolean unique;
+  private final boolean promotable;
+  private final int priority;
+  private final long failureTimeoutSeconds;
+  private final RuleInput.Agent agent;
+  int cloneMax;
 
   /** The parameters, once they have been read, if no rule makes them differ from node to node. */
   @Nullable ImmutableMap<String, String> fixedParameters;
@@ -93,6 +99,16 @@ public final class Resource {
     this.instance = draft.instance;
     this.orphan = draft.orphan;
     this.operations = draft.operations;
+    boolean clone = kind == Kind.CLONE;
+    this.unique =
+        clone
+            && metaIs(
+                ResourceOption.GLOBALLY_UNIQUE, metaNumber(ResourceOption.CLONE_NODE_MAX) > 1);
+    this.promotable = clone && (metaIs(ResourceOption.PROMOTABLE) || xml.is("master"));
+    this.priority = score(ResourceOption.PRIORITY);
+    this.failureTimeoutSeconds = options.duration(ResourceOption.FAILURE_TIMEOUT).toSeconds();
+    this.agent =
+        new RuleInput.Agent(standard(), xml.attribute("provider", ""), xml.attribute("type", ""));
   }
 
   /** What a resource is made from. */
@@ -302,12 +318,11 @@ public final class Resource {
   }
 
   public RuleInput.Agent agent() {
-    return new RuleInput.Agent(
-        standard(), xml.attribute("provider", ""), xml.attribute("type", ""));
+    return agent;
   }
 
   public int priority() {
-    return score(ResourceOption.PRIORITY);
+    return priority;
   }
 
   private int score(ResourceOption option) {
@@ -329,7 +344,7 @@ public final class Resource {
       // A connection is tried again then, as if it had not failed.
       return reconnectMillis / 1000;
     }
-    return options.duration(ResourceOption.FAILURE_TIMEOUT).toSeconds();
+    return failureTimeoutSeconds;
   }
 
   public boolean critical() {
@@ -351,13 +366,12 @@ public final class Resource {
 
   /** For a clone: whether its instances are told apart. */
   public boolean unique() {
-    return kind == Kind.CLONE
-        && metaIs(ResourceOption.GLOBALLY_UNIQUE, metaNumber(ResourceOption.CLONE_NODE_MAX) > 1);
+    return unique;
   }
 
   /** For a clone: how many instances there shall be. */
   public int cloneMax() {
-    return (int) children.stream().filter(c -> !c.orphan).count();
+    return cloneMax;
   }
 
   /** For a clone: how many instances one node may have. */
@@ -376,7 +390,7 @@ public final class Resource {
   }
 
   public boolean promotable() {
-    return kind == Kind.CLONE && (metaIs(ResourceOption.PROMOTABLE) || xml.is("master"));
+    return promotable;
   }
 
   public boolean ordered() {

@@ -22,6 +22,9 @@ import org.jspecify.annotations.Nullable;
 /** Reads the resources that are configured, templates applied and clones laid out in instances. */
 final class ResourceReader {
 
+  /** How many instances of an anonymous clone are made, and shown, that no node can take. */
+  private static final int SPARE = 64;
+
   private final ClusterReader cluster;
   private final ResourceOptions options;
 
@@ -115,7 +118,9 @@ final class ResourceReader {
     if (content == null) {
       return;
     }
-    int max = cloneMax(clone);
+    clone.cloneMax = cloneMax(clone);
+    boolean onePerNode = !clone.unique() && clone.parent == null;
+    int max = onePerNode ? Math.min(clone.cloneMax, cluster.nodes.size() + SPARE) : clone.cloneMax;
     for (int i = 0; i < max; i++) {
       read(content, clone, i, false);
     }

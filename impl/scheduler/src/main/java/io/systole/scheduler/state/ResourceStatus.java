@@ -2,6 +2,7 @@ package io.systole.scheduler.state;
 
 import io.systole.xml.Element;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -36,7 +37,10 @@ public final class ResourceStatus {
   @Nullable Node partialMigrationSource;
   final List<Node> running = new ArrayList<>();
   final List<Node> danglingMigrations = new ArrayList<>();
-  final Set<Node> known = new LinkedHashSet<>();
+
+  /** By the node's index. */
+  final BitSet known = new BitSet();
+
   final Set<Node> agentMissingOn = new LinkedHashSet<>();
   final Set<Node> mustStopOn = new LinkedHashSet<>();
   final Set<Node> mayStopOn = new LinkedHashSet<>();
@@ -138,11 +142,11 @@ public final class ResourceStatus {
 
   /** Whether the node's history tells whether it is active there. */
   public boolean knownOn(Node node) {
-    return known.contains(node);
+    return known.get(node.index);
   }
 
-  public Set<Node> known() {
-    return Collections.unmodifiableSet(known);
+  public boolean knownAnywhere() {
+    return !known.isEmpty();
   }
 
   /** The nodes on which a look for the resource found that its agent is not installed. */

@@ -142,7 +142,8 @@ final class ResultReader {
               ? judged.with(HistoryEntry.NOT_SUPPORTED)
               : hard(outcome, judged, expired);
       case 2, 4, 5 -> hard(outcome, judged, expired);
-      default -> judged;
+      // Only an injected failure has a key that expects it.
+      default -> judged.with(HistoryEntry.ERROR);
     };
   }
 
@@ -338,8 +339,8 @@ final class ResultReader {
     cluster.bans.add(new Ban(resource, node, -Score.INFINITY, reason));
   }
 
-  /** Instances of a clone fail alike. The members of a group do not. */
+  /** Instances of an anonymous clone fail alike. Unique ones and members of a group do not. */
   private static Resource blamed(Resource failed) {
-    return failed.top().isGroup() ? failed : failed.top();
+    return failed.uniqueInstance() ? failed : failed.top();
   }
 }

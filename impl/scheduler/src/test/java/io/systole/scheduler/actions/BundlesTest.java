@@ -57,6 +57,19 @@ class BundlesTest {
   }
 
   @Test
+  void anAddressIsBlockedWithItsContainer() {
+    TinyCib cib =
+        TinyCib.nodes("n")
+            .resources(primitive("off", "target-role=Stopped"), primitive("a"))
+            .resources(
+                bundle("replicas='1'").replace("control-port='9'", "ip-range-start='192.0.2.1'"))
+            .constraints(
+                "<rsc_order id='o' first='off' then='a'/>",
+                "<rsc_colocation id='c' rsc='b' with-rsc='a' score='INFINITY'/>");
+    assertEquals(List.of(), cib.plan().work());
+  }
+
+  @Test
   void nothingElseRunsInAReplica() {
     GraphWords plan =
         TinyCib.nodes("n")

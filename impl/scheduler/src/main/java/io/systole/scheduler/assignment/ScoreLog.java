@@ -1,0 +1,36 @@
+package io.systole.scheduler.assignment;
+
+import io.systole.scheduler.assignment.Assignment.ScoreLine;
+import io.systole.scheduler.preferences.Scores;
+import io.systole.scheduler.state.Node;
+import io.systole.scheduler.state.Resource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** The scores at each step. There is a line per resource and node, so lines are made on demand. */
+final class ScoreLog {
+  private final List<Node> nodes;
+  private final List<Supplier<Stream<ScoreLine>>> entries = new ArrayList<>();
+
+  ScoreLog(List<Node> nodes) {
+    this.nodes = nodes;
+  }
+
+  void add(ScoreLine line) {
+    entries.add(() -> Stream.of(line));
+  }
+
+  void add(Assignment.Step step, Resource resource, Scores scores) {
+    Scores kept = scores.copy();
+    entries.add(() ->
+        nodes.stream()
+            .filter(node -> kept.has(node.index()))
+            .map(node -> new ScoreLine(step, resource.id(), node.name(), kept.get(node.index()))));
+  }
+
+  List<ScoreLine> lines() {
+    return entries.stream().flatMap(Supplier::get).toList();
+  }
+}

@@ -1,0 +1,174 @@
+package io.systole.scheduler.ordering;
+
+import io.systole.scheduler.actions.Action;
+import io.systole.scheduler.actions.Order;
+import io.systole.scheduler.preferences.Relation;
+import io.systole.scheduler.state.Node;
+import io.systole.scheduler.state.Resource;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What is restarted after a start waits with its stop for the probe before that start. The probe
+ * may show that no start is needed.
+ *
+ * <p>The paths are noted before links are followed, since that changes links. They are walked
+ * afterwards, and only towards stops that will happen. So a long chain without stops costs nothing.
+ */
+final class RestartsAfterProbes {
+  private static final int ORDERED = Order.bits(Relation.ORDERED);
+
+  private final ActionGraph graph;
+  private final Map<Action, Waypoint> waypoints = new LinkedHashMap<>();
+  private final Map<Beginning, List<Action>> probes = new LinkedHashMap<>();
+
+  /** An action that comes directly after probes of a resource. */
+  private record Beginning(Resource probed, Action action) {}
+
+  /** An action on a path from a probe. */
+  private static final class Waypoint {
+    final Action action;
+    final List<Step> next = new ArrayList<>(2);
+    final List<Waypoint> previous = new ArrayList<>(2);
+    List<Action> stops = List.of();
+    boolean leadsToStop;
+    @Nullable Beginning seenFrom;
+
+    Waypoint(Action action) {
+      this.action = action;
+    }
+  }
+
+  /** A link that makes its end needed, or else leads from a collective to its part. */
+  private record Step(Waypoint to, boolean implies) {}
+
+  RestartsAfterProbes(ActionGraph graph) {
+    this.graph = graph;
+  }
+
+  /** Notes a link that begins at a probe, and all that it leads to. */
+  void note(Resource probed, Link link) {
+    probes
+        .computeIfAbsent(new Beginning(probed, link.then), _ -> new ArrayList<>())
+        .add(link.first);
+    if (!waypoints.containsKey(link.then)) {
+      explore(link.then);
+    }
+  }
+
+  private void explore(Action start) {
+    Deque<Waypoint> open = new ArrayDeque<>();
+    Waypoint _ = waypoint(start, open);
+    while (!open.isEmpty()) {
+      Waypoint here = open.pop();
+      graph.countWalked();
+      for (Link link : graph.after(here.action)) {
+        boolean implies = link.has(Relation.FIRST_IMPLIES_THEN);
+        if (implies || isPart(link.first.resource(), link.then.resource())) {
+          Waypoint next = waypoint(link.then, open);
+          here.next.add(new Step(next, implies));
+          next.previous.add(here);
+        }
+      }
+    }
+  }
+
+  private Waypoint waypoint(Action action, Deque<Waypoint> open) {
+    return waypoints.computeIfAbsent(
+        action,
+        _ -> {
+          Waypoint made = new Waypoint(action);
+          made.stops = stopsBefore(action);
+          open.push(made);
+          return made;
+        });
+  }
+
+  private static boolean isPart(@Nullable Resource whole, @Nullable Resource part) {
+    return whole != null && part != null && !part.isClone() && part.parent() == whole;
+  }
+
+  /** What comes first if a start or promotion is one of a resource that runs already. */
+  private List<Action> stopsBefore(Action action) {
+    Resource resource = action.resource();
+    String down = action.is("start") ? "stop" : action.is("promote") ? "demote" : "";
+    if (resource == null || !resource.isPrimitive() || down.isEmpty()) {
+      return List.of();
+    }
+    return graph.find(resource, down, 0).stream()
+        .filter(stop -> !graph.flags.has(stop, Flags.PSEUDO))
+        .toList();
+  }
+
+  /** Adds the links, once it is known which stops are needed. */
+  void link() {
+    markPathsToStops();
+    probes.forEach((beginning, all) -> {
+      List<Action> stops = stopsBehind(beginning);
+      for (Action probe : all) {
+        stops.forEach(stop -> graph.link(probe, stop, ORDERED, "probe"));
+      }
+    });
+  }
+
+  private void markPathsToStops() {
+    Deque<Waypoint> open = new ArrayDeque<>();
+    for (Waypoint waypoint : waypoints.values()) {
+      waypoint.stops = waypoint.stops.stream().filter(this::happens).toList();
+      if (!waypoint.stops.isEmpty()) {
+        open.add(waypoint);
+      }
+    }
+    while (!open.isEmpty()) {
+      Waypoint here = open.pop();
+      if (!here.leadsToStop) {
+        here.leadsToStop = true;
+        open.addAll(here.previous);
+      }
+    }
+  }
+
+  private boolean happens(Action stop) {
+    return !graph.flags.has(stop, Flags.OPTIONAL) || graph.flags.has(stop, Flags.SHOWN);
+  }
+
+  private List<Action> stopsBehind(Beginning beginning) {
+    List<Action> found = new ArrayList<>();
+    Deque<Waypoint> open = new ArrayDeque<>(List.of(waypoints.get(beginning.action)));
+    while (!open.isEmpty()) {
+      Waypoint here = open.pop();
+      if (!here.leadsToStop || beginning.equals(here.seenFrom)) {
+        continue;
+      }
+      graph.countWalked();
+      here.seenFrom = beginning;
+      if (here.action.resource() != beginning.probed) {
+        found.addAll(here.stops);
+      }
+      for (Step step : here.next.reversed()) {
+        if (step.implies || concerns(beginning.probed, step.to.action.resource())) {
+          open.push(step.to);
+        }
+      }
+    }
+    return found;
+  }
+
+  /** Whether a part of a collective is restarted when the probed resource starts. */
+  private boolean concerns(Resource probed, @Nullable Resource part) {
+    Resource whole = part == null ? null : part.parent();
+    if (part == null || whole == null || probed.parent() == whole) {
+      return false;
+    }
+    if (!whole.isClone() || !whole.interleave()) {
+      return true;
+    }
+    Node place = graph.actions.assignment().location(probed);
+    return place != null && place == graph.actions.assignment().location(part);
+  }
+}
