@@ -6,7 +6,8 @@
 (* linearizable in the order of the logs. Leases end by commands, too.     *)
 EXTENDS Integers, Sequences, FiniteSets
 
-CONSTANTS Size, Views, Writes, Crashes
+CONSTANTS Size, Views, Writes, Crashes,
+          SecondOut  \* of three nodes, the one that the second view lacks
 
 VARIABLES replica, disk, views, writes, crashes
 
@@ -43,7 +44,8 @@ Begin(members, left) ==
 
 (* A view without the node `out`. Three nodes go through their majorities; two begin together. *)
 BeginView(out) ==
-  /\ IF Size = 3 THEN out = 3 - Len(views) ELSE (views = <<>> => out = 0)
+  /\ IF Size = 3 THEN out = <<3, SecondOut, 3 - SecondOut>>[(Len(views) % 3) + 1]
+                 ELSE (views = <<>> => out = 0)
   /\ Begin(Nodes \ {out}, FALSE)
 
 (* The other process of two has ended, and its node is still there. *)

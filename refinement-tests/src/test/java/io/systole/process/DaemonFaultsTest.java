@@ -143,9 +143,10 @@ final class DaemonFaultsTest {
     awaitNewProcess(victim, "messaging", killed.pid());
     cluster.setPropertySurely(other, "after-messaging", "kept");
     for (LocalNode node : cluster.nodes()) {
-      cluster.awaitAllRun(node);
-      awaitProperty(node, "before-messaging");
+      // The victim's daemons restart. Once it has the later change, they listen again.
       awaitProperty(node, "after-messaging");
+      awaitProperty(node, "before-messaging");
+      cluster.awaitAllRun(node);
     }
     cluster.assertNothingRanTwice();
   }
