@@ -58,7 +58,6 @@
         <exclude>com.github.hypfvieh:*</exclude>
         <exclude>org.slf4j:*</exclude>
         <exclude>io.netty:*</exclude>
-        <exclude>org.pcollections:*</exclude>
         <exclude>com.google.code.findbugs:*</exclude>
         <exclude>com.google.code.gson:*</exclude>
         <exclude>com.google.protobuf:*</exclude>
@@ -76,7 +75,6 @@
         <include>com.github.hypfvieh:*</include>
         <include>org.slf4j:*</include>
         <include>io.netty:*</include>
-        <include>org.pcollections:*</include>
         <include>com.google.code.findbugs:*</include>
         <include>com.google.code.gson:*</include>
         <include>com.google.protobuf:*</include>

@@ -8,6 +8,7 @@ import io.systole.kernel.NodeName;
 import io.systole.xml.Digest;
 import io.systole.xml.Element;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -104,8 +105,16 @@ public final class Cib {
 
   /** What the status says of a node, as {@code <node_state>}. */
   public Optional<Element> nodeState(NodeName node) {
-    return status().children("node_state").stream()
-        .filter(state -> state.attribute("uname", "").equals(node.value()))
+    // A remote node has its name as its id, and there may be thousands.
+    Element status = status();
+    int place = status.indexOf("node_state", node.value());
+    Stream<Element> remote =
+        place < 0
+            ? Stream.empty()
+            : Stream.of(status.children().get(place)).filter(state -> state.has("remote_node"));
+    return Stream.concat(remote, status.children().stream())
+        .filter(
+            state -> state.is("node_state") && state.attribute("uname", "").equals(node.value()))
         .findFirst();
   }
 

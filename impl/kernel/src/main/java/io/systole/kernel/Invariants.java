@@ -1,7 +1,10 @@
 package io.systole.kernel;
 
 import com.google.common.collect.ImmutableList;
+import java.util.List;
+import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * What must be true of every state of a machine. Each protocol keeps its own in one class, a
@@ -10,9 +13,16 @@ import java.util.function.Predicate;
 public final class Invariants<S> {
 
   private final ImmutableList<Invariant<S>> all;
+  private final ImmutableList<Invariant<S>> ofParts;
+  private final BinaryOperator<S> changedParts;
 
-  private Invariants(ImmutableList<Invariant<S>> all) {
+  private Invariants(
+      ImmutableList<Invariant<S>> all,
+      ImmutableList<Invariant<S>> ofParts,
+      BinaryOperator<S> changedParts) {
     this.all = all;
+    this.ofParts = ofParts;
+    this.changedParts = changedParts;
   }
 
   /**
@@ -25,7 +35,18 @@ public final class Invariants<S> {
   @SafeVarargs
   @SuppressWarnings("varargs")
   public static <S> Invariants<S> of(Invariant<S>... all) {
-    return new Invariants<>(ImmutableList.copyOf(all));
+    return new Invariants<>(ImmutableList.copyOf(all), ImmutableList.of(), (_, after) -> after);
+  }
+
+  /**
+   * With conditions on each of many parts of a state. After a step only the changed parts are
+   * checked.
+   *
+   * @param changed of the states before and after a step, the latter without the parts that cannot
+   *     have broken a condition
+   */
+  public Invariants<S> andOfEachPart(BinaryOperator<S> changed, List<Invariant<S>> conditions) {
+    return new Invariants<>(all, ImmutableList.copyOf(conditions), changed);
   }
 
   public static <S> Invariant<S> invariant(String name, Predicate<S> holds) {
@@ -33,17 +54,33 @@ public final class Invariants<S> {
   }
 
   public ImmutableList<String> names() {
-    return all.stream().map(Invariant::name).collect(ImmutableList.toImmutableList());
+    return Stream.concat(all.stream(), ofParts.stream())
+        .map(Invariant::name)
+        .collect(ImmutableList.toImmutableList());
   }
 
   /** The names of those that {@code state} breaks; empty for a good state. */
   public ImmutableList<String> broken(S state) {
+    return brokenIn(state, state);
+  }
+
+  /** The same for a state that a step has made of a good one. */
+  public ImmutableList<String> brokenSince(S good, S state) {
+    return brokenIn(state, changedParts.apply(good, state));
+  }
+
+  private ImmutableList<String> brokenIn(S whole, S parts) {
     ImmutableList.Builder<String> broken = ImmutableList.builder();
-    for (Invariant<S> invariant : all) {
+    check(all, whole, broken);
+    check(ofParts, parts, broken);
+    return broken.build();
+  }
+
+  private void check(List<Invariant<S>> some, S state, ImmutableList.Builder<String> broken) {
+    for (Invariant<S> invariant : some) {
       if (!invariant.holds().test(state)) {
         broken.add(invariant.name());
       }
     }
-    return broken.build();
   }
 }

@@ -68,7 +68,8 @@ public final class Runner<S, E, F> {
             step.effects(),
             step.refusal()));
     if (!checked || step.state() != pre) {
-      ImmutableList<String> broken = invariants.broken(step.state());
+      ImmutableList<String> broken =
+          checked ? invariants.brokenSince(pre, step.state()) : invariants.broken(step.state());
       if (!broken.isEmpty()) {
         throw new BrokenInvariant(name, node, event, broken);
       }

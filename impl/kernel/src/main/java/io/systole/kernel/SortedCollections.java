@@ -4,7 +4,6 @@ import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.collect.Maps;
 import java.util.Comparator;
-import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
@@ -15,15 +14,15 @@ public final class SortedCollections {
 
   public static <K extends Comparable<K>, V> ImmutableSortedMap<K, V> with(
       ImmutableSortedMap<K, V> map, K key, V value) {
-    Map<K, V> copy = new TreeMap<>(map);
+    TreeMap<K, V> copy = new TreeMap<>(map);
     copy.put(key, value);
-    return ImmutableSortedMap.copyOf(copy);
+    return ImmutableSortedMap.copyOfSorted(copy);
   }
 
   public static <K extends Comparable<K>, V> ImmutableSortedMap<K, V> without(
       ImmutableSortedMap<K, V> map, K key) {
     return map.containsKey(key)
-        ? ImmutableSortedMap.copyOf(Maps.filterKeys(map, k -> !k.equals(key)))
+        ? ImmutableSortedMap.copyOfSorted(Maps.filterKeys(map, k -> !k.equals(key)))
         : map;
   }
 

@@ -37,6 +37,21 @@ public record TransitionGraph(
    */
   private static final Duration FENCING_PATIENCE = Duration.ofDays(1);
 
+  /** The same graph with a batch limit, if it has none and might need one. */
+  public TransitionGraph limitedByDefault(int limit) {
+    return batchLimit > 0 || actions.size() <= limit
+        ? this
+        : new TransitionGraph(
+            clusterDelay,
+            fencingTimeout,
+            limit,
+            migrationLimit,
+            failedStartOffset,
+            failedStopOffset,
+            synapses,
+            actions);
+  }
+
   public Optional<GraphAction> action(int id) {
     return Optional.ofNullable(actions.get(id));
   }

@@ -1,5 +1,6 @@
 package io.systole.cib.graph;
 
+import com.google.common.collect.ComparisonChain;
 import com.google.common.primitives.Ints;
 import com.google.common.primitives.Longs;
 import java.util.Optional;
@@ -55,7 +56,12 @@ public record TransitionKey(int action, long transition, int targetRc, String uu
 
   @Override
   public int compareTo(TransitionKey other) {
-    return toString().compareTo(other.toString());
+    return ComparisonChain.start()
+        .compare(transition, other.transition)
+        .compare(action, other.action)
+        .compare(targetRc, other.targetRc)
+        .compare(uuid, other.uuid)
+        .result();
   }
 
   @Override

@@ -1,13 +1,15 @@
 package io.systole.protocol.controller;
 
 import com.google.common.collect.ImmutableList;
-import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
+import com.google.common.collect.Sets;
 import io.systole.cib.Cib;
 import io.systole.kernel.NodeName;
 import io.systole.xml.Element;
+import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /**
  * What is different in a newer CIB, as far as it matters to a DC.
@@ -28,29 +30,23 @@ record CibDifference(
     ImmutableList<SeenResult> results) {
 
   static CibDifference between(Cib before, Cib after) {
-    ImmutableSortedMap<NodeName, Element> old = states(before);
-    ImmutableSortedMap<NodeName, Element> young = states(after);
+    Changed changed = Changed.children(before.status(), after.status());
+    TreeMap<NodeName, Element> old = states(changed.before());
+    TreeMap<NodeName, Element> young = states(changed.after());
     ImmutableSortedSet.Builder<NodeName> attributes = ImmutableSortedSet.naturalOrder();
     ImmutableSortedSet.Builder<NodeName> forgotten = ImmutableSortedSet.naturalOrder();
     ImmutableList.Builder<SeenResult> results = ImmutableList.builder();
-    ImmutableSortedSet<NodeName> nodes =
-        ImmutableSortedSet.<NodeName>naturalOrder()
-            .addAll(old.keySet())
-            .addAll(young.keySet())
-            .build();
     boolean connected = false;
-    for (NodeName node : nodes) {
+    for (NodeName node : ImmutableSortedSet.copyOf(Sets.union(old.keySet(), young.keySet()))) {
       Optional<Element> then = Optional.ofNullable(old.get(node));
       Optional<Element> now = Optional.ofNullable(young.get(node));
-      if (then.equals(now)) {
-        continue;
-      }
       connected |= !connection(then).equals(connection(now));
       if (!attributes(then).equals(attributes(now))) {
         attributes.add(node);
       }
-      ImmutableSortedMap<String, SeenResult> had = history(node, then);
-      ImmutableSortedMap<String, SeenResult> has = history(node, now);
+      Changed resources = Changed.children(resources(then), resources(now));
+      TreeMap<String, SeenResult> had = history(node, resources.before());
+      TreeMap<String, SeenResult> has = history(node, resources.after());
       if (!has.keySet().containsAll(had.keySet())) {
         forgotten.add(node);
       }
@@ -62,19 +58,46 @@ record CibDifference(
     }
     return new CibDifference(
         !before.configurationDigest().equals(after.configurationDigest()),
-        !before.status().children("tickets").equals(after.status().children("tickets")),
+        !tickets(changed.before()).equals(tickets(changed.after())),
         connected,
         attributes.build(),
         forgotten.build(),
         results.build());
   }
 
-  private static ImmutableSortedMap<NodeName, Element> states(Cib cib) {
-    TreeMap<NodeName, Element> states = new TreeMap<>();
-    for (Element state : cib.status().children("node_state")) {
-      NodeStates.name(state).ifPresent(node -> states.put(node, state));
+  /** The children of two versions of an element, without those that both have in one place. */
+  private record Changed(List<Element> before, List<Element> after) {
+    static Changed children(Element before, Element after) {
+      List<Element> old = before.children();
+      List<Element> young = after.children();
+      int common = Math.min(old.size(), young.size());
+      List<Integer> places =
+          old.size() == young.size()
+              ? before.differingChildren(after)
+              : IntStream.range(0, Math.max(old.size(), young.size()))
+                  .filter(i -> i >= common || !old.get(i).equals(young.get(i)))
+                  .boxed()
+                  .toList();
+      return new Changed(at(places, old), at(places, young));
     }
-    return ImmutableSortedMap.copyOf(states);
+
+    private static List<Element> at(List<Integer> places, List<Element> children) {
+      return places.stream().filter(i -> i < children.size()).map(children::get).toList();
+    }
+  }
+
+  private static TreeMap<NodeName, Element> states(List<Element> status) {
+    TreeMap<NodeName, Element> states = new TreeMap<>();
+    for (Element state : status) {
+      if (state.is("node_state")) {
+        NodeStates.name(state).ifPresent(node -> states.put(node, state));
+      }
+    }
+    return states;
+  }
+
+  private static List<Element> tickets(List<Element> status) {
+    return status.stream().filter(child -> child.is("tickets")).toList();
   }
 
   private static Optional<String> connection(Optional<Element> state) {
@@ -85,12 +108,20 @@ record CibDifference(
     return state.flatMap(element -> element.child("transient_attributes"));
   }
 
-  private static ImmutableSortedMap<String, SeenResult> history(
-      NodeName node, Optional<Element> state) {
+  private static Element resources(Optional<Element> state) {
+    return state
+        .flatMap(element -> element.at("lrm", "lrm_resources"))
+        .orElse(Element.of("lrm_resources"));
+  }
+
+  private static TreeMap<String, SeenResult> history(NodeName node, List<Element> resources) {
     TreeMap<String, SeenResult> history = new TreeMap<>();
-    for (SeenResult result : SeenResult.of(node, state)) {
-      history.put(result.resource() + " " + result.operation().id(), result);
+    for (Element resource : resources) {
+      for (Element operation : resource.children("lrm_rsc_op")) {
+        history.put(
+            resource.id() + " " + operation.id(), new SeenResult(node, resource.id(), operation));
+      }
     }
-    return ImmutableSortedMap.copyOf(history);
+    return history;
   }
 }

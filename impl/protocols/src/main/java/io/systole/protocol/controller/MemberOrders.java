@@ -3,9 +3,9 @@ package io.systole.protocol.controller;
 import com.google.common.collect.ImmutableSortedMap;
 import io.systole.cib.graph.TransitionKey;
 import io.systole.kernel.Epoch;
+import io.systole.kernel.SortedCollections;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.TreeMap;
 
 /**
  * What this node was told to do.
@@ -29,17 +29,17 @@ public record MemberOrders(
           ImmutableSortedMap.of(), Optional.empty(), false, OptionalLong.empty(), false);
 
   MemberOrders with(ControllerMessage.OperationOrdered order) {
-    TreeMap<TransitionKey, ControllerMessage.OperationOrdered> more = new TreeMap<>(outstanding);
-    more.put(order.key(), order);
     return new MemberOrders(
-        ImmutableSortedMap.copyOf(more), historyFor, holding, leavingSince, left);
+        SortedCollections.with(outstanding, order.key(), order),
+        historyFor,
+        holding,
+        leavingSince,
+        left);
   }
 
   MemberOrders without(TransitionKey key) {
-    TreeMap<TransitionKey, ControllerMessage.OperationOrdered> rest = new TreeMap<>(outstanding);
-    rest.remove(key);
     return new MemberOrders(
-        ImmutableSortedMap.copyOf(rest), historyFor, holding, leavingSince, left);
+        SortedCollections.without(outstanding, key), historyFor, holding, leavingSince, left);
   }
 
   MemberOrders awaitingHistory(Optional<Epoch> round) {

@@ -17,7 +17,7 @@ final class NodeIds {
   }
 
   static String of(Cib cib, ControllerConstants constants, NodeName node) {
-    return Stream.concat(cib.nodes().stream(), cib.status().children("node_state").stream())
+    return Stream.concat(cib.nodes().stream(), cib.nodeState(node).stream())
         .filter(element -> element.attribute("uname", "").equals(node.value()))
         .map(Element::id)
         .filter(id -> !id.isEmpty())

@@ -17,6 +17,12 @@ import java.util.stream.Stream;
 /** When the DC asks the scheduler, and what it does with the answer. */
 final class SchedulerRequests {
 
+  /**
+   * Actions at one time where {@code batch-limit} is 0. More would only wait in the queues of the
+   * nodes, while their time runs.
+   */
+  private static final int MAX_UNDER_WAY = 512;
+
   private SchedulerRequests() {}
 
   /** Something has changed that the running transition did not bring about. */
@@ -90,7 +96,7 @@ final class SchedulerRequests {
       return;
     }
     try {
-      TransitionGraph graph = GraphReader.read(answer.graph());
+      TransitionGraph graph = GraphReader.read(answer.graph()).limitedByDefault(MAX_UNDER_WAY);
       Optional<Duration> recheck = recheckAfter(step, answer);
       step.set(step.state().withDc(dc.get().at(Stage.RUNNING)));
       recheck.ifPresentOrElse(

@@ -2,13 +2,19 @@ package io.systole.protocol.controller;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
+import com.google.common.collect.Iterables;
+import io.systole.cib.Cib;
 import io.systole.cib.CibEdit;
+import io.systole.cib.NodeState;
 import io.systole.kernel.NodeName;
 import io.systole.protocol.controller.ProposalQueue.Purpose;
 import io.systole.xml.Element;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** Keeps the CIB's {@code <transient_attributes>} equal to what the attribute managers say. */
 final class TransientAttributesWriter {
@@ -57,7 +63,9 @@ final class TransientAttributesWriter {
     ImmutableList.Builder<CibEdit> edits = ImmutableList.builder();
     ImmutableSortedMap<NodeName, ImmutableSortedMap<String, String>> wanted =
         daemons.attributes().get();
-    for (NodeName node : dc.get().members()) {
+    for (NodeName node :
+        Iterables.concat(
+            dc.get().members(), remoteWithAttributes(daemons.cib(), wanted.keySet()))) {
       edits.addAll(
           edits(
               NodeIds.of(step, node),
@@ -65,16 +73,21 @@ final class TransientAttributesWriter {
               daemons.cib().nodeState(node),
               wanted.getOrDefault(node, ImmutableSortedMap.of())));
     }
-    NodeStates.remote(daemons.cib())
-        .forEach((node, state) ->
-            edits.addAll(
-                edits(
-                    state.id(),
-                    node,
-                    Optional.of(state),
-                    wanted.getOrDefault(node, ImmutableSortedMap.of()))));
     CibProposer.want(step, Purpose.UPKEEP, edits.build());
     WatchdogFencing.record(step, dc.get());
+  }
+
+  /** The remote nodes that have attributes or should have some. Most have none. */
+  private static Set<NodeName> remoteWithAttributes(Cib cib, Set<NodeName> wanted) {
+    Set<NodeName> nodes = new TreeSet<>();
+    Stream.concat(
+            cib.status().children().stream()
+                .filter(s -> s.child("transient_attributes").isPresent()),
+            wanted.stream().flatMap(node -> cib.nodeState(node).stream()))
+        .map(NodeState::new)
+        .filter(NodeState::isRemote)
+        .forEach(state -> state.name().ifPresent(nodes::add));
+    return nodes;
   }
 
   private static ImmutableList<CibEdit> edits(

@@ -3,7 +3,10 @@ package io.systole.protocol.executor;
 import static io.systole.kernel.Invariants.invariant;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSortedMap;
+import com.google.common.collect.Maps;
 import io.systole.kernel.Invariants;
+import java.util.List;
 import java.util.stream.Stream;
 
 /** What is true of every state of an executor. */
@@ -13,49 +16,73 @@ public final class ExecutorInvariants {
 
   /** All of them. */
   public static final Invariants<ExecutorState> ALL =
-      Invariants.of(
-          invariant("RunningWithinLimit", state -> state.running() <= state.limit()),
-          invariant("NothingWaitsWithoutCause", ExecutorInvariants::nothingWaitsWithoutCause),
-          invariant(
-              "CallOnce",
-              state ->
-                  state.resources().values().stream().allMatch(ExecutorInvariants::eachCallOnce)),
-          invariant(
-              "CallIdsWereGiven",
-              state ->
-                  calls(state).allMatch(call -> call.id() >= 1 && call.id() <= state.lastCallId())),
-          invariant(
-              "NoReplacedCoordinatorIsObeyed",
-              state ->
-                  waiting(state)
-                      .allMatch(call -> call.again() || call.epoch().equals(state.epoch()))),
-          invariant(
-              "NoEpochIsAheadOfTheSeen",
-              state -> calls(state).allMatch(call -> call.epoch().compareTo(state.epoch()) <= 0)),
-          invariant(
-              "QueuesAreBounded",
-              state ->
-                  state.resources().values().stream()
-                      .allMatch(r ->
-                          r.waiting().size() <= 2 * ExecutorState.MAX_WAITING
-                              && r.recurring().size() <= ExecutorState.MAX_WAITING)),
-          invariant(
-              "ResourcesAreBounded",
-              state -> state.resources().size() <= ExecutorState.MAX_RESOURCES),
-          invariant(
-              "OnlyRecurringRecurs",
-              state ->
-                  state.resources().values().stream()
-                      .allMatch(ExecutorInvariants::onlyRecurringRecurs)),
-          invariant(
-              "NothingRecursBeyondAStop",
-              state ->
-                  state.resources().values().stream()
-                      .allMatch(ExecutorInvariants::nothingRecursBeyondAStop)),
-          invariant(
-              "NothingIsKeptForNothing",
-              state ->
-                  state.resources().values().stream().noneMatch(ManagedResource::isForgettable)));
+      Invariants.<ExecutorState>of(
+              invariant("RunningWithinLimit", state -> state.running() <= state.limit()),
+              invariant("NothingWaitsWithoutCause", ExecutorInvariants::nothingWaitsWithoutCause),
+              invariant(
+                  "ResourcesAreBounded",
+                  state -> state.resources().size() <= ExecutorState.MAX_RESOURCES))
+          .andOfEachPart(
+              ExecutorInvariants::changedResources,
+              List.of(
+                  invariant(
+                      "CallOnce",
+                      state ->
+                          state.resources().values().stream()
+                              .allMatch(ExecutorInvariants::eachCallOnce)),
+                  invariant(
+                      "CallIdsWereGiven",
+                      state ->
+                          calls(state)
+                              .allMatch(call -> call.id() >= 1 && call.id() <= state.lastCallId())),
+                  invariant(
+                      "NoReplacedCoordinatorIsObeyed",
+                      state ->
+                          waiting(state)
+                              .allMatch(
+                                  call -> call.again() || call.epoch().equals(state.epoch()))),
+                  invariant(
+                      "NoEpochIsAheadOfTheSeen",
+                      state ->
+                          calls(state)
+                              .allMatch(call -> call.epoch().compareTo(state.epoch()) <= 0)),
+                  invariant(
+                      "QueuesAreBounded",
+                      state ->
+                          state.resources().values().stream()
+                              .allMatch(r ->
+                                  r.waiting().size() <= 2 * ExecutorState.MAX_WAITING
+                                      && r.recurring().size() <= ExecutorState.MAX_WAITING)),
+                  invariant(
+                      "OnlyRecurringRecurs",
+                      state ->
+                          state.resources().values().stream()
+                              .allMatch(ExecutorInvariants::onlyRecurringRecurs)),
+                  invariant(
+                      "NothingRecursBeyondAStop",
+                      state ->
+                          state.resources().values().stream()
+                              .allMatch(ExecutorInvariants::nothingRecursBeyondAStop)),
+                  invariant(
+                      "NothingIsKeptForNothing",
+                      state ->
+                          state.resources().values().stream()
+                              .noneMatch(ManagedResource::isForgettable))));
+
+  /** The conditions compare a resource with the epoch and the last call, and with nothing else. */
+  @SuppressWarnings("ReferenceEquality") // to compare values would cost what is to be saved
+  private static ExecutorState changedResources(ExecutorState before, ExecutorState after) {
+    if (!after.epoch().equals(before.epoch()) || after.lastCallId() < before.lastCallId()) {
+      return after;
+    }
+    return new ExecutorState(
+        after.epoch(),
+        after.lastCallId(),
+        after.limit(),
+        after.received(),
+        ImmutableSortedMap.copyOfSorted(
+            Maps.filterValues(after.resources(), now -> before.resources().get(now.id()) != now)));
+  }
 
   private static boolean nothingWaitsWithoutCause(ExecutorState state) {
     return state.running() == state.limit()

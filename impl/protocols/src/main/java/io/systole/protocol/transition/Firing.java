@@ -1,12 +1,9 @@
 package io.systole.protocol.transition;
 
 import com.google.common.collect.ImmutableList;
-import com.google.common.collect.ImmutableSortedMap;
 import io.systole.cib.graph.GraphAction;
-import io.systole.cib.graph.Synapse;
 import io.systole.cib.graph.TransitionGraph;
 import io.systole.kernel.NodeName;
-import java.util.Map;
 import java.util.TreeMap;
 
 /**
@@ -16,20 +13,17 @@ import java.util.TreeMap;
 final class Firing {
 
   private final TransitionGraph graph;
-  private final TreeMap<Integer, ActionStatus> status;
   private final TreeMap<NodeName, Integer> migrating = new TreeMap<>();
   private final ImmutableList.Builder<GraphAction> fired = ImmutableList.builder();
   private final boolean ending;
-  private int running;
+  private Progress status;
 
   Firing(TransitionRun run) {
     this.graph = run.graph();
     this.ending = run.end().isPresent();
-    this.status = new TreeMap<>(run.status());
-    for (Map.Entry<Integer, ActionStatus> entry : run.status().entrySet()) {
-      if (entry.getValue() == ActionStatus.STARTED) {
-        graph.action(entry.getKey()).ifPresent(this::count);
-      }
+    this.status = run.status();
+    if (graph.migrationLimit() >= 0) {
+      status.started().forEach(id -> graph.action(id).ifPresent(this::count));
     }
   }
 
@@ -38,9 +32,12 @@ final class Firing {
     boolean changed = true;
     while (changed) {
       changed = false;
-      for (Synapse synapse : graph.synapses()) {
-        if (canFire(synapse)) {
-          begin(synapse.action());
+      for (int place = next(0); place < graph.synapses().size(); place = next(place + 1)) {
+        GraphAction action = graph.synapses().get(place).action();
+        if (action.endsAtOnce() || withinMigrationLimit(action)) {
+          fired.add(action);
+          status = status.begun(action);
+          count(action);
           changed = true;
         }
       }
@@ -49,20 +46,23 @@ final class Firing {
   }
 
   /** Each action's status after {@link #fire}. */
-  ImmutableSortedMap<Integer, ActionStatus> status() {
-    return ImmutableSortedMap.copyOf(status);
+  Progress status() {
+    return status;
   }
 
-  private boolean canFire(Synapse synapse) {
-    GraphAction action = synapse.action();
-    return !status.containsKey(action.id())
-        && (!ending || synapse.reports())
-        && synapse.inputs().stream().allMatch(id -> status.get(id) == ActionStatus.CONFIRMED)
-        && (action.endsAtOnce() || (withinBatchLimit() && withinMigrationLimit(action)));
+  /** The place of the next synapse that may begin; the number of synapses if there is none. */
+  private int next(int from) {
+    int first = graph.synapses().size();
+    for (Progress.Lane lane : Progress.Lane.values()) {
+      if ((!ending || lane.reports()) && (lane.endsAtOnce() || withinBatchLimit())) {
+        first = Math.min(first, status.nextReady(lane, from).orElse(first));
+      }
+    }
+    return first;
   }
 
   private boolean withinBatchLimit() {
-    return graph.batchLimit() == 0 || running < graph.batchLimit();
+    return graph.batchLimit() == 0 || status.started().size() < graph.batchLimit();
   }
 
   private boolean withinMigrationLimit(GraphAction action) {
@@ -74,19 +74,8 @@ final class Firing {
             .isEmpty();
   }
 
-  private void begin(GraphAction action) {
-    fired.add(action);
-    if (action.endsAtOnce()) {
-      status.put(action.id(), ActionStatus.CONFIRMED);
-    } else {
-      status.put(action.id(), ActionStatus.STARTED);
-      count(action);
-    }
-  }
-
   private void count(GraphAction action) {
-    running++;
-    if (action.migrates()) {
+    if (action.migrates() && !action.endsAtOnce()) {
       action.node().ifPresent(node -> migrating.merge(node, 1, Integer::sum));
     }
   }

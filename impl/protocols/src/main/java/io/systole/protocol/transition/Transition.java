@@ -1,8 +1,6 @@
 package io.systole.protocol.transition;
 
 import com.google.common.collect.ImmutableList;
-import com.google.common.collect.ImmutableSortedMap;
-import com.google.common.collect.Maps;
 import io.systole.cib.graph.GraphAction;
 import io.systole.cib.graph.TransitionGraph;
 import io.systole.kernel.Machine;
@@ -76,7 +74,7 @@ public final class Transition
       TransitionState state, int id, boolean succeeded, String failure) {
     TransitionRun run = state.run().orElseThrow();
     ActionStatus status = succeeded ? ActionStatus.CONFIRMED : ActionStatus.FAILED;
-    TransitionRun concluded = run.with(put(run.status(), id, status));
+    TransitionRun concluded = run.with(run.status().with(id, status));
     if (!succeeded) {
       String key = run.graph().action(id).map(GraphAction::key).orElse("action " + id);
       concluded = concluded.ending(TransitionOutcome.FAILED, key + " " + failure);
@@ -105,7 +103,7 @@ public final class Transition
       return Step.refuse(state, TransitionRefusal.NOT_RUNNING);
     }
     ImmutableList.Builder<TransitionEffect> effects = ImmutableList.builder();
-    for (int action : state.run().get().in(ActionStatus.STARTED)) {
+    for (int action : state.run().get().status().started()) {
       effects.add(new TransitionEffect.CancelActionTimer(state.number(), action));
     }
     return Step.to(state.idle(), effects.build());
@@ -127,7 +125,7 @@ public final class Transition
       }
     }
     TransitionRun next = run.with(firing.status());
-    if (!next.in(ActionStatus.STARTED).isEmpty()) {
+    if (!next.status().started().isEmpty()) {
       return Step.to(state.running(next), effects.build());
     }
     effects.add(new TransitionEffect.EndTransition(state.number(), outcome(next), next.reason()));
@@ -135,13 +133,8 @@ public final class Transition
   }
 
   private static TransitionOutcome outcome(TransitionRun run) {
-    boolean all = run.in(ActionStatus.CONFIRMED).size() == run.graph().actions().size();
+    // Nothing is under way, and a failure has set the end.
+    boolean all = run.status().size() == run.graph().actions().size();
     return run.end().orElse(all ? TransitionOutcome.COMPLETE : TransitionOutcome.STUCK);
-  }
-
-  private static ImmutableSortedMap<Integer, ActionStatus> put(
-      ImmutableSortedMap<Integer, ActionStatus> status, int id, ActionStatus to) {
-    return ImmutableSortedMap.copyOf(
-        Maps.transformEntries(status, (action, old) -> action == id ? to : old));
   }
 }

@@ -10,13 +10,12 @@ public final class TransitionInvariants {
 
   public static final Invariants<TransitionState> ALL =
       Invariants.of(
-          invariant("BegunAfterInputs", ofRun(TransitionInvariants::begunAfterInputs)),
+          invariant("BegunAfterInputs", ofRun(run -> run.status().allBegunAfterInputs())),
           invariant("BatchLimitHolds", ofRun(TransitionInvariants::batchLimitHolds)),
-          invariant("OnlyActionsOfGraph", ofRun(TransitionInvariants::onlyActionsOfGraph)),
-          invariant("RunMeansUnderWay", ofRun(run -> !run.in(ActionStatus.STARTED).isEmpty())),
+          invariant("OnlyActionsOfGraph", ofRun(run -> run.status().allAreOfTheGraph())),
+          invariant("RunMeansUnderWay", ofRun(run -> !run.status().started().isEmpty())),
           invariant(
-              "FailureEndsIt",
-              ofRun(run -> run.in(ActionStatus.FAILED).isEmpty() || run.end().isPresent())));
+              "FailureEndsIt", ofRun(run -> !run.status().anyFailed() || run.end().isPresent())));
 
   private TransitionInvariants() {}
 
@@ -24,18 +23,8 @@ public final class TransitionInvariants {
     return state -> state.run().stream().allMatch(condition);
   }
 
-  private static boolean begunAfterInputs(TransitionRun run) {
-    return run.graph().synapses().stream()
-        .filter(synapse -> run.status().containsKey(synapse.action().id()))
-        .allMatch(run::inputsConfirmed);
-  }
-
   private static boolean batchLimitHolds(TransitionRun run) {
     int limit = run.graph().batchLimit();
-    return limit == 0 || run.in(ActionStatus.STARTED).size() <= limit;
-  }
-
-  private static boolean onlyActionsOfGraph(TransitionRun run) {
-    return run.graph().actions().keySet().containsAll(run.status().keySet());
+    return limit == 0 || run.status().started().size() <= limit;
   }
 }

@@ -1,10 +1,7 @@
 package io.systole.protocol.transition;
 
-import com.google.common.collect.ImmutableSortedMap;
-import com.google.common.collect.ImmutableSortedSet;
-import com.google.common.collect.Maps;
-import io.systole.cib.graph.Synapse;
 import io.systole.cib.graph.TransitionGraph;
+import java.util.Collections;
 import java.util.Optional;
 
 /**
@@ -15,18 +12,15 @@ import java.util.Optional;
  * @param reason in words, if there is an {@code end}
  */
 public record TransitionRun(
-    TransitionGraph graph,
-    ImmutableSortedMap<Integer, ActionStatus> status,
-    Optional<TransitionOutcome> end,
-    String reason) {
+    TransitionGraph graph, Progress status, Optional<TransitionOutcome> end, String reason) {
 
   static TransitionRun of(TransitionGraph graph) {
-    return new TransitionRun(graph, ImmutableSortedMap.of(), Optional.empty(), "");
+    return new TransitionRun(graph, Progress.of(graph), Optional.empty(), "");
   }
 
-  /** The actions with that status. */
-  public ImmutableSortedSet<Integer> in(ActionStatus wanted) {
-    return ImmutableSortedSet.copyOf(Maps.filterValues(status, wanted::equals).keySet());
+  /** How many actions have that status. */
+  public int count(ActionStatus wanted) {
+    return Collections.frequency(status.values(), wanted);
   }
 
   /** Whether this action has begun and not ended. */
@@ -34,12 +28,7 @@ public record TransitionRun(
     return status.get(action) == ActionStatus.STARTED;
   }
 
-  /** Whether all that {@code synapse} waits for is confirmed. */
-  boolean inputsConfirmed(Synapse synapse) {
-    return synapse.inputs().stream().allMatch(i -> status.get(i) == ActionStatus.CONFIRMED);
-  }
-
-  TransitionRun with(ImmutableSortedMap<Integer, ActionStatus> newStatus) {
+  TransitionRun with(Progress newStatus) {
     return new TransitionRun(graph, newStatus, end, reason);
   }
 

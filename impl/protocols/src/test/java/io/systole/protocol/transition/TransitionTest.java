@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
-import com.google.common.collect.ImmutableSortedMap;
 import io.systole.cib.graph.GraphException;
 import io.systole.cib.graph.GraphReader;
 import io.systole.cib.graph.TransitionGraph;
@@ -12,6 +11,9 @@ import io.systole.kernel.Step;
 import io.systole.xml.Xml;
 import io.systole.xml.XmlException;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -97,6 +99,20 @@ class TransitionTest {
           .append("</action_set><inputs/></synapse>");
     }
     return read(xml.append("</transition_graph>").toString());
+  }
+
+  @Test
+  void aLargeGraphWithoutALimitGetsOneAndEnds() throws Exception {
+    int count = 50_000;
+    Deque<Integer> underWay =
+        new ArrayDeque<>(start(loose(count, "", "start").limitedByDefault(3)));
+    assertEquals(List.of(count, count - 1, count - 2), List.copyOf(underWay));
+    int ended = 0;
+    for (; !underWay.isEmpty(); ended++) {
+      underWay.addAll(performed(end(underWay.remove(), true)));
+    }
+    assertEquals(count, ended);
+    assertEquals(Optional.empty(), state.run());
   }
 
   @Test
@@ -205,13 +221,14 @@ class TransitionTest {
 
   @Test
   void aStateInWhichAnActionIsAheadOfItsInputsIsBroken() throws Exception {
-    TransitionRun early =
-        TransitionRun.of(read(MOVE)).with(ImmutableSortedMap.of(3, ActionStatus.STARTED));
+    TransitionRun run = TransitionRun.of(read(MOVE));
+    TransitionRun early = run.with(run.status().with(3, ActionStatus.STARTED));
     TransitionRun inOrder =
-        TransitionRun.of(read(MOVE))
-            .with(
-                ImmutableSortedMap.of(
-                    1, ActionStatus.CONFIRMED, 2, ActionStatus.CONFIRMED, 3, ActionStatus.STARTED));
+        run.with(
+            run.status()
+                .with(1, ActionStatus.CONFIRMED)
+                .with(2, ActionStatus.CONFIRMED)
+                .with(3, ActionStatus.STARTED));
     assertEquals(ImmutableList.of("BegunAfterInputs"), broken(early));
     assertEquals(ImmutableList.of(), broken(inOrder));
   }
