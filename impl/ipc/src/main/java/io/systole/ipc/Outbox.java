@@ -1,5 +1,7 @@
 package io.systole.ipc;
 
+import com.google.common.collect.HashMultiset;
+import com.google.common.collect.Multiset;
 import io.systole.xml.Element;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -15,10 +17,14 @@ import java.util.function.Supplier;
  */
 final class Outbox {
 
+  /** Changes of one family that may wait. Then the whole is cheaper. */
+  static final int MAX_CHANGES = 64;
+
   private final int maxQueued;
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition changed = lock.newCondition();
   private final Map<Object, Message> waiting = new LinkedHashMap<>();
+  private final Multiset<String> changes = HashMultiset.create();
   private int keyless;
   private boolean ended;
 
@@ -50,7 +56,7 @@ final class Outbox {
         return Offer.FULL;
       }
       keyless++;
-      waiting.put(message, message);
+      waiting.put(new Object(), message);
       changed.signal();
       return Offer.TAKEN;
     } finally {
@@ -72,17 +78,20 @@ final class Outbox {
     }
   }
 
-  /** Never full: of a family there waits one change, or the newest whole for each key. */
+  /** Never full: of a family there wait some changes, then the newest whole for each key. */
   void offerChange(String key, String family, Message change, Supplier<Message> whole) {
     lock.lock();
     try {
       if (ended) {
         return;
       }
-      boolean waits =
-          waiting.keySet().stream().anyMatch(k -> k instanceof String s && s.startsWith(family));
-      waiting.remove(key);
-      waiting.put(key, waits ? whole.get() : change);
+      if (changes.count(family) < MAX_CHANGES) {
+        changes.add(family);
+        waiting.put(new Object(), change);
+      } else {
+        waiting.remove(key);
+        waiting.put(key, whole.get());
+      }
       changed.signal();
     } finally {
       lock.unlock();
@@ -107,7 +116,7 @@ final class Outbox {
       if (!ended) {
         ended = true;
         waiting.clear();
-        waiting.put(last, last);
+        waiting.put(new Object(), last);
         changed.signal();
       }
     } finally {
@@ -124,6 +133,7 @@ final class Outbox {
       }
       List<Message> taken = new ArrayList<>(waiting.values());
       waiting.clear();
+      changes.clear();
       keyless = 0;
       return taken;
     } finally {

@@ -31,14 +31,13 @@ public interface Peer {
   void latest(String key, Element body);
 
   /**
-   * Sends an event that says what has changed since the last one, or the whole where that has not
-   * gone out yet: a slow client gets the newest whole alone, so this never cuts it off. Returns at
-   * once.
+   * Sends an event that says what has changed since the last one. A client for which 64 such events
+   * wait gets the newest whole after them, so this never cuts it off. Returns at once.
    *
-   * @param key as for {@link #latest}
-   * @param family what the keys begin with of all events that are changes of one thing
+   * @param key of the whole, as for {@link #latest}
+   * @param family names the thing that has changed
    * @param change made of the last event of the family
-   * @param whole asked for if the change would be made of an event that waits
+   * @param whole asked for if too many changes wait
    */
   void change(String key, String family, Element change, Supplier<Element> whole);
 

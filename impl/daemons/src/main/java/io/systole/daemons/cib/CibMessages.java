@@ -65,9 +65,11 @@ final class CibMessages {
 
   /** What makes the new CIB of the old one, as a user sees both. */
   static Element cibPatched(CibUser user, CibState before, CibState after) {
-    Patchset patchset =
-        Patchset.between(seen(user, before.copy().cib()), seen(user, after.copy().cib()));
-    return heading("cib-patched", after).child(PatchCodec.write(patchset)).build();
+    Cib result = seen(user, after.copy().cib());
+    return heading("cib-patched", after)
+        .attribute("digest", result.digest().toString())
+        .child(PatchCodec.write(Patchset.between(seen(user, before.copy().cib()), result)))
+        .build();
   }
 
   private static Element.Builder heading(String name, CibState state) {

@@ -6,7 +6,9 @@ import io.systole.cib.CibChange;
 import io.systole.cib.CibEditCodec;
 import io.systole.cib.CibException;
 import io.systole.cib.CibVersion;
+import io.systole.cib.EditResult;
 import io.systole.cib.EpochCodec;
+import io.systole.cib.PatchCodec;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.kernel.ViewId;
 import io.systole.protocol.cib.CibSummary;
@@ -30,6 +32,9 @@ final class CibClient implements DaemonLink.Course, AutoCloseable {
 
   private final DaemonLink link;
 
+  /** What the next patchset applies to. Empty while the whole CIB is awaited. */
+  private Optional<Cib> known = Optional.empty();
+
   CibClient(RoleContext context, ControllerEventListener heard) {
     this.link = new DaemonLink(context, heard, Service.CIB, this);
   }
@@ -45,8 +50,9 @@ final class CibClient implements DaemonLink.Course, AutoCloseable {
 
   @Override
   public void connected() {
+    known = Optional.empty();
     link.ask(
-        Element.of("subscribe"),
+        Element.of("subscribe", "patches", "true"),
         cib -> {
           changed(cib);
           link.ask(
@@ -64,6 +70,7 @@ final class CibClient implements DaemonLink.Course, AutoCloseable {
   public void event(Element body) {
     switch (body.name()) {
       case "cib-changed" -> body.child("cib").ifPresent(this::changed);
+      case "cib-patched" -> known.ifPresent(cib -> patched(cib, body));
       case "cib-state" -> stateChanged(body);
       case "round-refused" -> roundRefused(body);
       default -> link.log("the CIB manager told <" + body.name() + ">, which is not known here");
@@ -72,10 +79,35 @@ final class CibClient implements DaemonLink.Course, AutoCloseable {
 
   private void changed(Element root) {
     try {
-      link.tell(new ControllerEvent.CibChanged(Cib.of(root), System.currentTimeMillis() / 1000));
+      hold(Cib.of(root));
     } catch (CibException e) {
       link.warn("the CIB manager told what is no CIB: " + e.getMessage());
     }
+  }
+
+  private void hold(Cib cib) {
+    known = Optional.of(cib);
+    link.tell(new ControllerEvent.CibChanged(cib, System.currentTimeMillis() / 1000));
+  }
+
+  /** A patchset that does not give the manager's CIB counts as a lost connection. */
+  private void patched(Cib cib, Element event) {
+    String fault;
+    try {
+      EditResult result = PatchCodec.read(event.children().getFirst()).applyTo(cib);
+      if (result instanceof EditResult.Applied(Cib after, var _)
+          && after.digest().toString().equals(event.attribute("digest", ""))) {
+        hold(after);
+        return;
+      }
+      fault =
+          result instanceof EditResult.Refused refused ? refused.reason() : "the digest differs";
+    } catch (CibException e) {
+      fault = e.getMessage();
+    }
+    link.warn("a patchset of the CIB manager does not fit, so the whole CIB is read: " + fault);
+    link.tell(new ControllerEvent.Disconnected(Service.CIB));
+    connected();
   }
 
   private void stateChanged(Element state) {

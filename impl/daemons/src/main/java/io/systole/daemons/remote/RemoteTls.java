@@ -130,7 +130,8 @@ public final class RemoteTls {
   }
 
   private static KeyStore empty() throws IOException, GeneralSecurityException {
-    KeyStore store = KeyStore.getInstance("PKCS12");
+    // The store is never written. PKCS12 would spend 50 ms per connection on protecting the key.
+    KeyStore store = KeyStore.getInstance("JKS");
     store.load(null, IN_MEMORY);
     return store;
   }
