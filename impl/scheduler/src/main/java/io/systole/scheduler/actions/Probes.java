@@ -147,6 +147,10 @@ final class Probes {
   }
 
   private boolean wanted(Resource resource, Node node) {
+    boolean allowed = actions.assignment.scores(resource).has(node.index());
+    if (!allowed && discovery.isExclusive(resource)) {
+      return false;
+    }
     if (node.isReplica()
         && !(resource.inReplica() && actions.preferences.allowed(resource, node))) {
       return false;
@@ -161,7 +165,6 @@ final class Probes {
       return false;
     }
     Resource top = resource.top();
-    boolean allowed = actions.assignment.scores(resource).has(node.index());
     Discovery mode = discovery.mode(resource, node);
     if (discovery.isExclusive(resource) || discovery.isExclusive(top)) {
       if (!allowed || mode != Discovery.EXCLUSIVE) {

@@ -29,8 +29,8 @@ final class DiscoveryRule {
   private void keepToListed(Resource resource) {
     Scores scores = builder.scores.get(resource.index());
     for (Node node : builder.cluster.nodes()) {
-      boolean listed = builder.discovery.mode(resource, node) == Discovery.EXCLUSIVE;
-      if (!listed && scores.has(node.index())) {
+      if (scores.has(node.index())
+          && builder.discovery.mode(resource, node) != Discovery.EXCLUSIVE) {
         scores.add(node.index(), -Score.INFINITY);
         builder.contributions.add(
             new Contribution(

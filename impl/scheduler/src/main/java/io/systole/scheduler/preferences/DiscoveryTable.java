@@ -3,22 +3,23 @@ package io.systole.scheduler.preferences;
 import io.systole.scheduler.preferences.Preferences.Discovery;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
+import java.util.BitSet;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.Map;
-import java.util.Set;
 
 /** Where resources are looked for. */
 public final class DiscoveryTable {
 
   private final Map<Resource, Map<Node, Discovery>> modes = new LinkedHashMap<>();
-  private final Set<Resource> exclusive = new LinkedHashSet<>();
+
+  /** By the resource's index. */
+  private final BitSet exclusive = new BitSet();
 
   DiscoveryTable() {}
 
   void put(Resource resource, Node node, Discovery mode) {
     if (mode == Discovery.EXCLUSIVE) {
-      exclusive.add(resource);
+      exclusive.set(resource.index());
     }
     modes
         .computeIfAbsent(resource, r -> new LinkedHashMap<>())
@@ -33,6 +34,6 @@ public final class DiscoveryTable {
 
   /** Whether the resource is looked for only where a constraint says so. */
   public boolean isExclusive(Resource resource) {
-    return exclusive.contains(resource);
+    return exclusive.get(resource.index());
   }
 }

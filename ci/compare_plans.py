@@ -1,0 +1,92 @@
+#!/usr/bin/python3
+"""Compares the plans for random clusters with those of Pacemaker 2.1.5.
+
+Each seed is a cluster in six situations. A plan may differ only if ci/plan-differences.txt lists
+it, and a listed plan must differ. The generator is black_box.py of the shared tools.
+"""
+import argparse
+import collections
+import importlib
+import re
+import subprocess
+import sys
+import tempfile
+from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
+
+LIST = Path(__file__).with_name("plan-differences.txt")
+CASE = re.compile(r"\d+-(?:cold|settled|lost|aside|changed|failed)")
+
+
+def reasons(text: str) -> dict[str, str]:
+    """By case, the title of its paragraph."""
+    found = {}
+    for paragraph in text.split("\n\n"):
+        title = paragraph.strip().partition("\n")[0]
+        for line in paragraph.splitlines():
+            if line.startswith("  "):
+                found.update(dict.fromkeys(CASE.findall(line), title))
+    return found
+
+
+def changes(report: str) -> set[str]:
+    """The transition summary without reasons and numbers of new instances: releases differ."""
+    summary = report.partition("Transition Summary:")[2].partition("Executing Cluster")[0]
+    lines = (" ".join(line.split()) for line in summary.splitlines())
+    plain = (re.sub(r" due to .*?( \(blocked\))?$", r"\1", line[2:])
+             for line in lines if line.startswith("* "))
+    return {re.sub(r"^(Start \S+:)\d+ ", r"\1N ", line) for line in plain}
+
+
+def our_plans(image: Path, folder: Path, cases: list[str]) -> dict[str, set[str]]:
+    """One process plans all cases."""
+    (folder / "manifest.tsv").write_text(
+        "name\tgroup\targs\n" + "".join(f"{case}\trandom\t\n" for case in cases))
+    subprocess.run([image / "bin/systole", "simulate", "--suite", folder, "--out", folder],
+                   check=True, stdout=subprocess.DEVNULL)
+    return {case: changes((folder / f"summary/{case}.summary").read_text()) for case in cases}
+
+
+def compare(ours: dict[str, set[str]], theirs: dict[str, set[str]], listed: dict[str, str]) -> int:
+    """Prints the result, and returns how many cases contradict the list."""
+    explained: collections.Counter[str] = collections.Counter()
+    wrong = 0
+    for case, plan in ours.items():
+        if (plan != theirs[case]) != (case in listed):
+            wrong += 1
+            print(f"{case}: " + ("is listed and equal" if case in listed else "differs"))
+            for sign, lines in (("-", theirs[case] - plan), ("+", plan - theirs[case])):
+                print(*(f"  {sign} {line}\n" for line in sorted(lines)), sep="", end="")
+        elif case in listed:
+            explained[listed[case]] += 1
+    for reason, count in explained.most_common():
+        print(f"{count:5} {reason}")
+    print(f"{len(ours)} plans, {explained.total()} listed differences, {wrong} against the list")
+    return wrong
+
+
+def main() -> int:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("--image", type=Path, required=True)
+    parser.add_argument("--tools", required=True, help="the folder of black_box.py")
+    parser.add_argument("--other", default="/usr/sbin", help="the folder of Pacemaker's commands")
+    parser.add_argument("--seeds", type=int, default=100, help="at most 1000 are listed")
+    options = parser.parse_args()
+    sys.path.append(options.tools)
+    generator = importlib.import_module("black_box")
+    with tempfile.TemporaryDirectory() as scratch, ThreadPoolExecutor(2) as threads:
+        inputs = Path(scratch, "xml")
+        inputs.mkdir()
+
+        def peer(seed: int) -> dict[str, set[str]]:
+            return {file.stem: generator.summary(options.other, file)
+                    for file in generator.situations(seed, set(), options.other, inputs)}
+
+        theirs = {case: plan for plans in threads.map(peer, range(1, options.seeds + 1))
+                  for case, plan in plans.items()}
+        ours = our_plans(options.image, Path(scratch), list(theirs))
+    return int(compare(ours, theirs, reasons(LIST.read_text())) > 0)
+
+
+if __name__ == "__main__":
+    sys.exit(main())
