@@ -1,5 +1,5 @@
 #!/bin/sh
-# A stack for the lab, beside stack-systole.sh. Nodes 1 to 3 are the cluster, 4 and 5 run pacemaker-remoted, and 6 runs
+# A stack for the lab, beside stack-systole.sh. Nodes 1 to 3 are the cluster, 4, 5 and 7 run pacemaker-remoted, and 6 runs
 # `systoled remote`.
 set -e
 here=$(dirname "$(readlink -f "$0")")
@@ -51,5 +51,5 @@ node6:*)
 X
   start_remote "$here/systole/bin/systoled" remote --config /var/lib/pacemaker/systole.xml
   ;;
-*) start_remote "$here/remoted/usr/sbin/pacemaker-remoted" ;;
+*) start_remote "${SYSTOLE_REMOTED:-$here/remoted/usr/sbin/pacemaker-remoted}" ;;
 esac

@@ -5,8 +5,8 @@ import sys
 import time
 
 from campaign.lab import Failure
-from remote import faults, features, scale
-from remote.site import REMOTE, Site
+from remote import faults, features, guest, scale
+from remote.site import GUEST, REMOTE, Site
 
 
 def run(site: Site, trial: str, options: argparse.Namespace) -> None:
@@ -17,8 +17,12 @@ def run(site: Site, trial: str, options: argparse.Namespace) -> None:
                   (faults.stops_in_order, "node6")],
         "losses": [(faults.power_fails, "node6"), (faults.cable_fails, "node4"),
                    (faults.host_fails, "node5"), (faults.fails_while_empty, "node5")],
-        "faults": [(draw.choice(faults.ALL), draw.choice(REMOTE)) for _ in range(options.count)],
+        "guest": [(fault, GUEST) for fault in guest.ALL],
+        "faults": [(fault, GUEST if fault in guest.ALL else draw.choice(REMOTE))
+                   for fault in draw.choices([*faults.ALL, *guest.ALL], k=options.count)],
     }
+    if trial in ("guest", "faults") and GUEST not in site.homes:
+        guest.add(site)
     if trial not in plans:
         {"tools": features.tools, "bundle": features.bundle}[trial](site)
     for fault, node in plans.get(trial, []):
@@ -30,7 +34,7 @@ def run(site: Site, trial: str, options: argparse.Namespace) -> None:
 
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("trials", nargs="*", default=["tools", "moves", "losses", "bundle"])
+    parser.add_argument("trials", nargs="*", default=["tools", "moves", "losses", "guest", "bundle"])
     parser.add_argument("--count", type=int, default=20)
     parser.add_argument("--seed", type=int, default=1)
     options = parser.parse_args()

@@ -3,6 +3,7 @@ import os
 import time
 
 from campaign.lab import lab
+from remote import guest
 from remote.site import Site
 from services.cluster import expect
 
@@ -67,8 +68,11 @@ def cable_fails(site: Site, node: str) -> None:
 
 
 def host_fails(site: Site, node: str) -> None:
-    started = site.started_at()
-    lose(site, site.host(node), "kill")
+    started, host = site.started_at(), site.host(node)
+    if host in guest.hosts(site):
+        guest.machine_host_fails(site, host)
+    else:
+        lose(site, host, "kill")
     expect(site.started_at(), started, "starts of the jobs")
 
 

@@ -76,7 +76,7 @@ def bundle(site: Site) -> None:
              " target-dir='/usr' options='ro'/></storage>"
              + resource("inner", "Stateful", {"state": "/run/inner"}) + "</bundle>",
              "".join(location("box", node, "-INFINITY").replace(
-                 "/>", " resource-discovery='never'/>") for node in REMOTE))
+                 "/>", " resource-discovery='never'/>") for node in site.homes))
     wait_until_whole()
 
     since, host = time.time(), promoted()[0]

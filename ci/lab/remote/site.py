@@ -10,6 +10,7 @@ from services.cluster import Cluster, expect
 from services.configuration import pairs
 
 REMOTE = ("node4", "node5", "node6")
+GUEST = "node7"
 LIMIT = int(os.environ.get("SYSTOLE_PATIENCE", "150"))
 
 
@@ -30,6 +31,7 @@ class Site(Cluster):
 
     def __init__(self) -> None:
         super().__init__()
+        self.homes = list(REMOTE)
         self.twice: set[str] = set()
         threading.Thread(target=self.observe, daemon=True).start()
 
@@ -45,7 +47,7 @@ class Site(Cluster):
     def observe(self) -> None:
         while True:
             # A single look may see both ends of a move.
-            self.twice.update(home for home in REMOTE
+            self.twice.update(home for home in self.homes
                               if all(len(self.runs(home)) > 1 for _ in range(2)))
             time.sleep(0.05)
 
@@ -54,7 +56,7 @@ class Site(Cluster):
 
     def runs(self, home: str) -> list[str]:
         """The nodes with power on which the job of a remote node runs."""
-        return [node for node in [*self.names, *REMOTE]
+        return [node for node in [*self.names, *self.homes]
                 if os.path.exists(self.job_file(home, node)) and self.pid(node)]
 
     def started_at(self) -> list[int]:
@@ -86,7 +88,8 @@ class Site(Cluster):
                        and self.state(node).get("join") == "member" for node in self.names)
 
         self.wait(members, "the cluster nodes")
-        self.wait(lambda: all(self.runs(node) == [node] and monitored(node) for node in REMOTE),
+        self.wait(lambda: all(self.runs(node) == [node] and monitored(node)
+                              for node in self.homes),
                   "the jobs on their remote nodes")
         self.settle()
         expect(self.twice, set(), "jobs that ran twice")
