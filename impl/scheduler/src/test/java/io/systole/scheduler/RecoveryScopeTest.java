@@ -38,7 +38,7 @@ class RecoveryScopeTest {
             .resources(cloned("c", primitive("a"), "promotable=true"))
             .constraints("<rsc_location id='l' rsc='c' node='n' score='-50'/>")
             .ran("n", "a", "monitor=7");
-    assertEquals(List.of("a:0_start_0 new"), cib.plan().work());
+    assertEquals(List.of("a_start_0 new"), cib.plan().work());
   }
 
   @Test
