@@ -3,6 +3,7 @@ import argparse
 import random
 import sys
 import time
+from collections.abc import Callable
 
 from campaign.lab import Failure
 from remote import faults, features, guest, scale
@@ -11,7 +12,7 @@ from remote.site import GUEST, REMOTE, Site
 
 def run(site: Site, trial: str, options: argparse.Namespace) -> None:
     draw = random.Random(options.seed)
-    plans = {
+    plans: dict[str, list[tuple[Callable[[Site, str], None], str]]] = {
         "moves": [(faults.connection_moves, "node4"), (faults.connection_moves, "node6"),
                   (faults.executor_dies, "node5"), (faults.stops_in_order, "node4"),
                   (faults.stops_in_order, "node6")],
@@ -34,7 +35,8 @@ def run(site: Site, trial: str, options: argparse.Namespace) -> None:
 
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("trials", nargs="*", default=["tools", "moves", "losses", "guest", "bundle"])
+    parser.add_argument("trials", nargs="*",
+                        default=["tools", "moves", "losses", "guest", "bundle"])
     parser.add_argument("--count", type=int, default=20)
     parser.add_argument("--seed", type=int, default=1)
     options = parser.parse_args()

@@ -37,7 +37,7 @@ def recovers(site: Site, fault: Callable[[str], object], fences_host: bool = Fal
 
 
 def machine_moves(site: Site, _: str) -> None:
-    recovers(site, lambda host: site.must("node1", "crm_resource", "-B", "-r", "machine", "-N", host))
+    recovers(site, lambda _: site.must("node1", "crm_resource", "--ban", "-r", "machine"))
     site.must("node1", "crm_resource", "--clear", "-r", "machine")
 
 

@@ -67,4 +67,5 @@ class SimulatedNodes:
 
 def send(node: asyncio.StreamWriter, message: str) -> None:
     text = message.encode() + b"\0"
-    node.write(HEADER.pack(MARK, 1, 0, 0, HEADER.size + len(text), HEADER.size, 0, len(text)) + text)
+    header = HEADER.pack(MARK, 1, 0, 0, HEADER.size + len(text), HEADER.size, 0, len(text))
+    node.write(header + text)

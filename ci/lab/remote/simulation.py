@@ -94,10 +94,12 @@ def measure(host: Host, options: argparse.Namespace) -> None:
     port = loop.run_until_complete(nodes.listen(host.folder / "crt", host.folder / "key"))
     threading.Thread(target=loop.run_forever, daemon=True).start()
     wait_until(lambda: host.has("/cib/status/node_state[@join='member']"), 60, "the cluster node")
-    processes, total, begun = host.processes(), options.nodes * options.resources, time.time()
+    count: int = options.nodes
+    total: int = count * options.resources
+    processes, begun = host.processes(), time.time()
     host.ask("cib", "<change><modify section='configuration' create='true'>"
                     f"{configuration(options.nodes, options.resources, port)}</modify></change>")
-    wait_until(lambda: nodes.connected >= options.nodes, LIMIT, "all connections")
+    wait_until(lambda: nodes.connected >= count, LIMIT, "all connections")
     print(f"{options.nodes} nodes are connected after {time.time() - begun:.1f} s", flush=True)
     wait_until(lambda: len(nodes.monitored) == total, LIMIT, "all resources")
     must(f"{options.image}/bin/crm_resource", "--wait")
@@ -132,9 +134,10 @@ def main() -> int:
     options = parser.parse_args()
     signal.signal(signal.SIGTERM, signal.default_int_handler)  # so that the daemons are ended
     with tempfile.TemporaryDirectory(prefix="remote-") as scratch:
-        os.environ["SYSTOLE_CONFIG"] = str(prepare(Path(scratch)))
+        file = prepare(Path(scratch))
+        os.environ["SYSTOLE_CONFIG"] = str(file)
         with open(f"{scratch}/console", "w") as console, subprocess.Popen(
-                [f"{options.image}/bin/systoled", "supervisor", "--config", f"{scratch}/systole.xml"],
+                [f"{options.image}/bin/systoled", "supervisor", "--config", str(file)],
                 stdout=console, stderr=console) as supervisor:
             host = Host(Path(scratch))
             try:

@@ -7,8 +7,6 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 final class OutboxTest {
-  private static final Runnable NOTHING = () -> {};
-
   private final Outbox outbox = new Outbox(10);
 
   @Test
@@ -38,7 +36,7 @@ final class OutboxTest {
   }
 
   private static Outbox.Message message(String name) {
-    return new Outbox.Message(Element.of(name), NOTHING);
+    return new Outbox.Message(Element.of(name), () -> {});
   }
 
   private List<String> taken() throws InterruptedException {

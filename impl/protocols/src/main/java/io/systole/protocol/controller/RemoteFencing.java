@@ -1,16 +1,13 @@
 package io.systole.protocol.controller;
 
 import com.google.common.collect.ImmutableList;
-import com.google.common.collect.ImmutableMap;
 import io.systole.cib.Cib;
-import io.systole.cib.CibSection;
 import io.systole.cib.NodeState;
 import io.systole.cib.graph.ActionKind;
 import io.systole.cib.graph.GraphAction;
 import io.systole.cib.graph.Synapse;
 import io.systole.cib.resources.NodeDefinition;
 import io.systole.cib.resources.NodeKind;
-import io.systole.cib.resources.RemoteConnections;
 import io.systole.kernel.NodeName;
 import io.systole.xml.Element;
 import java.util.Optional;
@@ -103,34 +100,13 @@ final class RemoteFencing {
             .flatMap(host -> SeenResult.resource(cib.nodeState(host), node.value()))
             .filter(RemoteFencing::hasFailedMonitor)
             .isPresent();
-    ImmutableMap<String, Element> history = SeenResult.resources(state);
-    return reported
-        && history.values().stream().allMatch(RemoteFencing::isStopped)
-        && cib.section(CibSection.RESOURCES)
-            .descendants()
-            .filter(RemoteFencing::mayRunThere)
-            .allMatch(resource -> history.containsKey(resource.id()));
+    return reported && StoppedResources.areAllOn(cib, node);
   }
 
   private static boolean hasFailedMonitor(Element connection) {
     return connection.children().stream()
         .anyMatch(entry ->
             SeenResult.isFailureEntry(entry) && !entry.attribute("interval", "0").equals("0"));
-  }
-
-  private static boolean isStopped(Element resource) {
-    return RemoteNodeWriter.last(resource)
-        .filter(entry -> entry.attribute("op-status", "").equals("0"))
-        .map(entry -> entry.attribute("operation", "") + "=" + entry.attribute("rc-code", ""))
-        .filter(result -> result.equals("stop=0") || result.equals("monitor=7"))
-        .isPresent();
-  }
-
-  private static boolean mayRunThere(Element resource) {
-    return resource.is("bundle")
-        || (resource.is("primitive")
-            && !resource.attribute("class", "").equals("stonith")
-            && !RemoteConnections.isConnection(resource));
   }
 
   private static Optional<NodeState> state(StepContext step, NodeName node) {

@@ -20,7 +20,7 @@ import org.pcollections.TreePSet;
  * entries. Its indexes make a change cost as much as the action has links, whatever the size of the
  * graph.
  */
-public final class Progress extends ForwardingSortedMap<Integer, ActionStatus> {
+public final class ActionStatuses extends ForwardingSortedMap<Integer, ActionStatus> {
   private final Wiring wiring;
   private final PSortedMap<Integer, ActionStatus> status;
   private final Indexes indexes;
@@ -56,7 +56,7 @@ public final class Progress extends ForwardingSortedMap<Integer, ActionStatus> {
 
     /** Sorts synapses by lane, then by place. */
     int rank(Lane lane, int place) {
-      return lane.ordinal() * synapses.size() + place;
+      return ((lane.reports() ? 2 : 0) + (lane.endsAtOnce() ? 1 : 0)) * synapses.size() + place;
     }
 
     int rank(int place) {
@@ -80,14 +80,14 @@ public final class Progress extends ForwardingSortedMap<Integer, ActionStatus> {
       boolean foreign,
       boolean early) {}
 
-  private Progress(Wiring wiring, PSortedMap<Integer, ActionStatus> status, Indexes indexes) {
+  private ActionStatuses(Wiring wiring, PSortedMap<Integer, ActionStatus> status, Indexes indexes) {
     this.wiring = wiring;
     this.status = status;
     this.indexes = indexes;
   }
 
   /** Before the first action. */
-  static Progress of(TransitionGraph graph) {
+  static ActionStatuses of(TransitionGraph graph) {
     ImmutableListMultimap.Builder<Integer, Integer> places = ImmutableListMultimap.builder();
     ImmutableListMultimap.Builder<Integer, Integer> followers = ImmutableListMultimap.builder();
     List<Synapse> synapses = graph.synapses();
@@ -102,14 +102,14 @@ public final class Progress extends ForwardingSortedMap<Integer, ActionStatus> {
     for (int place = 0; place < synapses.size(); place++) {
       ready = synapses.get(place).inputs().isEmpty() ? ready.plus(wiring.rank(place)) : ready;
     }
-    return new Progress(
+    return new ActionStatuses(
         wiring,
         TreePMap.empty(),
         new Indexes(TreePSet.empty(), ready, TreePMap.empty(), false, false, false));
   }
 
   /** With an action that begins or ends. An end is final. */
-  Progress with(int action, ActionStatus now) {
+  ActionStatuses with(int action, ActionStatus now) {
     boolean begins = !status.containsKey(action);
     if (!begins && status.get(action) != ActionStatus.STARTED) {
       throw new IllegalArgumentException("action " + action + " has ended already");
@@ -131,7 +131,7 @@ public final class Progress extends ForwardingSortedMap<Integer, ActionStatus> {
         ready = ready.plus(wiring.rank(place));
       }
     }
-    return new Progress(
+    return new ActionStatuses(
         wiring,
         status.plus(action, now),
         new Indexes(
@@ -146,7 +146,7 @@ public final class Progress extends ForwardingSortedMap<Integer, ActionStatus> {
   }
 
   /** With an action that begins. */
-  Progress begun(GraphAction action) {
+  ActionStatuses begun(GraphAction action) {
     return with(action.id(), action.endsAtOnce() ? ActionStatus.CONFIRMED : ActionStatus.STARTED);
   }
 

@@ -16,7 +16,7 @@ final class Firing {
   private final TreeMap<NodeName, Integer> migrating = new TreeMap<>();
   private final ImmutableList.Builder<GraphAction> fired = ImmutableList.builder();
   private final boolean ending;
-  private Progress status;
+  private ActionStatuses status;
 
   Firing(TransitionRun run) {
     this.graph = run.graph();
@@ -46,14 +46,14 @@ final class Firing {
   }
 
   /** Each action's status after {@link #fire}. */
-  Progress status() {
+  ActionStatuses status() {
     return status;
   }
 
   /** The place of the next synapse that may begin; the number of synapses if there is none. */
   private int next(int from) {
     int first = graph.synapses().size();
-    for (Progress.Lane lane : Progress.Lane.values()) {
+    for (ActionStatuses.Lane lane : ActionStatuses.Lane.values()) {
       if ((!ending || lane.reports()) && (lane.endsAtOnce() || withinBatchLimit())) {
         first = Math.min(first, status.nextReady(lane, from).orElse(first));
       }

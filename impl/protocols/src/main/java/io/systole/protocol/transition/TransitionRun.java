@@ -12,10 +12,10 @@ import java.util.Optional;
  * @param reason in words, if there is an {@code end}
  */
 public record TransitionRun(
-    TransitionGraph graph, Progress status, Optional<TransitionOutcome> end, String reason) {
+    TransitionGraph graph, ActionStatuses status, Optional<TransitionOutcome> end, String reason) {
 
   static TransitionRun of(TransitionGraph graph) {
-    return new TransitionRun(graph, Progress.of(graph), Optional.empty(), "");
+    return new TransitionRun(graph, ActionStatuses.of(graph), Optional.empty(), "");
   }
 
   /** How many actions have that status. */
@@ -28,7 +28,7 @@ public record TransitionRun(
     return status.get(action) == ActionStatus.STARTED;
   }
 
-  TransitionRun with(Progress newStatus) {
+  TransitionRun with(ActionStatuses newStatus) {
     return new TransitionRun(graph, newStatus, end, reason);
   }
 

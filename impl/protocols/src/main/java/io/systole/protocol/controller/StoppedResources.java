@@ -1,0 +1,71 @@
+package io.systole.protocol.controller;
+
+import com.google.common.collect.Sets;
+import io.systole.cib.Cib;
+import io.systole.cib.CibSection;
+import io.systole.cib.resources.RemoteConnections;
+import io.systole.kernel.NodeName;
+import io.systole.xml.Element;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Whether the CIB shows that nothing runs on a remote node. In doubt it does not. */
+final class StoppedResources {
+  private static final String DISCOVERY = "resource-discovery";
+
+  private StoppedResources() {}
+
+  /** Each resource was last seen stopped on the node, or is not to be probed there. */
+  static boolean areAllOn(Cib cib, NodeName node) {
+    Map<String, Element> history = SeenResult.resources(cib.nodeState(node));
+    Set<String> unprobed = unprobed(cib, node);
+    return history.values().stream().allMatch(StoppedResources::isStopped)
+        && cib.section(CibSection.RESOURCES).children().stream()
+            .filter(resource -> !unprobed.contains(resource.id()))
+            .flatMap(Element::descendants)
+            .filter(StoppedResources::mayRunThere)
+            .allMatch(resource -> history.containsKey(resource.id()));
+  }
+
+  /** Only constraints count that name one resource and one node. */
+  private static Set<String> unprobed(Cib cib, NodeName node) {
+    Set<String> resources = new TreeSet<>();
+    cib.section(CibSection.RESOURCES).children().stream()
+        .filter(resource -> !resource.is("template"))
+        .forEach(resource -> resources.add(resource.id()));
+    List<Element> locations = cib.section(CibSection.CONSTRAINTS).children("rsc_location");
+    Set<String> never = new TreeSet<>();
+    Set<String> onlyHere = new TreeSet<>();
+    Set<String> onlyElsewhere = new TreeSet<>();
+    boolean allAreRead = true;
+    for (Element location : locations) {
+      String resource = location.attribute("rsc", "");
+      boolean plain = resources.contains(resource) && location.has("node") && !location.has("role");
+      boolean here = location.attribute("node", "").equals(node.value());
+      if (location.attribute(DISCOVERY, "").equals("exclusive")) {
+        allAreRead &= plain;
+        (here ? onlyHere : onlyElsewhere).add(resource);
+      } else if (location.attribute(DISCOVERY, "").equals("never") && plain && here) {
+        never.add(resource);
+      }
+    }
+    return Sets.difference(allAreRead ? Sets.union(never, onlyElsewhere) : never, onlyHere);
+  }
+
+  private static boolean isStopped(Element resource) {
+    return RemoteNodeWriter.last(resource)
+        .filter(entry -> entry.attribute("op-status", "").equals("0"))
+        .map(entry -> entry.attribute("operation", "") + "=" + entry.attribute("rc-code", ""))
+        .filter(result -> result.equals("stop=0") || result.equals("monitor=7"))
+        .isPresent();
+  }
+
+  private static boolean mayRunThere(Element resource) {
+    return resource.is("bundle")
+        || (resource.is("primitive")
+            && !resource.attribute("class", "").equals("stonith")
+            && !RemoteConnections.isConnection(resource));
+  }
+}
