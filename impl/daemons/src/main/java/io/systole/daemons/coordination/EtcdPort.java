@@ -80,11 +80,12 @@ final class EtcdPort {
   }
 
   private Logins logins(Path file) {
+    RemoteAccounts accounts = new RemoteAccounts(file);
     return new Logins(
         settings.prefixes(),
         (user, password) -> {
           try {
-            return new RemoteAccounts(file).admits(user, password);
+            return accounts.admits(user, password);
           } catch (IOException e) {
             context.log().warning("a login is refused: " + e);
             return false;

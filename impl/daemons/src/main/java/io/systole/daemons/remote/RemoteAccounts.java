@@ -1,6 +1,11 @@
 package io.systole.daemons.remote;
 
 import com.google.common.base.Splitter;
+import com.google.common.cache.Cache;
+import com.google.common.cache.CacheBuilder;
+import com.google.common.hash.HashCode;
+import com.google.common.hash.HashFunction;
+import com.google.common.hash.Hashing;
 import com.google.common.primitives.Ints;
 import io.systole.posix.PrivateFiles;
 import java.io.IOException;
@@ -29,9 +34,20 @@ public final class RemoteAccounts {
   private static final int BYTES = 32;
 
   /** What is compared with where there is no account at all. */
-  private static final String NOBODY = line("nobody", "nobody");
+  private static final String NOBODY = "nobody:" + ITERATIONS + ":AAAA:AAAA";
+
+  private static final int MAX_REMEMBERED = 1024;
 
   private final Path file;
+
+  /**
+   * Lines with passwords that have matched, under a key that only this object has. Clients such as
+   * etcdctl log in for each call, and allow two seconds for it.
+   */
+  private final Cache<HashCode, Boolean> matched =
+      CacheBuilder.newBuilder().maximumSize(MAX_REMEMBERED).build();
+
+  private final HashFunction keyed = Hashing.hmacSha256(random());
 
   public RemoteAccounts(Path file) {
     this.file = file;
@@ -39,8 +55,7 @@ public final class RemoteAccounts {
 
   /** The line of the file that admits {@code user} with {@code password}. */
   public static String line(String user, String password) {
-    byte[] salt = new byte[BYTES];
-    new SecureRandom().nextBytes(salt);
+    byte[] salt = random();
     Base64.Encoder base64 = Base64.getEncoder();
     return String.join(
         ":",
@@ -67,7 +82,20 @@ public final class RemoteAccounts {
     Optional<String> found = lines.stream().filter(line -> line.startsWith(user + ":")).findFirst();
     // Where there is no such user, another account is compared, so that it takes the same time.
     String compared = found.orElse(lines.isEmpty() ? NOBODY : lines.getFirst());
-    return matches(compared, password) && found.isPresent() && !user.isEmpty();
+    HashCode attempt = keyed.hashUnencodedChars(user + "\n" + compared + "\n" + password);
+    boolean admitted =
+        matched.getIfPresent(attempt) != null
+            || (matches(compared, password) && found.isPresent() && !user.isEmpty());
+    if (admitted) {
+      matched.put(attempt, true);
+    }
+    return admitted;
+  }
+
+  private static byte[] random() {
+    byte[] bytes = new byte[BYTES];
+    new SecureRandom().nextBytes(bytes);
+    return bytes;
   }
 
   private static boolean matches(String line, String password) throws IOException {

@@ -29,6 +29,16 @@ final class RemoteAccountsTest {
   }
 
   @Test
+  void aPasswordThatWasAdmittedEndsWithItsLine() throws Exception {
+    RemoteAccounts accounts = accounts(RemoteAccounts.line("ann", "first") + "\n");
+    assertTrue(accounts.admits("ann", "first"));
+    assertTrue(accounts.admits("ann", "first"));
+    assertFalse(accounts.admits("bob", "first"));
+    PrivateFiles.write(folder.resolve("accounts"), RemoteAccounts.line("ann", "second") + "\n");
+    assertFalse(accounts.admits("ann", "first"));
+  }
+
+  @Test
   void aDamagedLineIsToldAndAdmitsNobody() throws Exception {
     assertThrows(IOException.class, () -> accounts("ann:x:y:z").admits("ann", ""));
     assertThrows(IOException.class, () -> accounts("ann:1:?:?").admits("ann", ""));
