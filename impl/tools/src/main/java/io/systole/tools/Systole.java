@@ -45,12 +45,18 @@ public final class Systole {
     try {
       return dispatch(args);
     } catch (ToolException e) {
-      terminal.err().println("systole: " + e.getMessage());
-      if (!e.remedy().isEmpty()) {
-        terminal.err().println("  " + e.remedy());
-      }
-      return e.code();
+      return report(e);
+    } catch (OutOfMemoryError e) {
+      return report(ToolException.outOfMemory());
     }
+  }
+
+  private ExitCode report(ToolException failure) {
+    terminal.err().println("systole: " + failure.getMessage());
+    if (!failure.remedy().isEmpty()) {
+      terminal.err().println("  " + failure.remedy());
+    }
+    return failure.code();
   }
 
   private ExitCode dispatch(List<String> args) throws ToolException {

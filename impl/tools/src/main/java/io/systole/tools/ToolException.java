@@ -52,4 +52,13 @@ public final class ToolException extends Exception {
   public String remedy() {
     return remedy;
   }
+
+  /** The command needs more heap than it has. Its work is dropped, so there is room to say so. */
+  public static ToolException outOfMemory() {
+    long megabytes = Runtime.getRuntime().maxMemory() >> 20;
+    return new ToolException(
+        ExitCode.ERROR,
+        "out of memory: " + megabytes + " MB are not enough for this input",
+        "Give it more, for example with SYSTOLE_TOOL_OPTIONS=-Xmx" + 4 * megabytes + "m.");
+  }
 }

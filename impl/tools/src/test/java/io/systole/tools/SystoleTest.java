@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.common.collect.ImmutableList;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -11,6 +12,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.apache.commons.cli.CommandLine;
+import org.apache.commons.cli.Options;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -38,6 +41,27 @@ final class SystoleTest {
         assertTrue(example.line().contains("systole " + command.usage().words()), example.line());
       }
     }
+  }
+
+  @Test
+  void aCommandWithoutEnoughMemorySaysHowItGetsMore() {
+    Command greedy =
+        new Command() {
+          @Override
+          public Usage usage() {
+            return new Usage("greedy", "", "", "", ImmutableList.of(), new Options());
+          }
+
+          @Override
+          public ExitCode run(Context context, CommandLine line) {
+            throw new OutOfMemoryError();
+          }
+        };
+    PrintStream text = new PrintStream(err, true, StandardCharsets.UTF_8);
+    CommandTable table = CommandTable.of(ImmutableList.of(greedy), ImmutableList::of);
+    assertEquals(
+        ExitCode.ERROR, new Systole(table, new Terminal(text, text, false)).run(List.of("greedy")));
+    assertTrue(err().contains("SYSTOLE_TOOL_OPTIONS=-Xmx"), err());
   }
 
   @Test

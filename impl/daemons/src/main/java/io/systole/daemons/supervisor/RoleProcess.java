@@ -24,6 +24,9 @@ final class RoleProcess {
   private static final ImmutableSet<Integer> STAY_ENDED =
       ImmutableSet.of(Exit.USAGE.status(), Exit.CONFIGURATION.status(), Exit.FENCED.status());
 
+  /** How the JVM ends with {@code -XX:+ExitOnOutOfMemoryError}. */
+  private static final int OUT_OF_MEMORY = 3;
+
   private static final Path SETSID = Path.of("/usr/bin/setsid");
 
   private final ProcessHandle handle;
@@ -112,8 +115,11 @@ final class RoleProcess {
 
   private static RoleEnd explain(int status) {
     boolean misconfigured = STAY_ENDED.contains(status);
+    String how = status > 128 ? "killed by signal " + (status - 128) : "exit status " + status;
     return new RoleEnd(
-        status > 128 ? "killed by signal " + (status - 128) : "exit status " + status,
+        status == OUT_OF_MEMORY
+            ? how + ", out of memory; give the daemons more with -Xmx in SYSTOLE_JVM_OPTIONS"
+            : how,
         misconfigured);
   }
 }

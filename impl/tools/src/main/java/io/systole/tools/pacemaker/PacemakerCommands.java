@@ -111,6 +111,8 @@ public final class PacemakerCommands {
       throw ToolException.usage(
           Objects.requireNonNullElse(e.getMessage(), "the options are wrong"),
           "See: " + command.name() + " --help");
+    } catch (OutOfMemoryError e) {
+      throw ToolException.outOfMemory();
     }
   }
 
