@@ -61,8 +61,14 @@ public final class CrmSimulate {
     } catch (ParseException e) {
       return refuse(String.valueOf(e.getMessage()), "", ExitCode.USAGE);
     } catch (ToolException e) {
-      return refuse(String.valueOf(e.getMessage()), e.remedy(), e.code());
+      return refuse(e);
+    } catch (OutOfMemoryError e) {
+      return refuse(ToolException.outOfMemory());
     }
+  }
+
+  private ExitCode refuse(ToolException failure) {
+    return refuse(String.valueOf(failure.getMessage()), failure.remedy(), failure.code());
   }
 
   private ExitCode refuse(String problem, String remedy, ExitCode code) {
