@@ -232,6 +232,7 @@ public final class Systoled {
                   .limit(hosts.size() - 1L)
                   .map(RoleHost::loop)
                   .collect(ImmutableList.toImmutableList()));
+      Builds.holdFiles();
       return ended.get();
     } catch (RoleException e) {
       log().severe("can't start: " + e.getMessage());

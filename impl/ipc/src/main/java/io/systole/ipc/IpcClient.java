@@ -21,7 +21,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** A conversation with a role on this node. Safe to use from any thread. */
-public final class IpcClient implements AutoCloseable {
+public final class IpcClient implements Conversation {
 
   /** Requests that may wait for the server to read them. */
   private static final int MAX_QUEUED = 4096;
@@ -111,6 +111,7 @@ public final class IpcClient implements AutoCloseable {
    * done, or if the connection ends before its answer has come; it has no timeout of its own. It is
    * completed on the reading thread.
    */
+  @Override
   public CompletableFuture<Element> requestAsync(Element body) {
     return send(ids.incrementAndGet(), body);
   }

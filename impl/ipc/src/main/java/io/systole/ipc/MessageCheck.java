@@ -24,6 +24,11 @@ public interface MessageCheck {
         }
       };
 
+  /** Whether the messages of a client are judged. It has sent its hello. */
+  default boolean concerns(Peer client) {
+    return true;
+  }
+
   /** What is wrong with what a client said. A request then fails with it, a hello is refused. */
   Optional<IpcError> ofClient(Element message);
 

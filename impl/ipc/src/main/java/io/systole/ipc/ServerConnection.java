@@ -169,7 +169,7 @@ final class ServerConnection implements Peer {
       return false;
     }
     hello = IpcMessages.parseHello(said.get());
-    Optional<IpcError> fault = check().ofClient(said.get());
+    Optional<IpcError> fault = fault(said.get());
     if (fault.isPresent()) {
       throw new IpcException(IpcException.Kind.REFUSED, fault.get());
     }
@@ -242,13 +242,17 @@ final class ServerConnection implements Peer {
       }
       IpcMessages.Request request = IpcMessages.parseRequest(said.get());
       Pending pending = new Pending(request.id(), request.body());
-      Optional<IpcError> fault = check().ofClient(said.get());
+      Optional<IpcError> fault = fault(said.get());
       if (fault.isPresent()) {
         pending.fail(fault.get());
       } else {
         server.handler().requested(pending);
       }
     }
+  }
+
+  private Optional<IpcError> fault(Element message) {
+    return check().concerns(this) ? check().ofClient(message) : Optional.empty();
   }
 
   private MessageCheck check() {

@@ -47,7 +47,7 @@ public final class PrivateFiles {
 
   /** Makes a folder and those above it. One that is there stays as it is. */
   public static Path folder(Path folder) throws IOException {
-    return Files.createDirectories(folder, FOLDER);
+    return Files.isDirectory(folder) ? folder : Files.createDirectories(folder, FOLDER);
   }
 
   /** Opens a file as {@link FileChannel#open} does. One that is there keeps its mode. */

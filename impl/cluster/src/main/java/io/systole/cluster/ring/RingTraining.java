@@ -2,9 +2,11 @@ package io.systole.cluster.ring;
 
 import com.google.common.base.Preconditions;
 import com.google.common.collect.ImmutableSortedSet;
+import io.systole.cluster.Packing;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.Step;
 import io.systole.xml.Element;
+import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Objects;
@@ -20,13 +22,18 @@ public final class RingTraining {
 
   private RingTraining() {}
 
-  public static void run() {
+  /** Plays the group, with long messages if the process {@code packs} any. */
+  public static void run(boolean packs) {
     RingTraining group = new RingTraining();
     NodeName first = new NodeName("first");
     NodeName second = new NodeName("second");
     Ring both = new Ring(new RingId(1, first), ImmutableSortedSet.of(first, second));
     both.nodes().forEach(node -> group.join(new GroupProcess(node, 1), both));
     group.toAll(new RingGroupEvent.SendRequested(Element.of("rehearsal")));
+    Element longMessage = Element.of("rehearsal", "text", "x".repeat(Packing.LEAST_BYTES));
+    if (packs) {
+      group.toAll(new RingGroupEvent.SendRequested(longMessage));
+    }
     group.members.pollFirstEntry();
     group.toAll(
         new RingGroupEvent.MembersChanged(group.processes(), ImmutableSortedSet.of(first), true));
@@ -72,8 +79,10 @@ public final class RingTraining {
 
   private static RingMessage overTheWire(RingMessage message) {
     try {
-      return RingMessageCodec.decode(RingMessageCodec.encode(message));
-    } catch (RingMessageCodec.MalformedException e) {
+      byte[] frame = Frames.cut(Packing.pack(RingMessageCodec.encode(message))).getFirst();
+      byte[] packed = new Frames(Frames.MAX_BYTES).add(frame).orElseThrow();
+      return RingMessageCodec.decode(Packing.unpack(packed, Frames.MAX_BYTES));
+    } catch (IOException | Frames.MalformedException | RingMessageCodec.MalformedException e) {
       throw new IllegalStateException("cannot read our own message", e);
     }
   }

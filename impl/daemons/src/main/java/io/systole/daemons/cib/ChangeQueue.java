@@ -1,5 +1,6 @@
 package io.systole.daemons.cib;
 
+import com.google.common.base.Suppliers;
 import io.systole.cib.Cib;
 import io.systole.cib.CibChange;
 import io.systole.cib.EditFault;
@@ -22,6 +23,7 @@ import java.util.Deque;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -46,11 +48,13 @@ final class ChangeQueue {
   private static final XmlLimits LARGEST = IpcLimits.MESSAGE;
 
   /** The form of ctime(3), which monitoring reads. */
-  private static final DateTimeFormatter WRITTEN =
-      DateTimeFormatter.ofPattern("EEE MMM ppd HH:mm:ss uuuu", Locale.US)
-          .withZone(ZoneId.systemDefault());
+  private static final Supplier<DateTimeFormatter> WRITTEN =
+      Suppliers.memoize(() ->
+          DateTimeFormatter.ofPattern("EEE MMM ppd HH:mm:ss uuuu", Locale.US)
+              .withZone(ZoneId.systemDefault()));
 
   private final Supplier<CibState> replica;
+  private final LongSupplier nowMillis;
   private final Proposer proposer;
   private final Deque<Waiting> waiting = new ArrayDeque<>();
   private Optional<Proposed> proposed = Optional.empty();
@@ -78,7 +82,8 @@ final class ChangeQueue {
   /**
    * @param replica the replica as it is
    */
-  ChangeQueue(Supplier<CibState> replica, Proposer proposer) {
+  ChangeQueue(Supplier<CibState> replica, LongSupplier nowMillis, Proposer proposer) {
+    this.nowMillis = nowMillis;
     this.replica = replica;
     this.proposer = proposer;
   }
@@ -182,7 +187,7 @@ final class ChangeQueue {
             : Optional.empty();
   }
 
-  private static Element signature(CibState state, Waiting what) {
+  private Element signature(CibState state, Waiting what) {
     Peer client = what.request().peer();
     return date().toBuilder()
         .attribute("update-origin", state.self().value())
@@ -193,7 +198,10 @@ final class ChangeQueue {
         .build();
   }
 
-  private static Element date() {
-    return Element.of("cib", "cib-last-written", WRITTEN.format(Instant.now()));
+  private Element date() {
+    return Element.of(
+        "cib",
+        "cib-last-written",
+        WRITTEN.get().format(Instant.ofEpochMilli(nowMillis.getAsLong())));
   }
 }

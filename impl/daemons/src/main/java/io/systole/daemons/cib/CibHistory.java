@@ -5,32 +5,31 @@ import io.systole.cib.Cib;
 import io.systole.cib.CibException;
 import io.systole.cib.PatchCodec;
 import io.systole.cib.Patchset;
+import io.systole.cib.store.FileLayer;
+import io.systole.daemons.runtime.Disk;
+import io.systole.daemons.runtime.Platform;
 import io.systole.daemons.runtime.RoleContext;
-import io.systole.posix.PrivateFiles;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import io.systole.xml.XmlException;
 import io.systole.xml.XmlLimits;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.lang.ref.SoftReference;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Supplier;
 import java.util.logging.Level;
-import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 
@@ -51,7 +50,8 @@ final class CibHistory implements AutoCloseable {
 
   private final RoleContext context;
   private final Path folder;
-  private final ExecutorService thread;
+  private final Platform.Worker thread;
+  private final Disk disk;
   private final Deque<Kept> entries = new ArrayDeque<>();
   private long last;
 
@@ -137,9 +137,8 @@ final class CibHistory implements AutoCloseable {
   private CibHistory(RoleContext context, Path folder) {
     this.context = context;
     this.folder = folder;
-    this.thread =
-        Executors.newSingleThreadExecutor(
-            Thread.ofPlatform().daemon().name("cib-history").factory());
+    this.thread = context.platform().worker("cib-history");
+    this.disk = context.platform().disk();
   }
 
   /** The history that lies in {@code folder}. */
@@ -155,7 +154,9 @@ final class CibHistory implements AutoCloseable {
     // A great difference takes its time, which the loop has not got.
     Supplier<Element> diff =
         Suppliers.memoize(() -> PatchCodec.write(Patchset.between(before.withoutStatus(), made)));
-    Entry entry = new Entry(++last, who, node, Instant.now(), diff, made);
+    Entry entry =
+        new Entry(
+            ++last, who, node, Instant.ofEpochMilli(context.platform().nowMillis()), diff, made);
     Kept kept = new Kept(entry);
     entries.addLast(kept);
     long tooOld = last - MOST;
@@ -201,16 +202,17 @@ final class CibHistory implements AutoCloseable {
   /** Lets what is being written end. */
   @Override
   public void close() {
-    thread.shutdown();
+    thread.close();
   }
 
   private void load() {
-    if (!Files.isDirectory(folder)) {
+    if (!disk.exists(folder)) {
       return;
     }
     List<Kept> read = new ArrayList<>();
-    try (Stream<Path> files = Files.list(folder)) {
-      for (Path file : files.filter(f -> f.toString().endsWith(SUFFIX)).toList()) {
+    try {
+      for (String file :
+          disk.folder(folder).list().stream().filter(name -> name.endsWith(SUFFIX)).toList()) {
         read(file)
             .ifPresent(entry -> {
               Kept kept = new Kept(entry);
@@ -226,32 +228,37 @@ final class CibHistory implements AutoCloseable {
     last = entries.isEmpty() ? 0 : entries.getLast().number;
   }
 
-  private Optional<Entry> read(Path file) {
-    try (InputStream in = new GZIPInputStream(Files.newInputStream(file))) {
+  private Optional<Entry> read(String file) {
+    try (InputStream in =
+        new GZIPInputStream(new ByteArrayInputStream(disk.folder(folder).read(file)))) {
       return Optional.of(Entry.read(Xml.parse(in, XmlLimits.FILE)));
     } catch (IOException | XmlException | CibException | RuntimeException e) {
       // Numbers and times are read as they are: a file that nobody has written is passed over.
-      context.log().log(Level.WARNING, "an entry of the CIB's history is passed over: " + file, e);
+      context.log().log(
+          Level.WARNING,
+          "an entry of the CIB's history is passed over: " + folder.resolve(file),
+          e);
       return Optional.empty();
     }
   }
 
   private void write(Entry entry, long tooOld) {
     try {
-      PrivateFiles.folder(folder);
-      Path file = file(entry.number());
-      Path beside = file.resolveSibling(file.getFileName() + ".new");
-      try (OutputStream out = new GZIPOutputStream(PrivateFiles.stream(beside))) {
+      ByteArrayOutputStream packed = new ByteArrayOutputStream();
+      try (OutputStream out = new GZIPOutputStream(packed)) {
         out.write(Xml.write(entry.whole()).getBytes(StandardCharsets.UTF_8));
       }
-      Files.move(beside, file, StandardCopyOption.ATOMIC_MOVE);
-      Files.deleteIfExists(file(tooOld));
+      FileLayer files = disk.folder(folder);
+      String file = file(entry.number());
+      files.write(file + ".new", packed.toByteArray());
+      files.rename(file + ".new", file);
+      files.delete(file(tooOld));
     } catch (IOException e) {
       context.log().log(Level.WARNING, "an entry of the CIB's history can't be stored: " + e, e);
     }
   }
 
-  private Path file(long number) {
-    return folder.resolve(number + SUFFIX);
+  private static String file(long number) {
+    return number + SUFFIX;
   }
 }

@@ -10,7 +10,6 @@ import io.systole.cib.StoredCib;
 import io.systole.cib.acl.Acl;
 import io.systole.cib.acl.CibUser;
 import io.systole.cib.store.CibStore;
-import io.systole.cib.store.DiskFiles;
 import io.systole.cib.store.FileLayer;
 import io.systole.cib.store.LoadResult;
 import io.systole.cluster.EngineListener;
@@ -68,7 +67,11 @@ public final class CibRole implements Role {
   private final Requesters requesters = new Requesters(System.getProperty("user.name"));
   private Optional<Running> running = Optional.empty();
   private Optional<RemoteAccess> remote = Optional.empty();
-  private final ChangeQueue desk = new ChangeQueue(this::state, new FromDesk());
+  private final ChangeQueue desk =
+      new ChangeQueue(
+          this::state,
+          () -> running.orElseThrow().context().platform().nowMillis(),
+          new FromDesk());
 
   /** Opens the folder of the stored CIB. */
   interface FilesOpener {
@@ -91,7 +94,8 @@ public final class CibRole implements Role {
 
   /** Stores the CIB in the folder {@code cib} of the node's state. */
   public CibRole() {
-    this(context -> DiskFiles.in(context.configuration().state().resolve("cib")));
+    this(context ->
+        context.platform().disk().folder(context.configuration().state().resolve("cib")));
   }
 
   CibRole(FilesOpener opener) {
@@ -110,7 +114,7 @@ public final class CibRole implements Role {
   @Override
   public void start(RoleContext context) throws RoleException {
     CibStore store = new CibStore(open(context));
-    StateFormat.mark(context.configuration().state(), context.log());
+    StateFormat.mark(context.platform().disk(), context.configuration().state(), context.log());
     CibHistory history =
         CibHistory.open(context, context.configuration().state().resolve("cib-history"));
     CibState initial =

@@ -3,11 +3,10 @@ package io.systole.daemons.cib;
 import io.systole.cib.StoredCib;
 import io.systole.cib.store.CibStore;
 import io.systole.cib.store.SaveResult;
+import io.systole.daemons.runtime.Platform;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.protocol.cib.CibEvent;
 import java.io.IOException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 
 /** Writes the CIB to disk on a thread of its own, one after another. */
@@ -15,7 +14,7 @@ final class CibWriter implements AutoCloseable {
 
   private final RoleContext context;
   private final CibStore store;
-  private final ExecutorService thread;
+  private final Platform.Worker thread;
   private final Checkpoints checkpoints = new Checkpoints(Checkpoints.FOLDER);
 
   /** For the loop alone: a full disk is logged when it is met, and not at each attempt. */
@@ -24,8 +23,7 @@ final class CibWriter implements AutoCloseable {
   CibWriter(RoleContext context, CibStore store) {
     this.context = context;
     this.store = store;
-    this.thread =
-        Executors.newSingleThreadExecutor(Thread.ofPlatform().daemon().name("cib-store").factory());
+    this.thread = context.platform().worker("cib-store");
   }
 
   /** Stores; {@code ended} hears on the loop what came of it. */
@@ -50,7 +48,7 @@ final class CibWriter implements AutoCloseable {
   /** Lets what is being written end; nothing more is written. */
   @Override
   public void close() {
-    thread.shutdown();
+    thread.close();
   }
 
   private CibEvent event(StoredCib stored, SaveResult result) {

@@ -4,7 +4,6 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
 import io.systole.agents.AgentResult;
 import io.systole.agents.AgentRun;
-import io.systole.agents.AlertAgents;
 import io.systole.cib.alerts.AlertCall;
 import io.systole.xml.Element;
 import java.time.Duration;
@@ -43,7 +42,7 @@ final class AlertRuns implements AutoCloseable {
   /** How long agents may go on when the controller ends, which has 5 seconds for all. */
   private static final Duration LAST_WAIT = Duration.ofSeconds(3);
 
-  private final AlertAgents agents;
+  private final Starter agents;
   private final Executor loop;
   private final Logger log;
   private final String version;
@@ -51,6 +50,12 @@ final class AlertRuns implements AutoCloseable {
   private final Map<Receiver, Element> results = new LinkedHashMap<>();
   private long sequence;
   private boolean closed;
+
+  /** Starts an alert agent. */
+  @FunctionalInterface
+  interface Starter {
+    AgentRun start(String program, ImmutableSortedMap<String, String> variables, Duration timeout);
+  }
 
   private record Receiver(String alert, String recipient) {}
 
@@ -69,7 +74,7 @@ final class AlertRuns implements AutoCloseable {
     private final Map<Long, CompletableFuture<AgentResult>> running = new HashMap<>();
   }
 
-  AlertRuns(AlertAgents agents, Executor loop, Logger log, String version) {
+  AlertRuns(Starter agents, Executor loop, Logger log, String version) {
     this.agents = agents;
     this.loop = loop;
     this.log = log;

@@ -2,15 +2,11 @@ package io.systole.daemons.controller;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedSet;
-import io.systole.agents.AlertAgents;
-import io.systole.agents.CommandRunner;
-import io.systole.agents.ProcessGroups;
 import io.systole.cib.Cib;
 import io.systole.cib.alerts.AlertCall;
 import io.systole.cib.alerts.AlertEvent;
 import io.systole.cib.alerts.AlertEvents;
 import io.systole.cib.alerts.Alerts;
-import io.systole.daemons.runtime.NodeAgents;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.ipc.IpcError;
 import io.systole.ipc.IpcRequest;
@@ -18,22 +14,17 @@ import io.systole.kernel.View;
 import io.systole.protocol.controller.ControllerEvent;
 import io.systole.protocol.controller.ControllerState;
 import io.systole.xml.Element;
+import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * Calls the alert agents of this node. Each node reports what its own executor did, and all that it
  * sees of nodes and fencing; the DC alone reports attributes, since it writes them into the CIB.
  */
 final class AlertSender implements AutoCloseable {
-
-  /** As whom agents run on a node whose daemons run as root, as under Pacemaker. */
-  private static final String USER = "hacluster";
-
-  private static final String ROOT = "root";
 
   private final RoleContext context;
   private final AlertRuns runs;
@@ -43,23 +34,7 @@ final class AlertSender implements AutoCloseable {
     this.context = context;
     this.runs =
         new AlertRuns(
-            new AlertAgents(
-                NodeAgents.settings(context),
-                new CommandRunner(new ProcessGroups()),
-                account(context)),
-            context.loop(),
-            context.log(),
-            context.build());
-  }
-
-  /**
-   * A node with a group for administrators has {@link #USER} in it. On one without, nobody but the
-   * daemons' own user could ask them anything, so agents run as that user.
-   */
-  private static Optional<AlertAgents.Account> account(RoleContext context) {
-    return System.getProperty("user.name").equals(ROOT)
-        ? context.configuration().group().map(group -> new AlertAgents.Account(USER, group))
-        : Optional.empty();
+            context.platform().agents()::alert, context.loop(), context.log(), context.build());
   }
 
   /** The controller has taken a step. */
@@ -94,10 +69,13 @@ final class AlertSender implements AutoCloseable {
   }
 
   private void send(AlertEvent event) {
-    ZonedDateTime now = ZonedDateTime.now(ZoneId.systemDefault());
-    for (AlertCall call : Alerts.of(cib, now.toEpochSecond()).calls(event)) {
-      runs.call(call, now, _ -> {});
+    for (AlertCall call : Alerts.of(cib, context.platform().nowMillis() / 1000).calls(event)) {
+      runs.call(call, now(), _ -> {});
     }
+  }
+
+  private ZonedDateTime now() {
+    return Instant.ofEpochMilli(context.platform().nowMillis()).atZone(ZoneId.systemDefault());
   }
 
   /** Answers with the last results. */
@@ -109,7 +87,7 @@ final class AlertSender implements AutoCloseable {
   /** Calls an alert with an event that was made up, and answers when all its agents have ended. */
   void test(IpcRequest request) {
     String alert = request.body().attribute("alert", "");
-    ZonedDateTime now = ZonedDateTime.now(ZoneId.systemDefault());
+    ZonedDateTime now = now();
     ImmutableList<AlertCall> calls =
         Alerts.of(cib, now.toEpochSecond())
             .test(alert, AlertEvents.samples(context.node().value(), cib));

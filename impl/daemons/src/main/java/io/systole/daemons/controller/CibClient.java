@@ -87,7 +87,7 @@ final class CibClient implements DaemonLink.Course, AutoCloseable {
 
   private void hold(Cib cib) {
     known = Optional.of(cib);
-    link.tell(new ControllerEvent.CibChanged(cib, System.currentTimeMillis() / 1000));
+    link.tell(new ControllerEvent.CibChanged(cib, link.nowSeconds()));
   }
 
   /** A patchset that does not give the manager's CIB counts as a lost connection. */

@@ -137,7 +137,7 @@ final class ControllerShell implements AutoCloseable {
           left();
         } else {
           happened(
-              new ControllerEvent.LeaveRequested(System.currentTimeMillis() / 1000),
+              new ControllerEvent.LeaveRequested(context.platform().nowMillis() / 1000),
               new Cause.Local("request"));
         }
       }

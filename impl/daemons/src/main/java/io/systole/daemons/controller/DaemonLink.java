@@ -83,6 +83,11 @@ final class DaemonLink implements AutoCloseable {
     tell(new ControllerEvent.Connected(service));
   }
 
+  /** The time of day in seconds since 1970. */
+  long nowSeconds() {
+    return context.platform().nowMillis() / 1000;
+  }
+
   void log(String line) {
     context.log().info(line);
   }

@@ -76,7 +76,7 @@ final class FencerClient implements DaemonLink.Course, AutoCloseable {
         answer ->
             link.tell(
                 new ControllerEvent.FencingsRemembered(
-                    target, ages(answer, target, System.currentTimeMillis() / 1000))),
+                    target, ages(answer, target, link.nowSeconds()))),
         reason -> link.warn("the fencer does not tell its history: " + reason.error()));
   }
 
@@ -148,11 +148,6 @@ final class FencerClient implements DaemonLink.Course, AutoCloseable {
     link.log("fencing of " + fence.target() + (succeeded ? " succeeded" : " failed: " + reason));
     link.tell(
         new ControllerEvent.FenceEnded(
-            fence.epoch(),
-            fence.target(),
-            fence.action(),
-            succeeded,
-            reason,
-            System.currentTimeMillis() / 1000));
+            fence.epoch(), fence.target(), fence.action(), succeeded, reason, link.nowSeconds()));
   }
 }

@@ -35,7 +35,7 @@ final class SchedulerClient implements DaemonLink.Course, AutoCloseable {
   }
 
   void ask(ControllerEffect.AskScheduler ask) {
-    long now = System.currentTimeMillis() / 1000;
+    long now = link.nowSeconds();
     Element request = Element.builder("schedule").attribute("now", now).child(ask.cib()).build();
     link.ask(
         request,

@@ -2,7 +2,9 @@ package io.systole.daemons.executor;
 
 import io.systole.agents.AgentException;
 import io.systole.agents.AgentMetadata;
-import io.systole.agents.AgentRunner;
+import io.systole.daemons.runtime.Agents;
+import io.systole.daemons.runtime.Platform;
+import io.systole.daemons.runtime.RoleContext;
 import io.systole.kernel.AgentName;
 import io.systole.protocol.executor.OperationKey;
 import io.systole.protocol.executor.OperationOrder;
@@ -19,15 +21,17 @@ final class AgentDescriptions {
   /** An agent may have been replaced since. */
   private static final Duration FRESH = Duration.ofMinutes(10);
 
-  private final AgentRunner agents;
+  private final Agents agents;
+  private final Platform platform;
   private final Logger log;
   private final Map<AgentName, Asked> known = new HashMap<>();
 
-  private record Asked(long atNanos, CompletableFuture<Optional<AgentMetadata>> answer) {}
+  private record Asked(long atMillis, CompletableFuture<Optional<AgentMetadata>> answer) {}
 
-  AgentDescriptions(AgentRunner agents, Logger log) {
+  AgentDescriptions(Agents agents, RoleContext context) {
     this.agents = agents;
-    this.log = log;
+    this.platform = context.platform();
+    this.log = context.log();
   }
 
   /** Those that matter for the result of an order. Never completes exceptionally. */
@@ -37,15 +41,16 @@ final class AgentDescriptions {
     if (!matters || !order.agent().standard().equals("ocf")) {
       return CompletableFuture.completedFuture(Optional.empty());
     }
-    long now = System.nanoTime();
-    known.values().removeIf(asked -> now - asked.atNanos() > FRESH.toNanos());
+    long now = platform.nowMillis();
+    known.values().removeIf(asked -> Math.abs(now - asked.atMillis()) > FRESH.toMillis());
     return known
         .computeIfAbsent(
             order.agent(),
             agent ->
                 new Asked(
                     now,
-                    CompletableFuture.supplyAsync(() -> read(agent), Thread::startVirtualThread)))
+                    CompletableFuture.supplyAsync(
+                        () -> read(agent), work -> platform.aside("metadata", work))))
         .answer();
   }
 

@@ -1,12 +1,10 @@
 package io.systole.daemons.executor;
 
-import io.systole.agents.AgentRunner;
-import io.systole.agents.CommandRunner;
-import io.systole.agents.ProcessGroups;
 import io.systole.cib.resources.RemoteConnections;
+import io.systole.daemons.runtime.Agents;
 import io.systole.daemons.runtime.EpochGroup;
 import io.systole.daemons.runtime.MachineShell;
-import io.systole.daemons.runtime.NodeAgents;
+import io.systole.daemons.runtime.Platform;
 import io.systole.daemons.runtime.Role;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.daemons.runtime.RoleException;
@@ -57,23 +55,22 @@ public final class ExecutorRole implements Role {
   @Override
   public void start(RoleContext context) throws RoleException {
     Path folder = context.configuration().state().resolve(NAME);
+    Platform platform = context.platform();
     ExecutorStore store =
-        ExecutorStore.open(
-            folder, RunMark.of(NodeAgents.memory(context), context.log()), context.log());
+        ExecutorStore.open(platform.disk(), folder, platform.runId(), context.log());
     ExecutorState state =
         store.recall(
             ExecutorState.initial(
-                new Epoch(0, context.node()),
-                CALLS_PER_PROCESSOR * Runtime.getRuntime().availableProcessors()));
-    ProcessGroups groups = new ProcessGroups();
+                new Epoch(0, context.node()), CALLS_PER_PROCESSOR * platform.processors()));
+    Agents agents = platform.agents();
     OpenCalls open =
         new OpenCalls(
+            platform.disk(),
             context.configuration().run().resolve("calls"),
             Operations.markPrefix(folder),
             context.incarnation());
-    killLeftovers(groups, open, state);
-    AgentRunner agents = new AgentRunner(NodeAgents.settings(context), new CommandRunner(groups));
-    AgentDescriptions descriptions = new AgentDescriptions(agents, context.log());
+    killLeftovers(agents, open, state);
+    AgentDescriptions descriptions = new AgentDescriptions(agents, context);
     Reports reports = new Reports();
     RemoteNodes remote = new RemoteNodes(context, descriptions, reports, () -> parts().local());
     Operations.Site site =
@@ -205,10 +202,10 @@ public final class ExecutorRole implements Role {
   }
 
   /** Ends what an earlier process of this role had started and did not see the end of. */
-  private static void killLeftovers(ProcessGroups groups, OpenCalls open, ExecutorState state)
+  private static void killLeftovers(Agents agents, OpenCalls open, ExecutorState state)
       throws RoleException {
     try {
-      open.killLeftovers(groups, state);
+      open.killLeftovers(agents, state);
     } catch (IOException e) {
       throw new RoleException(
           "agents of an earlier executor can't be ended: " + e.getMessage() + "; end them by hand",

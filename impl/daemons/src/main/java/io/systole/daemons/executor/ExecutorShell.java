@@ -79,7 +79,7 @@ final class ExecutorShell {
 
   /** Continues with what an earlier process has left. */
   void resume() {
-    step(new ExecutorEvent.Restarted(System.currentTimeMillis()), new Cause.Local("start"));
+    step(new ExecutorEvent.Restarted(context.platform().nowMillis()), new Cause.Local("start"));
   }
 
   /** Nothing runs or is reported from now on. */
@@ -157,7 +157,7 @@ final class ExecutorShell {
       default ->
           answer(
               request,
-              new ExecutorEvent.Ordered(epoch, order, System.currentTimeMillis()),
+              new ExecutorEvent.Ordered(epoch, order, context.platform().nowMillis()),
               accepted);
     }
   }

@@ -1,9 +1,10 @@
 package io.systole.daemons.executor;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.cib.store.FileLayer;
+import io.systole.daemons.runtime.Disk;
 import io.systole.daemons.runtime.RoleException;
 import io.systole.kernel.NodeName;
-import io.systole.posix.PrivateFiles;
 import io.systole.protocol.executor.ExecutorJournalCodec;
 import io.systole.protocol.executor.ExecutorState;
 import io.systole.xml.Element;
@@ -12,14 +13,8 @@ import io.systole.xml.XmlException;
 import io.systole.xml.XmlLimits;
 import java.io.IOException;
 import java.net.URLEncoder;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
-import java.nio.channels.OverlappingFileLockException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 
@@ -48,38 +43,40 @@ final class ExecutorStore implements AutoCloseable {
   /** A journal of more than this and twice its size when it was last written whole is rewritten. */
   private static final long SMALL_BYTES = 1 << 20;
 
+  private final Disk disk;
   private final Path folder;
   private final String mark;
   private final Logger log;
-  private final FileChannel lock;
-  private FileChannel journal;
+  private final Disk.OpenFile lock;
+  private Disk.OpenFile journal;
   private long rewriteAt;
   private boolean broken;
 
-  private ExecutorStore(Path folder, String mark, Logger log, FileChannel lock) throws IOException {
+  private ExecutorStore(Disk disk, Path folder, String mark, Logger log)
+      throws IOException, RoleException {
+    this.disk = disk;
     this.folder = folder;
     this.mark = mark;
     this.log = log;
-    this.lock = lock;
-    this.journal = open(folder.resolve(JOURNAL));
+    FileLayer _ = disk.folder(folder);
+    this.lock = disk.open(folder.resolve(LOCK));
+    if (!lock.tryLock()) {
+      lock.close();
+      throw new RoleException(
+          "another executor uses " + folder + "; stop it, or give this node a state folder");
+    }
+    this.journal = disk.open(folder.resolve(JOURNAL));
   }
 
   /**
    * Opens the store for this process alone.
    *
-   * @param mark of this run of the node; see {@link RunMark}
+   * @param mark of this run of the node; see {@link Platform#runId}
    * @throws RoleException if another process has it, or if the folder can't be used
    */
-  static ExecutorStore open(Path folder, String mark, Logger log) throws RoleException {
+  static ExecutorStore open(Disk disk, Path folder, String mark, Logger log) throws RoleException {
     try {
-      PrivateFiles.folder(folder);
-      FileChannel lock = open(folder.resolve(LOCK));
-      if (!isLocked(lock)) {
-        lock.close();
-        throw new RoleException(
-            "another executor uses " + folder + "; stop it, or give this node a state folder");
-      }
-      return new ExecutorStore(folder, mark, log, lock);
+      return new ExecutorStore(disk, folder, mark, log);
     } catch (IOException e) {
       throw new RoleException("can't use " + folder + ": " + e + "; correct its owner or disk", e);
     }
@@ -111,7 +108,7 @@ final class ExecutorStore implements AutoCloseable {
       if (broken || journal.size() > rewriteAt) {
         rewrite(state);
       } else {
-        write(journal, lines(news));
+        journal.append(lines(news));
       }
     } catch (IOException e) {
       abandon(e);
@@ -121,6 +118,7 @@ final class ExecutorStore implements AutoCloseable {
   /** Opens the journal of a remote node, in a folder below this one. */
   ExecutorStore ofRemote(NodeName node) throws RoleException {
     return open(
+        disk,
         folder.resolve("remote-" + URLEncoder.encode(node.value(), StandardCharsets.UTF_8)),
         mark,
         log);
@@ -134,7 +132,7 @@ final class ExecutorStore implements AutoCloseable {
   /** Empties the journal. */
   void forget() {
     try {
-      journal.truncate(0);
+      journal.empty();
     } catch (IOException e) {
       log.log(Level.WARNING, "an outdated history stays in " + folder, e);
     }
@@ -150,20 +148,8 @@ final class ExecutorStore implements AutoCloseable {
     }
   }
 
-  private static FileChannel open(Path file) throws IOException {
-    return PrivateFiles.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-  }
-
-  private static boolean isLocked(FileChannel lock) throws IOException {
-    try {
-      return lock.tryLock() != null;
-    } catch (OverlappingFileLockException e) {
-      return false;
-    }
-  }
-
   private ExecutorState read(ExecutorState initial) throws IOException, XmlException {
-    String text = Files.readString(folder.resolve(JOURNAL), StandardCharsets.UTF_8);
+    String text = new String(disk.folder(folder).read(JOURNAL), StandardCharsets.UTF_8);
     // What was being written when the process ended had not been promised to anybody.
     int end = text.lastIndexOf('\n') + 1;
     ExecutorState state = initial;
@@ -185,24 +171,16 @@ final class ExecutorStore implements AutoCloseable {
 
   /** Writes all to a new file that takes the place of the old one in one step. */
   private void rewrite(ExecutorState state) throws IOException {
-    Path whole = folder.resolve(NEW);
-    FileChannel next =
-        PrivateFiles.open(
-            whole,
-            StandardOpenOption.CREATE,
-            StandardOpenOption.WRITE,
-            StandardOpenOption.TRUNCATE_EXISTING);
+    FileLayer files = disk.folder(folder);
+    Disk.OpenFile next = disk.open(folder.resolve(NEW));
     try {
-      write(next, lines(ImmutableList.of(Element.of(RUN, "id", mark))));
-      write(next, lines(ExecutorJournalCodec.all(state)));
-      Files.move(
-          whole,
-          folder.resolve(JOURNAL),
-          StandardCopyOption.ATOMIC_MOVE,
-          StandardCopyOption.REPLACE_EXISTING);
+      next.empty();
+      next.append(lines(ImmutableList.of(Element.of(RUN, "id", mark))));
+      next.append(lines(ExecutorJournalCodec.all(state)));
+      files.rename(NEW, JOURNAL);
     } catch (IOException e) {
       next.close();
-      Files.deleteIfExists(whole);
+      files.delete(NEW);
       throw e;
     }
     journal.close();
@@ -224,7 +202,7 @@ final class ExecutorStore implements AutoCloseable {
           new Object[] {folder, cause});
     }
     try {
-      journal.truncate(0);
+      journal.empty();
     } catch (IOException e) {
       throw new IllegalStateException("an outdated history stays in " + folder, e);
     }
@@ -237,8 +215,7 @@ final class ExecutorStore implements AutoCloseable {
             + " {2}",
         new Object[] {folder, DAMAGED, cause});
     try {
-      Files.move(
-          folder.resolve(JOURNAL), folder.resolve(DAMAGED), StandardCopyOption.REPLACE_EXISTING);
+      disk.folder(folder).rename(JOURNAL, DAMAGED);
       broken = true;
     } catch (IOException e) {
       abandon(e);
@@ -251,12 +228,5 @@ final class ExecutorStore implements AutoCloseable {
       lines.append(Xml.write(element)).append('\n');
     }
     return lines.toString().getBytes(StandardCharsets.UTF_8);
-  }
-
-  private static void write(FileChannel to, byte[] bytes) throws IOException {
-    ByteBuffer buffer = ByteBuffer.wrap(bytes);
-    while (buffer.hasRemaining()) {
-      int _ = to.write(buffer);
-    }
   }
 }

@@ -2,12 +2,10 @@ package io.systole.daemons.executor;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
-import io.systole.agents.AgentCall;
-import io.systole.agents.ProcessGroups;
-import io.systole.posix.PrivateFiles;
+import io.systole.daemons.runtime.Agents;
+import io.systole.daemons.runtime.Disk;
 import io.systole.protocol.executor.ExecutorState;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 
@@ -21,6 +19,7 @@ import java.util.stream.Stream;
  */
 final class OpenCalls {
 
+  private final Disk disk;
   private final Path folder;
   private final String prefix;
   private final long incarnation;
@@ -30,7 +29,8 @@ final class OpenCalls {
    *
    * @param prefix see {@link Operations#markPrefix}
    */
-  OpenCalls(Path folder, String prefix, long incarnation) {
+  OpenCalls(Disk disk, Path folder, String prefix, long incarnation) {
+    this.disk = disk;
     this.folder = folder;
     this.prefix = prefix;
     this.incarnation = incarnation;
@@ -43,15 +43,12 @@ final class OpenCalls {
 
   /** Notes a call before its agent starts. */
   void open(long callId) throws IOException {
-    if (!Files.isDirectory(folder)) {
-      PrivateFiles.folder(folder);
-    }
-    PrivateFiles.write(folder.resolve(name(callId)), "");
+    disk.folder(folder).write(name(callId), new byte[0]);
   }
 
   /** What the agent of this call has left running is meant to run. */
   void close(long callId) throws IOException {
-    Files.deleteIfExists(folder.resolve(name(callId)));
+    delete(name(callId));
   }
 
   /**
@@ -59,22 +56,18 @@ final class OpenCalls {
    *
    * @param recalled the journal. Versions that keep no such folder mark a call by its id alone
    */
-  void killLeftovers(ProcessGroups groups, ExecutorState recalled) throws IOException {
-    ImmutableList<String> names = Files.isDirectory(folder) ? noted() : journaled(recalled);
-    int _ =
-        groups.killMarked(
-            AgentCall.MARK,
-            names.stream().map(prefix::concat).collect(ImmutableSet.toImmutableSet()));
+  void killLeftovers(Agents agents, ExecutorState recalled) throws IOException {
+    ImmutableList<String> names =
+        disk.exists(folder) ? disk.folder(folder).list() : journaled(recalled);
+    agents.kill(names.stream().map(prefix::concat).collect(ImmutableSet.toImmutableSet()));
     for (String name : names) {
-      Files.deleteIfExists(folder.resolve(name));
+      delete(name);
     }
   }
 
-  private ImmutableList<String> noted() throws IOException {
-    try (Stream<Path> files = Files.list(folder)) {
-      return files
-          .map(file -> file.getFileName().toString())
-          .collect(ImmutableList.toImmutableList());
+  private void delete(String name) throws IOException {
+    if (disk.exists(folder)) {
+      disk.folder(folder).delete(name);
     }
   }
 

@@ -8,6 +8,7 @@ import io.systole.agents.AgentRun;
 import io.systole.agents.Command;
 import io.systole.agents.OcfExitCode;
 import io.systole.agents.OperationStatus;
+import io.systole.daemons.runtime.Platform;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.daemons.runtime.Secrets;
 import io.systole.protocol.executor.Call;
@@ -25,6 +26,7 @@ import java.util.function.BiFunction;
 final class Operations {
 
   private final Site site;
+  private final Platform platform;
 
   private final Secrets secrets;
 
@@ -58,6 +60,7 @@ final class Operations {
 
   Operations(Site site, RoleContext context, Listener listener) {
     this.site = site;
+    this.platform = context.platform();
     this.secrets = Secrets.of(context.configuration());
     this.listener = listener;
   }
@@ -77,7 +80,7 @@ final class Operations {
    * @param journaled whether the journal has the call
    */
   void run(Call call, boolean startedFenceDevice, boolean journaled) {
-    long started = System.currentTimeMillis();
+    long started = platform.nowMillis();
     if (call.order().agent().isFenceDevice() && call.operation().isProbe() && !startedFenceDevice) {
       // A fence device is no process that could be found: it runs where it was started.
       listener.ended(

@@ -9,9 +9,11 @@ import io.systole.agents.Command;
 import io.systole.agents.CommandRunner;
 import io.systole.agents.ProcessGroups;
 import io.systole.daemons.runtime.Builds;
+import io.systole.daemons.runtime.LocalDisk;
 import io.systole.daemons.runtime.NodeAgents;
 import io.systole.daemons.runtime.NodeConfiguration;
 import io.systole.daemons.runtime.RoleException;
+import io.systole.daemons.runtime.RunMark;
 import io.systole.daemons.runtime.Secrets;
 import io.systole.kernel.Epoch;
 import io.systole.protocol.executor.ExecutorState;
@@ -68,7 +70,8 @@ public final class ResourceHalt {
 
   private void stopResources() {
     try (ExecutorStore store =
-        ExecutorStore.open(folder, RunMark.of(NodeAgents.memory(configuration), log), log)) {
+        ExecutorStore.open(
+            new LocalDisk(), folder, RunMark.of(NodeAgents.memory(configuration), log), log)) {
       ExecutorState known =
           store.recall(ExecutorState.initial(new Epoch(0, configuration.node()), 1));
       AgentRunner agents =

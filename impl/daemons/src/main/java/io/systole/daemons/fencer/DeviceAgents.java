@@ -10,14 +10,13 @@ import io.systole.agents.AgentMetadata;
 import io.systole.agents.AgentResult;
 import io.systole.agents.AgentRun;
 import io.systole.agents.FenceAction;
-import io.systole.agents.FenceAgents;
 import io.systole.agents.FenceCall;
 import io.systole.agents.FenceDevice;
 import io.systole.agents.FenceTarget;
 import io.systole.agents.FenceTargetList;
 import io.systole.agents.OcfExitCode;
 import io.systole.agents.OperationStatus;
-import io.systole.daemons.runtime.NodeAgents;
+import io.systole.daemons.runtime.Agents;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.daemons.runtime.Secrets;
 import io.systole.kernel.NodeName;
@@ -49,7 +48,7 @@ final class DeviceAgents implements AutoCloseable {
   private static final Duration ASK_TIMEOUT = Duration.ofSeconds(15);
 
   private final RoleContext context;
-  private final FenceAgents agents;
+  private final Agents agents;
   private final Secrets secrets;
   private final Told told;
   private final Map<AgentRun, String> running = new ConcurrentHashMap<>();
@@ -65,7 +64,7 @@ final class DeviceAgents implements AutoCloseable {
     Object event(FencingEvent event, String what);
   }
 
-  private DeviceAgents(RoleContext context, FenceAgents agents, Told told) {
+  private DeviceAgents(RoleContext context, Agents agents, Told told) {
     this.context = context;
     this.agents = agents;
     this.secrets = Secrets.of(context.configuration());
@@ -73,7 +72,7 @@ final class DeviceAgents implements AutoCloseable {
   }
 
   static DeviceAgents of(RoleContext context, Told told) {
-    return new DeviceAgents(context, new FenceAgents(NodeAgents.settings(context)), told);
+    return new DeviceAgents(context, context.platform().agents(), told);
   }
 
   /** Runs an agent once; how often it is tried is the machine's to say. */
@@ -82,7 +81,7 @@ final class DeviceAgents implements AutoCloseable {
     start(
         call(run.device(), aim, run.terms()),
         result -> {
-          told.event(new FencingEvent.ClockTold(System.currentTimeMillis()), "clock");
+          told.event(new FencingEvent.ClockTold(context.platform().nowMillis()), "clock");
           told.event(
               new FencingEvent.AgentFinished(
                   run.call(), outcome(result), result.reason(), result.took()),
@@ -197,12 +196,14 @@ final class DeviceAgents implements AutoCloseable {
             .map(io.systole.protocol.fencing.FenceDevice::agent)
             .collect(ImmutableSortedSet.toImmutableSortedSet(String::compareTo));
     learning++;
-    Thread.ofVirtual()
-        .name("fence-metadata")
-        .start(() -> {
-          AgentAbilities abilities = abilities(names);
-          context.loop().post("metadata", () -> learned(abilities, learned));
-        });
+    context
+        .platform()
+        .aside(
+            "fence-metadata",
+            () -> {
+              AgentAbilities abilities = abilities(names);
+              context.loop().post("metadata", () -> learned(abilities, learned));
+            });
   }
 
   private void learned(AgentAbilities abilities, Consumer<AgentAbilities> learned) {
@@ -261,7 +262,7 @@ final class DeviceAgents implements AutoCloseable {
     ImmutableSortedSet.Builder<String> onTarget = ImmutableSortedSet.naturalOrder();
     for (String name : names) {
       try {
-        AgentMetadata metadata = agents.metadata(name);
+        AgentMetadata metadata = agents.fenceMetadata(name);
         actions.put(
             name,
             metadata.actions().stream()

@@ -43,7 +43,6 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.random.RandomGenerator;
 
 /** A fencer at work. For the role's event loop alone. */
 final class Fencer {
@@ -59,7 +58,7 @@ final class Fencer {
   private final Subscribers subscribers = new Subscribers();
   private final KeyedTimers<FencingTimer> timers;
   private final Map<Long, IpcRequest> waiting = new HashMap<>();
-  private final RandomGenerator random = RandomGenerator.getDefault();
+
   private Element configured = Element.of("devices");
   private AgentAbilities abilities = AgentAbilities.UNKNOWN;
   private MissedFencing missed = MissedFencing.NONE;
@@ -220,7 +219,7 @@ final class Fencer {
 
   /** Records are dated by the time that was told last. */
   private void tellTime() {
-    local(new FencingEvent.ClockTold(System.currentTimeMillis()), "clock");
+    local(new FencingEvent.ClockTold(context.platform().nowMillis()), "clock");
   }
 
   private void perform(FencingEffect effect, Optional<MessageId> id) {
@@ -270,7 +269,7 @@ final class Fencer {
 
   private Duration draw(DelayRange range) {
     long beyond = range.max().minus(range.base()).toMillis();
-    return range.base().plusMillis(random.nextLong(beyond + 1));
+    return range.base().plusMillis(context.platform().draw(beyond + 1));
   }
 
   private void askPeers(Element message) {

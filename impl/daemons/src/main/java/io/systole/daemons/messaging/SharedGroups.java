@@ -25,11 +25,13 @@ final class SharedGroups {
   private final TreeMap<String, Shared> shared = new TreeMap<>();
 
   /** Joins a group for one process of the node. */
-  synchronized ClusterEngine.Group join(ClusterEngine engine, String group, EngineListener listener)
+  ClusterEngine.Group join(ClusterEngine engine, String group, EngineListener listener)
       throws EngineException {
-    if (!SHARED.contains(group)) {
-      return engine.join(group, listener);
-    }
+    return SHARED.contains(group) ? share(engine, group, listener) : engine.join(group, listener);
+  }
+
+  private synchronized ClusterEngine.Group share(
+      ClusterEngine engine, String group, EngineListener listener) throws EngineException {
     Shared place = shared.get(group);
     if (place == null) {
       place = new Shared(group);

@@ -81,7 +81,7 @@ public final class RemoteAccess implements AutoCloseable {
   public RemoteAccess(RoleContext context, Manager manager) {
     this.context = context;
     this.manager = manager;
-    this.words = MessageGrammar.of(context.role(), context.log());
+    this.words = MessageGrammar.of(context);
     this.login =
         context
             .configuration()

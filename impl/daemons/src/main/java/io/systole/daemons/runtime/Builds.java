@@ -51,6 +51,14 @@ public final class Builds {
     }
   }
 
+  /**
+   * Opens all jars of the class path. A class that is first needed after an update then still comes
+   * from the build that runs.
+   */
+  public static void holdFiles() {
+    var _ = ClassLoader.getSystemResource("in-no-jar");
+  }
+
   /** A build for people: the beginning of its digest tells it from others. */
   public static String brief(String build) {
     return build.replaceFirst("(-\\p{XDigit}{8})\\p{XDigit}+$", "$1");

@@ -9,8 +9,9 @@ import io.systole.kernel.View;
 import io.systole.xml.Element;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.LinkedBlockingQueue;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * A role's membership of groups. It is joined and spoken to on a thread of its own, since an engine
@@ -23,17 +24,20 @@ public final class EngineLink implements AutoCloseable {
 
   private final RoleContext context;
   private final ImmutableMap<String, EngineListener> listeners;
-  private final BlockingQueue<Message> outbox = new LinkedBlockingQueue<>(MAX_WAITING);
-  private final Thread thread;
-  private volatile boolean closed;
+  private final Platform.Worker worker;
+  private final AtomicInteger waiting = new AtomicInteger();
+  private final AtomicReference<Optional<ClusterEngine>> engine =
+      new AtomicReference<>(Optional.empty());
 
-  private record Message(String group, Element body) {}
+  /** For the worker alone. */
+  private final Map<String, ClusterEngine.Group> groups = new HashMap<>();
+
+  private volatile boolean closed;
 
   private EngineLink(RoleContext context, ImmutableMap<String, EngineListener> listeners) {
     this.context = context;
     this.listeners = listeners;
-    this.thread =
-        Thread.ofPlatform().daemon().name(context.role() + "-engine").unstarted(this::run);
+    this.worker = context.platform().worker(context.role() + "-engine");
   }
 
   /**
@@ -44,16 +48,21 @@ public final class EngineLink implements AutoCloseable {
   public static EngineLink open(
       RoleContext context, ImmutableMap<String, EngineListener> listeners) {
     EngineLink link = new EngineLink(context, listeners);
-    link.thread.start();
+    link.worker.execute(link::join);
     return link;
   }
 
-  /** Sends to a group, in the order of the calls. Never blocks. */
+  /** Sends to a group, in the order of the calls. Never blocks. For the event loop alone. */
   public void multicast(String group, Element message) {
     if (!listeners.containsKey(group)) {
       throw new IllegalArgumentException(context.role() + " is not in the group " + group);
     }
-    if (!closed && !outbox.offer(new Message(group, message))) {
+    if (closed) {
+      return;
+    }
+    if (waiting.incrementAndGet() <= MAX_WAITING) {
+      worker.execute(() -> send(group, message));
+    } else {
       context.fatal(
           new EngineException(
               "the engine has not taken "
@@ -66,35 +75,41 @@ public final class EngineLink implements AutoCloseable {
   @Override
   public void close() {
     closed = true;
-    thread.interrupt();
+    worker.close();
+    // Not by the worker, which may wait for the engine to take a message.
+    context.platform().aside("leave", this::leave);
   }
 
-  private void run() {
-    try (ClusterEngine engine = context.openEngine()) {
-      Map<String, ClusterEngine.Group> groups = new HashMap<>();
-      for (Map.Entry<String, EngineListener> entry : listeners.entrySet()) {
-        groups.put(entry.getKey(), engine.join(entry.getKey(), new OnLoop(entry.getValue())));
+  private void join() {
+    try {
+      ClusterEngine opened = context.openEngine();
+      try {
+        for (Map.Entry<String, EngineListener> entry : listeners.entrySet()) {
+          groups.put(entry.getKey(), opened.join(entry.getKey(), new OnLoop(entry.getValue())));
+        }
+      } finally {
+        engine.set(Optional.of(opened));
       }
-      sendAll(groups);
     } catch (EngineException e) {
+      leave();
       if (!closed) {
         context.fatal(e);
       }
     }
+    if (closed) {
+      leave();
+    }
   }
 
-  private void sendAll(Map<String, ClusterEngine.Group> groups) {
-    try {
-      while (!closed) {
-        Message message = outbox.take();
-        ClusterEngine.Group group = groups.get(message.group());
-        if (group != null) {
-          group.multicast(message.body());
-        }
-      }
-    } catch (InterruptedException e) {
-      // The link is being closed, which is the only reason to interrupt this thread.
-      closed = true;
+  private void leave() {
+    engine.getAndSet(Optional.empty()).ifPresent(ClusterEngine::close);
+  }
+
+  private void send(String group, Element message) {
+    waiting.decrementAndGet();
+    ClusterEngine.Group joined = groups.get(group);
+    if (!closed && joined != null) {
+      joined.multicast(message);
     }
   }
 

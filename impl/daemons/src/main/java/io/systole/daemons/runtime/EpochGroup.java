@@ -55,7 +55,7 @@ public final class EpochGroup implements AutoCloseable {
   }
 
   private void connect() {
-    Thread.ofVirtual().name("join " + GROUP).start(this::connectBlocking);
+    context.platform().aside("join " + GROUP, this::connectBlocking);
   }
 
   private void connectBlocking() {
@@ -88,9 +88,9 @@ public final class EpochGroup implements AutoCloseable {
     membership
         .filter(m -> !informed && m.listener().inView)
         .ifPresent(m ->
-            Thread.ofVirtual()
-                .name("ask " + GROUP)
-                .start(() -> m.group().multicast(EpochMessage.WANTED)));
+            context
+                .platform()
+                .aside("ask " + GROUP, () -> m.group().multicast(EpochMessage.WANTED)));
   }
 
   private void retry(String reason) {
@@ -107,7 +107,7 @@ public final class EpochGroup implements AutoCloseable {
   private void leave() {
     Optional<Membership> left = membership;
     membership = Optional.empty();
-    left.ifPresent(m -> Thread.ofVirtual().name("leave " + GROUP).start(() -> end(m)));
+    left.ifPresent(m -> context.platform().aside("leave " + GROUP, () -> end(m)));
   }
 
   private static void end(Membership membership) {

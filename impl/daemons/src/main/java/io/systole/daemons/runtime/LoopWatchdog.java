@@ -15,21 +15,21 @@ public final class LoopWatchdog implements AutoCloseable {
   /** An event that takes longer is worth the administrator's notice. */
   public static final Duration LIMIT = Duration.ofSeconds(5);
 
-  private final EventLoop loop;
+  private final LoopThread loop;
   private final Logger log;
   private final Duration limit;
   private final CountDownLatch closed = new CountDownLatch(1);
 
-  private LoopWatchdog(EventLoop loop, Logger log, Duration limit) {
+  private LoopWatchdog(LoopThread loop, Logger log, Duration limit) {
     this.loop = loop;
     this.log = log;
     this.limit = limit;
   }
 
   /** Watches from now on, on a thread of its own. */
-  public static LoopWatchdog watch(EventLoop loop, Logger log, Duration limit) {
+  public static LoopWatchdog watch(LoopThread loop, Logger log, Duration limit) {
     LoopWatchdog watchdog = new LoopWatchdog(loop, log, limit);
-    Thread.ofPlatform().daemon().name(loop.name() + "-watchdog").start(watchdog::run);
+    Thread.ofPlatform().daemon().name(loop.thread().getName() + "-watchdog").start(watchdog::run);
     return watchdog;
   }
 
@@ -44,7 +44,7 @@ public final class LoopWatchdog implements AutoCloseable {
     try {
       while (!closed.await(rest.toNanos(), TimeUnit.NANOSECONDS)) {
         rest = limit;
-        EventLoop.Busy busy = loop.busy().orElse(null);
+        LoopThread.Busy busy = loop.busy().orElse(null);
         if (busy == null || busy.sinceNanos() == reported) {
           continue;
         }
@@ -61,9 +61,9 @@ public final class LoopWatchdog implements AutoCloseable {
     }
   }
 
-  private void report(EventLoop.Busy busy, Duration taken) {
+  private void report(LoopThread.Busy busy, Duration taken) {
     StringBuilder text = new StringBuilder();
-    text.append(loop.name())
+    text.append(loop.thread().getName())
         .append(" has been busy with '")
         .append(busy.what())
         .append("' for ")

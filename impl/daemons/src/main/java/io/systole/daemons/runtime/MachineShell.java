@@ -69,7 +69,7 @@ public final class MachineShell<S, E, F> {
         parts.machine(),
         parts.initial(),
         parts.invariants(),
-        Traces.open(context, parts.name()));
+        context.platform().trace(parts.name()));
   }
 
   public S state() {

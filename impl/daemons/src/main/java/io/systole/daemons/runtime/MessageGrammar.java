@@ -3,12 +3,15 @@ package io.systole.daemons.runtime;
 import static com.google.common.base.Strings.lenientFormat;
 
 import com.google.common.base.Ascii;
+import com.google.common.base.Suppliers;
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
 import io.systole.cib.Finding;
 import io.systole.cib.schema.Grammar;
 import io.systole.cib.schema.WordGrammars;
 import io.systole.ipc.IpcError;
 import io.systole.ipc.MessageCheck;
+import io.systole.ipc.Peer;
 import io.systole.xml.Element;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -16,10 +19,10 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 
 /**
- * Judges a role's messages by {@code schemas/ipc/ROLE.rnc}. What clients say is always judged; what
- * the role says only where the property {@code systole.messages} or the variable {@code
- * SYSTOLE_MESSAGES} is {@code strict}, as it is in tests and the demo: it can be wrong only by a
- * defect of ours, which production would rather live with.
+ * Judges a role's messages by {@code schemas/ipc/ROLE.rnc}. What clients say is judged. What the
+ * role or another daemon of its build says is judged only where the property {@code
+ * systole.messages} or the variable {@code SYSTOLE_MESSAGES} is {@code strict}, as it is in tests
+ * and the demo: it can be wrong only by a defect of ours, which production would rather live with.
  */
 public final class MessageGrammar implements MessageCheck {
 
@@ -32,27 +35,41 @@ public final class MessageGrammar implements MessageCheck {
   private static final String STRICT = "strict";
   private static final int LONGEST_QUOTE = 600;
 
+  /** The daemons that send requests. */
+  private static final ImmutableSet<String> DAEMONS = ImmutableSet.of("controller", "supervisor");
+
   private final String role;
-  private final Supplier<Grammar> grammar;
+  private final String build;
+  private final Supplier<Optional<Grammar>> grammar;
   private final boolean strict;
   private final Logger log;
 
-  private MessageGrammar(String role, Supplier<Grammar> grammar, boolean strict, Logger log) {
-    this.role = role;
-    this.grammar = grammar;
-    this.strict = strict;
-    this.log = log;
+  private MessageGrammar(RoleContext context) {
+    this.role = context.role();
+    this.build = context.build();
+    this.grammar = Suppliers.memoize(() -> WordGrammars.shared().ofRole(context.role()));
+    this.strict = isStrict();
+    this.log = context.log();
   }
 
   /**
    * The check of a role; one of which nothing is written down may say and hear anything. The
    * grammar is compiled for the first message, since a role's start is waited for.
    */
-  public static MessageCheck of(String role, Logger log) {
-    WordGrammars grammars = WordGrammars.shared();
-    return grammars.knowsRole(role)
-        ? new MessageGrammar(role, () -> grammars.ofRole(role).orElseThrow(), isStrict(), log)
-        : MessageCheck.NONE;
+  public static MessageCheck of(RoleContext context) {
+    return new MessageGrammar(context);
+  }
+
+  @Override
+  public boolean concerns(Peer client) {
+    return strict
+        || !DAEMONS.contains(client.role())
+        || !client.build().equals(build)
+        || !client.credentials().user().equals(System.getProperty("user.name"));
+  }
+
+  private ImmutableList<Finding> faults(Element message) {
+    return grammar.get().map(known -> known.judge(message, DEPTH)).orElse(ImmutableList.of());
   }
 
   private static boolean isStrict() {
@@ -62,9 +79,7 @@ public final class MessageGrammar implements MessageCheck {
 
   @Override
   public Optional<IpcError> ofClient(Element message) {
-    return grammar.get().judge(message, DEPTH).stream()
-        .findFirst()
-        .map(fault -> bad(message, fault));
+    return faults(message).stream().findFirst().map(fault -> bad(message, fault));
   }
 
   @Override
@@ -72,7 +87,7 @@ public final class MessageGrammar implements MessageCheck {
     if (!strict) {
       return Optional.empty();
     }
-    ImmutableList<Finding> faults = grammar.get().judge(message, DEPTH);
+    ImmutableList<Finding> faults = faults(message);
     if (faults.isEmpty()) {
       return Optional.empty();
     }

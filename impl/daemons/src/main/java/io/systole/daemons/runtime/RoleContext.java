@@ -37,6 +37,10 @@ public interface RoleContext {
   /** Ends the process (in compact mode, the node) because of a cause that no role can survive. */
   void fatal(Throwable cause);
 
+  default Platform platform() {
+    return new LinuxPlatform(this);
+  }
+
   default NodeName node() {
     return configuration().node();
   }

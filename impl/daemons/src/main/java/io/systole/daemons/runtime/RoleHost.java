@@ -35,6 +35,7 @@ public final class RoleHost implements AutoCloseable {
       ImmutableSortedSet.of("messaging", "scheduler");
 
   private final Role role;
+  private final LoopThread thread;
   private final Context context;
   private final Consumer<Throwable> fatal;
   private volatile ImmutableList<EventLoop> companions = ImmutableList.of();
@@ -57,7 +58,9 @@ public final class RoleHost implements AutoCloseable {
   private RoleHost(Role role, Surroundings surroundings) {
     this.role = role;
     this.fatal = surroundings.fatal();
-    this.context = new Context(role.name(), surroundings, this::failed);
+    this.thread = new LoopThread(role.name());
+    this.context =
+        new Context(role.name(), surroundings, new EventLoop(role.name(), thread, this::failed));
   }
 
   /**
@@ -133,8 +136,8 @@ public final class RoleHost implements AutoCloseable {
     // The socket first: while another process of this role is alive this one must not begin. What
     // clients ask meanwhile waits behind the start.
     server = Optional.of(openServer());
-    context.loop().start();
-    watchdog = Optional.of(LoopWatchdog.watch(context.loop(), context.log(), LoopWatchdog.LIMIT));
+    thread.start();
+    watchdog = Optional.of(LoopWatchdog.watch(thread, context.log(), LoopWatchdog.LIMIT));
     await(started);
     context.log().log(
         Level.INFO,
@@ -178,7 +181,7 @@ public final class RoleHost implements AutoCloseable {
               context.build(),
               access,
               SENT_CIBS.contains(role.name()) ? IpcLimits.WHOLE_CIBS : IpcLimits.DEFAULT,
-              MessageGrammar.of(role.name(), context.log())),
+              MessageGrammar.of(context)),
           new OnLoop());
     } catch (IpcException e) {
       throw new RoleException(e.error().toString(), e);
@@ -253,11 +256,11 @@ public final class RoleHost implements AutoCloseable {
       String role, Surroundings surroundings, EventLoop loop, Logger log, long incarnation)
       implements RoleContext {
 
-    Context(String role, Surroundings surroundings, Consumer<Throwable> failed) {
+    Context(String role, Surroundings surroundings, EventLoop loop) {
       this(
           role,
           surroundings,
-          new EventLoop(role, failed),
+          loop,
           Logs.of(surroundings.configuration().node().value(), role),
           System.currentTimeMillis());
     }

@@ -1,8 +1,7 @@
 package io.systole.daemons.runtime;
 
 import io.systole.ipc.ClientListener;
-import io.systole.ipc.ClientOptions;
-import io.systole.ipc.IpcClient;
+import io.systole.ipc.Conversation;
 import io.systole.ipc.IpcError;
 import io.systole.ipc.IpcException;
 import io.systole.xml.Element;
@@ -22,7 +21,7 @@ public final class RoleLink implements AutoCloseable {
   private final RoleContext context;
   private final String role;
   private final Listener listener;
-  private Optional<IpcClient> client = Optional.empty();
+  private Optional<Conversation> client = Optional.empty();
   private Optional<EventLoop.Timer> retry = Optional.empty();
   private Duration nextRetry = FIRST_RETRY;
   private boolean closed;
@@ -93,26 +92,26 @@ public final class RoleLink implements AutoCloseable {
   public void close() {
     closed = true;
     retry.ifPresent(EventLoop.Timer::cancel);
-    client.ifPresent(IpcClient::close);
+    client.ifPresent(Conversation::close);
     client = Optional.empty();
   }
 
   private void connect() {
-    Thread.ofVirtual().name("link-to-" + role).start(this::connectBlocking);
+    context.platform().aside("link-to-" + role, this::connectBlocking);
   }
 
   private void connectBlocking() {
-    ClientOptions options = ClientOptions.of(context.socket(role), context.role(), context.build());
+
     Forwarder forwarder = new Forwarder();
     try {
-      IpcClient connected = IpcClient.connect(options, forwarder);
+      Conversation connected = context.platform().connect(role, forwarder);
       context.loop().post("connection to " + role, () -> connected(connected, forwarder));
     } catch (IpcException e) {
       context.loop().post("no connection to " + role, this::retryLater);
     }
   }
 
-  private void connected(IpcClient connected, Forwarder forwarder) {
+  private void connected(Conversation connected, Forwarder forwarder) {
     if (closed) {
       connected.close();
       return;
@@ -130,7 +129,7 @@ public final class RoleLink implements AutoCloseable {
   private void retryLater() {
     if (!closed) {
       retry = Optional.of(context.loop().after(nextRetry, "retry of " + role, this::connect));
-      Duration doubled = nextRetry.multipliedBy(2);
+      Duration doubled = nextRetry.plus(nextRetry);
       nextRetry = doubled.compareTo(LAST_RETRY) > 0 ? LAST_RETRY : doubled;
     }
   }

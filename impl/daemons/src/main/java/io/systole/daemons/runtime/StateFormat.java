@@ -2,8 +2,9 @@ package io.systole.daemons.runtime;
 
 import static com.google.common.base.Strings.lenientFormat;
 
-import io.systole.posix.PrivateFiles;
+import io.systole.cib.store.FileLayer;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -33,10 +34,12 @@ public final class StateFormat {
   }
 
   /** Writes the number. A disk that is full does not keep a node from starting. */
-  public static void mark(Path state, Logger log) {
+  public static void mark(Disk disk, Path state, Logger log) {
     try {
-      if (!Files.exists(state.resolve("format"))) {
-        PrivateFiles.replace(state.resolve("format"), CURRENT + "\n");
+      if (!disk.exists(state.resolve("format"))) {
+        FileLayer files = disk.folder(state);
+        files.write("format.new", (CURRENT + "\n").getBytes(StandardCharsets.UTF_8));
+        files.rename("format.new", "format");
       }
     } catch (IOException e) {
       log.warning("the number of the format can't be written: " + e);

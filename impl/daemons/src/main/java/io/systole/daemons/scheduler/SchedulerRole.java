@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Sets;
 import com.google.common.primitives.Longs;
 import io.systole.cib.check.ConfigurationLinter;
+import io.systole.daemons.runtime.Platform;
 import io.systole.daemons.runtime.Role;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.ipc.IpcError;
@@ -14,8 +15,6 @@ import io.systole.scheduler.simulate.PlanDifference;
 import io.systole.xml.Digest;
 import io.systole.xml.Element;
 import java.util.Optional;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.logging.Level;
 
 /**
@@ -34,9 +33,8 @@ public final class SchedulerRole implements Role {
   /** Of one plan no more is logged. */
   private static final int MAX_DECISIONS = 1000;
 
-  private final ExecutorService worker =
-      Executors.newSingleThreadExecutor(
-          Thread.ofPlatform().daemon().name(NAME + "-worker").factory());
+  private Optional<Platform.Worker> worker = Optional.empty();
+  private volatile boolean stopped;
   private Optional<RoleContext> context = Optional.empty();
   private Optional<CommandHost> commands = Optional.empty();
 
@@ -54,6 +52,7 @@ public final class SchedulerRole implements Role {
   @Override
   public void start(RoleContext newContext) {
     context = Optional.of(newContext);
+    worker = Optional.of(newContext.platform().worker(NAME + "-worker"));
     commands = Optional.of(new CommandHost(newContext));
   }
 
@@ -74,15 +73,19 @@ public final class SchedulerRole implements Role {
       request.fail(IpcError.badRequest("<schedule> needs now=\"SECONDS\" and one <cib> in it"));
       return;
     }
-    worker.execute(() -> schedule(request, cib.get(), now));
+    worker.orElseThrow().execute(() -> schedule(request, cib.get(), now));
   }
 
   @Override
   public void stop() {
-    worker.shutdownNow();
+    stopped = true;
+    worker.ifPresent(Platform.Worker::close);
   }
 
   private void schedule(IpcRequest request, Element cib, long now) {
+    if (stopped) {
+      return;
+    }
     Plan plan;
     Element graph;
     try {

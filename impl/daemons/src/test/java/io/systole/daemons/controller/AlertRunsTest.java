@@ -45,9 +45,10 @@ class AlertRunsTest {
   private final AlertRuns runs =
       new AlertRuns(
           new AlertAgents(
-              AgentSettings.standard(Path.of("/nowhere")),
-              new CommandRunner(new ProcessGroups()),
-              Optional.empty()),
+                  AgentSettings.standard(Path.of("/nowhere")),
+                  new CommandRunner(new ProcessGroups()),
+                  Optional.empty())
+              ::start,
           loop,
           Logger.getLogger("test"),
           "1.0");

@@ -41,7 +41,7 @@ class ShellPartsTest {
   @BeforeEach
   void start(@TempDir Path folder) {
     context = new BareContext(bus.engine(NODE), folder);
-    context.loop().start();
+    context.thread().start();
   }
 
   @AfterEach
@@ -125,7 +125,8 @@ class ShellPartsTest {
     closed.join();
     try (ControllerGroups other =
         new ControllerGroups(
-            new BareContext(bus.engine(new NodeName("n2")), context.folder(), context.loop()),
+            new BareContext(
+                bus.engine(new NodeName("n2")), context.folder(), context.thread(), context.loop()),
             listener)) {
       other.join();
       // The bus gives each view to n1 first.
@@ -140,7 +141,7 @@ class ShellPartsTest {
           seen.add("nothing");
           stopped.loop().stop();
         });
-    stopped.loop().start();
+    stopped.thread().start();
     assertEquals("nothing", next(String.class));
   }
 }

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
 import io.systole.cib.graph.TransitionKey;
+import io.systole.daemons.runtime.LocalDisk;
 import io.systole.daemons.runtime.RoleException;
 import io.systole.kernel.AgentName;
 import io.systole.kernel.Epoch;
@@ -52,14 +53,14 @@ final class ExecutorStoreTest {
   }
 
   private ExecutorState recall(String mark) throws RoleException {
-    try (ExecutorStore store = ExecutorStore.open(folder, mark, LOG)) {
+    try (ExecutorStore store = ExecutorStore.open(new LocalDisk(), folder, mark, LOG)) {
       return store.recall(NOTHING);
     }
   }
 
   private ExecutorState remember(String mark, int count) throws RoleException {
     ExecutorState state = NOTHING;
-    try (ExecutorStore store = ExecutorStore.open(folder, mark, LOG)) {
+    try (ExecutorStore store = ExecutorStore.open(new LocalDisk(), folder, mark, LOG)) {
       state = store.recall(state);
       for (int i = 0; i < count; i++) {
         state = some(state, i);
@@ -101,7 +102,7 @@ final class ExecutorStoreTest {
 
   @Test
   void theJournalIsRewrittenBeforeItGrowsTooLong() throws Exception {
-    try (ExecutorStore store = ExecutorStore.open(folder, "run", LOG)) {
+    try (ExecutorStore store = ExecutorStore.open(new LocalDisk(), folder, "run", LOG)) {
       ExecutorState state = some(store.recall(NOTHING), 1);
       ImmutableList<Element> all = ExecutorJournalCodec.all(state);
       for (int i = 0; i < 20_000; i++) {
@@ -113,10 +114,11 @@ final class ExecutorStoreTest {
 
   @Test
   void aStoreHasOneOwner() throws RoleException {
-    try (ExecutorStore first = ExecutorStore.open(folder, "run", LOG)) {
+    try (ExecutorStore first = ExecutorStore.open(new LocalDisk(), folder, "run", LOG)) {
       assertEquals(NOTHING, first.recall(NOTHING));
       RoleException e =
-          assertThrows(RoleException.class, () -> ExecutorStore.open(folder, "run", LOG));
+          assertThrows(
+              RoleException.class, () -> ExecutorStore.open(new LocalDisk(), folder, "run", LOG));
       assertTrue(String.valueOf(e.getMessage()).contains("another executor uses"));
     }
   }
@@ -126,7 +128,7 @@ final class ExecutorStoreTest {
   void onAFullDiskNothingOutdatedStays() throws Exception {
     ExecutorState one = some(NOTHING, 1);
     Path journal = folder.resolve("journal");
-    try (ExecutorStore store = ExecutorStore.open(folder, "run", LOG)) {
+    try (ExecutorStore store = ExecutorStore.open(new LocalDisk(), folder, "run", LOG)) {
       assertEquals(NOTHING, store.recall(NOTHING));
       Files.createSymbolicLink(folder.resolve("journal.new"), Path.of("/dev/full"));
       do {

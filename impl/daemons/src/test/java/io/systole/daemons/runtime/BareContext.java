@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.logging.Logger;
 
 /** A role's surroundings without the role. */
-public record BareContext(ClusterEngine engine, Path folder, EventLoop loop)
+public record BareContext(ClusterEngine engine, Path folder, LoopThread thread, EventLoop loop)
     implements RoleContext {
 
   BareContext(ClusterEngine engine) {
@@ -15,11 +15,17 @@ public record BareContext(ClusterEngine engine, Path folder, EventLoop loop)
   }
 
   public BareContext(ClusterEngine engine, Path folder) {
+    this(engine, folder, new LoopThread("test"));
+  }
+
+  private BareContext(ClusterEngine engine, Path folder, LoopThread thread) {
     this(
         engine,
         folder,
+        thread,
         new EventLoop(
             "test",
+            thread,
             cause -> {
               throw new AssertionError(cause);
             }));

@@ -34,7 +34,7 @@ final class EpochGroupTest {
 
   @BeforeEach
   void begin() {
-    context.loop().start();
+    context.thread().start();
     context.log().setLevel(Level.OFF);
   }
 

@@ -22,7 +22,8 @@ import org.junit.jupiter.api.Timeout;
 class EventLoopTest {
 
   private final CompletableFuture<Throwable> failure = new CompletableFuture<>();
-  private final EventLoop loop = new EventLoop("test", failure::complete);
+  private final LoopThread thread = new LoopThread("test");
+  private final EventLoop loop = new EventLoop("test", thread, failure::complete);
 
   @AfterEach
   void stop() {
@@ -31,7 +32,7 @@ class EventLoopTest {
 
   @Test
   void eventsAreHandledInOrderOnOneThread() throws Exception {
-    loop.start();
+    thread.start();
     List<Integer> handled = new ArrayList<>();
     CountDownLatch done = new CountDownLatch(1);
     for (int i = 0; i < 10_000; i++) {
@@ -47,7 +48,7 @@ class EventLoopTest {
 
   @Test
   void whatTheLoopPostsToItselfComesAfterWhatItDoes() throws Exception {
-    loop.start();
+    thread.start();
     BlockingQueue<String> heard = new LinkedBlockingQueue<>();
     loop.post(
         "outer",
@@ -62,7 +63,7 @@ class EventLoopTest {
   /** A configuration may ask for a time that has more nanoseconds than a long. */
   @Test
   void aTimerMayBeAMillionYearsAway() throws Exception {
-    loop.start();
+    thread.start();
     CountDownLatch done = new CountDownLatch(1);
     loop.post(
         "timers",
@@ -83,12 +84,12 @@ class EventLoopTest {
     Thread flood =
         Thread.ofPlatform()
             .start(() -> {
-              for (int i = 0; i < EventLoop.MAX_WAITING + 10; i++) {
+              for (int i = 0; i < LoopThread.MAX_WAITING + 10; i++) {
                 loop.post("flood", () -> {});
               }
               flooded.complete(true);
             });
-    loop.start();
+    thread.start();
     assertFalse(flooded.isDone());
     gate.countDown();
     assertTrue(flooded.get());
@@ -97,7 +98,7 @@ class EventLoopTest {
 
   @Test
   void aLoopThatFloodsItselfFails() throws Exception {
-    loop.start();
+    thread.start();
     loop.post(
         "flood",
         () -> {
@@ -110,14 +111,14 @@ class EventLoopTest {
 
   @Test
   void anEventThatThrowsEndsTheLoop() throws Exception {
-    loop.start();
+    thread.start();
     loop.post(
         "bad",
         () -> {
           throw new IllegalStateException("broken");
         });
     assertEquals("broken", failure.get().getMessage());
-    assertTrue(loop.awaitEnd(Duration.ofSeconds(10)));
+    assertTrue(thread.thread().join(Duration.ofSeconds(10)));
     CountDownLatch never = new CountDownLatch(1);
     loop.post("after", never::countDown);
     assertEquals(1, never.getCount());
@@ -125,7 +126,7 @@ class EventLoopTest {
 
   @Test
   void timersRunOutOnTheLoopUnlessCancelled() throws Exception {
-    loop.start();
+    thread.start();
     BlockingQueue<String> heard = new LinkedBlockingQueue<>();
     loop.post(
         "set",
@@ -151,8 +152,8 @@ class EventLoopTest {
     log.setUseParentHandlers(false);
     log.addHandler(new Catcher(reported));
     CountDownLatch gate = new CountDownLatch(1);
-    loop.start();
-    try (LoopWatchdog _ = LoopWatchdog.watch(loop, log, Duration.ofMillis(50))) {
+    thread.start();
+    try (LoopWatchdog _ = LoopWatchdog.watch(thread, log, Duration.ofMillis(50))) {
       loop.post("a long story", () -> await(gate));
       String report = reported.get();
       assertTrue(report.contains("busy with 'a long story'"), report);

@@ -17,7 +17,7 @@ final class StateFormatTest {
   @Test
   void aFolderWithoutANumberGetsOne() throws IOException {
     assertEquals(Optional.empty(), StateFormat.refusal(folder));
-    StateFormat.mark(folder, Logger.getAnonymousLogger());
+    StateFormat.mark(new LocalDisk(), folder, Logger.getAnonymousLogger());
     assertEquals("1\n", Files.readString(folder.resolve("format")));
     assertEquals(Optional.empty(), StateFormat.refusal(folder));
   }

@@ -1,6 +1,5 @@
-package io.systole.daemons.executor;
+package io.systole.daemons.runtime;
 
-import io.systole.daemons.runtime.NodeFolders;
 import io.systole.posix.PrivateFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -14,7 +13,7 @@ import java.util.logging.Logger;
  * Names one run of this node, from when it gets power until it loses it. What an executor remembers
  * of another run is void, since nothing of what ran then runs now.
  */
-final class RunMark {
+public final class RunMark {
 
   private static final Path BOOT_ID = Path.of("/proc/sys/kernel/random/boot_id");
   private static final String FILE = "run-id";
@@ -27,7 +26,7 @@ final class RunMark {
    *
    * @param memory the folder; it is made if it is not there
    */
-  static String of(Path memory, Logger log) {
+  public static String of(Path memory, Logger log) {
     try {
       return Files.readString(BOOT_ID).strip() + "/" + own(memory);
     } catch (IOException e) {

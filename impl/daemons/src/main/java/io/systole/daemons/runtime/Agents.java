@@ -1,0 +1,29 @@
+package io.systole.daemons.runtime;
+
+import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.ImmutableSortedMap;
+import io.systole.agents.AgentCall;
+import io.systole.agents.AgentException;
+import io.systole.agents.AgentMetadata;
+import io.systole.agents.AgentRun;
+import io.systole.agents.FenceCall;
+import io.systole.kernel.AgentName;
+import java.io.IOException;
+import java.time.Duration;
+
+/** The programs that a role starts. Only the methods that return metadata, and kill, block. */
+public interface Agents {
+
+  AgentRun start(AgentCall call);
+
+  AgentRun start(FenceCall call);
+
+  AgentRun alert(String program, ImmutableSortedMap<String, String> environment, Duration timeout);
+
+  AgentMetadata metadata(AgentName agent) throws AgentException;
+
+  AgentMetadata fenceMetadata(String agent) throws AgentException;
+
+  /** Kills all processes that have one of these values of {@link AgentCall#mark}. */
+  void kill(ImmutableSet<String> marks) throws IOException;
+}

@@ -1,0 +1,33 @@
+package io.systole.daemons.runtime;
+
+import io.systole.cib.store.FileLayer;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.Path;
+
+/** The files of a node. What is made here can be read by its owner alone. */
+public interface Disk {
+
+  /** Opens a folder, and makes it if it is not there. */
+  FileLayer folder(Path folder) throws IOException;
+
+  boolean exists(Path path);
+
+  /** Opens a file in a folder that exists, and makes the file if it is not there. */
+  OpenFile open(Path file) throws IOException;
+
+  /** A file that stays the same when it is renamed. */
+  interface OpenFile extends Closeable {
+
+    /** What was appended outlives the process, but not a loss of power. */
+    void append(byte[] bytes) throws IOException;
+
+    long size() throws IOException;
+
+    /** Needs no room on the disk. */
+    void empty() throws IOException;
+
+    /** Locks the file until it is closed. Returns false if another holder has it. */
+    boolean tryLock() throws IOException;
+  }
+}

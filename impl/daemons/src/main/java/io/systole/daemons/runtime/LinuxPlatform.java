@@ -1,0 +1,78 @@
+package io.systole.daemons.runtime;
+
+import io.systole.ipc.ClientListener;
+import io.systole.ipc.ClientOptions;
+import io.systole.ipc.Conversation;
+import io.systole.ipc.IpcClient;
+import io.systole.ipc.IpcException;
+import io.systole.kernel.Trace;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ThreadLocalRandom;
+
+/** The machine on which this process runs. */
+public record LinuxPlatform(RoleContext context) implements Platform {
+
+  @Override
+  public long nowMillis() {
+    return System.currentTimeMillis();
+  }
+
+  @Override
+  public long draw(long bound) {
+    return ThreadLocalRandom.current().nextLong(bound);
+  }
+
+  @Override
+  public int processors() {
+    return Runtime.getRuntime().availableProcessors();
+  }
+
+  @Override
+  public String runId() {
+    return RunMark.of(NodeAgents.memory(context), context.log());
+  }
+
+  @Override
+  public Disk disk() {
+    return new LocalDisk();
+  }
+
+  @Override
+  public Agents agents() {
+    return new ProcessAgents(context);
+  }
+
+  @Override
+  public void aside(String name, Runnable work) {
+    Thread.ofVirtual().name(name).start(work);
+  }
+
+  @Override
+  public Worker worker(String name) {
+    ExecutorService thread =
+        Executors.newSingleThreadExecutor(Thread.ofPlatform().daemon().name(name).factory());
+    return new Worker() {
+      @Override
+      public void execute(Runnable task) {
+        thread.execute(task);
+      }
+
+      @Override
+      public void close() {
+        thread.shutdown();
+      }
+    };
+  }
+
+  @Override
+  public Conversation connect(String role, ClientListener listener) throws IpcException {
+    return IpcClient.connect(
+        ClientOptions.of(context.socket(role), context.role(), context.build()), listener);
+  }
+
+  @Override
+  public Trace trace(String machine) throws RoleException {
+    return Traces.open(context, machine);
+  }
+}

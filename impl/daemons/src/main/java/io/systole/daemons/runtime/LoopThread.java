@@ -1,0 +1,163 @@
+package io.systole.daemons.runtime;
+
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.ReentrantLock;
+
+/** The thread of an event loop, with its mailbox and its timers. */
+public final class LoopThread implements EventLoop.Driver {
+
+  /** Events of others that may wait; who posts more waits until there is room. */
+  public static final int MAX_WAITING = 65_536;
+
+  /** A time from a configuration may be one of a million years. */
+  private static final long LONGEST_NANOS = Long.MAX_VALUE / 2;
+
+  private final Thread thread;
+  private final long originNanos = System.nanoTime();
+  private final ReentrantLock lock = new ReentrantLock();
+  private final Condition work = lock.newCondition();
+  private final Condition room = lock.newCondition();
+  private final Deque<Turn> mailbox = new ArrayDeque<>();
+  private final TreeMap<Due, Turn> timers = new TreeMap<>();
+  private long scheduled;
+  private boolean stopped;
+  private volatile Optional<Busy> busy = Optional.empty();
+
+  private record Turn(String what, Runnable action) {}
+
+  private record Due(long nanos, long number) implements Comparable<Due> {
+    @Override
+    public int compareTo(Due other) {
+      int byTime = Long.compare(nanos, other.nanos);
+      return byTime != 0 ? byTime : Long.compare(number, other.number);
+    }
+  }
+
+  /**
+   * What the loop is doing.
+   *
+   * @param sinceNanos when it began, on the clock of {@link System#nanoTime}
+   */
+  record Busy(String what, long sinceNanos) {}
+
+  /** Makes the thread of the role {@code name}. It does not run yet. */
+  public LoopThread(String name) {
+    this.thread = Thread.ofPlatform().name(name + "-loop").unstarted(this::run);
+  }
+
+  public void start() {
+    thread.start();
+  }
+
+  Thread thread() {
+    return thread;
+  }
+
+  Optional<Busy> busy() {
+    return busy;
+  }
+
+  @Override
+  public void submit(String what, Runnable turn) {
+    lock.lock();
+    try {
+      while (!stopped && mailbox.size() >= MAX_WAITING) {
+        room.await();
+      }
+      if (!stopped) {
+        mailbox.add(new Turn(what, turn));
+        work.signal();
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  @Override
+  public EventLoop.Timer schedule(Duration delay, String what, Runnable turn) {
+    long nanos = now() + Math.min(LONGEST_NANOS, TimeUnit.NANOSECONDS.convert(delay));
+    lock.lock();
+    try {
+      Due due = new Due(nanos, ++scheduled);
+      timers.put(due, new Turn(what, turn));
+      work.signal();
+      return () -> cancel(due);
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  @Override
+  public boolean isInTurn() {
+    return Thread.currentThread().equals(thread);
+  }
+
+  @Override
+  public void stop() {
+    lock.lock();
+    try {
+      stopped = true;
+      mailbox.clear();
+      timers.clear();
+      work.signal();
+      room.signalAll();
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  private void cancel(Due due) {
+    lock.lock();
+    try {
+      timers.remove(due);
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  private void run() {
+    try {
+      for (Optional<Turn> turn = next(); turn.isPresent(); turn = next()) {
+        busy = Optional.of(new Busy(turn.get().what(), System.nanoTime()));
+        turn.get().action().run();
+        busy = Optional.empty();
+      }
+    } catch (InterruptedException e) {
+      stop();
+    }
+  }
+
+  /** Waits for a turn. A timer that has run out goes behind the events that wait already. */
+  private Optional<Turn> next() throws InterruptedException {
+    lock.lock();
+    try {
+      while (!stopped) {
+        long now = now();
+        while (!timers.isEmpty() && timers.firstKey().nanos() <= now) {
+          mailbox.add(timers.pollFirstEntry().getValue());
+        }
+        if (!mailbox.isEmpty()) {
+          room.signal();
+          return Optional.of(mailbox.remove());
+        }
+        long _ =
+            work.awaitNanos(timers.isEmpty() ? LONGEST_NANOS : timers.firstKey().nanos() - now);
+      }
+      return Optional.empty();
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  private long now() {
+    return System.nanoTime() - originNanos;
+  }
+}

@@ -1,0 +1,50 @@
+package io.systole.daemons.runtime;
+
+import io.systole.ipc.ClientListener;
+import io.systole.ipc.Conversation;
+import io.systole.ipc.IpcException;
+import io.systole.kernel.Trace;
+import java.util.concurrent.Executor;
+
+/**
+ * All that a role uses of its machine, beside the engine: time, chance, threads, the disk, sockets
+ * and child processes. The simulator has its own, and so runs the roles themselves.
+ */
+public interface Platform {
+
+  /** The time of day in milliseconds since 1970. It may jump. */
+  long nowMillis();
+
+  /** A random number from 0 to {@code bound}, which is excluded. */
+  long draw(long bound);
+
+  int processors();
+
+  /** Differs after each loss of power. */
+  String runId();
+
+  Disk disk();
+
+  /** The node's agents. The caller keeps them, since they remember metadata. */
+  Agents agents();
+
+  /** Runs work that may block, beside the event loop. */
+  void aside(String name, Runnable work);
+
+  /** A place for work that may block and has to keep its order. */
+  Worker worker(String name);
+
+  /** Connects to another role of the node. May block. */
+  Conversation connect(String role, ClientListener listener) throws IpcException;
+
+  /** Where a machine reports its steps. */
+  Trace trace(String machine) throws RoleException;
+
+  /** Runs tasks one after another. */
+  interface Worker extends Executor, AutoCloseable {
+
+    /** Takes no more tasks. Those that wait still run. */
+    @Override
+    void close();
+  }
+}

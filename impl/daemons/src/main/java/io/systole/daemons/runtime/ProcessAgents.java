@@ -1,0 +1,82 @@
+package io.systole.daemons.runtime;
+
+import com.google.common.base.Suppliers;
+import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.ImmutableSortedMap;
+import io.systole.agents.AgentCall;
+import io.systole.agents.AgentException;
+import io.systole.agents.AgentMetadata;
+import io.systole.agents.AgentRun;
+import io.systole.agents.AgentRunner;
+import io.systole.agents.AlertAgents;
+import io.systole.agents.CommandRunner;
+import io.systole.agents.FenceAgents;
+import io.systole.agents.FenceCall;
+import io.systole.agents.ProcessGroups;
+import io.systole.kernel.AgentName;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** Runs agents as processes of this machine. A role loads only the kinds that it uses. */
+final class ProcessAgents implements Agents {
+
+  /** As whom alert agents run on a node whose daemons run as root, as under Pacemaker. */
+  private static final String ALERT_USER = "hacluster";
+
+  private final ProcessGroups groups = new ProcessGroups();
+  private final Supplier<AgentRunner> resources;
+  private final Supplier<FenceAgents> devices;
+  private final Supplier<AlertAgents> alerts;
+
+  ProcessAgents(RoleContext context) {
+    CommandRunner commands = new CommandRunner(groups);
+    resources = Suppliers.memoize(() -> new AgentRunner(NodeAgents.settings(context), commands));
+    devices = Suppliers.memoize(() -> new FenceAgents(NodeAgents.settings(context), commands));
+    alerts =
+        Suppliers.memoize(
+            () -> new AlertAgents(NodeAgents.settings(context), commands, account(context)));
+  }
+
+  /**
+   * A node with a group for administrators has {@link #ALERT_USER} in it. On one without, nobody
+   * but the daemons' own user could ask them anything, so agents run as that user.
+   */
+  private static Optional<AlertAgents.Account> account(RoleContext context) {
+    return System.getProperty("user.name").equals("root")
+        ? context.configuration().group().map(group -> new AlertAgents.Account(ALERT_USER, group))
+        : Optional.empty();
+  }
+
+  @Override
+  public AgentRun start(AgentCall call) {
+    return resources.get().start(call);
+  }
+
+  @Override
+  public AgentRun start(FenceCall call) {
+    return devices.get().start(call);
+  }
+
+  @Override
+  public AgentRun alert(
+      String program, ImmutableSortedMap<String, String> environment, Duration timeout) {
+    return alerts.get().start(program, environment, timeout);
+  }
+
+  @Override
+  public AgentMetadata metadata(AgentName agent) throws AgentException {
+    return resources.get().metadata(agent);
+  }
+
+  @Override
+  public AgentMetadata fenceMetadata(String agent) throws AgentException {
+    return devices.get().metadata(agent);
+  }
+
+  @Override
+  public void kill(ImmutableSet<String> marks) throws IOException {
+    int _ = groups.killMarked(AgentCall.MARK, marks);
+  }
+}

@@ -1,0 +1,14 @@
+package io.systole.ipc;
+
+import io.systole.xml.Element;
+import java.util.concurrent.CompletableFuture;
+
+/** What a daemon needs of its connection to another one. Neither method blocks. */
+public interface Conversation extends AutoCloseable {
+
+  /** Sends a request. The future fails with an {@link IpcException}. */
+  CompletableFuture<Element> requestAsync(Element body);
+
+  @Override
+  void close();
+}
