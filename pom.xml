@@ -31,6 +31,8 @@
     <module>impl/coordination</module>
     <module>impl/client</module>
     <module>impl/daemons</module>
+    <module>impl/simulation</module>
+    <module>impl/conformance</module>
     <module>impl/tools</module>
     <module>impl/demo</module>
     <module>impl/dist</module>
@@ -78,6 +80,8 @@
     <version.slf4j>2.0.18</version.slf4j>
     <version.saxon>13.1</version.saxon>
     <version.spotless>3.11.0</version.spotless>
+    <!-- Later builds need a newer glibc than Debian 12 has. -->
+    <version.z3-turnkey>4.13.0.1</version.z3-turnkey>
     <version.zstd-jni>1.5.7-28</version.zstd-jni>
 
     <!-- Given to every JVM that tests fork. -->
@@ -213,6 +217,11 @@
         <groupId>org.jgroups</groupId>
         <artifactId>jgroups</artifactId>
         <version>${version.jgroups}</version>
+      </dependency>
+      <dependency>
+        <groupId>tools.aqua</groupId>
+        <artifactId>z3-turnkey</artifactId>
+        <version>${version.z3-turnkey}</version>
       </dependency>
       <dependency>
         <groupId>com.github.luben</groupId>

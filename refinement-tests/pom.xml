@@ -13,13 +13,34 @@
 
   <artifactId>systole-refinement-tests</artifactId>
   <name>Systole refinement-tests</name>
-  <description>state graphs, traces, whole-cluster simulation, import rules</description>
+  <description>state graphs, traces, import rules</description>
 
   <properties>
     <test.forks>2</test.forks>
   </properties>
 
   <dependencies>
+    <dependency>
+      <groupId>io.systole</groupId>
+      <artifactId>systole-conformance</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.systole</groupId>
+      <artifactId>systole-simulation</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.junit.jupiter</groupId>
+      <artifactId>junit-jupiter-engine</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-launcher</artifactId>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>io.systole</groupId>
       <artifactId>systole-coordination</artifactId>
@@ -100,6 +121,11 @@
     <dependency>
       <groupId>com.tngtech.archunit</groupId>
       <artifactId>archunit-junit5</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>tools.aqua</groupId>
+      <artifactId>z3-turnkey</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>

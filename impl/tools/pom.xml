@@ -18,6 +18,11 @@
   <dependencies>
     <dependency>
       <groupId>io.systole</groupId>
+      <artifactId>systole-conformance</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.systole</groupId>
       <artifactId>systole-kernel</artifactId>
       <version>${project.version}</version>
     </dependency>

@@ -286,16 +286,24 @@ ProposeOutcome(s, m) ==
   ELSE IF NeedsQuorum(m.change) /\ ~s.mode.leads THEN "NO_QUORUM"
   ELSE "Taken"
 
+(* A change says what the build of its proposer makes of it. A replica of a build that makes    *)
+(* something else sees a change of the kind "odd": it stores nothing and waits for a new round. *)
+Misreads(change) == change.kind = "odd"
+
+Diverged(s, from) ==
+  Taken(InView(s, s.view), Append(Ended(s, "DIVERGED").does, ReportDivergence(from)))
+
 OnPropose(self, s, from, m) ==
   LET refusal == ProposeOutcome(s, m)
       awaited == from = self /\ At(s.proposals, m.request, 0) = Sent
       next == [s EXCEPT
-                !.conf = IF m.change.kind = "conf" THEN Apply(@, m.change) ELSE @,
+                !.conf = IF m.change.kind \in {"conf", "odd"} THEN Apply(@, m.change) ELSE @,
                 !.updates = CASE m.change.kind = "conf" -> 0
                               [] m.change.kind = "stat" -> @ + 1
                               [] OTHER -> @]
       Await(part) == [part EXCEPT !.s.proposals = With(@, m.request, next.conf.version)]
-  IN CASE refusal # "Taken" /\ awaited ->
+  IN IF refusal = "Taken" /\ Misreads(m.change) THEN Diverged(s, from) ELSE
+     CASE refusal # "Taken" /\ awaited ->
             Step1(Drop(And(Part(s), TellRefused(m.request, refusal)), m.request))
        [] refusal # "Taken" -> Refused(s, refusal)
        [] ~awaited -> Step1(Keep(Part(next)))
@@ -315,7 +323,7 @@ Diverges(s, m) == m.conf.version = s.conf.version /\ m.conf.is # s.conf.is
 OnPersisted(s, from, m) ==
   Guarded(PersistedOutcome(s, m), s,
     IF Diverges(s, m)
-    THEN Taken(InView(s, s.view), Append(Ended(s, "DIVERGED").does, ReportDivergence(from)))
+    THEN Diverged(s, from)
     ELSE LET part == Acknowledge(Part([s EXCEPT !.reports = With(@, from, m.conf.version)]))
              enough == Cardinality(DOMAIN part.s.reports) >= Needed(s.view)
          IN Step1(IF s.order = m.epoch /\ enough

@@ -756,7 +756,7 @@ LeadersArePending(s) ==
   \A aim \in DOMAIN s.leading :
     IsPending(s.history, s.leading[aim]) /\ s.history[s.leading[aim]].aim = aim
 NoNodeFencesItself(self, s) ==
-  \A c \in DOMAIN s.calls : s.calls[c].aim[1] = self => ByTargetItself(s.calls[c].aim[2])
+  \A c \in DOMAIN s.calls : s.calls[c].aim[1] = self => s.calls[c].aim[2] = "ON"
 DevicesAreNotOverloaded(s) ==
   \A c \in DOMAIN s.calls :
     s.calls[c].status.is = "Running" /\ s.calls[c].limit > 0 =>

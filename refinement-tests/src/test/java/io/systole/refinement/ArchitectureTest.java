@@ -48,6 +48,9 @@ class ArchitectureTest {
           "client");
 
   /** The table of ARCHITECTURE.md; a module's package, and what it knows beside itself. */
+  private static final ImmutableList<String> BELOW_TOOLS =
+      below("conformance", below("daemons", BELOW_DAEMONS));
+
   private static final ImmutableMap<String, ImmutableList<String>> KNOWN =
       ImmutableMap.<String, ImmutableList<String>>builder()
           .put("kernel", ImmutableList.of())
@@ -63,8 +66,10 @@ class ArchitectureTest {
           .put("coordination", ImmutableList.of("kernel", "posix"))
           .put("client", ImmutableList.of("xml", "ipc"))
           .put("daemons", BELOW_DAEMONS)
-          .put("tools", below("daemons", BELOW_DAEMONS))
-          .put("demo", below("tools", below("daemons", BELOW_DAEMONS)))
+          .put("simulation", below("daemons", BELOW_DAEMONS))
+          .put("conformance", ImmutableList.of("kernel", "xml", "cib", "protocol", "cluster"))
+          .put("tools", BELOW_TOOLS)
+          .put("demo", below("tools", BELOW_TOOLS))
           .buildOrThrow();
 
   private static ImmutableList<String> below(String module, ImmutableList<String> others) {

@@ -154,10 +154,10 @@ public final class Cib {
     return root.hashCode();
   }
 
-  /** Version and digest: enough to tell two apart in a message. */
+  /** Version, digest and the digest of the configuration: all that a trace has of a CIB. */
   @Override
   public String toString() {
-    return "Cib[" + version + " " + digest() + "]";
+    return "Cib[" + version + " " + digest() + " " + configurationDigest() + "]";
   }
 
   private static void checkSections(Element root) throws CibException {

@@ -6,6 +6,7 @@ import com.google.common.collect.ImmutableList;
 import io.systole.cib.acl.Acl;
 import io.systole.cib.acl.CibUser;
 import io.systole.kernel.Epoch;
+import io.systole.xml.Digest;
 import io.systole.xml.Element;
 import java.util.Optional;
 
@@ -19,13 +20,33 @@ import java.util.Optional;
  * @param epoch of the coordinator that asks; where a greater one is known the change is refused
  * @param dryRun whether to tell only what would come of it
  * @param user whose rights count, by the lists of the CIB that is changed; empty for who may all
+ * @param outcome empty until the change is proposed; older versions send none
  */
 public record CibChange(
     ImmutableList<CibEdit> edits,
     Optional<CibVersion> ifVersion,
     Optional<Epoch> epoch,
     boolean dryRun,
-    Optional<CibUser> user) {
+    Optional<CibUser> user,
+    Optional<Outcome> outcome) {
+
+  /**
+   * What the build of the proposer makes of a change.
+   *
+   * @param from the version for which that holds, as {@code ifVersion}
+   * @param configuration the digest of the configuration afterwards
+   */
+  public record Outcome(CibVersion from, Digest configuration) {}
+
+  /** A change as a client asks for it. */
+  public CibChange(
+      ImmutableList<CibEdit> edits,
+      Optional<CibVersion> ifVersion,
+      Optional<Epoch> epoch,
+      boolean dryRun,
+      Optional<CibUser> user) {
+    this(edits, ifVersion, epoch, dryRun, user, Optional.empty());
+  }
 
   public static CibChange of(CibEdit... edits) {
     return of(ImmutableList.copyOf(edits));
@@ -65,6 +86,39 @@ public record CibChange(
         epoch,
         dryRun,
         user);
+  }
+
+  /** This change with what this build has made of it. To be called last, before it is proposed. */
+  public CibChange withOutcome(Cib before, EditResult result) {
+    boolean meetsStatus =
+        ifVersion.filter(version -> version.numUpdates() > 0).isPresent()
+            || edits.stream().anyMatch(CibChange::mayDependOnStatus);
+    CibVersion from = meetsStatus ? before.version() : before.version().ofConfiguration();
+    Outcome known = new Outcome(from, configuration(before, result));
+    return new CibChange(edits, ifVersion, epoch, dryRun, user, Optional.of(known));
+  }
+
+  /** Whether this build has made something else of the change than that of its proposer. */
+  public boolean isMisread(Cib before, EditResult result) {
+    return outcome
+        .filter(known -> seen(known.from(), before.version()))
+        .filter(known -> !known.configuration().equals(configuration(before, result)))
+        .isPresent();
+  }
+
+  private static Digest configuration(Cib before, EditResult result) {
+    return (result instanceof EditResult.Applied applied ? applied.cib() : before)
+        .configurationDigest();
+  }
+
+  private static boolean mayDependOnStatus(CibEdit edit) {
+    return switch (edit) {
+      case CibEdit.Modify(String section, Element root, _) when section.isEmpty() ->
+          !root.is("cib") || root.child(CibSection.STATUS.tag()).isPresent();
+      case CibEdit.Erase _, CibEdit.Bump _ -> false;
+      case CibEdit.Replace(String section, Element root) when section.isEmpty() -> !root.is("cib");
+      default -> edit.section().isEmpty() || edit.section().equals(CibSection.STATUS.tag());
+    };
   }
 
   /** Makes the edits, unless the CIB is another than the client has seen. */

@@ -8,6 +8,7 @@ import com.google.common.collect.ImmutableList;
 import io.systole.cib.acl.CibUser;
 import io.systole.cib.values.Values;
 import io.systole.kernel.Epoch;
+import io.systole.xml.Digest;
 import io.systole.xml.Element;
 import java.util.Optional;
 
@@ -27,6 +28,12 @@ public final class CibEditCodec {
     if (change.epoch().isPresent()) {
       EpochCodec.write(change.epoch().get(), "epoch", "coordinator", written);
     }
+    change
+        .outcome()
+        .ifPresent(known ->
+            written
+                .attribute("makes-from", known.from().toString())
+                .attribute("makes", known.configuration().toString()));
     if (change.dryRun()) {
       written.attribute("dry-run", "true");
     }
@@ -77,7 +84,12 @@ public final class CibEditCodec {
       edits.add(readEdit(edit));
     }
     return new CibChange(
-        edits.build(), ifVersion(change), epoch(change), flag(change, "dry-run"), user(change));
+        edits.build(),
+        ifVersion(change),
+        epoch(change),
+        flag(change, "dry-run"),
+        user(change),
+        outcome(change));
   }
 
   /**
@@ -160,6 +172,13 @@ public final class CibEditCodec {
     return change.has("epoch")
         ? Optional.of(EpochCodec.read(change, "epoch", "coordinator"))
         : Optional.empty();
+  }
+
+  private static Optional<CibChange.Outcome> outcome(Element change) {
+    return CibVersion.parse(change.attribute("makes-from", ""))
+        .flatMap(from ->
+            Digest.parse(change.attribute("makes", ""))
+                .map(digest -> new CibChange.Outcome(from, digest)));
   }
 
   private static Optional<CibUser> user(Element change) {

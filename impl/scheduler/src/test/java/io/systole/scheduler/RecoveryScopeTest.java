@@ -4,6 +4,7 @@ import static io.systole.scheduler.TinyCib.cloned;
 import static io.systole.scheduler.TinyCib.group;
 import static io.systole.scheduler.TinyCib.primitive;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -39,6 +40,20 @@ class RecoveryScopeTest {
             .constraints("<rsc_location id='l' rsc='c' node='n' score='-50'/>")
             .ran("n", "a", "monitor=7");
     assertEquals(List.of("a_start_0 new"), cib.plan().work());
+  }
+
+  @Test
+  void aPromotionWaitsUntilTheLostNodeIsFenced() {
+    TinyCib cib =
+        TinyCib.nodes("n", "lost")
+            .fencing()
+            .lost("lost")
+            .resources(cloned("c", primitive("a"), "promotable=true"))
+            .status("n", "master-a", "5")
+            .ran("n", "a", "start=0")
+            .ran("lost", "a", "monitor=7");
+    GraphWords plan = cib.plan();
+    assertTrue(plan.waits("a_promote_0 n", "stonith-lost-reboot lost"), plan.actions()::toString);
   }
 
   @Test

@@ -4,10 +4,11 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.collect.Maps;
+import io.systole.conformance.binding.Names;
+import io.systole.conformance.tla.Tla;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.View;
 import io.systole.kernel.ViewId;
-import io.systole.refinement.tla.Tla;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -130,19 +131,11 @@ public record Bus<M>(
 
   private static <M> Tla tla(Item<M> item, Names names, Function<M, Tla> message) {
     return switch (item) {
-      case ViewItem<M>(View view) -> view(view, names);
+      case ViewItem<M>(View view) -> names.heard(view);
       case SaidItem<M>(NodeName from, M said) ->
           Tla.record(
               "type", Tla.of("Said"), "from", names.node(from), "message", message.apply(said));
     };
-  }
-
-  /** A view, as a node hears it. */
-  public static Tla view(View view, Names names) {
-    return Tla.record(
-        "type", Tla.of("View"),
-        "id", names.view(view.id()),
-        "members", names.nodes(view.members()));
   }
 
   private Bus<M> withInbox(NodeName node, ImmutableList<Item<M>> items) {

@@ -1,8 +1,8 @@
 package io.systole.refinement.cib;
 
 import com.google.common.collect.ImmutableSortedSet;
+import io.systole.conformance.binding.Names;
 import io.systole.kernel.NodeName;
-import io.systole.refinement.bus.Names;
 import io.systole.refinement.graph.Bounds;
 import java.util.Comparator;
 

@@ -4,13 +4,16 @@ import com.google.common.collect.ImmutableMap;
 import io.systole.cib.Cib;
 import io.systole.cib.CibChange;
 import io.systole.cib.EditResult;
+import io.systole.conformance.binding.Binding;
+import io.systole.conformance.binding.CibBinding;
+import io.systole.conformance.binding.CibContents;
+import io.systole.conformance.binding.Names;
+import io.systole.conformance.tla.Tla;
+import io.systole.kernel.Step;
 import io.systole.protocol.cib.CibEffect;
 import io.systole.protocol.cib.CibEvent;
 import io.systole.protocol.cib.CibMessage;
 import io.systole.protocol.cib.CibState;
-import io.systole.refinement.bus.Names;
-import io.systole.refinement.tla.Tla;
-import io.systole.refinement.trace.Binding;
 import io.systole.xml.Digest;
 import java.util.HashMap;
 import java.util.Map;
@@ -39,7 +42,7 @@ public final class RunningReplicas implements Binding<CibState, CibEvent, CibEff
   }
 
   @Override
-  public Tla event(CibState pre, CibEvent event) {
+  public Tla event(CibState pre, CibEvent event, Step<CibState, CibEffect> step) {
     Tla told = binding.event(event);
     return event instanceof CibEvent.Delivered(var _, CibMessage.Propose propose)
         ? with(told, "message", "change", outcome(propose.change(), pre.copy().cib()))
@@ -53,7 +56,11 @@ public final class RunningReplicas implements Binding<CibState, CibEvent, CibEff
 
   /** What a change is where it takes its place in the order. */
   private ImmutableMap<String, Tla> outcome(CibChange change, Cib before) {
-    return switch (change.applyTo(before)) {
+    EditResult result = change.applyTo(before);
+    if (change.isMisread(before, result)) {
+      return ImmutableMap.of("kind", Tla.of("odd"));
+    }
+    return switch (result) {
       case EditResult.Refused _ -> ImmutableMap.of("kind", Tla.of("bad"));
       case EditResult.Applied applied ->
           ImmutableMap.of(

@@ -4,11 +4,11 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
+import io.systole.conformance.binding.Names;
 import io.systole.kernel.NodeName;
 import io.systole.protocol.fencing.AgentOutcome;
 import io.systole.protocol.fencing.Aim;
 import io.systole.protocol.fencing.FencingConfiguration;
-import io.systole.refinement.bus.Names;
 
 /**
  * The constants of {@code spec/fencing/Fencing.tla}.

@@ -1,7 +1,7 @@
 package io.systole.refinement.graph;
 
 import com.google.common.collect.ImmutableList;
-import io.systole.refinement.tla.Tla;
+import io.systole.conformance.tla.Tla;
 import java.util.Map;
 
 /**

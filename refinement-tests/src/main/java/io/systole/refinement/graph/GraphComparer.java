@@ -1,8 +1,11 @@
 package io.systole.refinement.graph;
 
 import com.google.common.collect.ImmutableList;
-import io.systole.refinement.graph.StateGraph.Edge;
-import io.systole.refinement.graph.StateGraph.State;
+import io.systole.conformance.graph.Label;
+import io.systole.conformance.graph.StateGraph;
+import io.systole.conformance.graph.StateGraph.Edge;
+import io.systole.conformance.graph.StateGraph.State;
+import io.systole.conformance.graph.Watch;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -150,5 +153,23 @@ public final class GraphComparer {
       path.add(new GraphDifference.PathStep(Optional.ofNullable(by[state]), spec.state(state)));
     }
     return ImmutableList.copyOf(path.reversed());
+  }
+
+  /** Ends the walk at the first state whose edges are not those of another graph. */
+  public static Watch untilDifferent(StateGraph other) {
+    return new Watch() {
+      private StateGraph walked = new StateGraph(other.variables());
+      private Translation translation = new Translation(walked, other);
+
+      @Override
+      @SuppressWarnings("ReferenceEquality") // the very graph that is being walked
+      public boolean goesOn(StateGraph graph, int state) {
+        if (graph != walked) {
+          walked = graph;
+          translation = new Translation(graph, other);
+        }
+        return translation.isSame(state);
+      }
+    };
   }
 }

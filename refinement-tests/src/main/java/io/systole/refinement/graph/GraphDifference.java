@@ -1,7 +1,8 @@
 package io.systole.refinement.graph;
 
 import com.google.common.collect.ImmutableList;
-import io.systole.refinement.graph.StateGraph.State;
+import io.systole.conformance.graph.Label;
+import io.systole.conformance.graph.StateGraph.State;
 import java.util.Optional;
 
 /**

@@ -4,14 +4,13 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
+import io.systole.conformance.graph.StateGraph;
+import io.systole.conformance.tlc.TlcException;
+import io.systole.conformance.tlc.TlcResult;
+import io.systole.conformance.tlc.TlcResult.Verdict;
+import io.systole.conformance.tlc.TlcSpec;
 import io.systole.refinement.graph.GraphComparer;
 import io.systole.refinement.graph.GraphDifference;
-import io.systole.refinement.graph.StateGraph;
-import io.systole.refinement.graph.Watch;
-import io.systole.refinement.tlc.TlcException;
-import io.systole.refinement.tlc.TlcResult;
-import io.systole.refinement.tlc.TlcResult.Verdict;
-import io.systole.refinement.tlc.TlcSpec;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -105,7 +104,7 @@ public final class Mutants {
       copy(folder, mutant);
       TlcSpec spec =
           new TlcSpec(folder, manifest.model(model).module(), model, manifest.libraries());
-      StateGraph without = spec.walk(Watch.sameAs(known)).graph();
+      StateGraph without = spec.walk(GraphComparer.untilDifferent(known)).graph();
       return GraphComparer.compare(without, known).map(GraphDifference::toString).orElse("");
     } catch (TlcException e) {
       return String.valueOf(e.getMessage());
@@ -181,6 +180,8 @@ public final class Mutants {
   }
 
   private String read(String module) throws IOException {
-    return Files.readString(manifest.folder().resolve(module + ".tla"));
+    Path own = manifest.folder().resolve(module + ".tla");
+    return Files.readString(
+        Files.exists(own) ? own : manifest.libraries().getFirst().resolve(module + ".tla"));
   }
 }

@@ -2,6 +2,7 @@ package io.systole.refinement.store;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
+import io.systole.conformance.tla.Tla;
 import io.systole.coordination.replica.Copy;
 import io.systole.coordination.replica.ReplicaState;
 import io.systole.coordination.replica.StoreEffect;
@@ -9,7 +10,6 @@ import io.systole.coordination.store.Store;
 import io.systole.coordination.wire.ReplicaWire.Position;
 import io.systole.coordination.wire.ReplicaWire.ReplicaMessage;
 import io.systole.kernel.Step;
-import io.systole.refinement.tla.Tla;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

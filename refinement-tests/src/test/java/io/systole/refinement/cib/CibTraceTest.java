@@ -2,14 +2,14 @@ package io.systole.refinement.cib;
 
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ImmutableSortedSet;
+import io.systole.conformance.TraceValidator;
+import io.systole.conformance.binding.Names;
+import io.systole.conformance.tlc.TlcException;
 import io.systole.protocol.cib.CibEffect;
 import io.systole.protocol.cib.CibEvent;
 import io.systole.protocol.cib.CibReplica;
 import io.systole.protocol.cib.CibState;
-import io.systole.refinement.bus.Names;
 import io.systole.refinement.spec.WalkCheck;
-import io.systole.refinement.tlc.TlcException;
-import io.systole.refinement.trace.TraceValidator;
 import java.io.IOException;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;

@@ -5,6 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedSet;
+import io.systole.conformance.TraceValidator;
+import io.systole.conformance.binding.ElectionBinding;
+import io.systole.conformance.binding.Names;
+import io.systole.conformance.tlc.TlcException;
+import io.systole.conformance.tlc.TlcSpec;
 import io.systole.kernel.Cause;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
@@ -18,12 +23,8 @@ import io.systole.protocol.election.ElectionInvariants;
 import io.systole.protocol.election.ElectionState;
 import io.systole.protocol.election.Vote;
 import io.systole.refinement.bus.Bus;
-import io.systole.refinement.bus.Names;
 import io.systole.refinement.manifest.Manifest;
 import io.systole.refinement.spec.Specs;
-import io.systole.refinement.tlc.TlcException;
-import io.systole.refinement.tlc.TlcSpec;
-import io.systole.refinement.trace.TraceValidator;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,7 +35,7 @@ import org.junit.jupiter.api.Test;
 /**
  * What elections on a weak bus do is what their specification says, far beyond a model's bounds.
  */
-class ElectionTraceTest {
+public class ElectionTraceTest {
 
   private static final Names NAMES = Names.count(3);
   private static final int MOVES = 600;
@@ -79,6 +80,13 @@ class ElectionTraceTest {
               step.refusal()));
       assertRefused(evaluator, tampered, "state should be");
     }
+  }
+
+  /** The steps of three nodes on a weak bus. */
+  public static List<Trace.TracedStep> randomRun() {
+    ElectionTraceTest nodes = new ElectionTraceTest();
+    nodes.run(new Random(7));
+    return nodes.trace;
   }
 
   /** The first step that changed a state and that another one of its machine follows. */

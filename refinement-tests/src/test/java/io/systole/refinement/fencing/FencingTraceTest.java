@@ -1,13 +1,13 @@
 package io.systole.refinement.fencing;
 
 import com.google.common.collect.ImmutableSet;
+import io.systole.conformance.TraceValidator;
+import io.systole.conformance.tlc.TlcException;
 import io.systole.protocol.fencing.FencingEffect;
 import io.systole.protocol.fencing.FencingEvent;
 import io.systole.protocol.fencing.FencingMachine;
 import io.systole.protocol.fencing.FencingState;
 import io.systole.refinement.spec.WalkCheck;
-import io.systole.refinement.tlc.TlcException;
-import io.systole.refinement.trace.TraceValidator;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 

@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
+import io.systole.conformance.graph.Label;
+import io.systole.conformance.graph.StateGraph;
 import io.systole.refinement.graph.Liveness.Fairness;
 import java.util.BitSet;
 import java.util.List;

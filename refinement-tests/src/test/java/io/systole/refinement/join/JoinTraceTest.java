@@ -2,14 +2,15 @@ package io.systole.refinement.join;
 
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ImmutableSortedSet;
+import io.systole.conformance.TraceValidator;
+import io.systole.conformance.binding.JoinBinding;
+import io.systole.conformance.binding.Names;
+import io.systole.conformance.tlc.TlcException;
 import io.systole.protocol.join.Join;
 import io.systole.protocol.join.JoinEffect;
 import io.systole.protocol.join.JoinEvent;
 import io.systole.protocol.join.JoinState;
-import io.systole.refinement.bus.Names;
 import io.systole.refinement.spec.WalkCheck;
-import io.systole.refinement.tlc.TlcException;
-import io.systole.refinement.trace.TraceValidator;
 import java.io.IOException;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ImmutableSortedMap;
-import io.systole.refinement.graph.Label;
+import io.systole.conformance.graph.Label;
 import io.systole.refinement.manifest.Decisions;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;

@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Multiset;
+import io.systole.conformance.TracedKind;
 import io.systole.refinement.manifest.Coverage;
 import io.systole.refinement.manifest.CoverageReport;
 import io.systole.refinement.manifest.Manifest;
-import io.systole.refinement.trace.TracedKind;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

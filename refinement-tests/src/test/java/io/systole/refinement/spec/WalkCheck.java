@@ -4,13 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
+import io.systole.conformance.TraceValidator;
+import io.systole.conformance.tlc.TlcException;
+import io.systole.conformance.tlc.TlcSpec;
 import io.systole.kernel.Trace;
 import io.systole.refinement.graph.Composition;
 import io.systole.refinement.manifest.Manifest;
-import io.systole.refinement.tlc.TlcException;
-import io.systole.refinement.tlc.TlcSpec;
 import io.systole.refinement.trace.RandomWalk;
-import io.systole.refinement.trace.TraceValidator;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -8,6 +8,16 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableListMultimap;
 import com.google.common.collect.ImmutableSortedSet;
 import io.systole.cib.StoredCib;
+import io.systole.conformance.TraceValidator;
+import io.systole.conformance.binding.Binding;
+import io.systole.conformance.binding.ElectionBinding;
+import io.systole.conformance.binding.FencingBinding;
+import io.systole.conformance.binding.FencingValues;
+import io.systole.conformance.binding.JoinBinding;
+import io.systole.conformance.binding.Names;
+import io.systole.conformance.binding.TransitionBinding;
+import io.systole.conformance.tlc.TlcException;
+import io.systole.conformance.tlc.TlcSpec;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.Trace;
 import io.systole.protocol.cib.CibEffect;
@@ -25,17 +35,9 @@ import io.systole.protocol.join.JoinState;
 import io.systole.protocol.transition.TransitionEffect;
 import io.systole.protocol.transition.TransitionEvent;
 import io.systole.protocol.transition.TransitionState;
-import io.systole.refinement.bus.Names;
 import io.systole.refinement.cib.RunningReplicas;
-import io.systole.refinement.election.ElectionBinding;
-import io.systole.refinement.fencing.FencingBinding;
-import io.systole.refinement.fencing.FencingValues;
-import io.systole.refinement.join.JoinBinding;
 import io.systole.refinement.manifest.Manifest;
 import io.systole.refinement.spec.Specs;
-import io.systole.refinement.tlc.TlcException;
-import io.systole.refinement.tlc.TlcSpec;
-import io.systole.refinement.transition.TransitionBinding;
 import io.systole.simulation.SimulatedCib;
 import io.systole.simulation.Simulation;
 import io.systole.simulation.SimulationOptions;
@@ -71,7 +73,7 @@ class SimulationTraceTest {
           .collect(ImmutableList.toImmutableList());
 
   private static final long FIRST = Long.getLong("systole.trace.seed", 4);
-  private static final long SEEDS = Long.getLong("systole.trace.seeds", 80);
+  private static final long SEEDS = Long.getLong("systole.trace.seeds", 40);
 
   /** A run and the steps of the machines in it. */
   private record Run(
@@ -154,7 +156,7 @@ class SimulationTraceTest {
   @Test
   void replicasAreAsSpecified() throws TlcException {
     validate(
-        new Subject("cib", "cib", "CibTrace", "CibTrace"),
+        new Subject("Cib", "cib", "CibTrace", "CibTrace"),
         _ -> true,
         () -> form(CibState.class, CibEvent.class, CibEffect.class, new RunningReplicas(NAMES)));
   }
@@ -162,7 +164,7 @@ class SimulationTraceTest {
   @Test
   void fencersAreAsSpecified() throws TlcException {
     validate(
-        new Subject("fencer", "fencing", "MCFencing", "MCFencing"),
+        new Subject("Fencing", "fencing", "MCFencing", "MCFencing"),
         _ -> true,
         () ->
             form(

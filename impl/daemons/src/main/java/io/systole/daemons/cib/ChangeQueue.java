@@ -175,7 +175,7 @@ final class ChangeQueue {
           && applied.kind() == EditResult.Kind.CONFIGURATION) {
         change = change.signed(cib, isSignable(applied.cib()) ? signature(state, what) : date());
       }
-      change = change.boundTo(cib.version().ofConfiguration());
+      change = change.boundTo(cib.version().ofConfiguration()).withOutcome(cib, result);
     }
     OptionalLong number = proposer.propose(what.request(), change);
     proposed =

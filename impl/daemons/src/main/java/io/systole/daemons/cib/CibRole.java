@@ -309,16 +309,34 @@ public final class CibRole implements Role {
           clients.roundFailed(not.epoch(), CibMessages.error(not.reason()));
       case CibEffect.TellRoundRefused refused ->
           clients.tell(CibMessages.roundRefused(refused.epoch()));
-      case CibEffect.ReportDivergence divergence ->
-          now.context()
-              .log()
-              .severe(
-                  "the CIB of this node differs from that of "
-                      + divergence.other()
-                      + " although both have version "
-                      + divergence.version()
-                      + "; it is taken from the others in the next round");
+      case CibEffect.ReportDivergence divergence -> diverged(now, divergence);
     }
+  }
+
+  /** A replica that leaves the group and comes back makes the coordinator open a round. */
+  private void diverged(Running now, CibEffect.ReportDivergence divergence) {
+    now.context()
+        .log()
+        .severe(
+            "at version "
+                + divergence.version()
+                + " this node makes another CIB than "
+                + divergence.other()
+                + "; all nodes agree on one again. Check that they run the same version");
+    now.context().loop().post("divergence", () -> rejoin(now.context()));
+  }
+
+  private void rejoin(RoleContext context) {
+    feed(new CibEvent.Disconnected());
+    running.ifPresent(now -> now.engine().close());
+    var _ = context.loop().after(REJOIN, "join " + GROUP, this::joinAgain);
+  }
+
+  private void joinAgain() {
+    running =
+        running.map(now ->
+            new Running(
+                now.context(), now.replica(), now.writer(), now.history(), join(now.context())));
   }
 
   /** Takes what happened on another thread or later, if the role still runs then. */
@@ -410,16 +428,7 @@ public final class CibRole implements Role {
     @Override
     public void disconnected(String reason) {
       context.log().warning("out of the group of CIB managers: " + reason + "; joining again");
-      feed(new CibEvent.Disconnected());
-      running.ifPresent(now -> now.engine().close());
-      var _ = context.loop().after(REJOIN, "join " + GROUP, this::joinAgain);
-    }
-
-    private void joinAgain() {
-      running =
-          running.map(now ->
-              new Running(
-                  now.context(), now.replica(), now.writer(), now.history(), join(now.context())));
+      rejoin(context);
     }
   }
 }

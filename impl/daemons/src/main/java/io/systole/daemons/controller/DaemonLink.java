@@ -1,5 +1,6 @@
 package io.systole.daemons.controller;
 
+import io.systole.cib.CibException;
 import io.systole.cib.EpochCodec;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.daemons.runtime.RoleLink;
@@ -31,6 +32,11 @@ final class DaemonLink implements AutoCloseable {
     void connected();
 
     void event(Element body);
+
+    /** The request whose answer has the daemon's epoch, unless it tells that by itself. */
+    default Optional<Element> epochRequest() {
+      return Optional.empty();
+    }
   }
 
   DaemonLink(RoleContext context, ControllerEventListener heard, Service service, Course course) {
@@ -115,11 +121,35 @@ final class DaemonLink implements AutoCloseable {
               public void failed(IpcException reason) {
                 switch (reason.kind()) {
                   case ABSENT, CLOSED -> {}
-                  case REFUSED, TIMED_OUT, BUSY, MALFORMED, UNUSABLE, FAILED ->
-                      failed.accept(reason);
+                  case REFUSED, TIMED_OUT, BUSY, MALFORMED, UNUSABLE, FAILED -> {
+                    failed.accept(reason);
+                    if (reason.error().code().equals("stale-epoch")) {
+                      course.epochRequest().ifPresent(question -> learnEpoch(request, question));
+                    }
+                  }
                 }
               }
             }));
+  }
+
+  /**
+   * A daemon may know an epoch that all controllers have lost. It would refuse their orders for
+   * ever, unless they open a greater one.
+   */
+  private void learnEpoch(Element refused, Element question) {
+    ask(
+        question,
+        answer -> {
+          try {
+            tell(
+                new ControllerEvent.EpochRefused(
+                    EpochCodec.read(refused, "epoch", "coordinator"),
+                    EpochCodec.read(answer, "epoch", "coordinator")));
+          } catch (CibException e) {
+            warn(role() + " tells an epoch that is not understood: " + e.getMessage());
+          }
+        },
+        reason -> warn(role() + " does not tell its epoch: " + reason.error()));
   }
 
   /** Asks for something whose refusal is only worth a line in the log. */

@@ -46,6 +46,11 @@ final class ExecutorClient implements DaemonLink.Course, AutoCloseable {
   }
 
   @Override
+  public Optional<Element> epochRequest() {
+    return Optional.of(Element.of("executor-state"));
+  }
+
+  @Override
   public void event(Element body) {
     Optional<TransitionKey> key = TransitionKey.parse(body.attribute("transition-key", ""));
     Integer rc = Ints.tryParse(body.attribute("rc-code", ""));

@@ -47,6 +47,11 @@ final class FencerClient implements DaemonLink.Course, AutoCloseable {
   }
 
   @Override
+  public Optional<Element> epochRequest() {
+    return Optional.of(Element.of("fence-history"));
+  }
+
+  @Override
   public void event(Element body) {
     if (!body.is("fenced")) {
       link.log("the fencer told <" + body.name() + ">, which is not known here");

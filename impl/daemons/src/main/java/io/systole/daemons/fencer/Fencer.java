@@ -103,7 +103,9 @@ final class Fencer {
         case "deregister-devices" -> configure(request, ManualDevices.without(known(), body));
         case "fence" -> fence(request);
         case "fence-history" ->
-            request.reply(FencerMessages.history(peers.visible(state().history())));
+            request.reply(
+                FencerMessages.history(
+                    peers.visible(state().history()), state().surroundings().epoch()));
         case "clear-fence-history" -> {
           peers.clear(ClearedHistory.ended(state().history(), body.attribute("target", "")));
           request.reply(Element.of("accepted"));

@@ -1,6 +1,7 @@
 package io.systole.daemons.fencer;
 
 import com.google.common.primitives.Longs;
+import io.systole.cib.EpochCodec;
 import io.systole.ipc.IpcError;
 import io.systole.ipc.IpcRequest;
 import io.systole.kernel.Epoch;
@@ -84,9 +85,10 @@ final class FencerMessages {
   }
 
   /** All that is known, oldest first. */
-  static Element history(FencingHistory history) {
-    return Element.builder("fence-operations")
-        .children(history.records().values().stream().map(FencingRecords::told).toList())
+  static Element history(FencingHistory history, Optional<Epoch> epoch) {
+    Element.Builder told = Element.builder("fence-operations");
+    epoch.ifPresent(seen -> EpochCodec.write(seen, "epoch", "coordinator", told));
+    return told.children(history.records().values().stream().map(FencingRecords::told).toList())
         .build();
   }
 

@@ -18,14 +18,14 @@ import java.util.TreeMap;
  * group, and all its processes hear what comes there. In every other group a node's process is
  * alone, so that its end is a change of the view.
  */
-final class SharedGroups {
+public final class SharedGroups {
 
   static final ImmutableSet<String> SHARED = ImmutableSet.of(EpochMessage.GROUP);
 
   private final TreeMap<String, Shared> shared = new TreeMap<>();
 
   /** Joins a group for one process of the node. */
-  ClusterEngine.Group join(ClusterEngine engine, String group, EngineListener listener)
+  public ClusterEngine.Group join(ClusterEngine engine, String group, EngineListener listener)
       throws EngineException {
     return SHARED.contains(group) ? share(engine, group, listener) : engine.join(group, listener);
   }

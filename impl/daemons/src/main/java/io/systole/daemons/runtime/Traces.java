@@ -37,7 +37,14 @@ final class Traces {
       BufferedWriter out =
           new BufferedWriter(
               new OutputStreamWriter(PrivateFiles.stream(file), StandardCharsets.UTF_8));
-      TraceHeader header = TraceHeader.ofProcess(spec, context.build(), context.node());
+      TraceHeader header =
+          TraceHeader.ofProcess(
+              spec,
+              context.build(),
+              context.node(),
+              context.configuration().engine().members().stream()
+                  .map(NodeConfiguration.Member::node)
+                  .toList());
       return new TraceWriter(header, lines(context, file, out), HiddenSecrets::in);
     } catch (IOException e) {
       throw RoleException.misconfigured(

@@ -1,5 +1,6 @@
 package io.systole.kernel.trace;
 
+import com.google.common.base.Joiner;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
 import io.systole.kernel.NodeName;
@@ -27,19 +28,23 @@ public record TraceHeader(
   /** The constant that says that other processes of the run have traces of their own. */
   public static final String PART = "part";
 
+  /** The constant that names the configured nodes, with spaces between them. */
+  public static final String EXPECTED = "expected";
+
   public static TraceHeader of(
       String spec, String build, long seed, ImmutableSortedSet<NodeName> nodes) {
     return new TraceHeader(VERSION, spec, build, seed, nodes, ImmutableSortedMap.of());
   }
 
   /** Of one process of a run, which drew nothing. */
-  public static TraceHeader ofProcess(String spec, String build, NodeName node) {
+  public static TraceHeader ofProcess(
+      String spec, String build, NodeName node, Iterable<NodeName> expected) {
     return new TraceHeader(
         VERSION,
         spec,
         build,
         0,
         ImmutableSortedSet.of(node),
-        ImmutableSortedMap.of(PART, "process"));
+        ImmutableSortedMap.of(PART, "process", EXPECTED, Joiner.on(' ').join(expected)));
   }
 }

@@ -23,14 +23,16 @@ public record TraceProblem(Kind kind, long line, String detail) {
     BROKEN_SEQUENCE,
     /** A step begins in another state than the one before it ended in. */
     BROKEN_CHAIN,
-    /** A state is not the one that its digest stands for. */
+    /** A state, or a step, is not the one that its digest stands for. */
     WRONG_DIGEST,
     /** A refused step has changed the state or had effects. */
     REFUSAL_WITH_EFFECT,
     /** A message was received that no step before had sent. */
     UNKNOWN_MESSAGE,
     /** Two steps sent one message. */
-    MESSAGE_SENT_TWICE
+    MESSAGE_SENT_TWICE,
+    /** The specification takes another step from this state and event. */
+    NOT_AS_SPECIFIED
   }
 
   @Override

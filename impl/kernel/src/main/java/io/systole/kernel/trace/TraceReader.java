@@ -1,6 +1,7 @@
 package io.systole.kernel.trace;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Maps;
 import io.systole.kernel.trace.TraceProblem.Kind;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -36,7 +37,7 @@ public final class TraceReader {
 
   private record Unknown(long line, String message) {}
 
-  private record Last(String seq, String post) {}
+  private record Last(String seq, String post, boolean sealed) {}
 
   /** Checks the lines of one trace, given without their ends. */
   public static TraceReport read(Iterable<String> lines) {
@@ -109,6 +110,7 @@ public final class TraceReader {
 
   private void checkStep(Json.Members step) {
     String who = text(step, "node") + "/" + text(step, "machine");
+    int known = problems.size();
     String incarnation = number(step, "incarnation");
     Last last = machines.get(who + "/" + incarnation);
     String seq = number(step, "seq");
@@ -126,15 +128,29 @@ public final class TraceReader {
     if (step.members().containsKey("refused") && !(pre.equals(post) && isEmpty(step, "effects"))) {
       problem(Kind.REFUSAL_WITH_EFFECT, who + " refused an event and acted on it");
     }
+    boolean sealed = step.members().containsKey("digest") || (last != null && last.sealed());
+    if (sealed && problems.size() == known) {
+      checkWhole(who, step);
+    }
     checkMessages(step);
     processes.add(text(step, "node") + "/" + incarnation);
-    machines.put(who + "/" + incarnation, new Last(seq, post));
+    machines.put(who + "/" + incarnation, new Last(seq, post, sealed));
   }
 
   private void checkDigest(String who, String field, Json.Members step, String digest) {
     String actual = Canonical.digest(step.get(field));
     if (!actual.equals(digest)) {
       problem(Kind.WRONG_DIGEST, who + ": " + field + " has digest " + actual + ", not " + digest);
+    }
+  }
+
+  /** The index is left out, since it changes when traces are merged. */
+  private void checkWhole(String who, Json.Members step) {
+    String actual =
+        Canonical.digest(
+            Maps.filterKeys(step.members(), name -> !name.equals("i") && !name.equals("digest")));
+    if (!actual.equals(text(step, "digest"))) {
+      problem(Kind.WRONG_DIGEST, who + ": the event, the cause or the effects were changed");
     }
   }
 

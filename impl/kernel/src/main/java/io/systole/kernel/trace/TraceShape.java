@@ -49,8 +49,9 @@ record TraceShape(ImmutableMap<String, Kind> fields, ImmutableList<String> optio
               .put("state", Kind.ANY)
               .put("effects", Kind.LIST)
               .put("refused", Kind.TEXT)
+              .put("digest", Kind.DIGEST)
               .buildOrThrow(),
-          ImmutableList.of("initial", "refused"));
+          ImmutableList.of("initial", "refused", "digest"));
 
   /** What a field has to be. */
   enum Kind {

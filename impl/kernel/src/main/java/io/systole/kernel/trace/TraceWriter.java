@@ -42,8 +42,10 @@ public final class TraceWriter implements Trace {
   @Override
   public void stepped(TracedStep step) {
     StringBuilder out = new StringBuilder(1024);
-    who(begin(out), step.node(), step.machine());
+    int content = begin(out).length() + 1;
+    who(out, step.node(), step.machine());
     Canonical json = new Canonical(out, shown);
+
     out.append(",\"incarnation\":").append(step.incarnation());
     out.append(",\"seq\":").append(step.seq()).append(",\"action\":");
     json.value(step.event().getClass().getSimpleName());
@@ -57,7 +59,8 @@ public final class TraceWriter implements Trace {
     out.append(",\"effects\":");
     json.value(step.effects());
     step.refusal().ifPresent(r -> out.append(",\"refused\":\"").append(r.name()).append('"'));
-    lines.accept(out.append('}').toString());
+    String digest = Canonical.digestOfJson("{" + out.substring(content) + "}");
+    lines.accept(out.append(",\"digest\":\"").append(digest).append("\"}").toString());
   }
 
   public void fault(Fault fault) {

@@ -49,7 +49,7 @@ class TraceMergeTest {
             .map(line -> line.replace("\"sends\":[\"a/1/1/0\",", "\"sends\":["))
             .toList();
     assertEquals(
-        ImmutableList.of(TraceProblem.Kind.UNKNOWN_MESSAGE),
+        ImmutableList.of(TraceProblem.Kind.WRONG_DIGEST, TraceProblem.Kind.UNKNOWN_MESSAGE),
         TraceReader.read(TraceMerge.merge(List.of(tampered, of("b")))).problems().stream()
             .map(TraceProblem::kind)
             .collect(ImmutableList.toImmutableList()));

@@ -16,6 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -124,7 +125,8 @@ class TraceTest {
   void theKindsOfProblemsAreAllTested() {
     ImmutableSet<Object> tested =
         tampering().map(a -> a.get()[1]).collect(ImmutableSet.toImmutableSet());
-    assertEquals(ImmutableSet.copyOf(Kind.values()), ImmutableSet.copyOf(tested));
+    // A reader knows no specification.
+    assertEquals(EnumSet.complementOf(EnumSet.of(Kind.NOT_AS_SPECIFIED)), tested);
   }
 
   @Test

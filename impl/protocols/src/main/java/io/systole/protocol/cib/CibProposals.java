@@ -25,9 +25,9 @@ final class CibProposals {
   }
 
   static Step<CibState, CibEffect> proposed(
-      CibState state, boolean own, CibMessage.Propose propose) {
+      CibState state, NodeName sender, CibMessage.Propose propose) {
     boolean awaited =
-        own
+        sender.equals(state.self())
             && state.proposals().containsKey(propose.request())
             && state.proposals().get(propose.request()).applied().isEmpty();
     if (!(state.mode() instanceof Mode.Synchronised synchronised)
@@ -37,7 +37,12 @@ final class CibProposals {
     if (isOfAnOldCoordinator(state, propose.change())) {
       return refused(state, awaited, propose, CibRefusal.STALE_EPOCH);
     }
-    return switch (propose.change().applyTo(state.copy().cib())) {
+    Cib before = state.copy().cib();
+    EditResult result = propose.change().applyTo(before);
+    if (propose.change().isMisread(before, result)) {
+      return diverged(state, sender, before.version());
+    }
+    return switch (result) {
       case EditResult.Refused refused ->
           awaited
               ? Step.to(

@@ -82,8 +82,7 @@ public final class CibReplica implements Machine<CibState, CibEvent, CibEffect> 
           CibRounds.summarised(state, view.get(), delivered.sender(), summary);
       case CibMessage.Snapshot snapshot ->
           CibRounds.installed(state, view.get(), delivered.sender(), snapshot);
-      case CibMessage.Propose propose ->
-          CibProposals.proposed(state, delivered.sender().equals(state.self()), propose);
+      case CibMessage.Propose propose -> CibProposals.proposed(state, delivered.sender(), propose);
       case CibMessage.Persisted persisted ->
           CibProposals.persisted(state, view.get(), delivered.sender(), persisted);
     };

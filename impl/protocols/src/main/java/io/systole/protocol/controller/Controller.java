@@ -64,6 +64,10 @@ public final class Controller
       case ControllerEvent.MessageDelivered delivered ->
           delivered(step, delivered.sender(), delivered.message());
       case ControllerEvent.EpochSeen seen -> epochSeen(step, seen.epoch());
+      case ControllerEvent.EpochRefused(Epoch refused, Epoch known) -> {
+        epochSeen(step, known);
+        step.stepJoin(new JoinEvent.RoundRefused(refused));
+      }
       case ControllerEvent.TimerFired fired -> fired(step, fired.timer());
       case ControllerEvent.Connected connected -> connected(step, connected.service());
       case ControllerEvent.Disconnected gone -> disconnected(step, gone.service());

@@ -24,9 +24,7 @@ public sealed interface ControllerEvent {
   /** A message arrived in the group {@code controller}, maybe one's own. */
   record MessageDelivered(NodeName sender, ControllerMessage message) implements ControllerEvent {}
 
-  /**
-   * An epoch became known in the group {@code epoch}, or from a daemon that refused a lesser one.
-   */
+  /** An epoch became known in the group {@code epoch}. */
   record EpochSeen(Epoch epoch) implements ControllerEvent {}
 
   record TimerFired(Timer timer) implements ControllerEvent {}
@@ -35,6 +33,9 @@ public sealed interface ControllerEvent {
 
   /** A daemon of this node answers, for the first time or again. */
   record Connected(Service service) implements ControllerEvent {}
+
+  /** A daemon of this node has refused an order of an epoch, since it knows a greater one. */
+  record EpochRefused(Epoch refused, Epoch known) implements ControllerEvent {}
 
   /** A daemon of this node is gone; what was asked of it will not be answered. */
   record Disconnected(Service service) implements ControllerEvent {}

@@ -212,8 +212,12 @@ final class DcLifecycle {
             false));
     for (NodeName node : view.members()) {
       String id = NodeIds.of(step, node);
-      edits.add(
-          confirmed.contains(node) ? NodeStates.member(id, node) : NodeStates.leftBehind(id, node));
+      if (confirmed.contains(node)) {
+        edits.add(NodeStates.member(id, node));
+      } else {
+        edits.add(NodeStates.leftBehind(id, node));
+        NodeStates.presumedMember(cib, id, node).ifPresent(edits::add);
+      }
     }
     for (Element state : cib.status().children("node_state")) {
       NodeStates.name(state)
@@ -243,6 +247,7 @@ final class DcLifecycle {
         unreachable
             ? NodeStates.lost(state.id(), node)
             : NodeStates.withoutController(state.id(), node));
+    NodeStates.presumedMember(cib, state.id(), node).ifPresent(edits::add);
     // One that was about to leave has said so by an attribute. Nobody knows whether it still would
     // have done what it takes to leave in order, so the word does not count any more.
     edits.add(NodeStates.forgetAttributes(state.id()));

@@ -33,7 +33,7 @@ public final class FenceDeviceConfig {
     Cib cib = daemons.cib();
     Optional<LocalDaemons.Pushed> before =
         daemons.pushed().filter(pushed -> pushed.epoch().equals(epoch));
-    if (before.filter(pushed -> pushed.from().equals(cib)).isPresent()) {
+    if (before.filter(pushed -> stillHolds(pushed, daemons, step.self())).isPresent()) {
       return;
     }
     boolean quorate = step.state().join().view().filter(View::quorate).isPresent();
@@ -46,10 +46,24 @@ public final class FenceDeviceConfig {
             .orElse(configured);
     step.set(
         step.state()
-            .withDaemons(daemons.pushing(new LocalDaemons.Pushed(epoch, cib, devices.digest()))));
+            .withDaemons(
+                daemons.pushing(
+                    new LocalDaemons.Pushed(
+                        epoch, cib, daemons.cibAtSeconds(), devices.digest()))));
     if (before.filter(pushed -> pushed.devices().equals(devices.digest())).isEmpty()) {
       step.emit(new ControllerEffect.PushDevices(epoch, devices));
     }
+  }
+
+  /** Most changes of a CIB are results of other resources, and many come within a second. */
+  private static boolean stillHolds(
+      LocalDaemons.Pushed pushed, LocalDaemons daemons, NodeName self) {
+    Cib then = pushed.from();
+    Cib now = daemons.cib();
+    return then.equals(now)
+        || (pushed.atSeconds() == daemons.cibAtSeconds()
+            && then.configurationDigest().equals(now.configurationDigest())
+            && then.nodeState(self).equals(now.nodeState(self)));
   }
 
   /**

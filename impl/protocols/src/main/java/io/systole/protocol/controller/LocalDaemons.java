@@ -35,8 +35,9 @@ public record LocalDaemons(
    * What the fencer was told.
    *
    * @param from the CIB in which the devices were last looked up
+   * @param atSeconds the time for which its rules were evaluated
    */
-  public record Pushed(Epoch epoch, Cib from, Digest devices) {}
+  public record Pushed(Epoch epoch, Cib from, long atSeconds, Digest devices) {}
 
   static final LocalDaemons NONE =
       new LocalDaemons(

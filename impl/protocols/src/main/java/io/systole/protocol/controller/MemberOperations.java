@@ -78,6 +78,10 @@ final class MemberOperations {
     Element own = told.withoutChildren(child -> child.is(RemoteNodeWriter.HISTORY));
     Element history = ShutdownLockWriter.kept(CleanedFailures.without(own, known), known);
     MemberOrders orders = step.state().orders();
+    Epoch seen = step.state().seen();
+    boolean forRound =
+        orders.historyFor().filter(seen::equals).isPresent()
+            || step.state().proposals().holdsHistoryOf(seen);
     CibProposer.dropResults(step);
     step.set(
         step.state()
@@ -89,7 +93,6 @@ final class MemberOperations {
       step.emit(new ControllerEffect.EndMisconfigured(conflict.get()));
       return;
     }
-    boolean forRound = orders.historyFor().filter(step.state().seen()::equals).isPresent();
     CibProposer.want(
         step,
         forRound ? Purpose.HISTORY : Purpose.RESULTS,
@@ -99,7 +102,7 @@ final class MemberOperations {
             .build());
     for (OperationOrdered order : orders.outstanding().values()) {
       // An executor that was restarted may have forgotten the epoch that replaced the order's DC.
-      boolean replaced = order.epoch().compareTo(step.state().seen()) < 0;
+      boolean replaced = order.epoch().compareTo(seen) < 0;
       if (replaced || hasEnded(told, order.key())) {
         step.set(step.state().withOrders(step.state().orders().without(order.key())));
       } else {

@@ -45,6 +45,18 @@ final class NodeStates {
     return modify(base(id, node, "false", "offline", "down").build());
   }
 
+  /**
+   * Nothing, if the CIB says what is expected of a node. Otherwise the status was lost or never
+   * written, and the scheduler would take the node for one that has left in order.
+   */
+  static Optional<CibEdit> presumedMember(Cib cib, String id, NodeName node) {
+    return cib.nodeState(node).filter(state -> state.has("expected")).isPresent()
+        ? Optional.empty()
+        : Optional.of(
+            modify(
+                Element.of("node_state", "id", id, "uname", node.value(), "expected", "member")));
+  }
+
   /** A node that may go. */
   static CibEdit mayGo(String id, NodeName node) {
     return modify(Element.of("node_state", "id", id, "uname", node.value(), "expected", "down"));

@@ -76,6 +76,12 @@ public record ProposalQueue(
         || waiting.stream().anyMatch(batch -> batch.purpose().isOfDc());
   }
 
+  /** Whether the history waits on which the confirmation of a round depends. */
+  boolean holdsHistoryOf(Epoch round) {
+    return waiting.stream()
+        .anyMatch(batch -> batch.purpose() == Purpose.HISTORY && batch.round().equals(round));
+  }
+
   ProposalQueue plus(Batch batch) {
     return waiting(ImmutableList.<Batch>builder().addAll(waiting).add(batch).build());
   }

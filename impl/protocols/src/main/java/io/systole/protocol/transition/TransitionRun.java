@@ -2,7 +2,9 @@ package io.systole.protocol.transition;
 
 import io.systole.cib.graph.TransitionGraph;
 import java.util.Collections;
+import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 
 /**
  * A transition under way.
@@ -16,6 +18,18 @@ public record TransitionRun(
 
   static TransitionRun of(TransitionGraph graph) {
     return new TransitionRun(graph, ActionStatuses.of(graph), Optional.empty(), "");
+  }
+
+  /** A run in which the actions have come so far, as a trace reports it. */
+  public static TransitionRun at(
+      TransitionGraph graph,
+      SortedMap<Integer, ActionStatus> status,
+      Optional<TransitionOutcome> end) {
+    ActionStatuses all = ActionStatuses.of(graph);
+    for (Map.Entry<Integer, ActionStatus> action : status.entrySet()) {
+      all = all.with(action.getKey(), action.getValue());
+    }
+    return new TransitionRun(graph, all, end, "");
   }
 
   /** How many actions have that status. */

@@ -14,13 +14,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
+import io.systole.cib.Cib;
 import io.systole.cib.CibEdit;
 import io.systole.cib.CibEdits;
+import io.systole.cib.CibException;
 import io.systole.cib.EditResult;
 import io.systole.cib.graph.TransitionKey;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.Refusal;
+import io.systole.protocol.join.HeldCib;
 import io.systole.xml.Element;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -307,6 +310,33 @@ class ControllerTest {
     cluster.happen(3, new ControllerEvent.Connected(Service.EXECUTOR));
     assertFalse(cluster.story.contains("n3 executes db_start_0"), cluster.story::toString);
     assertTrue(cluster.at(3).state().orders().outstanding().isEmpty());
+  }
+
+  @Test
+  void aLostNodeOfWhichNothingIsExpectedHasNotLeftInOrder() throws CibException {
+    TestCluster cluster = running();
+    Element status = cluster.cib.status();
+    Element.Builder bare = Element.builder("status");
+    status.children().forEach(state -> bare.child(state.without("expected")));
+    cluster.cib = Cib.of(cluster.cib.root().withoutChildren(status::equals).plus(bare.build()));
+    cluster.scheduler = cib -> graph();
+    cluster.crash(2);
+    assertEquals("member", state(cluster.cib.root(), 2, "expected"));
+  }
+
+  @Test
+  void aHistoryThatReplacesTheOneOfTheRoundConfirmsIt() {
+    TestCluster cluster = running();
+    cluster.happen(3, new ControllerEvent.Disconnected(Service.EXECUTOR));
+    cluster.desynchronise();
+    HeldCib held = cluster.at(3).state().join().held().orElseThrow();
+    Epoch round = cluster.at(3).state().seen();
+    cluster.happen(3, new ControllerEvent.CibStateChanged(held, round, false));
+    cluster.happen(3, new ControllerEvent.Connected(Service.EXECUTOR));
+    cluster.happen(3, new ControllerEvent.Connected(Service.EXECUTOR));
+    cluster.story.clear();
+    cluster.happen(3, new ControllerEvent.CibStateChanged(held, round, true));
+    assertTrue(cluster.story.contains("n3 says confirm 2@n1"), cluster.story::toString);
   }
 
   @Test

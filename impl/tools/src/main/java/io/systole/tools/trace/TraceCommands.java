@@ -10,6 +10,10 @@ public final class TraceCommands {
 
   public static ImmutableList<Command> all() {
     return ImmutableList.of(
-        new ValidateCommand(), new ReplayCommand(), new DiagramCommand(), new RecordCommand());
+        new ValidateCommand(),
+        new ConformCommand(),
+        new ReplayCommand(),
+        new DiagramCommand(),
+        new RecordCommand());
   }
 }

@@ -67,7 +67,7 @@ record TraceFiles(ImmutableList<Path> files) {
     return traces.build();
   }
 
-  private static ImmutableList<String> lines(Path file) throws ToolException {
+  static ImmutableList<String> lines(Path file) throws ToolException {
     try {
       return ImmutableList.copyOf(text(file).lines().toList());
     } catch (CharacterCodingException e) {

@@ -1,6 +1,11 @@
 package io.systole.tools.trace;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.conformance.Protocol;
+import io.systole.conformance.SpecCheck;
+import io.systole.conformance.Specifications;
+import io.systole.conformance.tlc.TlcException;
+import io.systole.kernel.trace.JsonException;
 import io.systole.kernel.trace.TraceProblem;
 import io.systole.kernel.trace.TraceReader;
 import io.systole.kernel.trace.TraceReport;
@@ -11,8 +16,13 @@ import io.systole.tools.OutputFormat;
 import io.systole.tools.Terminal;
 import io.systole.tools.ToolException;
 import io.systole.xml.Element;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Option;
 import org.apache.commons.cli.Options;
@@ -24,6 +34,17 @@ public final class ValidateCommand implements Command {
       Option.builder()
           .longOpt("together")
           .desc("Take all files for traces of one run, so that messages between them are checked.")
+          .get();
+
+  private static final Option SPEC =
+      Option.builder()
+          .longOpt("spec")
+          .optionalArg(true)
+          .argName("PROTOCOL")
+          .desc(
+              "Also check each step against its TLA+ specification: "
+                  + ProtocolNames.ALL
+                  + ". Without a name, all of them.")
           .get();
 
   @Override
@@ -40,12 +61,26 @@ public final class ValidateCommand implements Command {
         ImmutableList.of(
             new Example("systole trace validate run.ndjson", "checks one trace"),
             new Example(
+                "systole trace validate --spec=fencing run.ndjson",
+                "also checks what the fencers did against their specification"),
+            new Example(
                 "systole trace validate --together /var/lib/systole/traces",
                 "checks the traces of all processes as one")),
-        new Options().addOption(TOGETHER).addOption(OutputFormat.option()));
+        new Options().addOption(TOGETHER).addOption(SPEC).addOption(OutputFormat.option()));
   }
 
-  private record Verdict(String name, TraceReport report) {
+  private record Verdict(String name, TraceReport report, Optional<SpecCheck.Report> spec) {
+
+    Verdict(String name, TraceReport report) {
+      this(name, report, Optional.empty());
+    }
+
+    Verdict with(SpecCheck.Report found) {
+      return new Verdict(
+          name,
+          new TraceReport(report.steps(), report.faults(), found.problems()),
+          Optional.of(found));
+    }
 
     boolean isGood() {
       return report.problems().isEmpty();
@@ -54,8 +89,19 @@ public final class ValidateCommand implements Command {
 
   @Override
   public ExitCode run(Context context, CommandLine line) throws ToolException {
-    TraceFiles files = TraceFiles.of(line.getArgList());
+    List<String> names = new ArrayList<>(line.getArgList());
+    Set<Protocol> protocols = EnumSet.allOf(Protocol.class);
+    String word = line.getOptionValue("spec");
+    if (word != null && Protocol.named(word).isEmpty() && Files.exists(Path.of(word))) {
+      names.addFirst(word); // the option has no value, and a file follows it
+    } else if (word != null) {
+      protocols = EnumSet.of(ProtocolNames.read(word));
+    }
+    TraceFiles files = TraceFiles.of(names);
     ImmutableList<Verdict> verdicts = judge(files, line.hasOption("together"));
+    if (line.hasOption("spec")) {
+      verdicts = specified(verdicts, files, protocols);
+    }
     ExitCode code = verdicts.stream().allMatch(Verdict::isGood) ? ExitCode.OK : ExitCode.DATA;
     switch (OutputFormat.of(line)) {
       case TEXT -> verdicts.forEach(verdict -> tell(verdict, context.terminal()));
@@ -86,6 +132,31 @@ public final class ValidateCommand implements Command {
     return verdicts.build();
   }
 
+  /** A trace whose form is wrong is not checked further. */
+  private static ImmutableList<Verdict> specified(
+      List<Verdict> verdicts, TraceFiles files, Set<Protocol> protocols) throws ToolException {
+    List<Verdict> all = new ArrayList<>(verdicts);
+    try (Specifications specifications = Specifications.open()) {
+      for (int i = 0; i < files.files().size(); i++) {
+        if (all.get(i).isGood()) {
+          List<String> lines = TraceFiles.lines(files.files().get(i));
+          all.set(i, all.get(i).with(SpecCheck.of(specifications, protocols, lines)));
+        }
+      }
+    } catch (TlcException | JsonException e) {
+      throw ProtocolNames.unchecked(e);
+    }
+    long checked =
+        all.stream().flatMap(one -> one.spec().stream()).mapToLong(SpecCheck.Report::checked).sum();
+    if (checked == 0 && all.stream().allMatch(Verdict::isGood)) {
+      throw new ToolException(
+          ExitCode.DATA,
+          "no step is of a protocol that was asked for, so nothing was checked",
+          "Name the traces of the controller, the CIB manager or the fencer.");
+    }
+    return ImmutableList.copyOf(all);
+  }
+
   private static void tell(Verdict verdict, Terminal terminal) {
     TraceReport report = verdict.report();
     for (TraceProblem problem : report.problems()) {
@@ -106,7 +177,15 @@ public final class ValidateCommand implements Command {
             + report.steps()
             + " steps, "
             + report.faults()
-            + " faults");
+            + " faults"
+            + verdict.spec().map(ValidateCommand::figures).orElse(""));
+  }
+
+  private static String figures(SpecCheck.Report spec) {
+    return "; "
+        + spec.checked()
+        + " steps checked against specifications"
+        + (spec.unspecified() == 0 ? "" : ", " + spec.unspecified() + " not specified");
   }
 
   private static Element xml(Verdict verdict) {
@@ -115,6 +194,7 @@ public final class ValidateCommand implements Command {
             .attribute("file", verdict.name())
             .attribute("steps", verdict.report().steps())
             .attribute("faults", verdict.report().faults())
+            .attribute("checked", verdict.spec().map(spec -> Long.toString(spec.checked())))
             .attribute("valid", Boolean.toString(verdict.isGood()));
     for (TraceProblem problem : verdict.report().problems()) {
       trace.child(

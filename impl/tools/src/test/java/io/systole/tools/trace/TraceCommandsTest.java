@@ -122,7 +122,8 @@ class TraceCommandsTest {
   /** Writes what one node did, and half a line that is still on its way. */
   private void part(String node, List<String> lines) throws IOException {
     List<String> part = new ArrayList<>();
-    new TraceWriter(TraceHeader.ofProcess("Till", "test", new NodeName(node)), part::add);
+    new TraceWriter(
+        TraceHeader.ofProcess("Till", "test", new NodeName(node), List.of()), part::add);
     for (String line : lines) {
       if (line.contains("\"node\":\"" + node + "\",\"machine\"")) {
         part.add(line.replaceFirst("\"i\":\\d+", "\"i\":" + part.size()));

@@ -1,0 +1,68 @@
+package io.systole.conformance;
+
+import com.google.common.base.Ascii;
+import io.systole.protocol.cib.CibEffect;
+import io.systole.protocol.cib.CibEvent;
+import io.systole.protocol.cib.CibState;
+import io.systole.protocol.election.ElectionEffect;
+import io.systole.protocol.election.ElectionEvent;
+import io.systole.protocol.election.ElectionState;
+import io.systole.protocol.fencing.FencingEffect;
+import io.systole.protocol.fencing.FencingEvent;
+import io.systole.protocol.fencing.FencingState;
+import io.systole.protocol.join.JoinEffect;
+import io.systole.protocol.join.JoinEvent;
+import io.systole.protocol.join.JoinState;
+import io.systole.protocol.transition.TransitionEffect;
+import io.systole.protocol.transition.TransitionEvent;
+import io.systole.protocol.transition.TransitionState;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The protocols whose traces can be checked against a specification. */
+public enum Protocol {
+  ELECTION("Election", ElectionState.class, ElectionEvent.class, ElectionEffect.class),
+  JOIN("Join", JoinState.class, JoinEvent.class, JoinEffect.class),
+  TRANSITION("Transition", TransitionState.class, TransitionEvent.class, TransitionEffect.class),
+  CIB("Cib", CibState.class, CibEvent.class, CibEffect.class),
+  FENCING("Fencing", FencingState.class, FencingEvent.class, FencingEffect.class);
+
+  private final String machine;
+  private final Class<?> states;
+  private final Class<?> events;
+  private final Class<?> effects;
+
+  Protocol(String machine, Class<?> states, Class<?> events, Class<?> effects) {
+    this.machine = machine;
+    this.states = states;
+    this.events = events;
+    this.effects = effects;
+  }
+
+  /** The protocol of this word or machine, in any case. */
+  public static Optional<Protocol> named(String name) {
+    return Stream.of(values()).filter(one -> Ascii.equalsIgnoreCase(one.machine, name)).findFirst();
+  }
+
+  /** As on the command line. */
+  public String word() {
+    return Ascii.toLowerCase(machine);
+  }
+
+  /** As in traces. */
+  public String machine() {
+    return machine;
+  }
+
+  public Class<?> states() {
+    return states;
+  }
+
+  public Class<?> events() {
+    return events;
+  }
+
+  public Class<?> effects() {
+    return effects;
+  }
+}

@@ -1,0 +1,225 @@
+package io.systole.conformance;
+
+import com.google.common.base.Splitter;
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSortedSet;
+import io.systole.conformance.binding.Binding;
+import io.systole.conformance.binding.ElectionBinding;
+import io.systole.conformance.binding.FencingBinding;
+import io.systole.conformance.binding.FencingValues;
+import io.systole.conformance.binding.JoinBinding;
+import io.systole.conformance.binding.Names;
+import io.systole.conformance.binding.OpaqueChanges;
+import io.systole.conformance.binding.TransitionBinding;
+import io.systole.conformance.tla.Tla;
+import io.systole.conformance.tlc.TlcException;
+import io.systole.kernel.Cause;
+import io.systole.kernel.NodeName;
+import io.systole.kernel.Refusal;
+import io.systole.kernel.Trace;
+import io.systole.kernel.trace.Canonical;
+import io.systole.kernel.trace.Json;
+import io.systole.kernel.trace.JsonException;
+import io.systole.kernel.trace.TraceHeader;
+import io.systole.kernel.trace.TraceProblem;
+import io.systole.protocol.cib.CibEffect;
+import io.systole.protocol.cib.CibEvent;
+import io.systole.protocol.cib.CibState;
+import io.systole.protocol.election.ElectionEffect;
+import io.systole.protocol.election.ElectionEvent;
+import io.systole.protocol.election.ElectionState;
+import io.systole.protocol.fencing.FencingEffect;
+import io.systole.protocol.fencing.FencingEvent;
+import io.systole.protocol.fencing.FencingState;
+import io.systole.protocol.join.JoinEffect;
+import io.systole.protocol.join.JoinEvent;
+import io.systole.protocol.join.JoinState;
+import io.systole.protocol.transition.TransitionEffect;
+import io.systole.protocol.transition.TransitionEvent;
+import io.systole.protocol.transition.TransitionState;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Checks the steps of one trace against the specifications. {@link TraceReader} has passed it. */
+public final class SpecCheck {
+
+  private final Specifications specifications;
+  private final ValueReader values = new ValueReader();
+  private final ImmutableSortedSet<NodeName> expected;
+  private final Map<String, Object> states = new HashMap<>();
+  private final List<TraceProblem> problems = new ArrayList<>();
+  private long checked;
+  private long unspecified;
+
+  /**
+   * What was found.
+   *
+   * @param checked steps that were compared with a specification
+   * @param unspecified steps of these protocols about which their specification says nothing
+   */
+  public record Report(long checked, long unspecified, ImmutableList<TraceProblem> problems) {}
+
+  private record Refused(String name) implements Refusal {}
+
+  SpecCheck(Specifications specifications, Json.Members header) {
+    this.specifications = specifications;
+    this.expected = expected(header);
+    values.nodes().addAll(expected);
+  }
+
+  /** Checks the steps of these protocols. Other lines are passed over. */
+  public static Report of(Specifications specifications, Set<Protocol> wanted, List<String> lines)
+      throws JsonException {
+    SpecCheck check =
+        new SpecCheck(specifications, ValueReader.members(Json.parse(lines.getFirst())));
+    for (int i = 1; i < lines.size() && check.problems.size() < TraceValidator.MAX_PROBLEMS; i++) {
+      Json.Members line = ValueReader.members(Json.parse(lines.get(i)));
+      long number = i + 1L;
+      protocol(line)
+          .filter(wanted::contains)
+          .ifPresent(protocol -> check.step(protocol, number, line));
+    }
+    return check.report();
+  }
+
+  Report report() {
+    return new Report(checked, unspecified, ImmutableList.copyOf(problems));
+  }
+
+  /** The nodes for which an election waits at first. */
+  static ImmutableSortedSet<NodeName> expected(Json.Members header) {
+    Stream<String> names =
+        ValueReader.members(header.get("constants")).get(TraceHeader.EXPECTED)
+                instanceof Json.Text(String all)
+            ? Splitter.on(' ').omitEmptyStrings().splitToStream(all)
+            : ValueReader.items(header.get("nodes")).stream()
+                .map(node -> Canonical.json(node).replace("\"", ""));
+    return ImmutableSortedSet.copyOf(names.filter(NodeName::isValid).map(NodeName::new).toList());
+  }
+
+  private static Optional<Protocol> protocol(Json.Members line) {
+    return line.get("machine") instanceof Json.Text(String name)
+        ? Protocol.named(name)
+        : Optional.empty();
+  }
+
+  void step(Protocol protocol, long number, Json.Members line) {
+    String who = Canonical.json(line.get("node")) + " " + protocol.word();
+    String where = who.replace("\"", "") + " " + Canonical.json(line.get("action")) + ": ";
+    List<String> differences;
+    try {
+      differences = differences(protocol, read(protocol, who, line));
+    } catch (IllegalArgumentException | ClassCastException e) {
+      problems.add(new TraceProblem(TraceProblem.Kind.BAD_SHAPE, number, where + e.getMessage()));
+      return;
+    } catch (TlcException e) {
+      differences = List.of("the specification has no such step: " + e.getMessage());
+    }
+    differences.forEach(one ->
+        problems.add(new TraceProblem(TraceProblem.Kind.NOT_AS_SPECIFIED, number, where + one)));
+  }
+
+  private Trace.TracedStep read(Protocol protocol, String who, Json.Members line) {
+    String life = who + Canonical.json(line.get("incarnation"));
+    Object post = values.read(line.get("state"), protocol.states());
+    Object before = states.put(life, post);
+    return new Trace.TracedStep(
+        protocol.machine(),
+        (NodeName) values.read(line.get("node"), NodeName.class),
+        0,
+        0,
+        values.variant(ValueReader.text(line.get("action")), line.get("args"), protocol.events()),
+        new Cause.Local("trace"),
+        ImmutableList.of(),
+        before == null ? values.read(line.get("initial"), protocol.states()) : before,
+        post,
+        ValueReader.items(line.get("effects")).stream()
+            .map(effect -> values.read(effect, protocol.effects()))
+            .collect(ImmutableList.toImmutableList()),
+        line.get("refused") instanceof Json.Text(String name)
+            ? Optional.of(new Refused(name))
+            : Optional.empty());
+  }
+
+  private List<String> differences(Protocol protocol, Trace.TracedStep step) throws TlcException {
+    if (protocol == Protocol.FENCING && UnspecifiedFencing.has(step)) {
+      unspecified++;
+      return List.of();
+    }
+    checked++;
+    return new TraceValidator<>(specifications.evaluator(), form(protocol)).differences(step);
+  }
+
+  /** Each step is checked alone, so the numbers of nodes and devices may change between two. */
+  private TraceValidator.Form<?, ?, ?> form(Protocol protocol) {
+    Names names = Names.of(ImmutableSortedSet.copyOf(values.nodes()));
+    String operator = protocol.machine() + "Step";
+    return switch (protocol) {
+      case ELECTION ->
+          new TraceValidator.Form<>(
+              operator,
+              ElectionState.class,
+              ElectionEvent.class,
+              ElectionEffect.class,
+              names,
+              new Expecting(new ElectionBinding(names), names.nodes(expected)));
+      case JOIN ->
+          new TraceValidator.Form<>(
+              operator,
+              JoinState.class,
+              JoinEvent.class,
+              JoinEffect.class,
+              names,
+              new JoinBinding(names));
+      case TRANSITION ->
+          new TraceValidator.Form<>(
+              operator,
+              TransitionState.class,
+              TransitionEvent.class,
+              TransitionEffect.class,
+              names,
+              new TransitionBinding());
+      case CIB ->
+          new TraceValidator.Form<>(
+              operator,
+              CibState.class,
+              CibEvent.class,
+              CibEffect.class,
+              names,
+              new OpaqueChanges(names, ValueReader::configuration, values::configuration));
+      case FENCING ->
+          new TraceValidator.Form<>(
+              operator,
+              FencingState.class,
+              FencingEvent.class,
+              FencingEffect.class,
+              names,
+              new FencingBinding(new FencingValues(names, ImmutableList.copyOf(values.devices()))));
+    };
+  }
+
+  /** Gives the election's constant along with each event. */
+  private record Expecting(ElectionBinding binding, Tla expected)
+      implements Binding<ElectionState, ElectionEvent, ElectionEffect> {
+
+    @Override
+    public Tla state(ElectionState state) {
+      return binding.state(state);
+    }
+
+    @Override
+    public Tla event(ElectionEvent event) {
+      return ((Tla.Function) binding.event(event)).with("expected", expected);
+    }
+
+    @Override
+    public Tla effect(ElectionEffect effect) {
+      return binding.effect(effect);
+    }
+  }
+}

@@ -1,0 +1,67 @@
+package io.systole.conformance;
+
+import com.google.common.collect.ImmutableSet;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.RecordComponent;
+import java.lang.reflect.Type;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** What the reader of traces and the writer of their schemas have to know of Java's types. */
+final class Types {
+
+  private static final ImmutableSet<Type> NUMBERS =
+      ImmutableSet.of(int.class, long.class, Integer.class, Long.class);
+
+  private Types() {}
+
+  static Class<?> raw(Type type) {
+    return (Class<?>) (type instanceof ParameterizedType generic ? generic.getRawType() : type);
+  }
+
+  static Type at(Type generic, int index) {
+    return ((ParameterizedType) generic).getActualTypeArguments()[index];
+  }
+
+  static boolean isNumber(Type type) {
+    return NUMBERS.contains(type);
+  }
+
+  /** The records of a sealed interface, at any depth. */
+  static List<Class<?>> variants(Class<?> type) {
+    return type.isRecord()
+        ? List.of(type)
+        : Stream.of(type.getPermittedSubclasses()).flatMap(one -> variants(one).stream()).toList();
+  }
+
+  /** Whether a record is written as its one component. */
+  static boolean isWrapper(Class<?> type) {
+    RecordComponent[] components = type.getRecordComponents();
+    return components.length == 1
+        && components[0].getName().equals("value")
+        && Stream.of(type.getInterfaces()).noneMatch(Class::isSealed);
+  }
+
+  /**
+   * Makes a record.
+   *
+   * @throws IllegalArgumentException if it refuses these values
+   */
+  @SuppressForbidden("some parts of states are records of their packages alone")
+  static Object make(Class<?> type, Object[] values) {
+    try {
+      var constructor =
+          type.getDeclaredConstructor(
+              Stream.of(type.getRecordComponents())
+                  .map(RecordComponent::getType)
+                  .toArray(Class<?>[]::new));
+      constructor.setAccessible(true);
+      return constructor.newInstance(values);
+    } catch (InvocationTargetException e) {
+      throw new IllegalArgumentException(String.valueOf(e.getCause()), e);
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalStateException("a record has its canonical constructor: " + type, e);
+    }
+  }
+}

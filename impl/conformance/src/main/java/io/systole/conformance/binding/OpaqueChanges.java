@@ -1,0 +1,104 @@
+package io.systole.conformance.binding;
+
+import io.systole.cib.Cib;
+import io.systole.cib.CibChange;
+import io.systole.cib.CibVersion;
+import io.systole.conformance.tla.Tla;
+import io.systole.kernel.Step;
+import io.systole.protocol.cib.CibEffect;
+import io.systole.protocol.cib.CibEvent;
+import io.systole.protocol.cib.CibMessage;
+import io.systole.protocol.cib.CibRefusal;
+import io.systole.protocol.cib.CibState;
+import io.systole.xml.Digest;
+import java.util.function.Function;
+
+/**
+ * Replicas whose CIBs are known only by their digests. The specification does not define edits, so
+ * what a change has made is taken from the step itself. All that follows from it is checked.
+ */
+public final class OpaqueChanges implements Binding<CibState, CibEvent, CibEffect> {
+
+  private final CibBinding binding;
+
+  /** Both functions give the digest of a configuration: of a CIB, and of a CIB's digest. */
+  public OpaqueChanges(
+      Names names, Function<Cib, String> ofCib, Function<Digest, String> ofDigest) {
+    this.binding = new CibBinding(names, new Contents(ofCib, ofDigest));
+  }
+
+  @Override
+  public Tla state(CibState state) {
+    return binding.state(state);
+  }
+
+  @Override
+  public Tla event(CibEvent event) {
+    return binding.event(event);
+  }
+
+  @Override
+  public Tla event(CibState pre, CibEvent event, Step<CibState, CibEffect> step) {
+    Tla.Function told = (Tla.Function) binding.event(event);
+    if (!(event instanceof CibEvent.Delivered(_, CibMessage.Propose propose))) {
+      return told;
+    }
+    Tla.Function message = (Tla.Function) told.get("message");
+    Tla change =
+        ((Tla.Function) message.get("change"))
+            .with("kind", Tla.of(kind(propose.change(), pre, step)))
+            .with("makes", binding.configuration(step.state().copy().cib()));
+    return told.with("message", message.with("change", change));
+  }
+
+  @Override
+  public Tla effect(CibEffect effect) {
+    return binding.effect(effect);
+  }
+
+  private static String kind(CibChange change, CibState pre, Step<CibState, CibEffect> step) {
+    CibVersion before = pre.copy().cib().version();
+    CibVersion after = step.state().copy().cib().version();
+    if (step.effects().stream().anyMatch(CibEffect.ReportDivergence.class::isInstance)) {
+      return "odd";
+    }
+    if (isRefused(step, CibRefusal.EDIT_REFUSED)) {
+      return "bad";
+    }
+    if (isRefused(step, CibRefusal.NO_QUORUM)
+        || !after.ofConfiguration().equals(before.ofConfiguration())) {
+      return "conf";
+    }
+    return !after.equals(before) ? "stat" : change.mayConfigure() ? "same" : "none";
+  }
+
+  private static boolean isRefused(Step<CibState, CibEffect> step, CibRefusal why) {
+    return step.refusal().filter(refusal -> refusal.name().equals(why.name())).isPresent()
+        || step.effects().stream()
+            .anyMatch(one -> one instanceof CibEffect.TellRefused told && told.cause() == why);
+  }
+
+  private record Contents(Function<Cib, String> ofCib, Function<Digest, String> ofDigest)
+      implements CibContents {
+
+    @Override
+    public Tla is(Cib cib) {
+      return Tla.of(ofCib.apply(cib));
+    }
+
+    @Override
+    public Tla is(Digest digest) {
+      return Tla.of(ofDigest.apply(digest));
+    }
+
+    @Override
+    public Tla kind(CibChange change) {
+      return Tla.of(change.isAboutStatus() ? "stat" : "conf");
+    }
+
+    @Override
+    public Tla makes(CibChange change, long request) {
+      return Tla.tuple();
+    }
+  }
+}

@@ -1,0 +1,5 @@
+/** Checks traces of any implementation against the specifications. */
+@NullMarked
+package io.systole.conformance;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,5 @@
+/** Values of TLA+, in which the specifications and the code are compared. */
+@NullMarked
+package io.systole.conformance.tla;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,60 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+
+  <parent>
+    <groupId>io.systole</groupId>
+    <artifactId>systole</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+
+  <artifactId>systole-simulation</artifactId>
+  <name>Systole simulation</name>
+  <description>the daemons under virtual time, with faults and an observer of the promises</description>
+
+  <dependencies>
+    <dependency>
+      <groupId>io.systole</groupId>
+      <artifactId>systole-kernel</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.systole</groupId>
+      <artifactId>systole-xml</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.systole</groupId>
+      <artifactId>systole-cib</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.systole</groupId>
+      <artifactId>systole-protocols</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.systole</groupId>
+      <artifactId>systole-cluster</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.systole</groupId>
+      <artifactId>systole-ipc</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.systole</groupId>
+      <artifactId>systole-agents</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.systole</groupId>
+      <artifactId>systole-daemons</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+  </dependencies>
+</project>

@@ -1,0 +1,70 @@
+package io.systole.simulation;
+
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.LongStream;
+
+/** Runs schedules on all processors until a number of faults has struck: {@code ci/simulate}. */
+public final class Campaign {
+
+  private static final int SCHEDULES_PER_REPORT = 200;
+
+  private Campaign() {}
+
+  /** Arguments: how many faults, and the first seed. Ends with 1 if a promise was broken. */
+  public static void main(String[] arguments) {
+    long wanted = Long.parseLong(arguments[0]);
+    long seed = Long.parseLong(arguments[1]);
+    long begun = System.nanoTime();
+    LongAdder faults = new LongAdder();
+    LongAdder steps = new LongAdder();
+    LongAdder broken = new LongAdder();
+    for (long done = 0; faults.sum() < wanted && broken.sum() == 0; ) {
+      LongStream.range(seed + done, seed + done + SCHEDULES_PER_REPORT)
+          .parallel()
+          .mapToObj(Campaign::run)
+          .forEach(result ->
+              result.ifPresentOrElse(
+                  kept -> {
+                    faults.add(kept.activity().faults());
+                    steps.add(kept.events());
+                  },
+                  broken::increment));
+      done += SCHEDULES_PER_REPORT;
+      double seconds = (System.nanoTime() - begun) / 1e9;
+      System.out.printf(
+          Locale.ROOT,
+          "%d schedules, %d faults, %d steps in %.0f s: %.0f faults per second%n",
+          done,
+          faults.sum(),
+          steps.sum(),
+          seconds,
+          faults.sum() / seconds);
+    }
+    System.exit(broken.sum() == 0 ? 0 : 1);
+  }
+
+  /** What the first of so many schedules breaks that breaks anything. */
+  public static Optional<String> firstBroken(int schedules) {
+    for (int seed = 0; seed < schedules; seed++) {
+      try {
+        var _ = new Simulation(SimulationOptions.of(seed)).run();
+      } catch (BrokenPromise e) {
+        return Optional.of("seed " + seed + " breaks " + e.promise());
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Of ten schedules one has two nodes, and one five. */
+  private static Optional<SimulationResult> run(long seed) {
+    int nodes = seed % 10 == 2 || seed % 10 == 5 ? (int) (seed % 10) : 3;
+    try {
+      return Optional.of(new Simulation(SimulationOptions.of(seed, nodes)).run());
+    } catch (BrokenPromise e) {
+      String.valueOf(e.getMessage()).lines().limit(2).forEach(System.out::println);
+      return Optional.empty();
+    }
+  }
+}

@@ -1,0 +1,94 @@
+package io.systole.simulation;
+
+import com.google.common.collect.ImmutableList;
+import io.systole.cib.CibChange;
+import io.systole.cib.CibEdit;
+import io.systole.cib.CibEditCodec;
+import io.systole.cib.CibVersion;
+import io.systole.kernel.Epoch;
+import io.systole.kernel.NodeName;
+import io.systole.xml.Element;
+import java.util.Optional;
+
+/**
+ * Administrators who change the configuration on any node and remember what was acknowledged. Each
+ * change adds an element of its own, so that it can be looked for later.
+ */
+final class ConfigurationClient {
+
+  /** How the ids of what the clients add begin. */
+  static final String MARKER = "simulated-change-";
+
+  private static final String SET = "cib-bootstrap-options";
+
+  private final Cluster cluster;
+  private int changes;
+  private int acknowledged;
+
+  ConfigurationClient(Cluster cluster) {
+    this.cluster = cluster;
+  }
+
+  int acknowledged() {
+    return acknowledged;
+  }
+
+  /** Changes the configuration by way of this node. */
+  void change(SimNode by) {
+    String id = MARKER + ++changes;
+    CibChange change =
+        CibChange.of(cluster.draws(Concern.CLIENTS).chance(500) ? option(id) : preference(id));
+    by.handovers().offer(change);
+    by.connect(Role.CIB)
+        .ifPresent(cib -> {
+          var _ =
+              cib.requestAsync(CibEditCodec.write(change))
+                  .whenComplete((_, _) -> cib.close())
+                  .thenAccept(answer -> acknowledged(by, id, answer));
+        });
+  }
+
+  /** An element in which the changes of the clients have other values. */
+  static Element misread(Element element) {
+    return element.id().startsWith(MARKER)
+        ? element.with(element.has("score") ? "score" : "value", "-1")
+        : element.withChildren(
+            element.children().stream().map(ConfigurationClient::misread).toList());
+  }
+
+  private CibEdit option(String id) {
+    Element option = Element.of("nvpair", "id", id, "name", id, "value", Integer.toString(changes));
+    Element set = Element.of("cluster_property_set", "id", SET).plus(option);
+    return new CibEdit.Modify("crm_config", set, true);
+  }
+
+  /** A resource is wanted on a node more than it was wanted anywhere before, and so it moves. */
+  private CibEdit preference(String id) {
+    Draws draws = cluster.draws(Concern.CLIENTS);
+    ImmutableList<String> resources = cluster.world().runOnce().asList();
+    ImmutableList<NodeName> nodes = cluster.network().names().asList();
+    return new CibEdit.Create(
+        "constraints",
+        Element.of(
+            "rsc_location",
+            "id",
+            id,
+            "rsc",
+            resources.get(draws.below(resources.size())),
+            "node",
+            nodes.get(draws.below(nodes.size())).value(),
+            "score",
+            Integer.toString(changes * 10)));
+  }
+
+  private void acknowledged(SimNode by, String id, Element answer) {
+    cluster.story().told(id + " by way of " + by.name() + ": " + answer);
+    acknowledged++;
+    Optional<Epoch> epoch =
+        CibVersion.parse(answer.attribute("version", "")).map(by.acknowledgements()::get);
+    if (epoch.isEmpty()) {
+      cluster.promises().broken(Promise.SHELLS_ARE_FAITHFUL, "no replica has acknowledged " + id);
+    }
+    cluster.promises().changeAcknowledged(id, epoch.orElseThrow());
+  }
+}

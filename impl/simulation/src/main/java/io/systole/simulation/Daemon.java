@@ -1,0 +1,246 @@
+package io.systole.simulation;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.primitives.Ints;
+import io.systole.cluster.ClusterEngine;
+import io.systole.cluster.EngineException;
+import io.systole.cluster.inprocess.InProcessEngine;
+import io.systole.daemons.RoleRegistry;
+import io.systole.daemons.runtime.Agents;
+import io.systole.daemons.runtime.Disk;
+import io.systole.daemons.runtime.EventLoop;
+import io.systole.daemons.runtime.NodeConfiguration;
+import io.systole.daemons.runtime.Platform;
+import io.systole.daemons.runtime.RoleContext;
+import io.systole.daemons.runtime.RoleException;
+import io.systole.ipc.ClientListener;
+import io.systole.ipc.Conversation;
+import io.systole.ipc.IpcError;
+import io.systole.ipc.IpcException;
+import io.systole.ipc.IpcRequest;
+import io.systole.kernel.Trace;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.logging.Logger;
+
+/** One life of a role of {@code impl/daemons}, and the machine as that role finds it. */
+final class Daemon implements RoleContext, Platform {
+
+  private static final RoleRegistry ROLES = RoleRegistry.systole();
+  private static final Duration AT_ONCE = Duration.ofNanos(30_000);
+  private static final int PROCESSORS = 2;
+
+  private final SimNode node;
+  private final Cluster cluster;
+  private final Role kind;
+  private final long incarnation;
+  private final io.systole.daemons.runtime.Role program;
+  private final InProcessEngine process;
+  private final Turns turns;
+  private final EventLoop loop;
+  private final Logger log;
+  private final Observer observer;
+  private final List<SimulatedSocket> sockets = new ArrayList<>();
+  private final List<SimulatedEngine> engines = new ArrayList<>();
+
+  Daemon(SimNode node, Role kind, long incarnation) {
+    this.node = node;
+    this.cluster = node.cluster();
+    this.kind = kind;
+    this.incarnation = incarnation;
+    this.program = ROLES.create(kind.word()).orElseThrow();
+    this.process = cluster.network().engine(node.name(), kind.word());
+    this.turns = new Turns(process, node.disk());
+    this.loop = new EventLoop(kind.word(), turns, this::fatal);
+    this.log = cluster.story().log(node.nameOf(kind));
+    this.observer = new Observer(node, kind, turns);
+  }
+
+  void start() {
+    loop.post(
+        "start",
+        () -> {
+          try {
+            program.start(this);
+          } catch (RoleException e) {
+            fatal(e);
+          }
+        });
+  }
+
+  /** The process is gone: the kernel closes its connections and frees its locks. */
+  void died() {
+    loop.stop();
+    ImmutableList.copyOf(sockets).forEach(SimulatedSocket::breakOff);
+    engines.forEach(SimulatedEngine::close);
+    if (kind == Role.EXECUTOR) {
+      node.disk().unlock();
+    }
+  }
+
+  void requested(IpcRequest request) {
+    loop.post("request", () -> program.requested(request));
+  }
+
+  void closed(SimulatedSocket socket) {
+    sockets.remove(socket);
+    loop.post("end of a client", () -> program.closed(socket));
+  }
+
+  /** Takes a client that runs in the process {@code client}. */
+  SimulatedSocket accept(InProcessEngine client, ClientListener listener) {
+    SimulatedSocket socket = new SimulatedSocket(node, client, listener, this);
+    sockets.add(socket);
+    return socket;
+  }
+
+  /** Puts the role out of the group {@code epoch}. */
+  void dropFromEpochs() {
+    ImmutableList.copyOf(engines).forEach(SimulatedEngine::dropFromEpochs);
+  }
+
+  Role kind() {
+    return kind;
+  }
+
+  InProcessEngine process() {
+    return process;
+  }
+
+  Observer observer() {
+    return observer;
+  }
+
+  @Override
+  public String role() {
+    return kind.word();
+  }
+
+  @Override
+  public NodeConfiguration configuration() {
+    return node.configuration();
+  }
+
+  @Override
+  public EventLoop loop() {
+    return loop;
+  }
+
+  @Override
+  public Logger log() {
+    return log;
+  }
+
+  @Override
+  public String build() {
+    return SimulatedSocket.BUILD;
+  }
+
+  @Override
+  public long incarnation() {
+    return incarnation;
+  }
+
+  @Override
+  public Optional<Path> image() {
+    return Optional.empty();
+  }
+
+  @Override
+  public ClusterEngine openEngine() {
+    SimulatedEngine engine = new SimulatedEngine(node, this);
+    engines.add(engine);
+    return engine;
+  }
+
+  /** A daemon may end because its engine or its machine fails it, but not by a defect. */
+  @Override
+  public void fatal(Throwable cause) {
+    cluster.story().told(node.nameOf(kind) + " ends: " + cause);
+    switch (cause) {
+      case RoleException e when e.isMisconfigured() -> node.leave();
+      case RoleException _, EngineException _ -> node.kill(kind);
+      case BrokenPromise broken -> throw broken;
+      default ->
+          throw new BrokenPromise(
+              Promise.NOTHING_CRASHES, node.nameOf(kind) + " dies of " + cause, cause);
+    }
+  }
+
+  @Override
+  public Platform platform() {
+    return this;
+  }
+
+  @Override
+  public long nowMillis() {
+    return node.clockMillis();
+  }
+
+  @Override
+  public long draw(long bound) {
+    return cluster.draws(Concern.DAEMONS).below(Ints.saturatedCast(bound));
+  }
+
+  @Override
+  public int processors() {
+    return PROCESSORS;
+  }
+
+  @Override
+  public String runId() {
+    return Long.toString(process.incarnation());
+  }
+
+  @Override
+  public Disk disk() {
+    return node.disk();
+  }
+
+  @Override
+  public Agents agents() {
+    return new SimulatedAgents(node, observer);
+  }
+
+  @Override
+  public void aside(String name, Runnable work) {
+    process.after(cluster.draws(Concern.DAEMONS).between(AT_ONCE, Duration.ofMillis(2)), work);
+  }
+
+  @Override
+  public Worker worker(String name) {
+    return new Lane(
+        process,
+        switch (name) {
+          case "cib-store", "cib-history" -> node::syncTime;
+          case "scheduler-worker" ->
+              () ->
+                  cluster
+                      .draws(Concern.DAEMONS)
+                      .between(Duration.ofMillis(5), Duration.ofMillis(200));
+          default -> () -> AT_ONCE;
+        });
+  }
+
+  @Override
+  public Conversation connect(String role, ClientListener listener) throws IpcException {
+    SimulatedSocket socket =
+        node.daemon(Role.valueOf(role.toUpperCase(Locale.ROOT)))
+            .orElseThrow(() ->
+                new IpcException(
+                    IpcException.Kind.ABSENT,
+                    new IpcError("not-running", role + " does not run", "")))
+            .accept(process, listener);
+    sockets.add(socket);
+    return socket;
+  }
+
+  @Override
+  public Trace trace(String machine) {
+    return observer;
+  }
+}

@@ -1,0 +1,41 @@
+package io.systole.simulation;
+
+/** Things that go wrong, and one that goes right while they do. */
+public enum FaultKind {
+  /** A node loses its power, and has it back after a while. */
+  NODE_CRASH,
+  /** A node stands still and goes on as if nothing had been. */
+  NODE_PAUSE,
+  /** Nodes are parted. */
+  PARTITION,
+  /** One node does not hear another. */
+  LINK_CUT,
+  /** What a node sends and hears is late for a while. */
+  CLOG,
+  /** What a node has just sent is lost. */
+  MESSAGE_LOSS,
+  /** A daemon is killed. */
+  DAEMON_KILL,
+  /** All daemons but the executor are killed, as when they share a process. */
+  CORE_KILL,
+  /** What a node's daemons send to each other is late for a while. */
+  SOCKETS_SLOW,
+  /** An executor or a fencer receives no epochs for a while. */
+  EPOCHS_MISSED,
+  /** A disk takes seconds for each write. */
+  DISK_SLOW,
+  /** A disk reports syncs that it has not made. */
+  DISK_LIES,
+  /** A node's daemons are replaced by a build that applies edits differently, and later back. */
+  OTHER_BUILD,
+  /** A daemon stands still. */
+  DAEMON_PAUSE,
+  /** A resource ceases to work. */
+  RESOURCE_FAILURE,
+  /** A disk takes no more for a while. */
+  DISK_FULL,
+  /** A node's clock is set, and is set right after a while. */
+  CLOCK_STEP,
+  /** An administrator changes the configuration. */
+  CONFIGURATION_CHANGE
+}

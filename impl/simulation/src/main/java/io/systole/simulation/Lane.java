@@ -1,0 +1,47 @@
+package io.systole.simulation;
+
+import io.systole.cluster.inprocess.InProcessEngine;
+import io.systole.daemons.runtime.Platform;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Supplier;
+
+/** Runs tasks of a simulated process in their order, each after a time that is drawn. */
+final class Lane implements Platform.Worker {
+
+  private final InProcessEngine process;
+  private final Supplier<Duration> takes;
+  private final Deque<Runnable> waiting = new ArrayDeque<>();
+  private boolean closed;
+
+  Lane(InProcessEngine process, Supplier<Duration> takes) {
+    this.process = process;
+    this.takes = takes;
+  }
+
+  @Override
+  public void execute(Runnable task) {
+    if (closed) {
+      throw new RejectedExecutionException("the worker is closed");
+    }
+    waiting.add(task);
+    if (waiting.size() == 1) {
+      process.after(takes.get(), this::next);
+    }
+  }
+
+  @Override
+  public void close() {
+    closed = true;
+  }
+
+  private void next() {
+    waiting.element().run();
+    waiting.remove();
+    if (!waiting.isEmpty()) {
+      process.after(takes.get(), this::next);
+    }
+  }
+}

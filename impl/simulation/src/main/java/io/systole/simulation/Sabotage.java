@@ -1,0 +1,34 @@
+package io.systole.simulation;
+
+import io.systole.kernel.Trace;
+import io.systole.xml.Element;
+
+/**
+ * Breaks the cluster on purpose, to see the promises' checks fire. What is not overridden is left
+ * as it is.
+ */
+public interface Sabotage {
+
+  /** None. */
+  Sabotage NONE = new Sabotage() {};
+
+  /** May change a step before the checks see it. */
+  default Trace.TracedStep observed(Trace.TracedStep step) {
+    return step;
+  }
+
+  /** May change a request on its way to a daemon. */
+  default Element requested(Element request) {
+    return request;
+  }
+
+  /** Whether power switches say that they did what they did not. */
+  default boolean switchesLie() {
+    return false;
+  }
+
+  /** Whether disks say that they have stored what a crash then shows they have not. */
+  default boolean disksLie() {
+    return false;
+  }
+}

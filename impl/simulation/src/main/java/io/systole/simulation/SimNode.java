@@ -1,0 +1,329 @@
+package io.systole.simulation;
+
+import com.google.common.collect.ImmutableList;
+import io.systole.agents.AgentCall;
+import io.systole.cib.Cib;
+import io.systole.cib.CibVersion;
+import io.systole.cib.StoredCib;
+import io.systole.cib.store.CibStore;
+import io.systole.cluster.ClusterEngine;
+import io.systole.cluster.EngineException;
+import io.systole.cluster.EngineListener;
+import io.systole.cluster.inprocess.InProcessEngine;
+import io.systole.daemons.messaging.SharedGroups;
+import io.systole.daemons.runtime.EpochMessage;
+import io.systole.daemons.runtime.NodeConfiguration;
+import io.systole.ipc.ClientListener;
+import io.systole.ipc.Conversation;
+import io.systole.ipc.IpcException;
+import io.systole.kernel.Epoch;
+import io.systole.kernel.NodeName;
+import io.systole.xml.Element;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** A simulated node: its disk, its clock, and a supervisor that starts and restarts the daemons. */
+final class SimNode {
+
+  private static final Path STATE = Path.of("/simulated/state");
+  private static final Path RUN = Path.of("/simulated/run");
+  private static final Duration LONGEST_START = Duration.ofMillis(300);
+  private static final Duration LOCAL_MESSAGE = Duration.ofNanos(40_000);
+
+  private final Cluster cluster;
+  private final NodeName name;
+  private final Power others;
+  private final SimulatedDisk disk;
+  private final NodeConfiguration configuration;
+  private final Map<Role, Daemon> daemons = new EnumMap<>(Role.class);
+  private final Map<String, Agent> marked = new TreeMap<>();
+  private final Map<CibVersion, Epoch> acknowledgements = new TreeMap<>();
+  private final Set<Role> withoutEpochs = EnumSet.noneOf(Role.class);
+  private Handovers handovers = new Handovers();
+  private SharedGroups shared = new SharedGroups();
+  private Duration clockStep = Duration.ZERO;
+  private Duration diskDelay = Duration.ZERO;
+  private Duration socketDelay = Duration.ZERO;
+  private long numbers;
+  private boolean left;
+  private boolean otherBuild;
+  private boolean hadOtherBuild;
+
+  /** A resource agent that runs. */
+  record Agent(AgentCall call, Runnable kill) {}
+
+  /** Makes a node that is off, and has {@code cib} on its disk. */
+  SimNode(Cluster cluster, NodeName name, Cib cib, Power others) {
+    this.cluster = cluster;
+    this.name = name;
+    this.others = others;
+    this.disk = new SimulatedDisk(RUN, cluster.draws(Concern.DISKS));
+    this.configuration = configuration(name, cluster.network().names().asList());
+    var _ =
+        new CibStore(disk.folder(STATE.resolve("cib")))
+            .save(new StoredCib(cib, StoredCib.BEFORE_ALL, StoredCib.BEFORE_ALL));
+    disk.lie(cluster.sabotage().disksLie());
+  }
+
+  private static NodeConfiguration configuration(NodeName name, List<NodeName> all) {
+    ImmutableList<NodeConfiguration.Member> members =
+        all.stream()
+            .map(node -> new NodeConfiguration.Member(node, all.indexOf(node) + 1, "", 0))
+            .collect(ImmutableList.toImmutableList());
+    return new NodeConfiguration(
+        STATE.resolve("systole.xml"),
+        "simulation",
+        name,
+        STATE,
+        RUN,
+        RUN,
+        Optional.empty(),
+        Optional.empty(),
+        new NodeConfiguration.Engine(
+            NodeConfiguration.EngineType.JGROUPS,
+            all.size(),
+            all.size() == 2,
+            Optional.empty(),
+            members),
+        new NodeConfiguration.Agents(ImmutableList.of(), ImmutableList.of()),
+        NodeConfiguration.Supervision.DEFAULT);
+  }
+
+  Cluster cluster() {
+    return cluster;
+  }
+
+  NodeName name() {
+    return name;
+  }
+
+  NodeConfiguration configuration() {
+    return configuration;
+  }
+
+  SimulatedDisk disk() {
+    return disk;
+  }
+
+  /** The switches of all nodes. */
+  Power others() {
+    return others;
+  }
+
+  Handovers handovers() {
+    return handovers;
+  }
+
+  /** The mark of an agent that is starting or stopping the resource of this call. */
+  Optional<String> changing(AgentCall call) {
+    return marked.values().stream()
+        .map(Agent::call)
+        .filter(
+            other -> other.resource().equals(call.resource()) && !other.action().equals("monitor"))
+        .map(AgentCall::mark)
+        .findFirst();
+  }
+
+  /** The agents that run, by their marks. */
+  Map<String, Agent> marked() {
+    return marked;
+  }
+
+  /** The epoch in which this node's replica has last acknowledged each version. */
+  Map<CibVersion, Epoch> acknowledgements() {
+    return acknowledgements;
+  }
+
+  /** The time that this node's daemons read, in milliseconds since 1970. */
+  long clockMillis() {
+    return cluster.clockMillis() + clockStep.toMillis();
+  }
+
+  /** Sets the clock {@code step} away from the right time. Timers are not moved by that. */
+  void setClock(Duration step) {
+    clockStep = step;
+  }
+
+  /** From now on a write takes up to {@code most} longer. */
+  void slowDisk(Duration most) {
+    diskDelay = most;
+  }
+
+  /** From now on a message between two daemons takes up to {@code most} longer. */
+  void slowSockets(Duration most) {
+    socketDelay = most;
+  }
+
+  Duration syncTime() {
+    return cluster.chances().syncTime().plus(delay(diskDelay));
+  }
+
+  Duration socketTime() {
+    return LOCAL_MESSAGE.plus(delay(socketDelay));
+  }
+
+  private Duration delay(Duration most) {
+    return most.isZero() ? most : cluster.draws(Concern.DAEMONS).between(Duration.ZERO, most);
+  }
+
+  /** Greater at each call. */
+  long nextNumber() {
+    return ++numbers;
+  }
+
+  boolean isUp() {
+    return cluster.network().isUp(name);
+  }
+
+  /** Whether the node has left the cluster in order. */
+  boolean hasLeft() {
+    return left;
+  }
+
+  /** How the promises and the story call a daemon. */
+  String nameOf(Role role) {
+    return name + " " + role.word();
+  }
+
+  Optional<Daemon> daemon(Role role) {
+    return Optional.ofNullable(daemons.get(role));
+  }
+
+  /** The state of a daemon's machine, if that runs. */
+  <S> Optional<S> state(Role role, Class<S> type) {
+    return daemon(role).flatMap(daemon -> daemon.observer().state(type));
+  }
+
+  void boot() {
+    cluster.network().start(name);
+    cluster.world().booted(name);
+    left = false;
+    shared = new SharedGroups();
+    handovers = new Handovers();
+    for (Role role : Role.values()) {
+      cluster.promises().forgot(nameOf(role));
+      startLater(role);
+    }
+  }
+
+  /** Everything on the node ends at once. */
+  void crash() {
+    daemons.clear();
+    marked.clear();
+    cluster.network().crash(name);
+    boolean sabotaged = cluster.sabotage().disksLie();
+    if (disk.losePower(!sabotaged) && !sabotaged) {
+      cluster.promises().diskHasLied();
+    }
+  }
+
+  /** A daemon is killed; the supervisor starts another. Its agents go on. */
+  void kill(Role role) {
+    if (end(role)) {
+      startLater(role);
+    }
+  }
+
+  /** Replaces all daemons, as an update does. */
+  void install(boolean other) {
+    otherBuild = other;
+    hadOtherBuild |= other;
+    EnumSet.allOf(Role.class).forEach(this::kill);
+  }
+
+  boolean hadOtherBuild() {
+    return hadOtherBuild;
+  }
+
+  /** A message as this node's build understands it. */
+  Element understood(Element message) {
+    return otherBuild && message.is("propose") ? ConfigurationClient.misread(message) : message;
+  }
+
+  /** All daemons end. */
+  void leave() {
+    left = true;
+    cluster.story().told(name + " leaves");
+    EnumSet.allOf(Role.class).forEach(this::end);
+  }
+
+  /** Keeps a daemon out of the group {@code epoch}, or lets it in again. */
+  void denyEpochs(Role role, boolean denied) {
+    if (denied) {
+      withoutEpochs.add(role);
+      daemon(role).ifPresent(Daemon::dropFromEpochs);
+    } else {
+      withoutEpochs.remove(role);
+    }
+  }
+
+  /** The node has one place in the group {@code epoch}, as with the real engines. */
+  ClusterEngine.Group joinEpochs(Role role, EngineListener listener) throws EngineException {
+    if (withoutEpochs.contains(role)) {
+      throw new EngineException("the engine is busy");
+    }
+    return shared.join(cluster.network().engine(name, "messaging"), EpochMessage.GROUP, listener);
+  }
+
+  /** Connects a program of the administrator to a daemon. */
+  Optional<Conversation> connect(Role role) {
+    return daemon(role)
+        .map(daemon -> daemon.accept(cluster.network().engine(name, "tool"), ClientListener.NONE));
+  }
+
+  private boolean end(Role role) {
+    Daemon daemon = daemons.remove(role);
+    if (daemon != null) {
+      daemon.died();
+      cluster.network().killProcess(name, role.word());
+    }
+    return daemon != null;
+  }
+
+  private void startLater(Role role) {
+    supervisor()
+        .after(
+            cluster.draws(Concern.DAEMONS).between(Duration.ofMillis(20), LONGEST_START),
+            () -> start(role));
+  }
+
+  private InProcessEngine supervisor() {
+    return cluster.network().engine(name, "supervisor");
+  }
+
+  private void start(Role role) {
+    if (left || daemons.containsKey(role)) {
+      return;
+    }
+    Daemon daemon = new Daemon(this, role, nextNumber());
+    daemons.put(role, daemon);
+    daemon.start();
+    if (role == Role.CONTROLLER) {
+      var _ = daemon.accept(supervisor(), new OwnFencing()).requestAsync(Element.of("subscribe"));
+    }
+  }
+
+  /**
+   * The supervisor ends all daemons and resources when the controller reports the node's fencing.
+   */
+  private final class OwnFencing implements ClientListener {
+
+    @Override
+    public void event(Element body) {
+      cluster.story().told(name + " stops at once");
+      others.crash(SimNode.this);
+    }
+
+    @Override
+    public void closed(IpcException reason) {
+      // The next controller gets a connection of its own.
+    }
+  }
+}

@@ -1,0 +1,174 @@
+package io.systole.simulation;
+
+import com.google.common.collect.Comparators;
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.ImmutableSortedMap;
+import io.systole.agents.AgentCall;
+import io.systole.agents.AgentMetadata;
+import io.systole.agents.AgentResult;
+import io.systole.agents.AgentRun;
+import io.systole.agents.FenceCall;
+import io.systole.agents.OcfExitCode;
+import io.systole.agents.OperationStatus;
+import io.systole.agents.Output;
+import io.systole.cluster.inprocess.InProcessEngine;
+import io.systole.daemons.runtime.Agents;
+import io.systole.kernel.AgentName;
+import io.systole.kernel.NodeName;
+import io.systole.protocol.fencing.FencingAction;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+
+/**
+ * Agents that act on the simulated world. They are processes of their own, and go on when the
+ * daemon that has started them is killed.
+ */
+final class SimulatedAgents implements Agents {
+
+  private final SimNode node;
+  private final Cluster cluster;
+  private final Observer observer;
+  private final Draws draws;
+
+  SimulatedAgents(SimNode node, Observer observer) {
+    this.node = node;
+    this.cluster = node.cluster();
+    this.observer = observer;
+    this.draws = cluster.draws(Concern.AGENTS);
+  }
+
+  @Override
+  public AgentRun start(AgentCall call) {
+    boolean starts = call.action().equals("start");
+    if (starts || call.action().equals("stop")) {
+      node.changing(call)
+          .ifPresent(other ->
+              observer.unfaithful(
+                  "runs "
+                      + call.action()
+                      + " of "
+                      + call.resource()
+                      + " beside the agent "
+                      + other));
+    }
+    observer.agentStarted(starts && !call.agent().isFenceDevice());
+    boolean fails = draws.chance(cluster.conditions().agentFailuresPerMille());
+    boolean hangs = fails && draws.chance(300);
+    Duration takes =
+        hangs
+            ? call.limits().timeout()
+            : draws.between(Duration.ofMillis(10), Duration.ofMillis(1500));
+    if (starts) {
+      cluster.world().startBegun(node.name(), call.resource());
+    }
+    CompletableFuture<AgentResult> result = new CompletableFuture<>();
+    InProcessEngine.Timer end =
+        after(
+            takes,
+            () -> {
+              node.marked().remove(call.mark());
+              result.complete(
+                  hangs
+                      ? result(OperationStatus.TIMEOUT, OcfExitCode.ERROR, takes)
+                      : result(OperationStatus.DONE, act(call, fails), takes));
+            });
+    Runnable kill =
+        () -> {
+          end.cancel();
+          node.marked().remove(call.mark());
+          result.complete(result(OperationStatus.CANCELLED, OcfExitCode.ERROR, Duration.ZERO));
+        };
+    node.marked().put(call.mark(), new SimNode.Agent(call, kill));
+    return new AgentRun(result, () -> after(Duration.ZERO, kill));
+  }
+
+  /** What an agent does at the end of its time. */
+  private OcfExitCode act(AgentCall call, boolean fails) {
+    World world = cluster.world();
+    String resource = call.resource();
+    boolean works = !fails;
+    switch (call.action()) {
+      case "start" -> world.runs(node.name(), resource, works || draws.chance(500));
+      case "stop" -> {
+        if (works) {
+          world.stopped(node.name(), resource);
+        }
+      }
+      case "monitor" -> {
+        if (!world.isHeld(node.name(), resource)) {
+          return OcfExitCode.NOT_RUNNING;
+        }
+        works &= world.isRunning(node.name(), resource);
+      }
+      default -> works = true;
+    }
+    return works ? OcfExitCode.OK : OcfExitCode.ERROR;
+  }
+
+  /** The switch acts at some moment while the agent runs, and its answer may be lost. */
+  @Override
+  public AgentRun start(FenceCall call) {
+    boolean works = !draws.chance(cluster.conditions().switchFailuresPerMille());
+    boolean answers = works && !draws.chance(cluster.conditions().switchFailuresPerMille());
+    Duration acts = draws.between(Duration.ofMillis(100), Duration.ofSeconds(2));
+    Optional<FencingAction> action = FencingAction.ofWord(call.action().toString());
+    if (works && action.isPresent() && !cluster.sabotage().switchesLie()) {
+      NodeName target = new NodeName(call.target().orElseThrow().node());
+      after(acts, () -> node.others().turn(target, call.device().id(), action.get()));
+    }
+    Duration longest = Comparators.max(acts, call.timeout());
+    Duration takes = (answers ? acts : draws.between(acts, longest)).plusMillis(100);
+    return ending(takes, answers ? OcfExitCode.OK : OcfExitCode.ERROR);
+  }
+
+  @Override
+  public AgentRun alert(
+      String program, ImmutableSortedMap<String, String> environment, Duration timeout) {
+    return ending(Duration.ofMillis(10), OcfExitCode.OK);
+  }
+
+  @Override
+  public AgentMetadata metadata(AgentName agent) {
+    return described(agent.type(), "start", "stop", "monitor");
+  }
+
+  @Override
+  public AgentMetadata fenceMetadata(String agent) {
+    return described(agent, "off", "on", "reboot", "monitor");
+  }
+
+  @Override
+  public void kill(ImmutableSet<String> marks) {
+    marks.forEach(mark ->
+        Optional.ofNullable(node.marked().get(mark)).ifPresent(agent -> agent.kill().run()));
+  }
+
+  private AgentRun ending(Duration takes, OcfExitCode code) {
+    CompletableFuture<AgentResult> result = new CompletableFuture<>();
+    after(takes, () -> result.complete(result(OperationStatus.DONE, code, takes)));
+    return new AgentRun(result, () -> {});
+  }
+
+  private InProcessEngine.Timer after(Duration delay, Runnable action) {
+    return cluster.network().engine(node.name(), "agents").after(delay, action);
+  }
+
+  private static AgentResult result(OperationStatus status, OcfExitCode code, Duration took) {
+    return new AgentResult(status, code.code(), "", Output.NONE, Output.NONE, took);
+  }
+
+  private static AgentMetadata described(String agent, String... actions) {
+    return new AgentMetadata(
+        agent,
+        "1",
+        "1.1",
+        "",
+        ImmutableList.of(),
+        Stream.of(actions)
+            .map(action -> new AgentMetadata.Action(action, "", "", "", false, false))
+            .collect(ImmutableList.toImmutableList()));
+  }
+}

@@ -1,0 +1,53 @@
+package io.systole.simulation;
+
+import io.systole.kernel.Cause;
+import io.systole.kernel.MessageId;
+import io.systole.kernel.Sends;
+import io.systole.kernel.Trace;
+import io.systole.protocol.attributes.AttributesEffect;
+import io.systole.protocol.attributes.AttributesEvent;
+import io.systole.protocol.cib.CibEffect;
+import io.systole.protocol.cib.CibEvent;
+import io.systole.protocol.controller.ControllerEffect;
+import io.systole.protocol.controller.ControllerEvent;
+import io.systole.protocol.fencing.FencingEffect;
+import io.systole.protocol.fencing.FencingEvent;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.Map;
+
+/** The messages that machines have sent. What a machine receives must be one of them, unchanged. */
+final class Wire {
+
+  private final Map<MessageId, Object> sent = new HashMap<>();
+
+  void sent(Trace.TracedStep step) {
+    Iterator<MessageId> ids = step.sends().iterator();
+    for (Object effect : step.effects()) {
+      if (effect instanceof Sends) {
+        sent.put(ids.next(), message(effect));
+      }
+    }
+  }
+
+  boolean isAsSent(Trace.TracedStep step) {
+    return !(step.cause() instanceof Cause.Received(MessageId id))
+        || message(step.event()).equals(sent.get(id));
+  }
+
+  private static Object message(Object effectOrEvent) {
+    return switch (effectOrEvent) {
+      case ControllerEffect.Multicast(var message) -> message;
+      case ControllerEvent.MessageDelivered(_, var message) -> message;
+      case ControllerEffect.AnnounceEpoch(var epoch) -> epoch;
+      case ControllerEvent.EpochSeen(var epoch) -> epoch;
+      case CibEffect.Multicast(var message) -> message;
+      case CibEvent.Delivered(_, var message) -> message;
+      case FencingEffect.Multicast(var message) -> message;
+      case FencingEvent.MessageDelivered(_, var message) -> message;
+      case AttributesEffect.Multicast(var message) -> message;
+      case AttributesEvent.MessageDelivered(_, var message) -> message;
+      default -> throw new IllegalArgumentException("no message is in " + effectOrEvent);
+    };
+  }
+}

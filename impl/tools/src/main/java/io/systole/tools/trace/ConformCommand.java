@@ -1,0 +1,73 @@
+package io.systole.tools.trace;
+
+import com.google.common.collect.ImmutableList;
+import io.systole.conformance.Protocol;
+import io.systole.conformance.SpecCheck;
+import io.systole.conformance.Specifications;
+import io.systole.conformance.Suite;
+import io.systole.conformance.tlc.TlcException;
+import io.systole.kernel.trace.TraceProblem;
+import io.systole.tools.Command;
+import io.systole.tools.Context;
+import io.systole.tools.ExitCode;
+import io.systole.tools.Terminal;
+import io.systole.tools.ToolException;
+import java.io.IOException;
+import java.util.List;
+import org.apache.commons.cli.CommandLine;
+import org.apache.commons.cli.Options;
+
+/** {@code systole trace conform}: whether another program follows a protocol. */
+public final class ConformCommand implements Command {
+
+  @Override
+  public Usage usage() {
+    return new Usage(
+        "trace conform",
+        "PROTOCOL PROGRAM [ARGUMENT...]",
+        "Test another implementation of a protocol",
+        "Starts the program, writes one event per line to it, and checks each step that it answers"
+            + " with against the TLA+ specification. PROTOCOL is "
+            + ProtocolNames.ALL
+            + ". Put -- before a program that has options. The status is 0 if all steps are right,"
+            + " and 65 otherwise.",
+        ImmutableList.of(
+            new Example(
+                "systole trace conform election python3 election.py",
+                "tests an election in Python")),
+        new Options());
+  }
+
+  @Override
+  public ExitCode run(Context context, CommandLine line) throws ToolException {
+    List<String> words = line.getArgList();
+    if (words.size() < 2) {
+      throw ToolException.usage("PROTOCOL or PROGRAM is missing", "Name both.");
+    }
+    Protocol protocol = ProtocolNames.read(words.getFirst());
+    SpecCheck.Report report;
+    try (Specifications specifications = Specifications.open()) {
+      report = Suite.run(specifications, protocol, words.subList(1, words.size()));
+    } catch (TlcException e) {
+      throw ProtocolNames.unchecked(e);
+    } catch (IOException e) {
+      throw new ToolException(
+          ExitCode.DATA,
+          words.get(1) + ": " + e.getMessage(),
+          "The program has to answer each line with one line of JSON, and flush it.");
+    }
+    Terminal terminal = context.terminal();
+    for (TraceProblem problem : report.problems()) {
+      terminal.line("event " + (problem.line() - 1) + ": " + problem.detail());
+    }
+    boolean good = report.problems().isEmpty();
+    terminal.line(
+        protocol.word()
+            + ": "
+            + (good ? terminal.good("OK") : terminal.bad("FAILED"))
+            + ", "
+            + report.checked()
+            + " steps checked");
+    return good ? ExitCode.OK : ExitCode.DATA;
+  }
+}

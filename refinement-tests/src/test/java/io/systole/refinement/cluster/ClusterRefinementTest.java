@@ -1,0 +1,108 @@
+package io.systole.refinement.cluster;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import com.google.common.collect.ImmutableList;
+import io.systole.conformance.binding.Names;
+import io.systole.conformance.tla.Tla;
+import io.systole.conformance.tlc.TlcException;
+import io.systole.conformance.tlc.TlcSpec;
+import io.systole.refinement.manifest.Manifest;
+import io.systole.refinement.spec.Specs;
+import io.systole.simulation.BrokenPromise;
+import io.systole.simulation.FaultKind;
+import io.systole.simulation.FaultOptions;
+import io.systole.simulation.Happening;
+import io.systole.simulation.Sabotage;
+import io.systole.simulation.Simulation;
+import io.systole.simulation.SimulationOptions;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** Simulated daemons take no step that the one page in {@code spec/cluster} does not have. */
+class ClusterRefinementTest {
+
+  private static final int SEEDS = Integer.getInteger("systole.cluster.seeds", 40);
+
+  /** A step of the cluster, and what the nodes really held before it. */
+  private record Observed(Happening happening, ImmutableList<List<String>> holdings) {}
+
+  @Test
+  void everyStepOfASimulatedClusterIsAStepOfTheSpecification() throws TlcException {
+    Set<Happening.Kind> kinds = EnumSet.noneOf(Happening.Kind.class);
+    try (TlcSpec.Evaluator spec = spec()) {
+      for (int seed = 0; seed < SEEDS; seed++) {
+        List<Observed> steps = new ArrayList<>();
+        var _ = observed(SimulationOptions.of(seed, seed % 4 == 3 ? 2 : 3), steps).run();
+        steps.forEach(step -> kinds.add(step.happening().kind()));
+        assertEquals("Taken", firstRefusal(spec, steps), "seed " + seed);
+      }
+    }
+    assertEquals(EnumSet.allOf(Happening.Kind.class), kinds);
+  }
+
+  @Test
+  void aClusterWhoseSwitchesLieIsNoRefinement() throws TlcException {
+    Sabotage lying =
+        new Sabotage() {
+          @Override
+          public boolean switchesLie() {
+            return true;
+          }
+        };
+    List<Observed> steps = new ArrayList<>();
+    FaultOptions crashes = FaultOptions.of(Duration.ofSeconds(10), FaultKind.NODE_CRASH);
+    Simulation run = observed(SimulationOptions.of(1).with(lying).with(crashes), steps);
+    assertThrows(BrokenPromise.class, run::run);
+    try (TlcSpec.Evaluator spec = spec()) {
+      assertEquals("NOT_FENCED", firstRefusal(spec, steps));
+    }
+  }
+
+  private static TlcSpec.Evaluator spec() throws TlcException {
+    Manifest manifest = Specs.manifest("cluster");
+    return new TlcSpec(manifest.folder(), "Cluster", "MCCluster", manifest.libraries()).evaluator();
+  }
+
+  private static Simulation observed(SimulationOptions options, List<Observed> steps) {
+    Simulation run = new Simulation(options);
+    run.listen(happening -> steps.add(new Observed(happening, run.holdings())));
+    return run;
+  }
+
+  private static String firstRefusal(TlcSpec.Evaluator spec, List<Observed> steps)
+      throws TlcException {
+    Tla.Function state = (Tla.Function) spec.evaluate("Initial");
+    for (Observed step : steps) {
+      assertEquals(
+          Tla.set(step.holdings().stream().map(pair -> Tla.tuple(texts(pair))).toList()),
+          state.get("holds"),
+          step::toString);
+      Tla.Function next = (Tla.Function) spec.evaluate("TraceStep", state, event(step.happening()));
+      if (next.get("outcome") instanceof Tla.Text(String outcome) && !outcome.equals("Taken")) {
+        return outcome;
+      }
+      state = (Tla.Function) next.get("to");
+    }
+    return "Taken";
+  }
+
+  private static Tla event(Happening happening) {
+    return Tla.record(
+        "type", Tla.of(happening.kind().name()),
+        "who", Tla.of(happening.who().replace(' ', '_')),
+        "what", Tla.of(happening.what()),
+        "epoch", happening.epoch().map(Names.count(3)::epoch).orElse(Tla.tuple()),
+        "changes", Tla.set(texts(happening.changes())));
+  }
+
+  private static List<Tla> texts(Collection<String> texts) {
+    return texts.stream().map(Tla::of).toList();
+  }
+}

@@ -1,0 +1,262 @@
+package io.systole.refinement.controller;
+
+import com.google.common.collect.ImmutableSortedMap;
+import com.google.common.collect.ImmutableSortedSet;
+import com.google.common.collect.LinkedHashMultimap;
+import com.google.common.collect.SetMultimap;
+import io.systole.cib.Cib;
+import io.systole.cib.FailCountKey;
+import io.systole.cib.StoredCib;
+import io.systole.cib.graph.TransitionKey;
+import io.systole.conformance.binding.Names;
+import io.systole.conformance.tla.Tla;
+import io.systole.kernel.Epoch;
+import io.systole.kernel.NodeName;
+import io.systole.kernel.Trace;
+import io.systole.protocol.controller.ControllerEffect;
+import io.systole.protocol.controller.ControllerEvent;
+import io.systole.protocol.controller.ControllerMessage;
+import io.systole.protocol.controller.ControllerState;
+import io.systole.protocol.controller.DcState;
+import io.systole.protocol.controller.Service;
+import io.systole.protocol.join.MemberPhase;
+import io.systole.protocol.transition.TransitionEvent;
+import io.systole.xml.Element;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Collects the steps of controllers that {@code ControllerNode.tla} is about, in its values. */
+final class ControllerDecisions implements Trace {
+
+  private static final Names NAMES =
+      Names.of(
+          ImmutableSortedSet.<NodeName>naturalOrder()
+              .addAll(Names.count(3).nodes())
+              .add(StoredCib.BEFORE_ALL.coordinator())
+              .build());
+
+  /** One step. */
+  record Decision(Tla node, Tla state, Tla.Function event, Tla ordersAfter, List<Tla> effects) {}
+
+  private final List<Decision> decisions = new ArrayList<>();
+
+  /** The keys that each controller has given out in its present life. */
+  private final SetMultimap<NodeName, TransitionKey> ordered = LinkedHashMultimap.create();
+
+  /** A controller's parts report their steps before it reports its own. */
+  private final List<TransitionEvent.ActionEnded> ended = new ArrayList<>();
+
+  List<Decision> all() {
+    return decisions;
+  }
+
+  @Override
+  public void stepped(TracedStep step) {
+    if (step.event() instanceof TransitionEvent.ActionEnded end) {
+      ended.add(end);
+    } else if (step.pre() instanceof ControllerState pre) {
+      if (step.seq() == 1) {
+        ordered.removeAll(step.node());
+      }
+      ControllerState post = (ControllerState) step.post();
+      if (!post.orders().left()) {
+        event(pre, (ControllerEvent) step.event(), post)
+            .ifPresent(event ->
+                decisions.add(
+                    new Decision(
+                        NAMES.node(step.node()),
+                        state(step.node(), pre),
+                        event,
+                        orders(post),
+                        effects(step, pre))));
+      }
+      ended.clear();
+      for (Object effect : step.effects()) {
+        if (effect
+            instanceof ControllerEffect.Multicast(ControllerMessage.OperationOrdered order)) {
+          ordered.put(step.node(), order.key());
+        }
+      }
+    }
+  }
+
+  private static Optional<Tla.Function> event(
+      ControllerState pre, ControllerEvent event, ControllerState post) {
+    if (!isSettled(pre) && isSettled(post)) {
+      return Optional.of(record("type", Tla.of("Settled"), "failures", failures(post)));
+    }
+    return Optional.ofNullable(
+        switch (event) {
+          case ControllerEvent.MessageDelivered(
+                  NodeName from,
+                  ControllerMessage.OperationOrdered order) ->
+              record(
+                  "type", Tla.of("Ordered"),
+                  "from", NAMES.node(from),
+                  "to", NAMES.node(order.to()),
+                  "epoch", NAMES.epoch(order.epoch()),
+                  "key", key(order.key()));
+          case ControllerEvent.HistoryTold(Element history) ->
+              record(
+                  "type", Tla.of("HistoryTold"),
+                  "ended", Tla.set(results("", history).map(result -> result.get("key")).toList()));
+          case ControllerEvent.Executed over -> over(over.key());
+          case ControllerEvent.ExecuteRefused over -> over(over.key());
+          case ControllerEvent.OperationCancelled over -> over(over.key());
+          case ControllerEvent.ResourceForgotten over -> over(over.key());
+          case ControllerEvent.CibChanged changed when pre.coordination().isPresent() -> {
+            Set<Tla.Function> known = results(pre.daemons().cib()).collect(Collectors.toSet());
+            yield record(
+                "type", Tla.of("ResultsSeen"),
+                "results",
+                    Tla.set(
+                        results(changed.cib()).filter(result -> !known.contains(result)).toList()));
+          }
+          default -> null;
+        });
+  }
+
+  private static Tla.Function over(TransitionKey key) {
+    return record("type", Tla.of("OrderOver"), "key", key(key));
+  }
+
+  /** Those of the members; none while the counts are not known. */
+  private static Tla failures(ControllerState dc) {
+    Set<NodeName> members =
+        dc.daemons().attributes().isEmpty() ? Set.of() : dc.coordination().orElseThrow().members();
+    return Tla.set(
+        members.stream()
+            .flatMap(node -> dc.daemons().cib().nodeState(node).stream())
+            .flatMap(node -> results(node.attribute("uname", ""), node))
+            .filter(result -> result.get("entry").toString().contains("_last_failure_0"))
+            .toList());
+  }
+
+  private static Stream<Tla.Function> results(Cib cib) {
+    return cib.status().children("node_state").stream()
+        .flatMap(node -> results(node.attribute("uname", ""), node));
+  }
+
+  private static Stream<Tla.Function> results(String node, Element history) {
+    return history
+        .descendants()
+        .filter(element -> element.is("lrm_resource"))
+        .flatMap(resource ->
+            resource.children("lrm_rsc_op").stream()
+                .filter(entry -> !entry.attribute("op-status", "").equals("-1"))
+                .map(entry -> result(node, resource.id(), entry)));
+  }
+
+  private static Tla.Function result(String node, String resource, Element entry) {
+    TransitionKey key = TransitionKey.parse(entry.attribute("transition-key", "")).orElseThrow();
+    String operation = entry.attribute("operation", "");
+    int interval = Integer.parseInt(entry.attribute("interval", "0"));
+    boolean expected =
+        entry.attribute("op-status", "").equals("0")
+            && key.expects(Integer.parseInt(entry.attribute("rc-code", "")));
+    return record(
+        "entry", Tla.of(entry.id() + " " + entry.digest()),
+        "key", key(key),
+        "expected", Tla.of(expected),
+        "operation", Tla.of(operation),
+        "recurs", Tla.of(interval > 0),
+        "counter",
+            Tla.of(node + " " + FailCountKey.of(resource, operation, interval).timeAttribute()),
+        "at", Tla.of(Long.parseLong(entry.attribute("last-rc-change", "-1"))));
+  }
+
+  private Tla state(NodeName node, ControllerState state) {
+    Map<Tla, Tla> counted = new TreeMap<>();
+    state
+        .daemons()
+        .attributes()
+        .orElse(ImmutableSortedMap.of())
+        .forEach((of, values) ->
+            values.forEach((name, value) -> {
+              if (FailCountKey.ofTime(name).isPresent()) {
+                counted.put(Tla.of(of + " " + name), Tla.of(Long.parseLong(value)));
+              }
+            }));
+    Optional<Epoch> confirmed =
+        state.join().offer().filter(_ -> state.join().phase() == MemberPhase.CONFIRMED);
+    return Tla.record(
+        "orders", orders(state),
+        "seen", NAMES.epoch(state.seen()),
+        "confirmed", Tla.tuple(confirmed.stream().map(NAMES::epoch).toList()),
+        "executor", Tla.of(state.daemons().has(Service.EXECUTOR)),
+        "settled", Tla.of(isSettled(state)),
+        "awaited", Tla.set(awaited(node, state).map(ControllerDecisions::key).toList()),
+        "counted", Tla.function(counted));
+  }
+
+  private Stream<TransitionKey> awaited(NodeName node, ControllerState state) {
+    return ordered.get(node).stream()
+        .filter(key -> key.transition() == state.transition().number())
+        .filter(
+            key -> state.transition().run().filter(run -> run.isStarted(key.action())).isPresent());
+  }
+
+  private List<Tla> effects(TracedStep step, ControllerState pre) {
+    List<Tla> effects = new ArrayList<>();
+    for (Object effect : step.effects()) {
+      switch (effect) {
+        case ControllerEffect.Execute order -> effects.add(pass(order.key()));
+        case ControllerEffect.CancelOperation order -> effects.add(pass(order.key()));
+        case ControllerEffect.UpdateAttribute(NodeName node, String name, Optional<String> at)
+            when FailCountKey.ofTime(name).isPresent() && at.isPresent() ->
+            effects.add(
+                Tla.record(
+                    "type",
+                    Tla.of("Count"),
+                    "counter",
+                    Tla.of(node + " " + name),
+                    "at",
+                    Tla.of(Long.parseLong(at.get()))));
+        default -> {}
+      }
+    }
+    for (TransitionEvent.ActionEnded end : ended) {
+      awaited(step.node(), pre)
+          .filter(key -> key.action() == end.action())
+          .forEach(key ->
+              effects.add(
+                  Tla.record(
+                      "type",
+                      Tla.of("EndAction"),
+                      "key",
+                      key(key),
+                      "expected",
+                      Tla.of(end.succeeded()))));
+    }
+    return effects;
+  }
+
+  private static Tla pass(TransitionKey key) {
+    return Tla.record("type", Tla.of("Pass"), "key", key(key));
+  }
+
+  private static Tla orders(ControllerState state) {
+    return Tla.set(
+        state.orders().outstanding().values().stream()
+            .map(order -> Tla.record("key", key(order.key()), "epoch", NAMES.epoch(order.epoch())))
+            .toList());
+  }
+
+  private static boolean isSettled(ControllerState state) {
+    return state.coordination().filter(dc -> dc.stage() != DcState.Stage.SETTLING).isPresent();
+  }
+
+  private static Tla key(TransitionKey key) {
+    return Tla.of(key.toString());
+  }
+
+  private static Tla.Function record(Object... fields) {
+    return (Tla.Function) Tla.record(fields);
+  }
+}

@@ -1,0 +1,63 @@
+package io.systole.refinement.controller;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.systole.conformance.tla.Tla;
+import io.systole.conformance.tlc.TlcException;
+import io.systole.conformance.tlc.TlcSpec;
+import io.systole.refinement.manifest.Manifest;
+import io.systole.refinement.spec.Specs;
+import io.systole.simulation.Simulation;
+import io.systole.simulation.SimulationOptions;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
+
+/** Simulated controllers treat orders, results and failures as {@code spec/controller} says. */
+class ControllerTraceTest {
+
+  private static final int SEEDS = Integer.getInteger("systole.controller.seeds", 40);
+
+  @Test
+  void everyDecisionIsTheSpecifiedOne() throws TlcException {
+    Manifest manifest = Specs.manifest("controller");
+    TlcSpec spec = new TlcSpec(manifest.folder(), "Controller", "MCDc", manifest.libraries());
+    Set<String> kinds = new TreeSet<>();
+    try (TlcSpec.Evaluator evaluator = spec.evaluator()) {
+      for (int seed = 0; seed < SEEDS; seed++) {
+        ControllerDecisions decisions = new ControllerDecisions();
+        var _ = new Simulation(SimulationOptions.of(seed).with(decisions)).run();
+        for (ControllerDecisions.Decision made : decisions.all()) {
+          Tla.Function specified =
+              (Tla.Function)
+                  evaluator.evaluate("TraceStep", made.node(), made.state(), made.event());
+          boolean taken = specified.get("outcome").equals(Tla.of("Taken"));
+          String where = "seed " + seed + ": " + made;
+          assertEquals(
+              taken ? specified.get("does") : Tla.set(List.of()), Tla.set(made.effects()), where);
+          assertEquals(
+              ((Tla.Function) specified.get("to")).get("orders"), made.ordersAfter(), where);
+          kinds.add(made.event().get("type") + " " + specified.get("outcome"));
+          made.effects()
+              .forEach(effect ->
+                  kinds.add(made.event().get("type") + " " + ((Tla.Function) effect).get("type")));
+        }
+      }
+    }
+    for (String kind :
+        List.of(
+            "Ordered Pass",
+            "Ordered NOT_ADDRESSED",
+            "HistoryTold Pass",
+            "OrderOver Taken",
+            "ResultsSeen EndAction",
+            "ResultsSeen Count",
+            "Settled Count")) {
+      assertTrue(
+          kinds.contains('"' + kind.replace(" ", "\" \"") + '"'),
+          () -> kind + " is not in " + kinds);
+    }
+  }
+}

@@ -1,5 +1,0 @@
-/** Tests of values. */
-@NullMarked
-package io.systole.refinement.tla;
-
-import org.jspecify.annotations.NullMarked;
