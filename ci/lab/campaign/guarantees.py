@@ -80,10 +80,11 @@ def histories_are_alike(nodes: Nodes) -> bool:
 
 
 def check_traces(nodes: Nodes) -> None:
-    """Checks the traces of all nodes as one. Steps that are still under way are left out."""
+    """Checks the traces of all nodes as one, and against the specifications."""
     folders = [f"{LAB}/nodes/{node}/var/lib/pacemaker/systole/trace" for node in nodes.names]
-    out = run(f"{LAB}/stack/systole/bin/systole", "trace", "record", "-o",
-              f"{WITNESS}/trace.ndjson", *folders, timeout=1800)
-    print(f"    {out.stdout.strip()}", flush=True)
-    if out.returncode != 0:
-        raise Failure(f"traces: {out.stdout.strip()}")
+    record = ["record", "-o", f"{WITNESS}/trace.ndjson", *folders]
+    for words in (record, ["validate", "--spec", f"{WITNESS}/trace.ndjson"]):
+        out = run(f"{LAB}/stack/systole/bin/systole", "trace", *words, timeout=1800)
+        print(f"    {out.stdout.strip()}", flush=True)
+        if out.returncode != 0:
+            raise Failure(f"traces: {out.stdout.strip()}")
