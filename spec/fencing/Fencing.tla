@@ -381,10 +381,24 @@ Enough(aim, done) ==
     IF level = <<>> THEN \E d \in done : d[2] \in Safe(aim[2])
     ELSE \A j \in DOMAIN level : \E d \in done : d[1] = level[j] /\ d[2] \in Safe(aim[2])
 
+(* The devices that can keep a node from its storage until they let it in. *)
+Gates(target) ==
+  UNION {{d \in DOMAIN Devices[n] :
+            Devices[n][d].unfences # "nobody" /\ target \in Devices[n][d].hosts} : n \in Fencers}
+
 (* A success means that agents have done it after the client had asked. *)
 SuccessIsTrue ==
   \A h \in DOMAIN clients :
-    clients[h].result = "SUCCEEDED" => Enough(clients[h].aim, clients[h].since)
+    LET aim == clients[h].aim IN
+    clients[h].result = "SUCCEEDED" =>
+      IF aim[2] = "ON" /\ Gates(aim[1]) # {}
+      THEN \A d \in Gates(aim[1]) : <<d, "ON">> \in clients[h].since
+      ELSE Enough(aim, clients[h].since)
+
+(* What a node has to do itself, such as registering its key, no other node does for it. *)
+TargetLetsItselfIn ==
+  \A n \in Fencers : \A agent \in agents[n] :
+    agent[3][2] = "ON" /\ Devices[n][agent[2]].unfences = "target" => agent[3][1] = n
 
 (* A node counts as fenced only if it has lost its power since the client asked, or if it is cut  *)
 (* off from its storage and nobody has let it back.                                               *)

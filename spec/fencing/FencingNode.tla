@@ -18,12 +18,13 @@
 (* number after that, an aim is <<target, action>>, an attempt             *)
 (* <<peer, device, action>>. Devices are numbers, in the order of their    *)
 (* ids. A device is [asks, hosts, terms, delay, priority, limit, verified, *)
-(* restores]: whether its agent has to be asked whom it can fence, whom it *)
-(* can if not, how often each action is tried, its delay ("none", "fixed", *)
-(* "drawn"), how many agents may run at once (0: any number), whether it   *)
-(* runs on this node, and whether it may turn a node on again that a       *)
-(* reboot has turned off. A power switch may. A storage switch may not:    *)
-(* the node could still be writing.                                        *)
+(* restores, unfences]: whether its agent has to be asked whom it can      *)
+(* fence, whom it can if not, how often each action is tried, its delay    *)
+(* ("none", "fixed", "drawn"), how many agents may run at once (0: any     *)
+(* number), whether it runs on this node, whether it may turn a node on    *)
+(* again that a reboot has turned off, and who has to ask it to let in a   *)
+(* node that joins ("nobody", "any", "target"). A power switch restores. A *)
+(* storage switch does not: the node could still be writing.               *)
 (***************************************************************************)
 EXTENDS Integers, Sequences, FiniteSets, Steps, Maps, Epochs, History
 
@@ -122,14 +123,17 @@ OperationOf(call) == SubSeq(call, 1, 3)
 
 -----------------------------------------------------------------------------
 (* Which peer uses which device. An offer is                               *)
-(* [device, priority, verified, can].                                      *)
+(* [device, priority, verified, unfences, can].                            *)
 
 (* Only the cluster's own request for "on" lets a node use its storage again. *)
-OfferOf(s, d, action) ==
+MayTurnOn(self, device, aim) ==
+  IF aim[2] = "ON" THEN device.unfences = "target" => aim[1] = self ELSE device.restores
+
+OfferOf(self, s, d, aim) ==
   LET device == s.devices[d]
-      kept == IF action = "ON" \/ device.restores THEN {} ELSE {"ON"}
   IN [device |-> d, priority |-> device.priority, verified |-> device.verified,
-      can |-> DOMAIN device.terms \ kept]
+      unfences |-> device.unfences # "nobody",
+      can |-> DOMAIN device.terms \ (IF MayTurnOn(self, device, aim) THEN {} ELSE {"ON"})]
 
 PlanStep(action, device, required) ==
   [action |-> action, device |-> device, required |-> required]
@@ -170,12 +174,21 @@ StepsOf(level, action) ==
      ELSE IF action = "REBOOT" /\ Len(level) > 1 THEN all("OFF", TRUE) \o all("ON", FALSE)
      ELSE all(action, TRUE)
 
+(* A node that joins is let in by each device that can cut it off, whatever its levels are. That *)
+(* includes a device which none of those who replied may ask: then the operation fails.          *)
+Gates(offers) ==
+  LET all == UNION {{offers[p][i] : i \in DOMAIN offers[p]} : p \in DOMAIN offers}
+  IN InOrder({o.device : o \in {x \in all : x.unfences}})
+
+StepsFor(level, action, offers) ==
+  StepsOf(IF action = "ON" /\ Gates(offers) # <<>> THEN Gates(offers) ELSE level, action)
+
 Levels(s, target) == At(s.topology, target, << <<>> >>)
 
 NoCover == <<>>
 
 Progress(action, levels, offers, calls) ==
-  [offers |-> offers, levels |-> levels, steps |-> StepsOf(Head(levels), action),
+  [offers |-> offers, levels |-> levels, steps |-> StepsFor(Head(levels), action, offers),
    tried |-> {}, calls |-> calls, covered |-> NoCover]
 
 -----------------------------------------------------------------------------
@@ -371,18 +384,18 @@ QueryDelivered(s, m) ==
        ELSE Do(InPhase(s, m.id, [is |-> "Querying", awaited |-> m.expected, offers |-> <<>>]),
                <<StartTimer(QueryTimer(m.id))>>)
 
-Offers(s, devices, action) ==
+Offers(self, s, devices, aim) ==
   LET there == InOrder(devices \cap DOMAIN s.devices)
-  IN [i \in DOMAIN there |-> OfferOf(s, there[i], action)]
+  IN [i \in DOMAIN there |-> OfferOf(self, s, there[i], aim)]
 
 Able(s, action) == {d \in DOMAIN s.devices : CanTerms(DOMAIN s.devices[d].terms, action)}
 
-Reply(s, id, aim) ==
+Reply(self, s, id, aim) ==
   LET able == Able(s, aim[2])
       unsure == {d \in able : s.devices[d].asks}
       sure == {d \in able \ unsure : aim[1] \in s.devices[d].hosts}
       asks == InOrder(unsure)
-  IN IF unsure = {} THEN Do(s, <<Multicast(QueryReply(id, Offers(s, sure, aim[2])))>>)
+  IN IF unsure = {} THEN Do(s, <<Multicast(QueryReply(id, Offers(self, s, sure, aim)))>>)
      ELSE Do([s EXCEPT !.inquiries =
                 With(@, id, [aim |-> aim, unanswered |-> unsure, capable |-> sure])],
              [i \in DOMAIN asks |-> AskDevice(id, asks[i])])
@@ -392,7 +405,7 @@ OnQuery(self, s, from, m) ==
       known == Learn(aware, Plus(aware.history, m.id, m.record))
       led == IF Has(known.leading, m.record.aim) THEN known
              ELSE [known EXCEPT !.leading = With(@, m.record.aim, m.id)]
-      ReplyToIt(t) == IF self \in m.expected THEN Reply(t, m.id, m.record.aim) ELSE Part(t)
+      ReplyToIt(t) == IF self \in m.expected THEN Reply(self, t, m.id, m.record.aim) ELSE Part(t)
   IN Guarded(QueryOutcome(s, from, m), s, Stepped(Then(QueryDelivered(led, m), ReplyToIt)))
 
 -----------------------------------------------------------------------------
@@ -411,7 +424,7 @@ DeviceAnswered(self, s, id, d, capable) ==
        THEN Taken([s EXCEPT !.inquiries[id] =
                      [aim |-> inquiry.aim, unanswered |-> left, capable |-> able]], <<>>)
        ELSE Taken([s EXCEPT !.inquiries = Without(@, {id})],
-                  <<Multicast(QueryReply(id, Offers(s, able, inquiry.aim[2])))>>))
+                  <<Multicast(QueryReply(id, Offers(self, s, able, inquiry.aim)))>>))
 
 -----------------------------------------------------------------------------
 (* Delivered QueryReply, and QueryTimer: who can do what is known. *)

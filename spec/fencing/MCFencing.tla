@@ -7,7 +7,7 @@ TraceStep(self, s, event) == N!Step(self, s, event)
 
 Dev(hosts, terms) ==
   [asks |-> FALSE, hosts |-> hosts, terms |-> terms, delay |-> "none", priority |-> 0,
-   limit |-> 1, verified |-> FALSE, restores |-> TRUE]
+   limit |-> 1, verified |-> FALSE, restores |-> TRUE, unfences |-> "nobody"]
 
 Once(actions) == [a \in actions |-> 1]
 Twice(actions) == [a \in actions |-> 2]
@@ -61,6 +61,14 @@ StorageDevices ==
     IF n = 1 THEN (1 :> Plain) @@ (2 :> StorageSwitch) ELSE (3 :> StorageSwitch)]
 StorageTopology == (3 :> << <<2, 3>>, <<3, 1>> >>)
 StorageWiring == (3 :> [supplies |-> {{1}}, paths |-> {{2}, {3}}])
+
+(* Gates: node 2 joins. A power switch cannot let it in. A storage switch has to, and so has a *)
+(* disk with which it registers itself. Replies may come too late.                             *)
+GateDevices ==
+  LET gate(who) == [Dev({2}, Once({"OFF", "ON"})) EXCEPT !.restores = FALSE, !.unfences = who]
+  IN [n \in {1, 2} |-> (1 :> Dev({2}, Once(OffOnReboot))) @@ (2 :> gate("any"))
+                         @@ (3 :> gate("target"))]
+GateWishes == <<Wish({1}, 2, "ON")>>
 
 (* A reboot by any device, none of which can do it itself: off is enough; retries; a delay. *)
 MappedDevices ==

@@ -24,6 +24,7 @@ import io.systole.protocol.fencing.FencingAction;
 import io.systole.protocol.fencing.FencingConfiguration;
 import io.systole.protocol.fencing.FencingLevel;
 import io.systole.protocol.fencing.HostCheck;
+import io.systole.protocol.fencing.Unfencing;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.stream.Stream;
@@ -49,6 +50,7 @@ final class FencingModels {
       case "MCFencingLevels" -> levels().wishes(wish(1, 3, REBOOT)).timers("Round");
       case "MCFencingRivals" -> rivals();
       case "MCFencingStorage" -> storage();
+      case "MCFencingGates" -> gates();
       case "MCFencingMapped" -> mapped();
       case "MCFencingLimit" -> limited();
       case "MCFencingSelf" -> originatorIsTheTarget();
@@ -104,6 +106,30 @@ final class FencingModels {
         .levels(3, ImmutableList.of("2", "3"), ImmutableList.of("3", "1"))
         .wishes(wish(1, 3, REBOOT))
         .timers("Round");
+  }
+
+  private static Model gates() {
+    ImmutableSortedMap<String, FenceDevice> all =
+        devices(
+            one("1", device(attempts(1, OFF, ON, REBOOT), 2)),
+            gate("2", Unfencing.BY_ANY_NODE),
+            gate("3", Unfencing.BY_TARGET));
+    return new Model(all, all).wishes(wish(1, 2, ON)).timers("Query");
+  }
+
+  private static FenceDevice gate(String id, Unfencing who) {
+    return new FenceDevice(
+        id,
+        "agent",
+        ImmutableSortedMap.of(),
+        DeviceHosts.of(node(2)),
+        attempts(1, OFF, ON),
+        DelayRange.NONE,
+        0,
+        1,
+        false,
+        false,
+        who);
   }
 
   private static Model mapped() {

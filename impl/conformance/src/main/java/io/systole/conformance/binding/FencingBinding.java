@@ -23,6 +23,7 @@ import io.systole.protocol.fencing.PlanStep;
 import io.systole.protocol.fencing.Progress;
 import io.systole.protocol.fencing.Round;
 import io.systole.protocol.fencing.RoundPhase;
+import io.systole.protocol.fencing.Unfencing;
 import java.util.TreeMap;
 
 /**
@@ -83,7 +84,16 @@ public record FencingBinding(FencingValues values)
         "priority", Tla.of(device.priority()),
         "limit", Tla.of(device.actionLimit()),
         "verified", Tla.of(device.verified()),
-        "restores", Tla.of(device.restores()));
+        "restores", Tla.of(device.restores()),
+        "unfences", Tla.of(whoUnfences(device.unfencing())));
+  }
+
+  private static String whoUnfences(Unfencing unfencing) {
+    return switch (unfencing) {
+      case NONE, UNKNOWN -> "nobody";
+      case BY_ANY_NODE -> "any";
+      case BY_TARGET -> "target";
+    };
   }
 
   private static String delay(DelayRange delay) {

@@ -91,6 +91,7 @@ public record FencingValues(Names names, ImmutableList<String> devices) {
         "device", device(offer.device()),
         "priority", Tla.of(offer.priority()),
         "verified", Tla.of(offer.verified()),
+        "unfences", Tla.of(offer.unfences()),
         "can", Tla.set(offer.budgets().keySet().stream().map(a -> Tla.of(a.name())).toList()));
   }
 

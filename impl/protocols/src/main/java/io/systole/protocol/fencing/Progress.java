@@ -45,14 +45,15 @@ public record Progress(
 
   /**
    * A node that joins is let in by each device that can cut it off, whatever its levels are: one of
-   * them that stays closed is enough to keep it from its data.
+   * them that stays closed is enough to keep it from its data. If only the node itself may ask a
+   * device and has not replied, the operation fails. (Spec: {@code Fencing!Gates}.)
    */
   private static ImmutableList<PlanStep> steps(
       Aim aim, FencingLevel level, ImmutableSortedMap<NodeName, ImmutableList<Offer>> offers) {
     ImmutableList<PlanStep> unfencing =
         offers.values().stream()
             .flatMap(ImmutableList::stream)
-            .filter(offer -> offer.unfences() && offer.can(FencingAction.ON))
+            .filter(Offer::unfences)
             .map(Offer::device)
             .distinct()
             .sorted()
