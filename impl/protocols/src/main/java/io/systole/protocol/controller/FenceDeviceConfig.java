@@ -31,12 +31,14 @@ public final class FenceDeviceConfig {
       return;
     }
     Cib cib = daemons.cib();
+    boolean quorate = step.state().join().view().filter(View::quorate).isPresent();
     Optional<LocalDaemons.Pushed> before =
         daemons.pushed().filter(pushed -> pushed.epoch().equals(epoch));
-    if (before.filter(pushed -> stillHolds(pushed, daemons, step.self())).isPresent()) {
+    if (before
+        .filter(pushed -> pushed.quorate() == quorate && stillHolds(pushed, daemons, step.self()))
+        .isPresent()) {
       return;
     }
-    boolean quorate = step.state().join().view().filter(View::quorate).isPresent();
     Element configured = devices(cib, daemons.cibAtSeconds(), step.self());
     // A node that waits without quorum may be the one that is to be fenced.
     Element devices =
@@ -44,25 +46,25 @@ public final class FenceDeviceConfig {
             .filter(_ -> quorate)
             .map(configured::plus)
             .orElse(configured);
-    step.set(
-        step.state()
-            .withDaemons(
-                daemons.pushing(
-                    new LocalDaemons.Pushed(
-                        epoch, cib, daemons.cibAtSeconds(), devices.digest()))));
-    if (before.filter(pushed -> pushed.devices().equals(devices.digest())).isEmpty()) {
+    boolean dated = cib.configuration().descendants().anyMatch(e -> e.is("date_expression"));
+    LocalDaemons.Pushed pushed =
+        new LocalDaemons.Pushed(
+            epoch, cib, daemons.cibAtSeconds(), quorate, dated, devices.digest());
+    step.set(step.state().withDaemons(daemons.pushing(pushed)));
+    if (before.filter(last -> last.devices().equals(devices.digest())).isEmpty()) {
       step.emit(new ControllerEffect.PushDevices(epoch, devices));
     }
   }
 
-  /** Most changes of a CIB are results of other resources, and many come within a second. */
+  /** Most changes of a CIB are results on other nodes. */
   private static boolean stillHolds(
       LocalDaemons.Pushed pushed, LocalDaemons daemons, NodeName self) {
     Cib then = pushed.from();
     Cib now = daemons.cib();
     return then.equals(now)
-        || (pushed.atSeconds() == daemons.cibAtSeconds()
+        || ((!pushed.dated() || pushed.atSeconds() == daemons.cibAtSeconds())
             && then.configurationDigest().equals(now.configurationDigest())
+            && then.root().attribute("dc-uuid").equals(now.root().attribute("dc-uuid"))
             && then.nodeState(self).equals(now.nodeState(self)));
   }
 

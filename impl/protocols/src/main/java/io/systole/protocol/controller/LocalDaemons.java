@@ -36,8 +36,11 @@ public record LocalDaemons(
    *
    * @param from the CIB in which the devices were last looked up
    * @param atSeconds the time for which its rules were evaluated
+   * @param quorate whether this node had quorum, without which it has no watchdog device
+   * @param dated whether the configuration has a rule about the time
    */
-  public record Pushed(Epoch epoch, Cib from, long atSeconds, Digest devices) {}
+  public record Pushed(
+      Epoch epoch, Cib from, long atSeconds, boolean quorate, boolean dated, Digest devices) {}
 
   static final LocalDaemons NONE =
       new LocalDaemons(
