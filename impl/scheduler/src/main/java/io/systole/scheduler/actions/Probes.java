@@ -35,6 +35,9 @@ final class Probes {
       return;
     }
     for (Node node : actions.cluster.nodes()) {
+      if (!actions.conditions.online(node) && isCutOff(node)) {
+        actions.conditions = actions.conditions.lost(node, "the connection is unrecoverable");
+      }
       if (!actions.conditions.clean(node) || !node.probesAllowed()) {
         continue;
       }
@@ -53,6 +56,14 @@ final class Probes {
         }
       }
     }
+  }
+
+  /** Nobody will ever be able to look at what runs on such a node. */
+  private boolean isCutOff(Node node) {
+    Resource connection = node.connection();
+    return node.isRemote()
+        && connection != null
+        && RemoteReach.of(actions, node, connection) == RemoteReach.BROKEN;
   }
 
   boolean add(Resource resource, Node node) {

@@ -27,6 +27,10 @@ final class AssignmentBuilder {
   final boolean[] managed;
   final int[] priority;
   final int[] sortIndex;
+
+  /** The instances beside which a primary has not the role that their promotion needs. */
+  final boolean[] unpromotable;
+
   final int[] resourcesOn;
   final int[] @Nullable [] instancesOn;
   final List<Resource>[] sorted;
@@ -54,6 +58,7 @@ final class AssignmentBuilder {
     managed = new boolean[count];
     priority = new int[count];
     sortIndex = new int[count];
+    unpromotable = new boolean[count];
     instancesOn = new int[count][];
     sorted = new List[count];
     resourcesOn = new int[cluster.nodes().size()];

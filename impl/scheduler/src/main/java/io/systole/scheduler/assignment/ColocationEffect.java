@@ -77,16 +77,20 @@ final class ColocationEffect {
   private void changePriority(Colocation colocation, Resource dependent, Resource primary) {
     Node at = assignment.location(dependent);
     Node with = assignment.location(primary);
-    if (at == null || with == null) {
-      return;
-    }
-    if (!agrees(colocation.primaryRole(), assignment.nextRole(roleBearer(primary)))) {
+    if (at == null) {
       return;
     }
     int index = dependent.index();
-    boolean same = value(colocation, at).equals(value(colocation, with));
+    boolean needed =
+        colocation.score() >= Score.INFINITY && colocation.dependentRole() == Role.PROMOTED;
+    if (with != null
+        && !agrees(colocation.primaryRole(), assignment.nextRole(roleBearer(primary)))) {
+      assignment.unpromotable[index] |= needed && roleBearer(primary) != primary;
+      return;
+    }
+    boolean same = with != null && value(colocation, at).equals(value(colocation, with));
     if (!same) {
-      if (colocation.score() >= Score.INFINITY && colocation.dependentRole() == Role.PROMOTED) {
+      if (needed) {
         assignment.priority[index] = -Score.INFINITY;
       }
       return;
@@ -115,9 +119,11 @@ final class ColocationEffect {
       if (!changed.has(i)) {
         continue;
       }
+      Node node = assignment.node(i);
       if (with == null) {
         changed.add(i, -score);
-      } else if (value(colocation, assignment.node(i)).equals(wanted)) {
+      } else if ((dependent.inReplica() || !node.isReplica())
+          && value(colocation, node).equals(wanted)) {
         if (score < Score.INFINITY) {
           changed.add(i, score);
         }
@@ -141,7 +147,15 @@ final class ColocationEffect {
     if (assignment.provisional(clone)) {
       return;
     }
-    if (hasRoles(clone) && colocation.primaryRole() != Role.UNKNOWN) {
+    Resource dependentTop = colocation.dependent().top();
+    boolean collective = dependentTop.isClone() || dependentTop.isBundle();
+    boolean byRole = hasRoles(clone) && colocation.primaryRole() != Role.UNKNOWN;
+    if (clone.isBundle() && collective && (!byRole || colocation.dependentRole() != Role.UNKNOWN)) {
+      // The replicas of a bundle are always interleaved.
+      interleaved(colocation, dependent, clone);
+      return;
+    }
+    if (byRole) {
       if (assignment.provisional(dependent)) {
         withRole(colocation, dependent, clone);
       } else if (colocation.dependentRole() == Role.PROMOTED) {
@@ -149,7 +163,6 @@ final class ColocationEffect {
       }
       return;
     }
-    Resource dependentTop = colocation.dependent().top();
     if (dependentTop.isClone() && dependentTop.interleave()) {
       interleaved(colocation, dependent, clone);
     } else if (colocation.score() >= Score.INFINITY) {

@@ -204,7 +204,7 @@ final class ColocationScores {
         continue;
       }
       int wish = best(wishes, colocation, assignment.node(i));
-      if (factor < 0 && wish < 0 && !oneOnly) {
+      if (factor < 0 && wish < 0 && (!oneOnly || colocation.primary().stickiness() >= -wish)) {
         // That the other avoids a node is no reason to be drawn there, unless it has no choice.
         continue;
       }

@@ -105,7 +105,7 @@ final class Colocations {
     return Comparator.<Colocation>comparingInt(c -> -other.apply(c).priority())
         .thenComparing(c -> other.apply(c).kind(), Comparator.reverseOrder())
         .thenComparing(c -> !other.apply(c).promotable())
-        .thenComparing(Colocation::id);
+        .thenComparing(c -> other.apply(c).id());
   }
 
   /** On how many nodes the primary may run. One that runs has a little less choice. */

@@ -72,7 +72,7 @@ final class InstanceOrder {
     return byWishes != 0 ? byWishes : byNumber(a, b);
   }
 
-  private static boolean failed(Resource resource) {
+  static boolean failed(Resource resource) {
     return resource.status().failed()
         || resource.children().stream().anyMatch(InstanceOrder::failed);
   }
@@ -135,12 +135,12 @@ final class InstanceOrder {
       double factor = colocation.score() / (double) Score.INFINITY;
       table =
           colocationScores.addInfluence(
-              colocation.primary(), table, colocation, factor, ColocationScores.Mode.DEPENDENTS);
+              colocation.primary(), table, colocation, factor, new ColocationScores.Mode(false, false, false));
     }
     for (Colocation colocation : of) {
       if (colocationScores.influences(colocation)) {
         double factor = colocation.score() / (double) Score.INFINITY;
-        ColocationScores.Mode mode = new ColocationScores.Mode(false, true, true);
+        ColocationScores.Mode mode = new ColocationScores.Mode(false, true, false);
         table =
             colocationScores.addInfluence(colocation.dependent(), table, colocation, factor, mode);
       }

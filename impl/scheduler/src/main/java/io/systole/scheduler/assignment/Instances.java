@@ -1,5 +1,6 @@
 package io.systole.scheduler.assignment;
 
+import io.systole.cib.values.Score;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.state.Role;
@@ -30,11 +31,12 @@ final class Instances {
     return null;
   }
 
-  private @Nullable Resource on(Node node, Resource clone, Role role, boolean now) {
+  private @Nullable Resource on(Node there, Resource clone, Role role, boolean now) {
+    Node node = clone.isBundle() ? assignment.physicalNode(there) : there;
     for (Resource instance : assignment.children(clone)) {
       Node at = now ? AssignmentBuilder.current(instance) : assignment.location(instance);
       boolean fits = role == Role.UNKNOWN || assignment.state(instance, now) == role;
-      if (at == node && fits && !blocked(instance)) {
+      if (at != null && at == node && fits && !blocked(instance)) {
         return instance;
       }
     }
@@ -54,7 +56,11 @@ final class Instances {
         while (!part.children().isEmpty()) {
           part = part.children().getFirst();
         }
-        return assignment.scores(part).get(node.index());
+        if (assignment.managed(part)) {
+          return assignment.scores(part).get(node.index());
+        }
+        // What is not managed stays where it is, whatever its own score is there.
+        return node.shutdown() ? -Score.INFINITY : 0;
       }
     }
     return 0;

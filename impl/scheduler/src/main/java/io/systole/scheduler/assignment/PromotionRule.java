@@ -250,20 +250,6 @@ final class PromotionRule {
   /** The scores with what those wish that are colocated with the promoted role. */
   private Scores withPrimaries(Resource clone, Scores table) {
     Scores withPrimaries = table;
-    for (Colocation colocation : colocations.thisInRole(clone)) {
-      // What is only wished for has been counted in each instance's own priority.
-      if (colocation.dependentRole() == Role.PROMOTED && colocation.mandatory()) {
-        double factor = colocation.score() / (double) Score.INFINITY;
-        boolean active = colocation.score() < Score.INFINITY;
-        withPrimaries =
-            colocationScores.addInfluence(
-                colocation.primary(),
-                withPrimaries,
-                colocation,
-                factor,
-                new ColocationScores.Mode(true, false, active));
-      }
-    }
     for (Colocation colocation : colocations.withThisInRole(clone)) {
       if (colocation.primaryRole() == Role.PROMOTED && colocationScores.influences(colocation)) {
         double factor = colocation.score() / (double) Score.INFINITY;
@@ -303,6 +289,7 @@ final class PromotionRule {
       return assignment.state(part, true) == Role.PROMOTED;
     }
     return assignment.sortIndex[part.index()] >= 0
+        && !assignment.unpromotable[part.index()]
         && assignment.available(node)
         && assignment.hostAvailable(node)
         && assignment.scores(clone).has(node.index())

@@ -23,7 +23,7 @@ final class ContainerRule {
   void apply() {
     for (Resource resource : builder.cluster.resources()) {
       Resource container = resource.container();
-      if (container != null) {
+      if (container != null && resource.status().managed()) {
         apply(resource, container);
       }
     }

@@ -76,7 +76,18 @@ final class PreferenceBuilder {
     } else if (node.listed() && precedes(resource, node)) {
       // It was a node as others are before it turned out that it is in a container.
       table.set(node.index(), -Score.INFINITY);
+    } else if (node.listed() && isMadeBefore(resource, node)) {
+      table.set(node.index(), 0);
     }
+  }
+
+  /** Whether a resource is a part of the replica's own bundle that comes before its connection. */
+  private static boolean isMadeBefore(Resource resource, Node replica) {
+    Resource connection = replica.connection();
+    return connection != null
+        && resource.isPrimitive()
+        && resource.parent() == connection.parent()
+        && resource.index() < connection.index();
   }
 
   /** Whether a resource is configured before the bundle that a replica belongs to. */

@@ -87,7 +87,24 @@ public final class OperationMeta {
     if (onFailIsNonsense(meta, resource, task, interval)) {
       meta.remove("on-fail");
     }
+    if (task.equals("demote") && !meta.containsKey("on-fail")) {
+      onFailOfPromotedMonitor(resource).ifPresent(value -> meta.put("on-fail", value));
+    }
     return meta;
+  }
+
+  /** Source: Pacemaker Explained, "Operation Properties", the default of {@code on-fail}. */
+  private static Optional<String> onFailOfPromotedMonitor(Resource resource) {
+    return resource.operations.stream()
+        .filter(op -> op.enabled() && op.name().equals("monitor") && op.intervalMillis() > 0)
+        .filter(op -> isPromoted(op.xml().attribute("role", "")))
+        .flatMap(op -> op.xml().attribute("on-fail").stream())
+        .filter(value -> !value.equalsIgnoreCase("demote"))
+        .reduce((_, later) -> later);
+  }
+
+  private static boolean isPromoted(String role) {
+    return Role.parse(role).filter(Role.PROMOTED::equals).isPresent();
   }
 
   private Optional<String> timeoutOf(Operation operation, RuleInput input) {
@@ -145,9 +162,7 @@ public final class OperationMeta {
     boolean demote = value.equals("demote");
     boolean promotes = task.equals("promote");
     boolean watchesPromoted =
-        task.equals("monitor")
-            && interval > 0
-            && Role.parse(meta.getOrDefault("role", "")).filter(Role.PROMOTED::equals).isPresent();
+        task.equals("monitor") && interval > 0 && isPromoted(meta.getOrDefault("role", ""));
     return (demote && !promotes && !watchesPromoted)
         || (task.equals("stop") && value.equals("stop") && resource.isPrimitive());
   }
@@ -155,14 +170,16 @@ public final class OperationMeta {
   /** What follows when the operation fails. */
   public OnFail onFail(Resource resource, String task, long interval, Map<String, String> meta) {
     String value = meta.getOrDefault("on-fail", "").toLowerCase(Locale.ROOT);
-    boolean stop = task.equals("stop");
-    OnFail otherwise = OnFail.RESTART;
-    if (stop) {
-      otherwise = options.fencing() ? OnFail.FENCE : OnFail.BLOCK;
+    // Neither a start nor a probe that fails has lost a connection that was there.
+    boolean losesNode =
+        resource.isConnection
+            && resource.container == null
+            && !task.equals("start")
+            && !(task.equals("monitor") && interval == 0);
+    if (losesNode && !resource.status.managed) {
+      return OnFail.STOP;
     }
-    if (resource.isConnection && !stop && !(task.equals("monitor") && value.equals("ignore"))) {
-      return remoteOnFail(resource, interval, task, value);
-    }
+    OnFail otherwise = losesNode ? OnFail.RESET_REMOTE : byDefault(resource, task);
     return switch (value) {
       case "block" -> OnFail.BLOCK;
       case "fence" -> options.fencing() ? OnFail.FENCE : OnFail.STOP;
@@ -171,23 +188,19 @@ public final class OperationMeta {
       case "migrate" -> OnFail.BAN;
       case "stop" -> OnFail.STOP;
       case "restart" -> OnFail.RESTART;
-      case "restart-container" -> resource.container == null ? otherwise : OnFail.RESTART_CONTAINER;
       case "demote" -> OnFail.DEMOTE;
-      default ->
-          // What failed in a container is best started in a new one.
-          resource.container != null ? OnFail.RESTART_CONTAINER : otherwise;
+      default -> otherwise;
     };
   }
 
-  /** A connection that fails says that its node may be lost. */
-  private OnFail remoteOnFail(Resource resource, long interval, String task, String value) {
+  private OnFail byDefault(Resource resource, String task) {
     if (resource.container != null) {
+      // What failed in a container is best started in a new one.
       return OnFail.RESTART_CONTAINER;
     }
-    if (!resource.status.managed) {
-      return value.equals("block") ? OnFail.BLOCK : OnFail.RESTART;
+    if (task.equals("stop")) {
+      return options.fencing() ? OnFail.FENCE : OnFail.BLOCK;
     }
-    boolean startOrProbe = task.equals("start") || (task.equals("monitor") && interval == 0);
-    return startOrProbe && value.equals("stop") ? OnFail.STOP : OnFail.RESET_REMOTE;
+    return OnFail.RESTART;
   }
 }
