@@ -94,8 +94,9 @@ final class BuiltInOrders {
       case GROUP -> addGroup(resource);
       case CLONE -> addClone(resource);
       case BUNDLE -> {
-        bundles.add(resource);
+        // First the parts: a start that is only made up to be waited for follows no stop.
         resource.children().forEach(this::add);
+        bundles.add(resource);
       }
     }
   }

@@ -93,8 +93,8 @@ final class FencingActions {
     Action fencing = unfencing.fence(node, actions.cluster.options().fencingAction());
     fencing.optional = false;
     Node.FenceReason reason = actions.conditions.fenceReason(node);
-    if (!node.fenceReasons().isEmpty()) {
-      // That it must be fenced was known before anything else was thought of, and of members before
+    if (!node.fenceReasons().isEmpty() || !node.running().isEmpty()) {
+      // That it must be fenced was known before any probe was thought of, and of members before
       // that of the nodes that are reached through them.
       int all = actions.cluster.nodes().size();
       fencing.place = node.index() - (node.isMember() ? 2 * all : all);

@@ -104,6 +104,7 @@ final class HistoryChecks {
       Action action =
           actions.action(
               Action.Name.of(resource, entry.task(), entry.intervalMillis()), node, true);
+      action.runnable &= !resource.orphan();
       action.reschedule |= resource.status().expiredMonitors().contains(entry.id());
     }
   }

@@ -62,6 +62,7 @@ final class Probes {
   private boolean isCutOff(Node node) {
     Resource connection = node.connection();
     return node.isRemote()
+        && !node.remoteWasFenced()
         && connection != null
         && RemoteReach.of(actions, node, connection) == RemoteReach.BROKEN;
   }

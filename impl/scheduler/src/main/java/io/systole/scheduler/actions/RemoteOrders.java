@@ -102,14 +102,19 @@ final class RemoteOrders {
   }
 
   private void afterConnection(Action action, Resource connection) {
-    Resource resource = action.resource;
-    boolean removed = resource != null && resource.orphan();
-    if (action.interval > 0 && !removed) {
+    if (action.interval > 0 && !isCancelled(action)) {
       // What watches over a resource is begun anew with the connection.
       after(connection, action, FIRST_IMPLIES_THEN);
     } else {
       after(connection, action);
     }
+  }
+
+  private boolean isCancelled(Action action) {
+    Resource resource = action.resource;
+    return resource != null
+        && actions.table.of(resource, "cancel", action.interval).stream()
+            .anyMatch(cancel -> cancel.node == action.node && cancel.key().equals(action.key()));
   }
 
   // Remote nodes

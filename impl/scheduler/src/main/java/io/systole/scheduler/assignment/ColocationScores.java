@@ -52,7 +52,7 @@ final class ColocationScores {
 
   /** Which way colocations are followed, and what is done with scores that fall below zero. */
   record Mode(boolean primaries, boolean nonNegative, boolean active) {
-    static final Mode DEPENDENTS = new Mode(false, false, true);
+    static final Mode DEPENDENTS = new Mode(false, false, false);
     static final Mode PRIMARIES = new Mode(true, false, false);
   }
 
@@ -205,7 +205,8 @@ final class ColocationScores {
       }
       int wish = best(wishes, colocation, assignment.node(i));
       if (factor < 0 && wish < 0 && (!oneOnly || colocation.primary().stickiness() >= -wish)) {
-        // That the other avoids a node is no reason to be drawn there, unless it has no choice.
+        // That the other avoids a node is no reason to be drawn there, unless it has no choice
+        // and stickiness does not outweigh it.
         continue;
       }
       int sum = Score.add(weighted(wish, factor), table.get(i));

@@ -41,8 +41,13 @@ final class Colocations {
     if (known == null) {
       Set<Colocation> found = new LinkedHashSet<>();
       collect(resource, resource, true, found);
-      // The first primary decides for the others, so one that has less choice comes first.
-      known = sorted(found, importance(Colocation::primary).thenComparingInt(this::choice));
+      // The first primary decides for the others, so one that has no choice comes first.
+      known =
+          sorted(
+              found,
+              importance(Colocation::primary)
+                  .thenComparing(c -> !decidesFirst(c))
+                  .thenComparing(c -> c.primary().id()));
       thisWith.put(resource, known);
     }
     return known;
@@ -54,7 +59,8 @@ final class Colocations {
     if (known == null) {
       Set<Colocation> found = new LinkedHashSet<>();
       collect(resource, resource, false, found);
-      known = sorted(found, importance(Colocation::dependent));
+      known =
+          sorted(found, importance(Colocation::dependent).thenComparing(c -> c.dependent().id()));
       withThis.put(resource, known);
     }
     return known;
@@ -104,15 +110,16 @@ final class Colocations {
   private static Comparator<Colocation> importance(Function<Colocation, Resource> other) {
     return Comparator.<Colocation>comparingInt(c -> -other.apply(c).priority())
         .thenComparing(c -> other.apply(c).kind(), Comparator.reverseOrder())
-        .thenComparing(c -> !other.apply(c).promotable())
-        .thenComparing(c -> other.apply(c).id());
+        .thenComparing(c -> !other.apply(c).promotable());
   }
 
-  /** On how many nodes the primary may run. One that runs has a little less choice. */
-  private int choice(Colocation colocation) {
-    Scores scores = preferences.scores(colocation.primary());
-    long nodes = IntStream.range(0, scores.size()).filter(node -> scores.get(node) >= 0).count();
-    return 2 * (int) nodes - (colocation.primary().status().running().isEmpty() ? 0 : 1);
+  /** Whether a primary that has to be joined may run on one node alone. */
+  private boolean decidesFirst(Colocation colocation) {
+    Resource primary = colocation.primary();
+    Scores scores = preferences.scores(primary);
+    return colocation.score() >= Score.INFINITY
+        && primary.isPrimitive()
+        && IntStream.range(0, scores.size()).filter(node -> scores.get(node) >= 0).count() == 1;
   }
 
   private List<Colocation> own(Resource resource, boolean depends) {

@@ -72,7 +72,7 @@ final class InstanceOrder {
     return byWishes != 0 ? byWishes : byNumber(a, b);
   }
 
-  static boolean failed(Resource resource) {
+  private static boolean failed(Resource resource) {
     return resource.status().failed()
         || resource.children().stream().anyMatch(InstanceOrder::failed);
   }
@@ -135,7 +135,7 @@ final class InstanceOrder {
       double factor = colocation.score() / (double) Score.INFINITY;
       table =
           colocationScores.addInfluence(
-              colocation.primary(), table, colocation, factor, new ColocationScores.Mode(false, false, false));
+              colocation.primary(), table, colocation, factor, ColocationScores.Mode.DEPENDENTS);
     }
     for (Colocation colocation : of) {
       if (colocationScores.influences(colocation)) {

@@ -227,7 +227,7 @@ final class PromotionRule {
         table.add(node.index(), assignment.sortIndex[instance.index()]);
       }
     }
-    table = withPrimaries(clone, table);
+    table = withDependents(clone, table);
     if (assignment.cluster.promotionForbidden().contains(clone)) {
       for (int i = 0; i < table.size(); i++) {
         table.add(i, -Score.INFINITY);
@@ -248,21 +248,21 @@ final class PromotionRule {
   }
 
   /** The scores with what those wish that are colocated with the promoted role. */
-  private Scores withPrimaries(Resource clone, Scores table) {
-    Scores withPrimaries = table;
+  private Scores withDependents(Resource clone, Scores table) {
+    Scores heard = table;
     for (Colocation colocation : colocations.withThisInRole(clone)) {
       if (colocation.primaryRole() == Role.PROMOTED && colocationScores.influences(colocation)) {
         double factor = colocation.score() / (double) Score.INFINITY;
-        withPrimaries =
+        heard =
             colocationScores.addInfluence(
                 colocation.dependent(),
-                withPrimaries,
+                heard,
                 colocation,
                 factor,
                 new ColocationScores.Mode(false, true, true));
       }
     }
-    return withPrimaries;
+    return heard;
   }
 
   private int compare(Resource a, Resource b) {

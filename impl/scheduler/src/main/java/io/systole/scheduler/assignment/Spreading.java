@@ -61,7 +61,7 @@ final class Spreading {
 
   private @Nullable Node stayingPlace(Resource clone, Resource instance, int share) {
     List<Node> running = instance.status().running();
-    if (running.isEmpty() || !assignment.provisional(instance) || InstanceOrder.failed(instance)) {
+    if (running.isEmpty() || !assignment.provisional(instance) || failed(instance)) {
       return null;
     }
     Node node = running.get(0);
@@ -74,7 +74,9 @@ final class Spreading {
     return full || unwanted || !assignment.available(node) ? null : node;
   }
 
-  
+  private static boolean failed(Resource resource) {
+    return resource.status().failed();
+  }
 
   /**
    * Tries to leave an instance where it is. If another node is better for it, one of the clone's

@@ -94,6 +94,11 @@ public final class Inputs {
     return !stuckBeforeClone(link);
   }
 
+  /** Whether a link only lets a node get rid of one load before it takes another. */
+  public static boolean isForLoad(Link link) {
+    return link.flags() == HERE_OR_TARGET;
+  }
+
   /** Whether an ordering depends on places, and these two are not where it would count. */
   public boolean elsewhere(Link link) {
     return (link.flags() == HERE_OR_TARGET || link.flags() == REQUIRED_HERE)

@@ -89,8 +89,7 @@ final class CollectiveActions {
   private int clone(Action action, Resource clone, @Nullable Node node) {
     int flags = ALL;
     Tally instances = tally(action, clone, node);
-    // A container that only comes down has its start asked for in vain, which is no bundle's.
-    if (clone.isBundle() ? instances.anyNeededAndPossible() : instances.anyNeeded()) {
+    if (instances.anyNeeded()) {
       flags &= ~Flags.OPTIONAL;
       graph.flags.clear(action, Flags.OPTIONAL);
     }

@@ -5,16 +5,13 @@ import io.systole.scheduler.actions.Order;
 import io.systole.scheduler.preferences.Relation;
 import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.state.Role;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Turns orderings of resources' tasks into links between actions. */
 final class Resolver {
 
   private final ActionGraph graph;
-  private final Set<Action> madeUp = new LinkedHashSet<>();
 
   Resolver(ActionGraph graph) {
     this.graph = graph;
@@ -69,9 +66,7 @@ final class Resolver {
     if (moot) {
       return List.of();
     }
-    Action placeholder = graph.addPlaceholder(resource, task, interval);
-    madeUp.add(placeholder);
-    return List.of(placeholder);
+    return List.of(graph.addPlaceholder(resource, task, interval));
   }
 
   private Role state(Resource resource) {
@@ -100,24 +95,12 @@ final class Resolver {
         first != null && first.abortsMigration() && first.resource() == thenResource;
     int implied = clearsAway ? Order.bits(Relation.FIRST_IMPLIES_THEN) : 0;
     for (Action then : thens) {
-      if (known == null && isMootStart(then)) {
-        continue;
-      }
+
       if (first != null) {
         graph.link(first, then, order.flags() & ~implied, order.reason());
       } else if (Order.has(order.flags(), Relation.FIRST_IMPLIES_THEN)) {
         graph.flags.clear(then, Flags.RUNNABLE);
       }
     }
-  }
-
-  /** The start of a configured container that has no place only blocks. Nothing makes it needed. */
-  private boolean isMootStart(Action action) {
-    Resource resource = action.resource();
-    return resource != null
-        && action.is("start")
-        && !resource.contents().isEmpty()
-        && !resource.orphan()
-        && madeUp.contains(action);
   }
 }

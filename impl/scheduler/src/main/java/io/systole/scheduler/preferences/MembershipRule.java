@@ -51,7 +51,8 @@ final class MembershipRule {
 
   private void keepToMembers(Resource resource) {
     for (Node node : builder.cluster.nodes()) {
-      boolean remote = resource.isReplicaConnection() ? !node.isMember() : node.connection() != null;
+      boolean remote =
+          resource.isReplicaConnection() ? !node.isMember() : node.connection() != null;
       if (remote && builder.scores.get(resource.index()).has(node.index())) {
         builder.add(
             resource, node, -Score.INFINITY, "", "it cannot be reached through another resource");

@@ -102,7 +102,8 @@ final class Dot {
       if (!inGraph && (link.flags() == 0 || inputs.elsewhere(link))) {
         continue;
       }
-      boolean shown = drawn.get(link.first().index()) && drawn.get(then.index());
+      boolean shown =
+          drawn.get(link.first().index()) && drawn.get(then.index()) && !Inputs.isForLoad(link);
       if (all || inGraph || shown) {
         text.append(name(link.first())).append(" -> ").append(name(then));
         text.append(" [ style = ").append(inGraph ? "bold" : "dashed").append("]\n");

@@ -1,0 +1,59 @@
+package io.systole.scheduler.assignment;
+
+import static io.systole.scheduler.TinyCib.cloned;
+import static io.systole.scheduler.TinyCib.primitive;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.systole.scheduler.GraphWords;
+import io.systole.scheduler.TinyCib;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A promoted role that has to be with another resource. */
+class PromotionTest {
+
+  private static String bundle(String id) {
+    return "<bundle id='%s'><podman image='i' replicas='1' promoted-max='1'/>".formatted(id)
+        + "<network control-port='3121'/>%s</bundle>".formatted(primitive(id + "-db"));
+  }
+
+  private static String promotedWith(String dependent, String primary) {
+    return "<rsc_colocation id='k' score='INFINITY' rsc='%s' rsc-role='Promoted' %s/>"
+        .formatted(dependent, primary);
+  }
+
+  private static long promotions(GraphWords plan, String resource) {
+    return plan.work().stream().filter(a -> a.startsWith(resource + ":0_promote_0")).count();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"Started, 1", "Stopped, 0"})
+  void nothingIsPromotedWhileItsPrimaryRunsNowhere(String role, int promoted) {
+    GraphWords plan =
+        TinyCib.nodes("n")
+            .resources(
+                cloned("c", primitive("a"), "promotable=true"),
+                primitive("b", "target-role=" + role))
+            .constraints(promotedWith("c", "with-rsc='b'"))
+            .status("n", "master-a", "10")
+            .plan();
+    assertEquals(promoted, promotions(plan, "a"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"10, 1", "-1, 0"})
+  void aBundleIsPromotedOnlyBesideThePromotedReplicaOfItsPrimary(String score, int promoted) {
+    String onHost =
+        "<rsc_defaults><meta_attributes id='d'><nvpair id='h' name='container-attribute-target'"
+            + " value='host'/></meta_attributes></rsc_defaults>";
+    GraphWords plan =
+        TinyCib.nodes("n")
+            .resources(bundle("x"), bundle("y"))
+            .also(onHost)
+            .constraints(promotedWith("x", "with-rsc='y' with-rsc-role='Promoted'"))
+            .status("n", "master-x-db", "10")
+            .status("n", "master-y-db", score)
+            .plan();
+    assertEquals(promoted, promotions(plan, "x-db"), () -> plan.work().toString());
+  }
+}

@@ -1,0 +1,68 @@
+package io.systole.scheduler.state;
+
+import static io.systole.scheduler.TinyCib.cloned;
+import static io.systole.scheduler.TinyCib.connection;
+import static io.systole.scheduler.TinyCib.primitive;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.systole.scheduler.GraphWords;
+import io.systole.scheduler.TinyCib;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What follows a failure where {@code on-fail} has a default of its own. */
+class OnFailTest {
+
+  private static String with(String resource, String operation) {
+    return resource
+        .replaceFirst("/>$", "></primitive>")
+        .replace(
+            "</primitive>", "<operations><op id='op' " + operation + "/></operations></primitive>");
+  }
+
+  private static GraphWords remote(String operation, String history) {
+    return TinyCib.nodes("n", "m")
+        .fencing()
+        .resources(with(connection("r"), operation))
+        .connected("n", "r", history)
+        .ran("m", "r", "monitor=7")
+        .plan();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"stop, false", "restart, true", "demote, true"})
+  void aFailedDemotionIsTreatedAsTheMonitorOfThePromotedRoleSays(String onFail, boolean starts) {
+    String monitor = "name='monitor' interval='10s' role='Promoted' on-fail='" + onFail + "'";
+    GraphWords plan =
+        TinyCib.nodes("n")
+            .resources(cloned("c", with(primitive("a"), monitor), "promotable=true"))
+            .ran("n", "a", "start=0 promote=0 demote=1")
+            .plan();
+    assertTrue(plan.work().contains("a_stop_0 n"), () -> plan.work().toString());
+    assertEquals(starts, plan.work().contains("a_start_0 n"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"'', true", "on-fail=\"restart\", false", "on-fail=\"block\", false"})
+  void aLostConnectionHasItsNodeFencedUnlessItsMonitorSaysOtherwise(String onFail, boolean fenced) {
+    GraphWords plan = remote("name='monitor' interval='10s' " + onFail, "start=0 monitor/10000=1");
+    assertEquals(fenced, plan.work().contains("stonith-r-reboot r"), () -> plan.work().toString());
+  }
+
+  @Test
+  void aConnectionThatCannotBeClosedCostsTheRemoteNodeAndNotItsHost() {
+    GraphWords plan = remote("name='monitor' interval='10s'", "start=0 stop=1");
+    assertTrue(plan.work().contains("stonith-r-reboot r"), () -> plan.work().toString());
+    assertFalse(plan.work().contains("stonith-n-reboot n"));
+  }
+
+  @Test
+  void aConnectionThatOneNodeCannotOpenIsTriedAgainBeforeAnybodyIsFenced() {
+    GraphWords plan = remote("name='monitor' interval='10s'", "start=1");
+    assertFalse(plan.work().contains("stonith-r-reboot r"), () -> plan.work().toString());
+    assertTrue(plan.work().stream().anyMatch(action -> action.startsWith("r_start_0")));
+  }
+}
