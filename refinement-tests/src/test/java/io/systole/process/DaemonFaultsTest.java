@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.common.collect.Lists;
 import io.systole.demo.local.DemoCib;
 import io.systole.demo.local.LocalLayout.LocalNode;
 import io.systole.ipc.ClientOptions;
@@ -14,6 +15,7 @@ import io.systole.ipc.IpcException;
 import io.systole.kernel.trace.TraceReader;
 import io.systole.kernel.trace.TraceReport;
 import io.systole.tools.ClusterClient;
+import io.systole.tools.Image;
 import io.systole.tools.ToolException;
 import io.systole.tools.status.ClusterStatus;
 import io.systole.tools.trace.RecordCommand;
@@ -44,6 +46,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -380,6 +383,22 @@ final class DaemonFaultsTest {
     TraceReport report = RecordCommand.soFar(cluster.layout().folder());
     assertEquals(List.of(), report.problems());
     assertTrue(report.steps() > 0, "nothing was traced");
+  }
+
+  @Test
+  @Order(10)
+  void allStepsAreAsSpecified(@TempDir Path folder) throws IOException, InterruptedException {
+    String trace = folder.resolve("all.ndjson").toString();
+    systole("trace", "record", "-o", trace, cluster.layout().folder().toString());
+    systole("trace", "validate", "--spec", "--", trace);
+  }
+
+  private static void systole(String... arguments) throws IOException, InterruptedException {
+    List<String> command = Lists.asList(Image.home().resolve("bin/systole").toString(), arguments);
+    Process tool = new ProcessBuilder(command).redirectErrorStream(true).start();
+    String said = new String(tool.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    assertEquals(0, tool.waitFor(), said);
+    System.out.print(said);
   }
 
   /** Reads the beginning of a trace that is still being written. */

@@ -29,6 +29,10 @@ import org.jspecify.annotations.Nullable;
 /** A Java source with what the rules of style ask about. */
 record SourceFile(Path path, ImmutableList<String> lines, ImmutableList<Finding> findings) {
 
+  /** With a class path the compiler would search all its jars for plug-ins, once for each file. */
+  private static final ImmutableList<String> PARSING_ONLY =
+      ImmutableList.of("-proc:none", "-classpath", "");
+
   /** The kinds of things that some sources must not have. */
   enum Kind {
     METHOD_LENGTH,
@@ -52,7 +56,7 @@ record SourceFile(Path path, ImmutableList<String> lines, ImmutableList<Finding>
       JavacTask task =
           (JavacTask)
               compiler.getTask(
-                  null, files, null, List.of(), null, files.getJavaFileObjects(path.toFile()));
+                  null, files, null, PARSING_ONLY, null, files.getJavaFileObjects(path.toFile()));
       CompilationUnitTree unit = task.parse().iterator().next();
       Scanner scanner = new Scanner(unit, Trees.instance(task).getSourcePositions());
       scanner.scan(unit, null);

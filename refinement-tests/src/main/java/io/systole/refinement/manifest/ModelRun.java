@@ -13,6 +13,8 @@ import java.util.Objects;
 /** Checks one model and compares what TLC says with the manifest. */
 public final class ModelRun {
 
+  private static final int FEW_EDGES = 50_000;
+
   private ModelRun() {}
 
   /** What is not as the manifest has it; empty if all is. */
@@ -21,7 +23,9 @@ public final class ModelRun {
       return LiveRun.faults(manifest, model);
     }
     long begun = System.nanoTime();
-    TlcResult result = spec(manifest, model).check(1);
+    TlcSpec spec = spec(manifest, model);
+    boolean small = model.edges() != Model.UNKNOWN && model.edges() < FEW_EDGES;
+    TlcResult result = small ? spec.checkBriefly() : spec.check(1);
     Duration took = Duration.ofNanos(System.nanoTime() - begun);
     List<String> faults = new ArrayList<>();
     Verdict expected = model.holds() ? Verdict.HOLDS : Verdict.VIOLATES;

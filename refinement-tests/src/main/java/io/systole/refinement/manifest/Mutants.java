@@ -134,7 +134,7 @@ public final class Mutants {
             ? ""
             : mutant.name() + " changed, and " + mutant.property() + " still comes to be";
       }
-      TlcResult result = spec.check(1);
+      TlcResult result = spec.checkBriefly();
       return fell(mutant, model, result)
           ? ""
           : mutant.name()

@@ -158,7 +158,8 @@ class SimulationTraceTest {
     validate(
         new Subject("Cib", "cib", "CibTrace", "CibTrace"),
         _ -> true,
-        () -> form(CibState.class, CibEvent.class, CibEffect.class, new RunningReplicas(NAMES)));
+        () ->
+            form(CibState.class, CibEvent.class, CibEffect.class, RunningReplicas.binding(NAMES)));
   }
 
   @Test

@@ -30,7 +30,9 @@ public enum OperationOption implements CibOption {
               "fence",
               "restart-container")
           .otherwise(
-              "for stop: fence where fencing is enabled, otherwise block; for others: restart")
+              "for stop: fence where fencing is enabled, otherwise block; for demote: as for the"
+                  + " monitor of the promoted role; for a connection that is lost: fence its remote"
+                  + " node; for others: restart")
           .means("What follows when it fails.")),
   ENABLED(flag("enabled", true).means("Whether it is done at all.")),
   ROLE(

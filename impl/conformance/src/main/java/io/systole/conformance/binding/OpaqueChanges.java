@@ -19,12 +19,36 @@ import java.util.function.Function;
  */
 public final class OpaqueChanges implements Binding<CibState, CibEvent, CibEffect> {
 
+  /**
+   * What a change has made of a CIB.
+   *
+   * @param kind as {@code spec/cib/CibTrace} calls it
+   */
+  public record Outcome(String kind, Cib after) {}
+
+  /** Says what a change is where it takes its place in the order. */
+  public interface Judge {
+    Outcome of(CibChange change, CibState pre, Step<CibState, CibEffect> step);
+  }
+
   private final CibBinding binding;
+  private final Judge judge;
 
   /** Both functions give the digest of a configuration: of a CIB, and of a CIB's digest. */
   public OpaqueChanges(
       Names names, Function<Cib, String> ofCib, Function<Digest, String> ofDigest) {
+    this(
+        names,
+        ofCib,
+        ofDigest,
+        (change, pre, step) -> new Outcome(kind(change, pre, step), step.state().copy().cib()));
+  }
+
+  /** For replicas whose whole CIBs are at hand, so that their steps need not be believed. */
+  public OpaqueChanges(
+      Names names, Function<Cib, String> ofCib, Function<Digest, String> ofDigest, Judge judge) {
     this.binding = new CibBinding(names, new Contents(ofCib, ofDigest));
+    this.judge = judge;
   }
 
   @Override
@@ -44,10 +68,11 @@ public final class OpaqueChanges implements Binding<CibState, CibEvent, CibEffec
       return told;
     }
     Tla.Function message = (Tla.Function) told.get("message");
+    Outcome outcome = judge.of(propose.change(), pre, step);
     Tla change =
         ((Tla.Function) message.get("change"))
-            .with("kind", Tla.of(kind(propose.change(), pre, step)))
-            .with("makes", binding.configuration(step.state().copy().cib()));
+            .with("kind", Tla.of(outcome.kind()))
+            .with("makes", binding.configuration(outcome.after()));
     return told.with("message", message.with("change", change));
   }
 

@@ -39,13 +39,20 @@ final class Fork implements AutoCloseable {
    * @param folder where it runs
    * @param libraries where TLC looks for modules besides
    * @param heapMegabytes that it may use
+   * @param brief whether it ends before the optimising compiler would pay
    */
   record Order(
       Class<?> main,
       Path folder,
       ImmutableList<Path> libraries,
       int heapMegabytes,
-      ImmutableList<String> arguments) {}
+      ImmutableList<String> arguments,
+      boolean brief) {
+
+    Order asBrief() {
+      return new Order(main, folder, libraries, heapMegabytes, arguments, true);
+    }
+  }
 
   static Fork start(Order order) throws IOException {
     Path temporary = Files.createTempDirectory("systole-tlc");
@@ -54,6 +61,7 @@ final class Fork implements AutoCloseable {
     command.add("-XX:+UseSerialGC");
     command.add("-Xmx" + order.heapMegabytes() + "m");
     command.add("-Xss16m");
+    command.add("-XX:TieredStopAtLevel=" + (order.brief() ? 1 : 4));
     command.add("-Djava.io.tmpdir=" + temporary);
     command.add(
         "-DTLA-Library="

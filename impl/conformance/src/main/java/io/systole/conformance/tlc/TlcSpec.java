@@ -46,16 +46,27 @@ public record TlcSpec(Path folder, String module, String model, ImmutableList<Pa
    *     violation may not be a shortest one
    */
   public TlcResult check(int workers) throws TlcException {
-    Fork.Order order =
-        order(
-            tlc2.TLC.class,
-            "-workers",
-            Integer.toString(workers),
-            "-metadir",
-            Fork.METADIR,
-            "-config",
-            model + ".cfg",
-            module);
+    return check(checking(workers));
+  }
+
+  /** The same with one thread. It takes about half the time if the search ends within seconds. */
+  public TlcResult checkBriefly() throws TlcException {
+    return check(checking(1).asBrief());
+  }
+
+  private Fork.Order checking(int workers) {
+    return order(
+        tlc2.TLC.class,
+        "-workers",
+        Integer.toString(workers),
+        "-metadir",
+        Fork.METADIR,
+        "-config",
+        model + ".cfg",
+        module);
+  }
+
+  private TlcResult check(Fork.Order order) throws TlcException {
     try (Fork fork = Fork.start(order);
         BufferedReader lines = reader(fork)) {
       return TlcResult.read(lines.lines().collect(ImmutableList.toImmutableList()));
@@ -296,7 +307,12 @@ public record TlcSpec(Path folder, String module, String model, ImmutableList<Pa
       throw new IllegalArgumentException("there is no module " + module + " in " + folder);
     }
     return new Fork.Order(
-        main, folder.toAbsolutePath(), libraries, HEAP_MEGABYTES, ImmutableList.copyOf(arguments));
+        main,
+        folder.toAbsolutePath(),
+        libraries,
+        HEAP_MEGABYTES,
+        ImmutableList.copyOf(arguments),
+        false);
   }
 
   private static BufferedReader reader(Fork fork) {
