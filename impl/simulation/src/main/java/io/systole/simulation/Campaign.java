@@ -10,6 +10,9 @@ public final class Campaign {
 
   private static final int SCHEDULES_PER_REPORT = 200;
 
+  /** One long run can find several defects, but a defect that every schedule meets ends it. */
+  private static final int MOST_BROKEN = 10;
+
   private Campaign() {}
 
   /** Arguments: how many faults, and the first seed. Ends with 1 if a promise was broken. */
@@ -20,7 +23,7 @@ public final class Campaign {
     LongAdder faults = new LongAdder();
     LongAdder steps = new LongAdder();
     LongAdder broken = new LongAdder();
-    for (long done = 0; faults.sum() < wanted && broken.sum() == 0; ) {
+    for (long done = 0; faults.sum() < wanted && broken.sum() < MOST_BROKEN; ) {
       LongStream.range(seed + done, seed + done + SCHEDULES_PER_REPORT)
           .parallel()
           .mapToObj(Campaign::run)

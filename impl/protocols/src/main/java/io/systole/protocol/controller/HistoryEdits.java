@@ -3,9 +3,11 @@ package io.systole.protocol.controller;
 import com.google.common.collect.ImmutableList;
 import io.systole.cib.CibEdit;
 import io.systole.cib.graph.GraphAction;
+import io.systole.cib.values.Values;
 import io.systole.kernel.NodeName;
 import io.systole.protocol.controller.ProposalQueue.Purpose;
 import io.systole.xml.Element;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -144,13 +146,31 @@ final class HistoryEdits {
   }
 
   static void forgetFailure(StepContext step, String resource, NodeName node) {
+    List<Element> entries =
+        SeenResult.of(node, step.state().daemons().cib().nodeState(node)).stream()
+            .map(SeenResult::operation)
+            .toList();
     CibProposer.want(
-        step,
-        Purpose.UPKEEP,
-        remove(
-            step,
-            node,
-            resource,
-            operation -> operation.id().equals(resource + "_last_failure_0")));
+        step, Purpose.UPKEEP, remove(step, node, resource, goesWithFailure(resource, entries)));
+  }
+
+  /**
+   * An executor tells a recurring operation's result only when it changes. If the operation has not
+   * been ordered anew since its failure, its good result goes too: then it is, and tells again.
+   */
+  static Predicate<Element> goesWithFailure(String resource, List<Element> entries) {
+    Predicate<Element> isFailure = entry -> entry.id().equals(resource + "_last_failure_0");
+    Optional<Element> failure = entries.stream().filter(isFailure).findFirst();
+    return isFailure.or(entry -> failure.filter(f -> outdates(f, entry)).isPresent());
+  }
+
+  /** Only the entry of a recurring operation has the operation's key for its id. */
+  private static boolean outdates(Element failure, Element entry) {
+    return entry.id().equals(failure.attribute("operation_key", ""))
+        && callId(entry) <= callId(failure);
+  }
+
+  private static long callId(Element operation) {
+    return Values.leadingNumber(operation.attribute("call-id", "")).orElse(0);
   }
 }
