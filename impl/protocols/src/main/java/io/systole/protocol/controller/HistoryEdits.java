@@ -3,7 +3,6 @@ package io.systole.protocol.controller;
 import com.google.common.collect.ImmutableList;
 import io.systole.cib.CibEdit;
 import io.systole.cib.graph.GraphAction;
-import io.systole.cib.values.Values;
 import io.systole.kernel.NodeName;
 import io.systole.protocol.controller.ProposalQueue.Purpose;
 import io.systole.xml.Element;
@@ -156,7 +155,7 @@ final class HistoryEdits {
 
   /**
    * An executor tells a recurring operation's result only when it changes. If the operation has not
-   * been ordered anew since its failure, its good result goes too: then it is, and tells again.
+   * been ordered since its failure, its good result goes too, so that the scheduler orders it anew.
    */
   static Predicate<Element> goesWithFailure(String resource, List<Element> entries) {
     Predicate<Element> isFailure = entry -> entry.id().equals(resource + "_last_failure_0");
@@ -167,10 +166,6 @@ final class HistoryEdits {
   /** Only the entry of a recurring operation has the operation's key for its id. */
   private static boolean outdates(Element failure, Element entry) {
     return entry.id().equals(failure.attribute("operation_key", ""))
-        && callId(entry) <= callId(failure);
-  }
-
-  private static long callId(Element operation) {
-    return Values.leadingNumber(operation.attribute("call-id", "")).orElse(0);
+        && SeenResult.callOf(entry) <= SeenResult.callOf(failure);
   }
 }

@@ -95,7 +95,6 @@ final class Resolver {
         first != null && first.abortsMigration() && first.resource() == thenResource;
     int implied = clearsAway ? Order.bits(Relation.FIRST_IMPLIES_THEN) : 0;
     for (Action then : thens) {
-
       if (first != null) {
         graph.link(first, then, order.flags() & ~implied, order.reason());
       } else if (Order.has(order.flags(), Relation.FIRST_IMPLIES_THEN)) {

@@ -29,10 +29,6 @@ final class Tally {
     return counts[0] + counts[Flags.RUNNABLE] > 0;
   }
 
-  boolean anyNeededAndPossible() {
-    return counts[Flags.RUNNABLE] > 0;
-  }
-
   boolean anyPossible() {
     return counts[Flags.RUNNABLE] + counts[COUNTED] > 0;
   }
