@@ -202,11 +202,19 @@ LeavePhase(s, id) ==
          Do(s, <<CancelTimer(ExecuteTimer(Append(id, phase.number)))>>)
     [] OTHER -> Part(s)
 
+(* Messages wait until the engine has a view without the target, which takes seconds. A success  *)
+(* is true whoever hears of it, so an administrator does not wait for that. A coordinator does:  *)
+(* it acts on what all know.                                                                     *)
+IsToldAtOnce(round, record) == round.epoch = NoEpoch /\ record.conclusion.status = "SUCCEEDED"
+
 Conclude(s, id, conclusion, covered) ==
   LET record == [Pending(s.rounds[id]) EXCEPT !.conclusion = conclusion]
       left == LeavePhase(s, id)
+      reply == IF IsToldAtOnce(s.rounds[id], record)
+               THEN <<ReplyToClient(s.rounds[id].handle, id, record)>> ELSE <<>>
   IN Do(InPhase(s, id, [is |-> "Concluding", record |-> record, covered |-> covered]),
-        left.does \o <<CancelTimer(RoundTimer(id)), Multicast(Result(id, record, covered))>>)
+        left.does \o <<CancelTimer(RoundTimer(id)), Multicast(Result(id, record, covered))>>
+                  \o reply)
 
 Fail(s, id) == Conclude(s, id, Concluded("FAILED", Nobody), {})
 
@@ -542,34 +550,6 @@ DelayOver(s, call) ==
     Stepped(Dispatch([s EXCEPT !.calls[call].status = [is |-> "Queued"]], s.calls[call].device)))
 
 -----------------------------------------------------------------------------
-(* AgentFinished: a run of an agent has ended; a failure is repeated as often as the device's *)
-(* terms say.                                                                                 *)
-
-AgentFinishedOutcome(s, call) ==
-  IF CallStatus(s, call) # "Running" THEN "UNKNOWN_OPERATION"
-  ELSE "Taken"
-
-(* The other operations that are pending for the same; their clients have asked by now. *)
-Covered(s, id) ==
-  IF ~Has(s.history, id) THEN {}
-  ELSE {o \in DOMAIN s.history \ {id} :
-          IsPending(s.history, o) /\ s.history[o].aim = s.history[id].aim}
-
-AgentFinished(self, s, call, outcome) ==
-  Guarded(AgentFinishedOutcome(s, call), s,
-    LET c == s.calls[call]
-        id == OperationOf(call)
-        answer == Executed(call, outcome, Covered(s, id))
-        again == [s EXCEPT !.calls[call].left = @ - 1]
-        Further(t) == Dispatch(t, c.device)
-    IN IF HasEnded(s.history, id)
-       THEN Stepped(Dispatch([s EXCEPT !.calls = Without(@, {call})], c.device))
-       ELSE IF outcome = "FAILED" /\ c.left > 1 THEN Taken(again, <<Run(again, call)>>)
-       ELSE Stepped(Then(Do([s EXCEPT !.calls[call].status =
-                               [is |-> "Ended", answer |-> answer]],
-                            <<Multicast(answer)>>), Further)))
-
------------------------------------------------------------------------------
 (* Delivered Executed, and ExecuteTimer: an order has come to its end. *)
 
 AwaitsCall(s, call) ==
@@ -590,10 +570,12 @@ Succeeded(s, id, serves) ==
                  ELSE phase.progress.covered[1] \cap serves
   IN StepDone(s, id, [phase.progress EXCEPT !.steps = Tail(@), !.covered = <<covered>>])
 
+Answered(s, m) ==
+  LET id == OperationOf(m.call)
+  IN IF m.outcome = "SUCCEEDED" THEN Succeeded(s, id, m.covered) ELSE TriedInVain(s, id)
+
 OnExecuted(self, s, from, m) ==
-  Guarded(ExecutedOutcome(self, s, from, m), s,
-    LET id == OperationOf(m.call) IN
-    Stepped(IF m.outcome = "SUCCEEDED" THEN Succeeded(s, id, m.covered) ELSE TriedInVain(s, id)))
+  Guarded(ExecutedOutcome(self, s, from, m), s, Stepped(Answered(s, m)))
 
 ExecuteTimerOutcome(s, call) ==
   IF ~AwaitsCall(s, call) THEN "STALE_TIMER"
@@ -601,6 +583,38 @@ ExecuteTimerOutcome(s, call) ==
 
 ExecuteTimedOut(s, call) ==
   Guarded(ExecuteTimerOutcome(s, call), s, Stepped(TriedInVain(s, OperationOf(call))))
+
+-----------------------------------------------------------------------------
+(* AgentFinished: a run of an agent has ended; a failure is repeated as often as the device's *)
+(* terms say.                                                                                 *)
+
+AgentFinishedOutcome(s, call) ==
+  IF CallStatus(s, call) # "Running" THEN "UNKNOWN_OPERATION"
+  ELSE "Taken"
+
+(* The other operations that are pending for the same; their clients have asked by now. *)
+Covered(s, id) ==
+  IF ~Has(s.history, id) THEN {}
+  ELSE {o \in DOMAIN s.history \ {id} :
+          IsPending(s.history, o) /\ s.history[o].aim = s.history[id].aim}
+
+(* The answer to one's own order needs no message. *)
+Report(self, s, answer) ==
+  IF answer.call[2] = self /\ AwaitsFrom(s, answer.call, self) THEN Answered(s, answer)
+  ELSE Do(s, <<Multicast(answer)>>)
+
+AgentFinished(self, s, call, outcome) ==
+  Guarded(AgentFinishedOutcome(s, call), s,
+    LET c == s.calls[call]
+        id == OperationOf(call)
+        answer == Executed(call, outcome, Covered(s, id))
+        again == [s EXCEPT !.calls[call].left = @ - 1]
+        ended == [s EXCEPT !.calls[call].status = [is |-> "Ended", answer |-> answer]]
+        Further(t) == Dispatch(t, c.device)
+    IN IF HasEnded(s.history, id)
+       THEN Stepped(Dispatch([s EXCEPT !.calls = Without(@, {call})], c.device))
+       ELSE IF outcome = "FAILED" /\ c.left > 1 THEN Taken(again, <<Run(again, call)>>)
+       ELSE Stepped(Then(Report(self, ended, answer), Further)))
 
 -----------------------------------------------------------------------------
 (* Delivered Result: an operation has ended, for all. *)
@@ -613,7 +627,8 @@ ResultOutcome(s, from, m) ==
 AnswerClient(s, id, record) ==
   IF PhaseOf(s, id).is # "Concluding" THEN Part(s)
   ELSE Do([s EXCEPT !.rounds = Without(@, {id})],
-          <<ReplyToClient(s.rounds[id].handle, id, record)>>)
+          IF IsToldAtOnce(s.rounds[id], PhaseOf(s, id).record) THEN <<>>
+          ELSE <<ReplyToClient(s.rounds[id].handle, id, record)>>)
 
 OnResult(self, s, from, m) ==
   LET known == Learn(s, Plus(s.history, m.id, m.record))

@@ -1,5 +1,7 @@
 package io.systole.tools;
 
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.BlockingQueue;
 import com.google.common.collect.ImmutableList;
 import io.systole.ipc.ClientListener;
 import io.systole.ipc.ClientOptions;
@@ -136,6 +138,35 @@ public final class ClusterClient implements AutoCloseable {
           }
         },
         () -> {});
+  }
+
+  /**
+   * Has a node fenced. After a success it waits until the other nodes have heard of it, which is
+   * when they have noticed the loss of the node.
+   */
+  public Element fenceKnownToAll(Element request) throws ToolException {
+    BlockingQueue<String> known = new LinkedBlockingQueue<>();
+    try (ClusterClient watching = new ClusterClient(run, command)) {
+      watching.subscribe("fencer", event -> known.add(event.id()), () -> known.add(""));
+      Element fenced = fencer(request);
+      if (fenced.attribute("status", "").equals("ok")) {
+        awaitId(known, fenced.id());
+      }
+      return fenced;
+    }
+  }
+
+  /** A success stands, also if the fencer ends or the others do not hear of it in time. */
+  private static void awaitId(BlockingQueue<String> known, String wanted) {
+    long deadline = System.nanoTime() + AGREEMENT.toNanos();
+    try {
+      String id;
+      do {
+        id = known.poll(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
+      } while (id != null && !id.isEmpty() && !id.equals(wanted));
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
   }
 
   /**

@@ -105,9 +105,9 @@ final class Fencer {
         case "fence-history" ->
             request.reply(
                 FencerMessages.history(
-                    peers.visible(state().history()), state().surroundings().epoch()));
+                    peers.visible(state().historyAsTold()), state().surroundings().epoch()));
         case "clear-fence-history" -> {
-          peers.clear(ClearedHistory.ended(state().history(), body.attribute("target", "")));
+          peers.clear(ClearedHistory.ended(state().historyAsTold(), body.attribute("target", "")));
           request.reply(Element.of("accepted"));
         }
         case DeviceQuestions.DEVICES, DeviceQuestions.TEST -> peers.ask(body, Reply.to(request));

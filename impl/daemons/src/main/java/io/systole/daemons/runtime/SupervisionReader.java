@@ -12,6 +12,9 @@ final class SupervisionReader {
   /** A single feed that comes late must not reset the node. */
   private static final int FEEDS_PER_TIMEOUT = 5;
 
+  /** The interval for those who count on a quick reaction. */
+  private static final Duration URGENT_PINGS = Duration.ofSeconds(1);
+
   private SupervisionReader() {}
 
   static Supervision read(ConfigurationElement root) throws ConfigurationException {
@@ -32,7 +35,9 @@ final class SupervisionReader {
         "watchdog-timeout",
         "restart-trigger");
     given.allowChildren();
-    Duration pingInterval = given.duration("ping-interval", otherwise.pingInterval());
+    boolean urgent = given.has("watchdog") || given.has("ping-timeout");
+    Duration pingInterval =
+        given.duration("ping-interval", urgent ? URGENT_PINGS : otherwise.pingInterval());
     Optional<Watchdog> watchdog = watchdog(given, pingInterval);
     return new Supervision(
         pingInterval,

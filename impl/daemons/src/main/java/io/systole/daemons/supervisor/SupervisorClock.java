@@ -35,10 +35,7 @@ final class SupervisorClock {
           isOver(state, role.since(), limits.startTimeout())
               ? stuck(state, role)
               : ping(state, role);
-      case RUNNING ->
-          isOver(state, role.heard(), limits.pingTimeout())
-              ? stuck(state, role)
-              : ping(state, role);
+      case RUNNING -> running(state, role);
       case STOPPING ->
           isOver(state, role.since(), limits.stopTimeout()) ? stuck(state, role) : Step.to(state);
       case FINISHING ->
@@ -50,6 +47,16 @@ final class SupervisorClock {
       case RESTING -> isOver(state, role.since(), 0) ? seek(state, role) : Step.to(state);
       case DOWN, SOUGHT, LAUNCHING, KILLED -> Step.to(state);
     };
+  }
+
+  /** The time in which a role was not asked does not count against it. */
+  private static Step<SupervisorState, SupervisorEffect> running(
+      SupervisorState state, Watched role) {
+    long due = role.heard() + state.limits().peace();
+    if (isOver(state, due, state.limits().pingTimeout())) {
+      return stuck(state, role);
+    }
+    return isOver(state, due, 0) ? ping(state, role) : Step.to(state);
   }
 
   private static boolean isOver(SupervisorState state, long since, long limit) {

@@ -34,6 +34,8 @@ public record SupervisorLimits(
 
   static final long LONGEST_REST = 5_000;
 
+  private static final long LONGEST_TICK = 1_000;
+
   /** The rests keep a role that cannot start below the restarts per minute for ever. */
   static final int FAILURES_IN_A_ROW = 20;
 
@@ -46,6 +48,16 @@ public record SupervisorLimits(
         configured.shutdownEscalation().toMillis(),
         configured.restartsPerMinute(),
         configured.watchdog().map(watchdog -> watchdog.timeout().toMillis()).orElse(0L));
+  }
+
+  /** From one look at the roles to the next. Rests and limits end at such a look. */
+  long tick() {
+    return Math.min(pingInterval, LONGEST_TICK);
+  }
+
+  /** For how long after its answer a role is not asked again. */
+  long peace() {
+    return watchdogTimeout == 0 ? pingInterval - tick() : 0;
   }
 
   /** Why the node gives up after this failure, if it does. */

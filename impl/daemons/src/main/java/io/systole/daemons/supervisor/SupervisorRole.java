@@ -94,7 +94,7 @@ public final class SupervisorRole implements Role {
       stop(true);
     }
     var _ =
-        context.loop().every(Duration.ofMillis(limits.pingInterval()), "supervision", this::ticked);
+        context.loop().every(Duration.ofMillis(limits.tick()), "supervision", this::ticked);
   }
 
   private static Optional<ServiceManager> manager(RoleContext context) {
@@ -150,6 +150,12 @@ public final class SupervisorRole implements Role {
       tellManager(ServiceManager.READY);
       owner.ready();
     }
+    if (manager.isPresent()) {
+      reportToManager();
+    }
+  }
+
+  private void reportToManager() {
     tellManager(ServiceManager.ALIVE);
     String status = SupervisorReport.line(state());
     if (!status.equals(toldStatus)) {

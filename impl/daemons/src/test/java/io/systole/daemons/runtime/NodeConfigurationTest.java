@@ -121,6 +121,7 @@ class NodeConfigurationTest {
             new NodeConfiguration.Watchdog(folder.resolve("dev/watchdog"), Duration.ofSeconds(15))),
         read.watchdog());
     assertEquals(Duration.ofMillis(7500), read.pingTimeout());
+    assertEquals(Duration.ofSeconds(1), read.pingInterval());
     assertEquals(Optional.of(Path.of("/proc/sysrq-trigger")), read.restartTrigger());
     NodeConfiguration.Supervision patient =
         read(whole.formatted("watchdog='w' watchdog-timeout='2min'")).supervision();

@@ -55,6 +55,26 @@ class SupervisorMachineTest {
   }
 
   @Test
+  void aRoleThatAnswersIsLeftInPeaceAndHasTheWholeTimeoutAfterwards() {
+    state =
+        SupervisorState.initial(
+            new SupervisorLimits(5_000, 30_000, 60_000, 10_000, 300_000, 3, 0),
+            "b1",
+            ImmutableList.of("cib"));
+    step(new SupervisorEvent.Began(now));
+    start("cib", 10);
+    for (int second = 1; second < 34; second++) {
+      now += 1_000;
+      assertEquals(
+          second < 4 ? ImmutableList.of() : ImmutableList.of(new SupervisorEffect.Ping("cib")),
+          acts(step(new SupervisorEvent.Ticked(now))),
+          "after " + second + " s");
+    }
+    step(new SupervisorEvent.Ticked(now + 1_000));
+    assertEquals(RolePhase.STUCK, phase("cib"));
+  }
+
+  @Test
   void aRoleThatIsThereIsAdopted() {
     step(new SupervisorEvent.Began(now));
     assertEquals(

@@ -56,7 +56,7 @@ public final class FenceDeviceConfig {
     }
   }
 
-  /** Most changes of a CIB are results on other nodes. */
+  /** Most changes of a CIB are results that say nothing of this node's devices. */
   private static boolean stillHolds(
       LocalDaemons.Pushed pushed, LocalDaemons daemons, NodeName self) {
     Cib then = pushed.from();
@@ -65,7 +65,15 @@ public final class FenceDeviceConfig {
         || ((!pushed.dated() || pushed.atSeconds() == daemons.cibAtSeconds())
             && then.configurationDigest().equals(now.configurationDigest())
             && then.root().attribute("dc-uuid").equals(now.root().attribute("dc-uuid"))
-            && then.nodeState(self).equals(now.nodeState(self)));
+            && (then.nodeState(self).equals(now.nodeState(self))
+                || (attributes(then, self).equals(attributes(now, self))
+                    && running(then, self).equals(running(now, self)))));
+  }
+
+  private static ImmutableList<Element> attributes(Cib cib, NodeName self) {
+    return cib.nodeState(self)
+        .map(state -> state.children("transient_attributes"))
+        .orElse(ImmutableList.of());
   }
 
   /**

@@ -92,21 +92,28 @@ final class DeviceOrders {
   /** Spec: {@code Fencing!DeliverExecuted}. */
   static Step<FencingState, FencingEffect> executed(
       FencingState state, NodeName sender, Executed executed) {
-    OperationId id = executed.call().operation();
-    if (!id.originator().equals(state.self())) {
+    if (!executed.call().operation().originator().equals(state.self())) {
       return Step.refuse(state, FencingRefusal.NOT_FOR_US);
     }
-    Optional<Round> known = state.round(id);
+    return answered(state, sender, executed)
+        .map(PartialStep::step)
+        .orElseGet(() -> Step.refuse(state, FencingRefusal.UNKNOWN_OPERATION));
+  }
+
+  /** What follows from a peer's answer, if a round waits for it. */
+  static Optional<PartialStep> answered(FencingState state, NodeName sender, Executed executed) {
+    Optional<Round> known = state.round(executed.call().operation());
     if (known.isEmpty()
         || !(known.get().phase() instanceof Executing executing)
         || !executing.call().equals(executed.call())
         || !executing.attempt().peer().equals(sender)) {
-      return Step.refuse(state, FencingRefusal.UNKNOWN_OPERATION);
+      return Optional.empty();
     }
-    return switch (executed.outcome()) {
-      case SUCCEEDED -> succeeded(state, known.get(), executing, executed.covered()).step();
-      case FAILED, TIMED_OUT -> failed(state, known.get(), executing, executed.reason()).step();
-    };
+    return Optional.of(
+        switch (executed.outcome()) {
+          case SUCCEEDED -> succeeded(state, known.get(), executing, executed.covered());
+          case FAILED, TIMED_OUT -> failed(state, known.get(), executing, executed.reason());
+        });
   }
 
   /** Spec: {@code Fencing!ExecuteTimeout}. */

@@ -123,9 +123,15 @@ final class FencingExecutor {
     }
     Executed answer =
         new Executed(call.id(), event.outcome(), event.reason(), covered(state, call));
-    return PartialStep.to(state.with(call.in(new CallStatus.Ended(answer))), new Multicast(answer))
+    return report(state.with(call.in(new CallStatus.Ended(answer))), answer)
         .then(s -> dispatch(s, call.device().id()))
         .step();
+  }
+
+  /** The answer to one's own order needs no message. Spec: {@code FencingNode!Report}. */
+  private static PartialStep report(FencingState state, Executed answer) {
+    return DeviceOrders.answered(state, state.self(), answer)
+        .orElseGet(() -> PartialStep.to(state, new Multicast(answer)));
   }
 
   /** Drops what has not begun, and the answers, of operations that have ended. */

@@ -40,11 +40,13 @@ final class FencingHistoryHandler {
 
   private static PartialStep answer(FencingState state, FencingRecord record) {
     Optional<Round> own = state.round(record.id()).filter(r -> r.phase() instanceof Concluding);
-    return own.map(round ->
-            PartialStep.to(
-                state.withoutRound(round.id()),
-                new ReplyToClient(round.request().handle(), record)))
-        .orElseGet(() -> PartialStep.to(state));
+    if (own.isEmpty()) {
+      return PartialStep.to(state);
+    }
+    PartialStep over = PartialStep.to(state.withoutRound(record.id()));
+    return own.get().isToldAtOnce()
+        ? over
+        : over.and(new ReplyToClient(own.get().request().handle(), record));
   }
 
   /** Spec: {@code History!DeliverHistory}. */

@@ -32,7 +32,8 @@ import io.systole.protocol.fencing.FencingTimer.RoundTimer;
  *   <li>Each replies with the devices that it could use.
  *   <li>The originator orders the best peer to use its best device, and after a failure the next.
  *   <li>The peer runs the agent and says what came of it.
- *   <li>The originator decides and tells all; each fencer tells its own clients.
+ *   <li>The originator decides and tells all; each fencer tells its own clients. An administrator
+ *       hears of a success before that.
  * </ol>
  *
  * <p>Promised (spec: {@code Fencing}): a success means that an agent said so after the request was

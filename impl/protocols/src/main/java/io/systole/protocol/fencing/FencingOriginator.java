@@ -1,5 +1,6 @@
 package io.systole.protocol.fencing;
 
+import io.systole.protocol.fencing.FencingEffect.ReplyToClient;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
@@ -187,16 +188,21 @@ final class FencingOriginator {
     return conclude(state, round, DeviceOrders.timeOver(state, round, reason)).step();
   }
 
-  /** Decides, and tells all. The client hears of it when the others do. */
+  /** Decides, and tells all. The client hears of it at once, or when the others do. */
   static PartialStep conclude(FencingState state, Round round, Verdict verdict) {
     Result result =
         new Result(
             round.operation().concluded(verdict.conclusion()),
             verdict.covered(),
             round.request().isConfirmed());
-    return leavePhase(state, round)
-        .and(new CancelTimer(new RoundTimer(round.id())), new Multicast(result))
-        .change(s -> s.with(round.in(new Concluding(result))));
+    Round concluding = round.in(new Concluding(result));
+    PartialStep decided =
+        leavePhase(state, round)
+            .and(new CancelTimer(new RoundTimer(round.id())), new Multicast(result))
+            .change(s -> s.with(concluding));
+    return concluding.isToldAtOnce()
+        ? decided.and(new ReplyToClient(round.request().handle(), result.record()))
+        : decided;
   }
 
   /**

@@ -84,6 +84,17 @@ public record FencingState(
     return Optional.ofNullable(calls.get(id));
   }
 
+  /** The history, with the decisions that a client has heard and the peers have not yet. */
+  public FencingHistory historyAsTold() {
+    FencingHistory told = history;
+    for (Round round : rounds.values()) {
+      if (round.isToldAtOnce() && round.phase() instanceof RoundPhase.Concluding concluding) {
+        told = told.plus(concluding.result().record());
+      }
+    }
+    return told;
+  }
+
   FencingState with(Surroundings newSurroundings) {
     return new FencingState(
         self,

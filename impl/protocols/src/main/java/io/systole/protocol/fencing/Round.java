@@ -15,6 +15,19 @@ public record Round(FencingRecord operation, FenceRequest request, RoundPhase ph
     return operation.aim();
   }
 
+  /**
+   * Whether the client hears the decision before the peers do. Messages wait until the engine has a
+   * view without the target, which takes seconds. A success is true whoever hears of it, so an
+   * administrator does not wait for that. A coordinator does, for it acts on what all know; and a
+   * confirmation has no effect until all know it. Spec: {@code FencingNode!IsToldAtOnce}.
+   */
+  boolean isToldAtOnce() {
+    return phase instanceof RoundPhase.Concluding concluding
+        && concluding.result().record().hasSucceeded()
+        && request.epoch().isEmpty()
+        && !request.isConfirmed();
+  }
+
   Round in(RoundPhase newPhase) {
     return new Round(operation, request, newPhase);
   }

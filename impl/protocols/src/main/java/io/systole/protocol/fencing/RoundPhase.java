@@ -45,6 +45,6 @@ public sealed interface RoundPhase {
   /** A peer is executing {@code attempt} under the name {@code call}. */
   record Executing(Progress progress, CallId call, Attempt attempt) implements RoundPhase {}
 
-  /** The decision is made, and sent; it is told when it has come back in agreed order. */
+  /** The decision is made, and sent; it counts when it has come back in agreed order. */
   record Concluding(FencingMessage.Result result) implements RoundPhase {}
 }

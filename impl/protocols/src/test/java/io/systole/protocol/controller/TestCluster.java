@@ -73,6 +73,9 @@ final class TestCluster {
     final List<ControllerEffect> heldBack = new ArrayList<>();
     Optional<String> left = Optional.empty();
 
+    /** What its fencer was told last. */
+    Element devices = Element.of("devices");
+
     Node(NodeName name, long incarnation) {
       this.name = name;
       TreeMap<NodeName, String> ids = new TreeMap<>();
@@ -296,7 +299,7 @@ final class TestCluster {
           queue.add(() -> tell(node, new ControllerEvent.OperationCancelled(cancel.key())));
       case ControllerEffect.AskHistory _ ->
           queue.add(() -> tell(node, new ControllerEvent.HistoryTold(history(node))));
-      case ControllerEffect.PushDevices _ -> {}
+      case ControllerEffect.PushDevices push -> node.devices = push.devices();
       case ControllerEffect.Fence fence -> fence(node, fence);
       case ControllerEffect.FenceEarly early -> fenceEarly(node, early.fence());
       case ControllerEffect.UpdateAttribute update -> queue.add(() -> update(update));

@@ -47,6 +47,19 @@ class WatchdogFencingTest {
   }
 
   @Test
+  void aNodeWithoutQuorumLeavesNobodyToAWatchdog() {
+    TestCluster cluster = watched(3);
+    set(cluster, "30s");
+    cluster.fencingSucceeds = false;
+    assertEquals(1, cluster.at(1).devices.children("device").size());
+    cluster.reachable.remove(node(2));
+    cluster.members.remove(node(2));
+    cluster.nodes.remove(node(2));
+    cluster.crash(3);
+    assertEquals(0, cluster.at(1).devices.children("device").size());
+  }
+
+  @Test
   void aNodeWithoutAWatchdogDoesNotJoinWhereItIsRelied() {
     TestCluster cluster = new TestCluster(3).start(1, 2);
     cluster.fire(1, Timer.of(Timer.Kind.DEADTIME));

@@ -1,5 +1,8 @@
 package io.systole.protocol.fencing;
 
+import java.util.Optional;
+import java.time.Duration;
+import com.google.common.collect.Iterables;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -138,6 +141,41 @@ class FencingTranscriptTest {
     assertTrue(cluster.fencer(N3).state().rounds().isEmpty(), cluster.transcript::toString);
     assertTrue(cluster.replies(N2).getFirst().hasSucceeded(), cluster.transcript::toString);
     assertTrue(cluster.replies(N3).getFirst().hasSucceeded(), cluster.transcript::toString);
+  }
+
+  /** From the moment that the target is off, no message is delivered until the next view. */
+  @Test
+  void anAdministratorHearsOfASuccessBeforeThePeers() {
+    offWithoutFurtherMessages(FencingCluster.request(7, LOST, FencingAction.OFF));
+    FencingState state = cluster.fencer(N1).state();
+    FencingRecord told = Iterables.getOnlyElement(cluster.replies(N1));
+    assertTrue(told.hasSucceeded());
+    assertTrue(state.history().isPending(told.id()));
+    assertEquals(Optional.of(told), state.historyAsTold().record(told.id()));
+
+    cluster.settle(FencingCluster.Agents.SUCCEED);
+    assertEquals(ImmutableList.of(told), cluster.replies(N1));
+    assertEquals(Optional.of(told), cluster.fencer(N2).state().history().record(told.id()));
+  }
+
+  @Test
+  void aCoordinatorHearsOfASuccessWithThePeers() {
+    Aim off = new Aim(LOST, FencingAction.OFF);
+    offWithoutFurtherMessages(
+        new FenceRequest(7, "controller", off, Duration.ofMinutes(1), Optional.of(new Epoch(1, N1))));
+    assertEquals(ImmutableList.of(), cluster.replies(N1));
+
+    cluster.settle(FencingCluster.Agents.SUCCEED);
+    assertTrue(Iterables.getOnlyElement(cluster.replies(N1)).hasSucceeded());
+  }
+
+  private void offWithoutFurtherMessages(FenceRequest request) {
+    start(FenceDevice.simple("ipmi", LOST));
+    cluster.step(N1, new FenceRequested(request));
+    while (cluster.fencer(N1).agents.isEmpty()) {
+      cluster.deliverAll();
+    }
+    cluster.finish(N1, cluster.fencer(N1).agents.getFirst(), AgentOutcome.SUCCEEDED);
   }
 
   private void start(FenceDevice... devices) {

@@ -42,14 +42,28 @@ public final class FenceCommands {
         Long.toString(timeout.toMillis()));
   }
 
-  /** Sends a {@code <fence>} request, waits for the result, and gives it. */
+  /** Sends a {@code <fence>} request, and gives the result when the cluster knows it. */
   public static Element fence(Context context, Element request) throws ToolException {
+    checkTarget(context, request);
+    return succeeded(request, context.cluster().fenceKnownToAll(request));
+  }
+
+  /** The same, as soon as the devices have done it. */
+  public static void fenceAtOnce(Context context, Element request) throws ToolException {
+    checkTarget(context, request);
+    succeeded(request, context.cluster().fencer(request));
+  }
+
+  private static void checkTarget(Context context, Element request) throws ToolException {
     String target = request.attribute("target", "");
     Element cib = context.cluster().query("");
     if (CibFragments.node(cib, target).isEmpty()) {
       throw context.noSuch("node", target, CibFragments.nodeNames(cib));
     }
-    Element fenced = context.cluster().fencer(request);
+  }
+
+  private static Element succeeded(Element request, Element fenced) throws ToolException {
+    String target = request.attribute("target", "");
     if (!fenced.attribute("status", "").equals("ok")) {
       String reason = fenced.attribute("reason", "no reason given");
       throw new ToolException(

@@ -164,7 +164,7 @@ final class FencingTool implements PacemakerCommand {
       long millis = context.seconds(line, "delay", Duration.ZERO).toMillis();
       request = request.with("delay-millis", Long.toString(millis));
     }
-    FenceCommands.fence(context, request);
+    FenceCommands.fenceAtOnce(context, request);
   }
 
   private static boolean isDone(Context context, String action, String node, Duration tolerance)
