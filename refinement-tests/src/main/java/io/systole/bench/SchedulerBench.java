@@ -1,6 +1,7 @@
 package io.systole.bench;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.cib.CibException;
 import io.systole.xml.XmlException;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -28,6 +29,8 @@ public final class SchedulerBench {
   private static final double SAMPLE_SECONDS = 0.5;
 
   private static final double TOO_LONG_TO_REPEAT = 5;
+
+  private static final String REPLANNED = "64 x 2000 running";
 
   private final BenchOptions options;
   private final Optional<PeerRun> peer;
@@ -60,8 +63,9 @@ public final class SchedulerBench {
     }
   }
 
-  private String run() throws IOException, InterruptedException, XmlException {
+  private String run() throws IOException, InterruptedException, XmlException, CibException {
     List<Measurement> measurements = new ArrayList<>();
+    String replanning = "";
     if (options.suite().isPresent()) {
       measurements.add(measure(suite(options.suite().get())));
     }
@@ -72,6 +76,9 @@ public final class SchedulerBench {
           Workload workload = new Ladder(options.generator().get(), folder).make(rung);
           try {
             measurements.add(measure(workload));
+            if (workload.name().equals(REPLANNED)) {
+              replanning = Replanning.measure(workload);
+            }
           } finally {
             Ladder.remove(workload);
           }
@@ -80,7 +87,7 @@ public final class SchedulerBench {
         Files.delete(folder);
       }
     }
-    return machine() + "\n" + BenchTable.of(measurements);
+    return machine() + "\n" + BenchTable.of(measurements) + replanning;
   }
 
   private static Workload suite(Path folder) throws IOException {

@@ -6,6 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.cib.Cib;
+import io.systole.cib.PatchCodec;
+import io.systole.cib.Patchset;
 import io.systole.cluster.EngineException;
 import io.systole.daemons.runtime.NodeConfiguration;
 import io.systole.daemons.runtime.Role;
@@ -142,6 +145,30 @@ class HostedRolesTest {
       }
       assertFalse(fatal.isDone());
     }
+  }
+
+  @Test
+  void theSchedulerTakesPatchsetsFromTheClientWhoseCibItKeeps() throws Exception {
+    Cib before = Cib.empty();
+    Cib after = Cib.of(before.root().with("have-quorum", "1"));
+    Element request = Element.of("schedule", "now", "0");
+    Element diff = PatchCodec.write(Patchset.between(before, after));
+    Element patch = request.with("digest", after.digest().toString()).plus(diff);
+    try (RoleHost _ = start(new SchedulerRole());
+        IpcClient client = client(SchedulerRole.NAME);
+        IpcClient other = client(SchedulerRole.NAME)) {
+      assertOtherCib(client, patch);
+      client.request(request.with("keep", "true").plus(before.root()));
+      Element whole = other.request(request.plus(after.root()));
+      assertOtherCib(other, patch);
+      assertOtherCib(client, patch.with("digest", before.digest().toString()));
+      assertEquals(whole, client.request(patch));
+    }
+  }
+
+  private static void assertOtherCib(IpcClient client, Element request) {
+    IpcException refused = assertThrows(IpcException.class, () -> client.request(request));
+    assertEquals("other-cib", refused.error().code());
   }
 
   private IpcClient client(String role) throws IpcException {

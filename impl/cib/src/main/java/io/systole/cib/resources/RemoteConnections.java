@@ -1,6 +1,5 @@
 package io.systole.cib.resources;
 
-import com.google.common.collect.ImmutableList;
 import io.systole.kernel.NodeName;
 import io.systole.xml.Element;
 import java.util.Optional;
@@ -15,20 +14,6 @@ public final class RemoteConnections {
     return resource.attribute("class", "").equals("ocf")
         && resource.attribute("provider", "").equals("pacemaker")
         && resource.attribute("type", "").equals("remote");
-  }
-
-  /** The histories of connections on all nodes. */
-  public static ImmutableList<Element> of(Element status) {
-    ImmutableList.Builder<Element> found = ImmutableList.builder();
-    for (Element state : status.children("node_state")) {
-      state
-          .at("lrm", "lrm_resources")
-          .ifPresent(all ->
-              all.children("lrm_resource").stream()
-                  .filter(RemoteConnections::isConnection)
-                  .forEach(found::add));
-    }
-    return found.build();
   }
 
   /** The remote node on which an {@code <rsc_op>} of a graph runs; empty for a cluster node. */

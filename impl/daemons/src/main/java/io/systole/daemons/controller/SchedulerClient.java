@@ -1,15 +1,24 @@
 package io.systole.daemons.controller;
 
+import io.systole.cib.Cib;
+import io.systole.cib.CibException;
+import io.systole.cib.PatchCodec;
+import io.systole.cib.Patchset;
 import io.systole.daemons.runtime.RoleContext;
+import io.systole.daemons.scheduler.SchedulerRole;
 import io.systole.protocol.controller.ControllerEffect;
 import io.systole.protocol.controller.ControllerEvent;
 import io.systole.protocol.controller.Service;
 import io.systole.xml.Element;
+import java.util.Optional;
 
 /** What the controller says to the scheduler and hears from it. */
 final class SchedulerClient implements DaemonLink.Course, AutoCloseable {
 
   private final DaemonLink link;
+
+  /** What the scheduler keeps, as far as is known. */
+  private Optional<Cib> sent = Optional.empty();
 
   SchedulerClient(RoleContext context, ControllerEventListener heard) {
     this.link = new DaemonLink(context, heard, Service.SCHEDULER, this);
@@ -26,6 +35,7 @@ final class SchedulerClient implements DaemonLink.Course, AutoCloseable {
 
   @Override
   public void connected() {
+    sent = Optional.empty();
     link.ready();
   }
 
@@ -35,14 +45,37 @@ final class SchedulerClient implements DaemonLink.Course, AutoCloseable {
   }
 
   void ask(ControllerEffect.AskScheduler ask) {
+    try {
+      ask(ask.number(), Cib.of(ask.cib()));
+    } catch (CibException e) {
+      throw new IllegalStateException("the controller asks about what is no CIB", e);
+    }
+  }
+
+  /** Sends what has changed since the last question, or else all. */
+  private void ask(long number, Cib cib) {
     long now = link.nowSeconds();
-    Element request = Element.builder("schedule").attribute("now", now).child(ask.cib()).build();
+    Optional<Cib> before = sent;
+    sent = Optional.of(cib);
+    Element.Builder request = Element.builder("schedule").attribute("now", now);
+    if (before.isPresent()) {
+      request
+          .attribute("digest", cib.digest().toString())
+          .child(PatchCodec.write(Patchset.between(before.get(), cib)));
+    } else {
+      request.attribute("keep", "true").child(cib.root());
+    }
     link.ask(
-        request,
-        graph -> link.tell(new ControllerEvent.Scheduled(ask.number(), graph, now)),
+        request.build(),
+        graph -> link.tell(new ControllerEvent.Scheduled(number, graph, now)),
         reason -> {
+          sent = Optional.empty();
+          if (before.isPresent() && reason.error().code().equals(SchedulerRole.OTHER_CIB.code())) {
+            ask(number, cib);
+            return;
+          }
           link.warn("the scheduler has no answer: " + reason.error());
-          link.tell(new ControllerEvent.ScheduleFailed(ask.number(), reason.error().reason()));
+          link.tell(new ControllerEvent.ScheduleFailed(number, reason.error().reason()));
         });
   }
 }

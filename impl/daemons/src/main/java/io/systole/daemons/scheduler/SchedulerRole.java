@@ -3,7 +3,11 @@ package io.systole.daemons.scheduler;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Sets;
 import com.google.common.primitives.Longs;
+import io.systole.cib.Cib;
+import io.systole.cib.CibException;
+import io.systole.cib.PatchCodec;
 import io.systole.cib.check.ConfigurationLinter;
+import io.systole.cib.values.Values;
 import io.systole.daemons.runtime.Platform;
 import io.systole.daemons.runtime.Role;
 import io.systole.daemons.runtime.RoleContext;
@@ -27,6 +31,13 @@ public final class SchedulerRole implements Role {
   /** The name of the role. */
   public static final String NAME = "scheduler";
 
+  /** The answer to a patchset that does not lead to the client's CIB. */
+  public static final IpcError OTHER_CIB =
+      new IpcError(
+          "other-cib",
+          "the scheduler does not have the CIB that this patchset is for",
+          "send the whole CIB");
+
   /** Of one configuration no more is told. */
   private static final int MAX_WARNINGS = 100;
 
@@ -37,6 +48,9 @@ public final class SchedulerRole implements Role {
   private volatile boolean stopped;
   private Optional<RoleContext> context = Optional.empty();
   private Optional<CommandHost> commands = Optional.empty();
+
+  /** For the worker alone. */
+  private Optional<KeptCib> kept = Optional.empty();
 
   /** What was warned of, and of which configuration; for the worker alone. */
   private ImmutableSet<String> told = ImmutableSet.of();
@@ -68,12 +82,12 @@ public final class SchedulerRole implements Role {
       return;
     }
     Long now = Longs.tryParse(body.attribute("now", ""));
-    Optional<Element> cib = body.child("cib");
-    if (now == null || cib.isEmpty()) {
+    Optional<Element> given = body.child("cib").or(() -> body.child(PatchCodec.DIFF));
+    if (now == null || given.isEmpty()) {
       request.fail(IpcError.badRequest("<schedule> needs now=\"SECONDS\" and one <cib> in it"));
       return;
     }
-    worker.orElseThrow().execute(() -> schedule(request, cib.get(), now));
+    worker.orElseThrow().execute(() -> schedule(request, given.get(), now));
   }
 
   @Override
@@ -82,18 +96,25 @@ public final class SchedulerRole implements Role {
     worker.ifPresent(Platform.Worker::close);
   }
 
-  private void schedule(IpcRequest request, Element cib, long now) {
+  private void schedule(IpcRequest request, Element given, long now) {
     if (stopped) {
       return;
     }
     Plan plan;
     Element graph;
     try {
-      plan = Plan.of(cib, now, Origin.LIVE);
+      if (given.is(PatchCodec.DIFF) && !patch(request, given)) {
+        request.fail(OTHER_CIB);
+        return;
+      }
+      plan = plan(request, given, now);
       graph = plan.graph().toXml();
+    } catch (CibException e) {
+      request.fail(IpcError.badRequest(String.valueOf(e.getMessage())));
+      return;
     } catch (RuntimeException | StackOverflowError e) {
-      // Nothing is remembered, so nothing is damaged; and a process that ended would end again,
-      // and take the node with it, for the same CIB.
+      // A process that ended would end again, and take the node with it, for the same CIB.
+      kept = Optional.empty();
       context.orElseThrow().log().log(Level.SEVERE, "a schedule failed: " + e, e);
       request.fail(
           new IpcError(
@@ -106,7 +127,23 @@ public final class SchedulerRole implements Role {
     if (request.peer().role().equals("controller")) {
       tellDecisions(plan);
     }
-    tellOptions(cib);
+    tellOptions(plan.cluster().cib());
+  }
+
+  private boolean patch(IpcRequest request, Element diff) throws CibException {
+    return kept.isPresent()
+        && kept.get().isOf(request.peer().number())
+        && kept.get().patch(diff, request.body().attribute("digest", ""));
+  }
+
+  private Plan plan(IpcRequest request, Element given, long now) throws CibException {
+    if (given.is("cib")) {
+      if (!Values.isTrue(request.body().attribute("keep", ""))) {
+        return Plan.of(given, now, Origin.LIVE);
+      }
+      kept = Optional.of(new KeptCib(request.peer().number(), Cib.of(given)));
+    }
+    return kept.orElseThrow().plan(now);
   }
 
   /** Logs what the coordinator has not planned the last time already. */

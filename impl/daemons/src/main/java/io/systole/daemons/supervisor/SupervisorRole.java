@@ -93,8 +93,7 @@ public final class SupervisorRole implements Role {
     if (stopAsked) {
       stop(true);
     }
-    var _ =
-        context.loop().every(Duration.ofMillis(limits.tick()), "supervision", this::ticked);
+    var _ = context.loop().every(Duration.ofMillis(limits.tick()), "supervision", this::ticked);
   }
 
   private static Optional<ServiceManager> manager(RoleContext context) {

@@ -1,6 +1,5 @@
 package io.systole.protocol.fencing;
 
-import io.systole.protocol.fencing.FencingEffect.ReplyToClient;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
@@ -10,6 +9,7 @@ import io.systole.kernel.Step;
 import io.systole.kernel.View;
 import io.systole.protocol.fencing.FencingEffect.CancelTimer;
 import io.systole.protocol.fencing.FencingEffect.Multicast;
+import io.systole.protocol.fencing.FencingEffect.ReplyToClient;
 import io.systole.protocol.fencing.FencingEffect.StartTimer;
 import io.systole.protocol.fencing.FencingMessage.Query;
 import io.systole.protocol.fencing.FencingMessage.QueryReply;

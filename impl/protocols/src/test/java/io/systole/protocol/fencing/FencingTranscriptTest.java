@@ -1,13 +1,11 @@
 package io.systole.protocol.fencing;
 
-import java.util.Optional;
-import java.time.Duration;
-import com.google.common.collect.Iterables;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
+import com.google.common.collect.Iterables;
 import com.google.common.io.Resources;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
@@ -16,7 +14,9 @@ import io.systole.protocol.fencing.FencingEvent.FenceRequested;
 import java.io.IOException;
 import java.net.URL;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
@@ -162,7 +162,8 @@ class FencingTranscriptTest {
   void aCoordinatorHearsOfASuccessWithThePeers() {
     Aim off = new Aim(LOST, FencingAction.OFF);
     offWithoutFurtherMessages(
-        new FenceRequest(7, "controller", off, Duration.ofMinutes(1), Optional.of(new Epoch(1, N1))));
+        new FenceRequest(
+            7, "controller", off, Duration.ofMinutes(1), Optional.of(new Epoch(1, N1))));
     assertEquals(ImmutableList.of(), cluster.replies(N1));
 
     cluster.settle(FencingCluster.Agents.SUCCEED);

@@ -11,9 +11,9 @@ import io.systole.scheduler.state.HistoryEntry;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.NodeConditions;
 import io.systole.scheduler.state.OperationMeta;
+import io.systole.scheduler.state.RecordedHistory;
 import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.state.ResourceStatus;
-import io.systole.xml.Element;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -51,6 +51,7 @@ final class HistoryChecks {
     // What was not reached before is not known to be as its history says.
     NodeConditions present = NodeConditions.of(actions.cluster.nodes());
     for (Resource owner : actions.cluster.resources()) {
+      RecordedHistory.Agent agent = RecordedHistory.Agent.of(owner.xml());
       List<Map.Entry<Node, ResourceStatus.History>> relevant = new ArrayList<>();
       for (Map.Entry<Node, ResourceStatus.History> entry : owner.status().histories().entrySet()) {
         Node node = entry.getKey();
@@ -60,7 +61,7 @@ final class HistoryChecks {
       }
       relevant.sort(Comparator.comparingInt(entry -> entry.getKey().index()));
       for (Map.Entry<Node, ResourceStatus.History> entry : relevant) {
-        check(owner, entry.getKey(), entry.getValue());
+        check(owner, agent, entry.getKey(), entry.getValue());
         checkNamesakes(owner, entry.getKey(), entry.getValue());
       }
     }
@@ -77,7 +78,8 @@ final class HistoryChecks {
     if (namesake == null || namesake == owner || namesake.orphan()) {
       return;
     }
-    if (!namesake.status().running().contains(node) && agentChanged(namesake, history.xml())) {
+    if (!namesake.status().running().contains(node)
+        && !RecordedHistory.Agent.of(namesake.xml()).equals(history.recorded().agent())) {
       Cleanup.add(actions, namesake, node, false);
     }
   }
@@ -135,7 +137,8 @@ final class HistoryChecks {
     clear.reason = reason;
   }
 
-  private void check(Resource resource, Node node, ResourceStatus.History history) {
+  private void check(
+      Resource resource, RecordedHistory.Agent agent, Node node, ResourceStatus.History history) {
     if (resource.orphan()) {
       if (!resource.anonymousInstance()) {
         Cleanup.add(actions, resource, node, false);
@@ -143,7 +146,7 @@ final class HistoryChecks {
       return;
     }
     boolean active = resource.status().running().contains(node);
-    if (agentChanged(resource, history.xml())) {
+    if (!agent.equals(history.recorded().agent())) {
       if (active) {
         actions.action(resource, "stop", node, false);
         actions.startPending[resource.index()] = true;
@@ -153,16 +156,6 @@ final class HistoryChecks {
     } else if (active) {
       checkEntries(resource, node, history);
     }
-  }
-
-  private static boolean agentChanged(Resource resource, Element history) {
-    return differs(resource.xml(), history, "class")
-        || differs(resource.xml(), history, "provider")
-        || differs(resource.xml(), history, "type");
-  }
-
-  private static boolean differs(Element configured, Element history, String attribute) {
-    return !configured.attribute(attribute, "").equals(history.attribute(attribute, ""));
   }
 
   private void checkEntries(Resource resource, Node node, ResourceStatus.History history) {

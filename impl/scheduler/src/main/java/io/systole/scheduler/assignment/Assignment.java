@@ -11,6 +11,7 @@ import io.systole.scheduler.state.NodeConditions;
 import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.state.Role;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Which node each resource gets, and in which role. The third phase's value. */
@@ -24,6 +25,7 @@ public final class Assignment {
   private final int[] priorities;
   private final Scores[] scores;
   private final ScoreLog log;
+  private final ImmutableMap<Resource, Promotion> promotions;
   private final ImmutableList<ImmutableList<Resource>> children;
   private final ImmutableList<Resource> order;
   private final Capacity capacity;
@@ -72,6 +74,7 @@ public final class Assignment {
     }
     this.scores = assignment.scores.clone();
     this.log = assignment.log;
+    this.promotions = ImmutableMap.copyOf(assignment.promotions);
     ImmutableList.Builder<ImmutableList<Resource>> all = ImmutableList.builder();
     for (Resource resource : cluster.resources()) {
       all.add(ImmutableList.copyOf(assignment.children(resource)));
@@ -93,6 +96,11 @@ public final class Assignment {
   /** The same assignment, which also keeps what it did to scores and why. */
   public static Assignment explained(ClusterState cluster, Preferences preferences) {
     return new Assigner(cluster, preferences, true).assign();
+  }
+
+  /** What decided the role of an instance of a promotable clone that has a node. */
+  public Optional<Promotion> promotion(Resource instance) {
+    return Optional.ofNullable(promotions.get(instance));
   }
 
   /** The node that a primitive gets. */

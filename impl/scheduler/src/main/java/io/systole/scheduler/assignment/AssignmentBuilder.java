@@ -10,7 +10,9 @@ import io.systole.scheduler.state.Replica;
 import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.state.Role;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The assignment while it is being made. */
@@ -31,6 +33,10 @@ final class AssignmentBuilder {
   /** The instances beside which a primary has not the role that their promotion needs. */
   final boolean[] unpromotable;
 
+  /** For each instance: the id of a colocation that keeps it from being promoted. */
+  final Map<Resource, String> keptFromPromotion = new LinkedHashMap<>();
+
+  final Map<Resource, Promotion> promotions = new LinkedHashMap<>();
   final int[] resourcesOn;
   final int[] @Nullable [] instancesOn;
   final List<Resource>[] sorted;

@@ -85,13 +85,17 @@ final class ColocationEffect {
         colocation.score() >= Score.INFINITY && colocation.dependentRole() == Role.PROMOTED;
     if (with != null
         && !agrees(colocation.primaryRole(), assignment.nextRole(roleBearer(primary)))) {
-      assignment.unpromotable[index] |= needed && roleBearer(primary) != primary;
+      if (needed && roleBearer(primary) != primary) {
+        assignment.unpromotable[index] = true;
+        assignment.keptFromPromotion.put(dependent, colocation.id());
+      }
       return;
     }
     boolean same = with != null && value(colocation, at).equals(value(colocation, with));
     if (!same) {
       if (needed) {
         assignment.priority[index] = -Score.INFINITY;
+        assignment.keptFromPromotion.put(dependent, colocation.id());
       }
       return;
     }

@@ -158,13 +158,46 @@ final class PromotionRule {
         if (node != null) {
           perNode[node.index()]++;
         }
+        note(instance, Promotion.Cause.PROMOTED);
         setPromoted(instance);
         promoted++;
       } else {
+        if (node != null) {
+          note(instance, obstacle(instance, node, promoted >= clone.promotedMax()));
+        }
         setUnpromoted(instance);
       }
     }
     settleRole(clone);
+  }
+
+  private void note(Resource instance, Promotion.Cause cause) {
+    String colocation =
+        cause == Promotion.Cause.COLOCATION
+            ? assignment.keptFromPromotion.getOrDefault(instance, "")
+            : "";
+    assignment.promotions.put(
+        instance, new Promotion(cause, assignment.sortIndex[instance.index()], colocation));
+  }
+
+  /** Why an instance that has a node is passed over. Its next role is not set yet. */
+  private Promotion.Cause obstacle(Resource instance, Node node, boolean enough) {
+    Role next = assignment.state(instance, false);
+    if (next == Role.UNPROMOTED || next == Role.STOPPED) {
+      return Promotion.Cause.LIMITED;
+    }
+    if (assignment.keptFromPromotion.containsKey(instance)) {
+      return Promotion.Cause.COLOCATION;
+    }
+    if (assignment.sortIndex[instance.index()] < 0) {
+      return score(instance, node).isEmpty()
+          ? Promotion.Cause.NO_SCORE
+          : Promotion.Cause.NEGATIVE_SCORE;
+    }
+    if (enough) {
+      return Promotion.Cause.ENOUGH;
+    }
+    return frozen(instance) ? Promotion.Cause.FROZEN : Promotion.Cause.NODE;
   }
 
   private void settleRole(Resource clone) {

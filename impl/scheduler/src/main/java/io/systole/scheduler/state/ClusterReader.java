@@ -57,6 +57,7 @@ final class ClusterReader {
   final FailureHistory failures;
   final List<ClusterState.UnresolvedFailure> unresolvedFailures = new ArrayList<>();
   final List<ClusterState.FailedOperation> failedOperations = new ArrayList<>();
+  RecordedHistories histories = new RecordedHistories();
   long recheckBy;
   private boolean heedsTickets = true;
   boolean quorate;
@@ -83,7 +84,13 @@ final class ClusterReader {
     return this;
   }
 
+  ClusterReader with(RecordedHistories known) {
+    histories = known;
+    return this;
+  }
+
   ClusterState read() {
+    histories.begin();
     readQuorum();
     new NodeReader(this).readConfigured();
     new ResourceReader(this).readConfigured();

@@ -93,6 +93,11 @@ public final class ClusterState {
     return new ClusterReader(cib, nowEpochSeconds, origin).read();
   }
 
+  /** Reads a live cluster's CIB, with what was read from the one before. */
+  public static ClusterState read(Element cib, long nowEpochSeconds, RecordedHistories histories) {
+    return new ClusterReader(cib, nowEpochSeconds, Origin.LIVE).with(histories).read();
+  }
+
   public Origin origin() {
     return origin;
   }

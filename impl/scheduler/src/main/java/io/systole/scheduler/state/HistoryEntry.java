@@ -16,7 +16,8 @@ public record HistoryEntry(
     int rc,
     int status,
     int targetRc,
-    long changed) {
+    long changed,
+    boolean isLastFailure) {
 
   public static final int PENDING = -1;
   public static final int DONE = 0;
@@ -48,7 +49,8 @@ public record HistoryEntry(
         Values.integer(xml.attribute("rc-code", ""), -1),
         Values.integer(xml.attribute("op-status", ""), -2),
         key(xml).map(TransitionKey::targetRc).orElse(-1),
-        Values.leadingNumber(xml.attribute("last-rc-change", "")).orElse(-1));
+        Values.leadingNumber(xml.attribute("last-rc-change", "")).orElse(-1),
+        xml.id().endsWith("_last_failure_0"));
   }
 
   private static Optional<TransitionKey> key(Element xml) {
@@ -76,10 +78,6 @@ public record HistoryEntry(
     };
   }
 
-  boolean isLastFailure() {
-    return id.endsWith("_last_failure_0");
-  }
-
   /** The coordinator's name that gave the order, or the empty string. */
   String coordinator() {
     return key(xml).map(TransitionKey::uuid).orElse("");
@@ -101,12 +99,32 @@ public record HistoryEntry(
       return this;
     }
     return new HistoryEntry(
-        xml, id, key, task, intervalMillis, callId, rc, newStatus, targetRc, changed);
+        xml,
+        id,
+        key,
+        task,
+        intervalMillis,
+        callId,
+        rc,
+        newStatus,
+        targetRc,
+        changed,
+        isLastFailure);
   }
 
   HistoryEntry withRc(int newRc) {
     return new HistoryEntry(
-        xml, id, key, task, intervalMillis, callId, newRc, status, targetRc, changed);
+        xml,
+        id,
+        key,
+        task,
+        intervalMillis,
+        callId,
+        newRc,
+        status,
+        targetRc,
+        changed,
+        isLastFailure);
   }
 
   /**

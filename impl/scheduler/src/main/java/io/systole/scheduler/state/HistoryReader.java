@@ -1,6 +1,5 @@
 package io.systole.scheduler.state;
 
-import io.systole.cib.values.Values;
 import io.systole.xml.Element;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,11 +16,13 @@ final class HistoryReader {
   private final ResourceReader resources;
   private final ResultReader results;
   private final Activity activity;
+  private final ShutdownLocks locks;
 
   HistoryReader(ClusterReader cluster) {
     this.cluster = cluster;
     this.resources = new ResourceReader(cluster);
     this.activity = new Activity(cluster);
+    this.locks = new ShutdownLocks(cluster);
     this.results = new ResultReader(cluster, activity);
   }
 
@@ -30,42 +31,32 @@ final class HistoryReader {
     if (state == null) {
       return;
     }
-    Optional<Element> all = state.at("lrm", "lrm_resources");
-    if (all.isPresent()) {
-      List<Element> histories = all.get().children("lrm_resource");
-      histories.forEach(history -> readResource(node, history));
-      histories.forEach(this::linkRemovedGuest);
-    }
+    List<RecordedHistory> histories = cluster.histories.of(state).all();
+    histories.forEach(history -> readResource(node, history));
+    histories.forEach(this::linkRemovedGuest);
   }
 
   /** What is no longer configured was in a container, which may be read after it. */
-  private void linkRemovedGuest(Element history) {
-    Resource resource = history.has("container") ? cluster.resourcesById.get(history.id()) : null;
+  private void linkRemovedGuest(RecordedHistory history) {
+    Resource resource = history.contained() ? cluster.resourcesById.get(history.name()) : null;
     if (resource != null && resource.orphan) {
-      resources.putInto(resource, history.attribute("container", ""));
+      resources.putInto(resource, history.xml().attribute("container", ""));
     }
   }
 
-  private void readResource(Node node, Element history) {
-    List<HistoryEntry> entries = new ArrayList<>(history.children().size());
-    for (Element entry : history.children()) {
-      if (entry.is("lrm_rsc_op")) {
-        entries.add(HistoryEntry.of(entry));
-      }
-    }
-    Resource resource = find(node, history.id());
+  private void readResource(Node node, RecordedHistory history) {
+    List<HistoryEntry> entries = history.entries();
+    Resource resource = find(node, history.name());
     if (resource == null) {
       if (entries.isEmpty()) {
         return;
       }
-      resource = resources.addOrphan(history);
+      resource = resources.addOrphan(history.xml());
     }
-    if (!resource.id.equals(history.id())) {
-      resource.status.historyName = history.id();
+    if (!resource.id.equals(history.name())) {
+      resource.status.historyName = history.name();
     }
-    long since = Values.leadingNumber(history.attribute("shutdown-lock", "0")).orElse(0);
-    new ShutdownLocks(cluster).read(resource, node, since);
-    entries.sort(HistoryEntry::compareAge);
+    locks.read(resource, node, history.lockedSince());
     ResourceStatus status = resource.status;
     Role before = status.role;
     status.role = Role.UNKNOWN;
@@ -73,10 +64,7 @@ final class HistoryReader {
     for (HistoryEntry entry : entries) {
       results.read(outcome, entry);
     }
-    status.histories.put(
-        node,
-        new ResourceStatus.History(
-            history.id(), history, List.copyOf(entries), recurring(node, entries)));
+    status.histories.put(node, new ResourceStatus.History(history, recurring(node, entries)));
     activity.conclude(resource, node, outcome.onFail);
     limitRole(resource);
     if (before.compareTo(status.role) > 0) {

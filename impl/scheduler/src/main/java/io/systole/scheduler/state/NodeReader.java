@@ -3,7 +3,6 @@ package io.systole.scheduler.state;
 import io.systole.cib.resources.NodeAttributes;
 import io.systole.cib.resources.NodeDefinition;
 import io.systole.cib.resources.NodeKind;
-import io.systole.cib.resources.RemoteConnections;
 import io.systole.cib.resources.SetKind;
 import io.systole.cib.values.Score;
 import io.systole.xml.Element;
@@ -48,14 +47,18 @@ final class NodeReader {
 
   /** Adds the nodes of which only the histories of their connections are left. */
   private void addRemovedNodes() {
-    for (Element history : RemoteConnections.of(cluster.status)) {
-      Element namesake = cluster.references.find(history.id());
-      boolean other = namesake != null && namesake.is("primitive");
-      if (!other && !cluster.nodesByName.containsKey(history.id())) {
-        Node node = add(history.id(), history.id(), true);
-        node.kind = history.has("container") ? NodeKind.GUEST : NodeKind.REMOTE;
-        node.configured = false;
-      }
+    for (Element state : cluster.status.children("node_state")) {
+      cluster.histories.of(state).connections().forEach(this::addIfRemoved);
+    }
+  }
+
+  private void addIfRemoved(Element history) {
+    Element namesake = cluster.references.find(history.id());
+    boolean other = namesake != null && namesake.is("primitive");
+    if (!other && !cluster.nodesByName.containsKey(history.id())) {
+      Node node = add(history.id(), history.id(), true);
+      node.kind = history.has("container") ? NodeKind.GUEST : NodeKind.REMOTE;
+      node.configured = false;
     }
   }
 

@@ -1,6 +1,5 @@
 package io.systole.scheduler.state;
 
-import io.systole.xml.Element;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
@@ -51,13 +50,20 @@ public final class ResourceStatus {
   /**
    * What one node remembers.
    *
-   * @param name the resource's name there
-   * @param xml the element {@code lrm_resource}
-   * @param entries oldest first
    * @param recurring the recurring operations that run
    */
-  public record History(
-      String name, Element xml, List<HistoryEntry> entries, List<HistoryEntry> recurring) {}
+  public record History(RecordedHistory recorded, List<HistoryEntry> recurring) {
+
+    /** The resource's name there. */
+    public String name() {
+      return recorded.name();
+    }
+
+    /** Oldest first. */
+    public List<HistoryEntry> entries() {
+      return recorded.entries();
+    }
+  }
 
   ResourceStatus() {}
 

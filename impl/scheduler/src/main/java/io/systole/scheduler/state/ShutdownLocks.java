@@ -24,7 +24,7 @@ final class ShutdownLocks {
 
   /** Reads a lock from a node's history of a resource; what is over is to be taken from there. */
   void read(Resource resource, Node node, long since) {
-    if (!enabled() || since == 0) {
+    if (since == 0 || !enabled()) {
       return;
     }
     if (limitSeconds > 0 && cluster.now > since + limitSeconds) {

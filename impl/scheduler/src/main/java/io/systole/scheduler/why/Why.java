@@ -107,12 +107,16 @@ public final class Why {
       Explanation.Table table = tables.of(resource);
       shown.add(table);
       place(resource, table, on);
-      return;
     }
     for (Resource part : plan.ordered().actions().children(resource)) {
       if (!part.orphan()) {
         resource(part, on);
       }
+    }
+    if (!forcedToStay(resource)) {
+      plan.assignment()
+          .promotion(resource)
+          .ifPresent(promotion -> answer.add(PromotionText.of(resource, promotion, evidence)));
     }
   }
 

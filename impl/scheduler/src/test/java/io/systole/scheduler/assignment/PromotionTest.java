@@ -3,9 +3,13 @@ package io.systole.scheduler.assignment;
 import static io.systole.scheduler.TinyCib.cloned;
 import static io.systole.scheduler.TinyCib.primitive;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.scheduler.GraphWords;
+import io.systole.scheduler.Origin;
+import io.systole.scheduler.Plan;
 import io.systole.scheduler.TinyCib;
+import io.systole.scheduler.why.Why;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -38,6 +42,31 @@ class PromotionTest {
             .status("n", "master-a", "10")
             .plan();
     assertEquals(promoted, promotions(plan, "a"));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "Started|Started|10|a:0 is chosen for promotion; its promotion score is 10.",
+        "Started|Started|10|a:1 is not promoted: promoted-max is 1, and its promotion score of 5",
+        "Started|Started|-3|is not promoted: its promotion score, with constraints, is -3.",
+        "Started|Started|none|is not promoted: its node has no promotion score for it.",
+        "Unpromoted|Started|10|a:0 is not promoted: its target-role",
+        "Started|Stopped|10|a:0 is not promoted: the colocation k needs"
+      })
+  void whySaysWhatDecidedTheRole(String role, String ofPrimary, String score, String words) {
+    TinyCib cib =
+        TinyCib.nodes("n", "o")
+            .resources(
+                cloned("c", primitive("a"), "promotable=true", "target-role=" + role),
+                primitive("b", "target-role=" + ofPrimary))
+            .constraints(ofPrimary.equals("Stopped") ? promotedWith("c", "with-rsc='b'") : "")
+            .status("o", "master-a", "5")
+            .status("n", score.equals("none") ? "other" : "master-a", score);
+    Plan plan = Plan.explained(cib.build(), 0, Origin.LIVE);
+    String answer = String.join("\n", Why.of(plan, Why.find(plan, "c"), null).answer());
+    assertTrue(answer.contains(words), answer);
   }
 
   @ParameterizedTest

@@ -1,0 +1,43 @@
+package io.systole.daemons.scheduler;
+
+import io.systole.cib.Cib;
+import io.systole.cib.CibException;
+import io.systole.cib.EditResult;
+import io.systole.cib.PatchCodec;
+import io.systole.scheduler.Plan;
+import io.systole.scheduler.Planner;
+import io.systole.xml.Element;
+
+/**
+ * The CIB of a client's last question, so that its next one need only say what has changed. To send
+ * and parse a large CIB takes longer than to plan with it. For one thread.
+ */
+final class KeptCib {
+
+  private final long client;
+  private final Planner planner = new Planner();
+  private Cib cib;
+
+  KeptCib(long client, Cib cib) {
+    this.client = client;
+    this.cib = cib;
+  }
+
+  boolean isOf(long other) {
+    return client == other;
+  }
+
+  /** Applies a {@code <diff>} if the result has that digest, and says whether it has. */
+  boolean patch(Element diff, String digest) throws CibException {
+    if (PatchCodec.read(diff).applyTo(cib) instanceof EditResult.Applied(Cib after, var _)
+        && after.digest().toString().equals(digest)) {
+      cib = after;
+      return true;
+    }
+    return false;
+  }
+
+  Plan plan(long nowSeconds) {
+    return planner.plan(cib.root(), nowSeconds);
+  }
+}

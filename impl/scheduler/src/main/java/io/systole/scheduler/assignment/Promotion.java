@@ -1,0 +1,26 @@
+package io.systole.scheduler.assignment;
+
+/**
+ * What decided whether an instance of a promotable clone is promoted.
+ *
+ * @param score its claim, constraints included
+ * @param colocation the id of the constraint that forbids it; else empty
+ */
+public record Promotion(Cause cause, int score, String colocation) {
+
+  /** That it is promoted, or the first obstacle. */
+  public enum Cause {
+    PROMOTED,
+    /** Its {@code target-role}, or a failure, allows no more than to run unpromoted. */
+    LIMITED,
+    COLOCATION,
+    /** Its node has no promotion score for it. */
+    NO_SCORE,
+    NEGATIVE_SCORE,
+    /** The clone has {@code promoted-max} instances with claims that are as good or better. */
+    ENOUGH,
+    /** Its node has {@code promoted-node-max} of them, or can take none. */
+    NODE,
+    FROZEN
+  }
+}

@@ -1,0 +1,52 @@
+package io.systole.scheduler.state;
+
+import com.google.common.collect.ImmutableList;
+import io.systole.cib.values.Values;
+import io.systole.xml.Element;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * What a node has recorded of one resource ({@code lrm_resource}). It depends on nothing else in
+ * the CIB, nor on the time.
+ *
+ * @param entries oldest first
+ * @param lockedSince when the node was shut down, if the resource is kept for it; else 0
+ * @param contained whether it ran in a container
+ */
+public record RecordedHistory(
+    Element xml,
+    String name,
+    Agent agent,
+    ImmutableList<HistoryEntry> entries,
+    long lockedSince,
+    boolean contained) {
+
+  /** The agent of a configured resource, or of a history. */
+  public record Agent(String standard, String provider, String type) {
+
+    public static Agent of(Element resource) {
+      return new Agent(
+          resource.attribute("class", ""),
+          resource.attribute("provider", ""),
+          resource.attribute("type", ""));
+    }
+  }
+
+  static RecordedHistory of(Element history, String name, Agent agent) {
+    List<HistoryEntry> entries = new ArrayList<>(history.children().size());
+    for (Element entry : history.children()) {
+      if (entry.is("lrm_rsc_op")) {
+        entries.add(HistoryEntry.of(entry));
+      }
+    }
+    entries.sort(HistoryEntry::compareAge);
+    return new RecordedHistory(
+        history,
+        name,
+        agent,
+        ImmutableList.copyOf(entries),
+        Values.leadingNumber(history.attribute("shutdown-lock", "0")).orElse(0),
+        history.has("container"));
+  }
+}

@@ -1,0 +1,52 @@
+package io.systole.scheduler.why;
+
+import io.systole.cib.values.Score;
+import io.systole.scheduler.assignment.Promotion;
+import io.systole.scheduler.state.Resource;
+
+/** Says why an instance is promoted, or is not. */
+final class PromotionText {
+
+  private PromotionText() {}
+
+  static String of(Resource instance, Promotion promotion, Evidence evidence) {
+    Resource clone = instance.top();
+    String score = Score.text(promotion.score());
+    String not = instance.id() + " is not promoted: ";
+    return switch (promotion.cause()) {
+      case PROMOTED ->
+          instance.id() + " is chosen for promotion; its promotion score is " + score + ".";
+      case LIMITED -> {
+        evidence.addMeta(instance, "target-role");
+        yield not + "its target-role, or a failure, allows it to run unpromoted only.";
+      }
+      case COLOCATION -> {
+        evidence.add(promotion.colocation());
+        yield not
+            + "the colocation "
+            + promotion.colocation()
+            + " needs another resource, or its role, on the same node.";
+      }
+      case NO_SCORE ->
+          not + "its node has no promotion score for it. Its agent sets one when it is ready.";
+      case NEGATIVE_SCORE -> not + "its promotion score, with constraints, is " + score + ".";
+      case ENOUGH -> {
+        evidence.addMeta(clone, "promoted-max");
+        yield not
+            + "promoted-max is "
+            + clone.promotedMax()
+            + ", and its promotion score of "
+            + score
+            + " is not among the best.";
+      }
+      case NODE -> {
+        evidence.addMeta(clone, "promoted-node-max");
+        yield not + "its node can take no further promoted instance.";
+      }
+      case FROZEN -> {
+        evidence.addOption("no-quorum-policy");
+        yield not + "there is no quorum, and no-quorum-policy is freeze.";
+      }
+    };
+  }
+}

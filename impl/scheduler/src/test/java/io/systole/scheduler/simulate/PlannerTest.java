@@ -1,0 +1,116 @@
+package io.systole.scheduler.simulate;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.common.collect.ImmutableList;
+import io.systole.cib.Cib;
+import io.systole.cib.EditResult;
+import io.systole.cib.Patchset;
+import io.systole.scheduler.Origin;
+import io.systole.scheduler.Plan;
+import io.systole.scheduler.Planner;
+import io.systole.scheduler.state.ClusterState;
+import io.systole.scheduler.state.RecordedHistory;
+import io.systole.scheduler.state.Resource;
+import io.systole.xml.Element;
+import io.systole.xml.Xml;
+import java.util.List;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+
+/** A planner that is told of changes plans as a new one would. */
+class PlannerTest {
+
+  private static final long NOW = 1_790_000_000L;
+
+  @Test
+  void afterRandomChangesTheGraphIsThatFromScratch() throws Exception {
+    int withActions = 0;
+    for (int seed = 0; seed < 150; seed++) {
+      Random random = new Random(seed);
+      Planner planner = new Planner();
+      Cib cib = Cib.of(RandomCib.of(seed));
+      for (int step = 0; step < 12; step++) {
+        Plan plan = planner.plan(cib.root(), NOW + step);
+        Element parsed = Xml.parse(Xml.write(cib.root()));
+        Element graph = Plan.of(parsed, NOW + step, Origin.LIVE).graph().toXml();
+        assertEquals(
+            Xml.write(graph), Xml.write(plan.graph().toXml()), "seed " + seed + " step " + step);
+        withActions += graph.children().isEmpty() ? 0 : 1;
+        cib = patched(cib, changed(plan, random));
+      }
+    }
+    assertTrue(withActions > 900, withActions + " graphs have actions");
+  }
+
+  @Test
+  void theHistoriesOfOtherNodesAreNotReadAgain() throws Exception {
+    Planner planner = new Planner();
+    Cib cib = Cib.of(executed(Plan.of(RandomCib.of(1), NOW, Origin.LIVE)));
+    ClusterState before = planner.plan(cib.root(), NOW).cluster();
+    Cib failed = patched(cib, failed(before, primitives(before).getFirst(), 1));
+    assertSame(onFirstNode(before), onFirstNode(planner.plan(failed.root(), NOW).cluster()));
+  }
+
+  private static RecordedHistory onFirstNode(ClusterState cluster) {
+    return primitives(cluster).stream()
+        .flatMap(resource -> resource.status().histories().entrySet().stream())
+        .filter(history -> history.getKey().index() == 0)
+        .findFirst()
+        .orElseThrow()
+        .getValue()
+        .recorded();
+  }
+
+  private static Element changed(Plan plan, Random random) {
+    ClusterState cluster = plan.cluster();
+    int node = random.nextInt(cluster.nodes().size());
+    List<Resource> primitives = primitives(cluster);
+    return switch (random.nextInt(5)) {
+      case 0 -> failed(cluster, primitives.get(random.nextInt(primitives.size())), node);
+      case 1 -> {
+        Presence presence = Presence.values()[random.nextInt(Presence.values().length)];
+        var change = new Injections.NodeChange(presence, cluster.nodes().get(node).name());
+        yield new Injections(
+                "", "", ImmutableList.of(change), ImmutableList.of(), ImmutableList.of())
+            .apply(cluster)
+            .cib();
+      }
+      case 2 -> replaced(cluster.cib(), "Dummy", "Delay");
+      default -> executed(plan);
+    };
+  }
+
+  /** Changes the agent of configured resources, and leaves their histories. */
+  private static Element replaced(Element element, String agent, String other) {
+    if (element.is("primitive")) {
+      return element.with("type", element.attribute("type", "").equals(agent) ? other : agent);
+    }
+    return element.withChildren(
+        element.children().stream()
+            .map(child -> replaced(child, agent, other))
+            .collect(ImmutableList.toImmutableList()));
+  }
+
+  private static Element failed(ClusterState cluster, Resource resource, int node) {
+    String result = resource.id() + "_monitor_10000@" + cluster.nodes().get(node).name() + "=1";
+    return new Injections("", "", ImmutableList.of(), ImmutableList.of(), ImmutableList.of(result))
+        .apply(cluster)
+        .cib();
+  }
+
+  private static Element executed(Plan plan) {
+    return Execution.of(plan, ImmutableList.of(), _ -> true).cib();
+  }
+
+  private static List<Resource> primitives(ClusterState cluster) {
+    return cluster.resources().stream().filter(Resource::isPrimitive).toList();
+  }
+
+  /** As a scheduler gets it: what has not changed is the same element. */
+  private static Cib patched(Cib before, Element after) throws Exception {
+    return ((EditResult.Applied) Patchset.between(before, Cib.of(after)).applyTo(before)).cib();
+  }
+}
