@@ -14,6 +14,8 @@ public final class Planner {
   private final RecordedHistories histories = new RecordedHistories();
 
   /**
+   * Plans the transition to what a CIB asks for.
+   *
    * @param cib the element {@code cib}
    * @param nowEpochSeconds the time at which rules are evaluated
    */
