@@ -9,7 +9,9 @@ import io.systole.scheduler.GraphWords;
 import io.systole.scheduler.Origin;
 import io.systole.scheduler.Plan;
 import io.systole.scheduler.TinyCib;
+import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.why.Why;
+import java.util.Objects;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -65,7 +67,8 @@ class PromotionTest {
             .status("o", "master-a", "5")
             .status("n", score.equals("none") ? "other" : "master-a", score);
     Plan plan = Plan.explained(cib.build(), 0, Origin.LIVE);
-    String answer = String.join("\n", Why.of(plan, Why.find(plan, "c"), null).answer());
+    Resource clone = Objects.requireNonNull(Why.find(plan, "c"));
+    String answer = String.join("\n", Why.of(plan, clone, null).answer());
     assertTrue(answer.contains(words), answer);
   }
 

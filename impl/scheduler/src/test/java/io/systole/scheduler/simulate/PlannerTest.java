@@ -71,7 +71,8 @@ class PlannerTest {
     return switch (random.nextInt(5)) {
       case 0 -> failed(cluster, primitives.get(random.nextInt(primitives.size())), node);
       case 1 -> {
-        Presence presence = Presence.values()[random.nextInt(Presence.values().length)];
+        List<Presence> all = List.of(Presence.values());
+        Presence presence = all.get(random.nextInt(all.size()));
         var change = new Injections.NodeChange(presence, cluster.nodes().get(node).name());
         yield new Injections(
                 "", "", ImmutableList.of(change), ImmutableList.of(), ImmutableList.of())
