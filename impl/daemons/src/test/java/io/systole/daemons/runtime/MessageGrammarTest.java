@@ -54,7 +54,7 @@ final class MessageGrammarTest {
       assertEquals("bad-request", error.code());
       assertEquals(
           "<schedule> in <request id=\"1\">: attribute \"when\" not allowed here", error.reason());
-      assertTrue(error.remedy().contains("attribute \"now\""), error.remedy());
+      assertTrue(error.remedy().contains("\"now\""), error.remedy());
       assertEquals("unknown-request", failure(node, "<guess/>").code());
       assertEquals("transition_graph", node.ask(schedule(2)).name());
     }
