@@ -35,7 +35,12 @@ final class SupervisionReader {
         "watchdog-timeout",
         "restart-trigger");
     given.allowChildren();
-    boolean urgent = given.has("watchdog") || given.has("ping-timeout");
+    boolean urgent =
+        given.has("watchdog")
+            || given
+                    .duration("ping-timeout", otherwise.pingTimeout())
+                    .compareTo(otherwise.pingTimeout())
+                < 0;
     Duration pingInterval =
         given.duration("ping-interval", urgent ? URGENT_PINGS : otherwise.pingInterval());
     Optional<Watchdog> watchdog = watchdog(given, pingInterval);
