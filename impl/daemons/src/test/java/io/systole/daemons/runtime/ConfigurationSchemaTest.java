@@ -275,7 +275,7 @@ final class ConfigurationSchemaTest {
         defaults++;
       }
     }
-    assertEquals(18, defaults, full::toString);
+    assertEquals(17, defaults, full::toString);
     assertEquals(read(bare), read(full));
   }
 
