@@ -82,6 +82,14 @@ class ClusterSimulationTest {
         () -> "too little happened: " + sum);
   }
 
+  /**
+   * In schedule 32789 a fencer that has just started is asked to fence a node with two supplies.
+   */
+  @Test
+  void aRareScheduleKeepsAllPromises() {
+    assertTrue(run(SimulationOptions.of(32789, 3)).activity().fencings() > 1);
+  }
+
   private static SimulationOptions chosen(long seed) {
     SimulationOptions options =
         SimulationOptions.of(seed, Integer.getInteger("simulation.nodes", 3));

@@ -57,6 +57,7 @@ final class Fencer {
   private final FencerPeers peers;
   private final Subscribers subscribers = new Subscribers();
   private final KeyedTimers<FencingTimer> timers;
+  private final EarlyRequests early;
   private final Map<Long, IpcRequest> waiting = new HashMap<>();
 
   private Element configured = Element.of("devices");
@@ -67,6 +68,7 @@ final class Fencer {
   Fencer(RoleContext context) throws RoleException {
     this.context = context;
     this.timers = new KeyedTimers<>(context.loop());
+    this.early = new EarlyRequests(context.loop());
     this.machine =
         MachineShell.open(
             context,
@@ -146,6 +148,9 @@ final class Fencer {
           learned(epoch, devices, read);
           request.reply(Element.of("accepted"));
         });
+    if (request.body().is("devices")) {
+      early.configured();
+    }
   }
 
   /** The devices that count now, to be changed by hand under the present epoch. */
@@ -172,6 +177,14 @@ final class Fencer {
   private void fence(IpcRequest request) {
     FenceRequest wish = FencerMessages.fence(++handles, request);
     Duration delay = FencerMessages.delay(request.body());
+    if (wish.isConfirmed()) {
+      admit(request, wish, delay);
+    } else {
+      early.whenConfigured(request, () -> admit(request, wish, delay));
+    }
+  }
+
+  private void admit(IpcRequest request, FenceRequest wish, Duration delay) {
     if (Values.isTrue(request.body().attribute("early", "")) && isExplained(wish)) {
       request.fail(FencerMessages.OTHER_FENCING);
     } else if (delay.isZero()) {

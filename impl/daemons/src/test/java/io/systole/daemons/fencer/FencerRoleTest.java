@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -145,6 +146,25 @@ class FencerRoleTest {
     assertTrue(victim.isAlive());
   }
 
+  /** The target has two supplies, and only one can be switched. */
+  @Test
+  void restartedFencerWaitsForTheLevels() throws Exception {
+    configure(n2, "<param name='pcmk_host_list' value='victim'/>");
+    n1.restart();
+    askPeer(Element.of("fence-devices", "node", "n2"));
+    n1.askUntil(Element.of("fence-history"), history -> !history.children().isEmpty());
+    CompletableFuture<Element> fenced = n1.askAsync(fence("off"));
+    for (int round = 0; round < 4; round++) {
+      askPeer(Element.of("fence-devices", "node", "n2"));
+    }
+    n1.ask(
+        Xml.parse(
+            "<devices epoch='2' coordinator='n1'>"
+                + "<level target='victim' index='1' devices='other,kill'/></devices>"));
+    assertEquals("failed", fenced.get(20, TimeUnit.SECONDS).attribute("status", ""));
+    assertTrue(victim.isAlive());
+  }
+
   @Test
   void replacedCoordinatorIsRefused() throws Exception {
     met();
@@ -262,6 +282,9 @@ class FencerRoleTest {
   /** Waits until each fencer knows of an operation of each other one, so that all have met. */
   private void met() throws IpcException {
     ImmutableList<LocalNode> all = ImmutableList.of(n1, n2, n3);
+    for (LocalNode node : all) {
+      node.ask(Element.of("devices", "epoch", "2", "coordinator", "n1"));
+    }
     for (LocalNode node : all) {
       Element probe = Element.of("fence", "target", "nobody", "action", "on");
       String id = node.ask(probe).id();

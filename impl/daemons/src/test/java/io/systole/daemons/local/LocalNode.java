@@ -14,6 +14,7 @@ import io.systole.xml.Element;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -50,6 +51,10 @@ public final class LocalNode implements AutoCloseable {
 
   public Element ask(Element body) throws IpcException {
     return client.request(body);
+  }
+
+  public CompletableFuture<Element> askAsync(Element body) {
+    return client.requestAsync(body);
   }
 
   /** Asks until the answer is as wanted, which it has to be before long. */

@@ -27,10 +27,11 @@ public final class FenceDeviceConfig {
   static void push(StepContext step) {
     LocalDaemons daemons = step.state().daemons();
     Epoch epoch = step.state().seen();
-    if (!daemons.has(Service.FENCER) || epoch.number() == 0) {
+    Cib cib = daemons.cib();
+    // Before the first CIB there are no levels yet, which is not the same as none.
+    if (!daemons.has(Service.FENCER) || epoch.number() == 0 || cib.equals(Cib.empty())) {
       return;
     }
-    Cib cib = daemons.cib();
     boolean quorate = step.state().join().view().filter(View::quorate).isPresent();
     Optional<LocalDaemons.Pushed> before =
         daemons.pushed().filter(pushed -> pushed.epoch().equals(epoch));
