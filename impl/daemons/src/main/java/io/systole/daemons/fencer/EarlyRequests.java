@@ -3,6 +3,7 @@ package io.systole.daemons.fencer;
 import io.systole.daemons.runtime.EventLoop;
 import io.systole.ipc.IpcError;
 import io.systole.ipc.IpcRequest;
+import io.systole.protocol.fencing.FencingState;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -36,6 +37,11 @@ final class EarlyRequests {
   void whenConfigured(IpcRequest request, Runnable serve) {
     if (configured) {
       serve.run();
+      return;
+    }
+    if (held.size() >= FencingState.MAX_ROUNDS) {
+      // The machine would not take more at once.
+      request.fail(NOT_CONFIGURED);
       return;
     }
     held.put(request, serve);

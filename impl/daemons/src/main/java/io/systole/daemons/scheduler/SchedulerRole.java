@@ -13,18 +13,21 @@ import io.systole.daemons.runtime.Role;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.ipc.IpcError;
 import io.systole.ipc.IpcRequest;
+import io.systole.ipc.Peer;
 import io.systole.scheduler.Origin;
 import io.systole.scheduler.Plan;
 import io.systole.scheduler.simulate.PlanDifference;
 import io.systole.xml.Digest;
 import io.systole.xml.Element;
+import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.logging.Level;
 
 /**
- * The role {@code scheduler}: a CIB in, a transition graph out, and nothing remembered in between.
- * A schedule is computed beside the event loop, which goes on answering whether it is alive. The
- * role also runs brief commands for their launchers.
+ * The role {@code scheduler}: a CIB in, and a transition graph out that depends on nothing else. A
+ * schedule is computed beside the event loop, which goes on answering whether it is alive. The role
+ * also runs brief commands for their launchers.
  */
 public final class SchedulerRole implements Role {
 
@@ -48,6 +51,9 @@ public final class SchedulerRole implements Role {
   private volatile boolean stopped;
   private Optional<RoleContext> context = Optional.empty();
   private Optional<CommandHost> commands = Optional.empty();
+
+  /** The clients that have asked for their CIB to be kept. */
+  private final Set<Long> keepers = new HashSet<>();
 
   /** For the worker alone. */
   private Optional<KeptCib> kept = Optional.empty();
@@ -87,7 +93,18 @@ public final class SchedulerRole implements Role {
       request.fail(IpcError.badRequest("<schedule> needs now=\"SECONDS\" and one <cib> in it"));
       return;
     }
+    if (Values.isTrue(body.attribute("keep", ""))) {
+      keepers.add(request.peer().number());
+    }
     worker.orElseThrow().execute(() -> schedule(request, given.get(), now));
+  }
+
+  @Override
+  public void closed(Peer peer) {
+    long client = peer.number();
+    if (keepers.remove(client) && !stopped) {
+      worker.orElseThrow().execute(() -> kept = kept.filter(cib -> !cib.isOf(client)));
+    }
   }
 
   @Override

@@ -1,11 +1,16 @@
 package io.systole.daemons.controller;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.cib.Cib;
+import io.systole.cib.PatchCodec;
 import io.systole.daemons.local.LocalBus;
 import io.systole.daemons.runtime.BareContext;
 import io.systole.daemons.runtime.KeyedTimers;
+import io.systole.daemons.scheduler.SchedulerRole;
+import io.systole.ipc.IpcRequest;
 import io.systole.ipc.IpcServer;
 import io.systole.ipc.ServerOptions;
 import io.systole.kernel.Epoch;
@@ -78,6 +83,32 @@ class ShellPartsTest {
       assertEquals(
           List.of("7", "false"),
           List.of(change.attribute("epoch", ""), next(Element.class).attribute("quorate", "")));
+    }
+  }
+
+  @Test
+  void aSchedulerThatHasAnotherCibGetsTheWholeOne() throws Exception {
+    Element first = Cib.empty().root();
+    Element second = first.with("have-quorum", "1");
+    Element graph = Element.of("transition_graph");
+    try (var _ =
+            IpcServer.open(
+                ServerOptions.of(context.socket("scheduler"), "scheduler", "test"), seen::add);
+        SchedulerClient client = new SchedulerClient(context, listener)) {
+      context.loop().execute(client::open);
+      next(ControllerEvent.Connected.class);
+      context.loop().execute(() -> client.ask(new ControllerEffect.AskScheduler(1, first)));
+      next(IpcRequest.class).reply(graph);
+      assertEquals(1, next(ControllerEvent.Scheduled.class).number());
+
+      context.loop().execute(() -> client.ask(new ControllerEffect.AskScheduler(2, second)));
+      IpcRequest patch = next(IpcRequest.class);
+      assertEquals(PatchCodec.DIFF, patch.body().children().getFirst().name());
+      patch.fail(SchedulerRole.OTHER_CIB);
+      IpcRequest whole = assertInstanceOf(IpcRequest.class, seen.take());
+      assertEquals(List.of(second), whole.body().children());
+      whole.reply(graph);
+      assertEquals(2, next(ControllerEvent.Scheduled.class).number());
     }
   }
 

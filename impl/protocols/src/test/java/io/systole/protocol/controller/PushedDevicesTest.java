@@ -42,6 +42,14 @@ class PushedDevicesTest {
     assertEquals(List.of("d true"), told(cib(rule, started), TestCluster.NOW));
   }
 
+  /** A fencer without levels takes one of two power supplies for enough. */
+  @Test
+  void notWhileTheControllerHasNoCib() throws Exception {
+    String rule = "<expression id='e' attribute='far' operation='defined'/>";
+    assertEquals(List.of("d false"), told(cib(rule, ""), TestCluster.NOW));
+    assertEquals(List.of("d false"), told(Cib.empty(), TestCluster.NOW));
+  }
+
   /** The devices of the second node's fencer, each with whether it runs there. */
   private List<String> told(Cib cib, long now) {
     cluster.at(2).happen(new ControllerEvent.CibChanged(cib, now));
