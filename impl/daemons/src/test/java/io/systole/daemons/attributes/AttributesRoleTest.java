@@ -2,6 +2,7 @@ package io.systole.daemons.attributes;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.daemons.local.LocalBus;
 import io.systole.daemons.local.LocalNode;
@@ -10,7 +11,10 @@ import io.systole.ipc.IpcException;
 import io.systole.kernel.NodeName;
 import io.systole.xml.Element;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -69,6 +73,25 @@ class AttributesRoleTest {
     assertEquals(
         Element.of("attribute", "node", "n9", "name", "a", "value", "1"),
         all.children().getFirst());
+  }
+
+  /** A DC would empty the CIB of the values that it lacks. */
+  @Test
+  void aSubscriberWaitsForTheValuesOfTheOtherNodes() throws Exception {
+    n1.ask(update("a", "1"));
+    n2.askUntil(ALL, a -> a.children().size() == 1);
+    CompletableFuture<Boolean> resumed = bus.pause();
+    n1.restart();
+    CompletableFuture<Element> subscribed = n1.askAsync(Element.of("subscribe"));
+    assertEquals(List.of(), n1.ask(ALL).children());
+    resumed.complete(true);
+    assertEquals(1, subscribed.get(30, TimeUnit.SECONDS).children().size());
+  }
+
+  @Test
+  void aManagerThatIsPutOutOfItsGroupEnds() throws Exception {
+    bus.putOut(new NodeName("n1"), "attributes");
+    assertTrue(n1.end().contains("cut off"));
   }
 
   @Test

@@ -2,6 +2,7 @@ package io.systole.daemons.cib;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -16,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -254,6 +256,24 @@ final class CibRoleTest {
       files.full(false);
       assertEquals("0.1.0", change.get(30, TimeUnit.SECONDS).attribute("version", ""));
       waiting.close();
+    }
+  }
+
+  @Test
+  void aChangeThatNoQuorumHasStoredIsNoSuccess() throws Exception {
+    FailingFiles files = new FailingFiles(DiskFiles.in(folder.resolve("cib")));
+    LocalGroup group = new LocalGroup(2);
+    try (CibNode one = start("n1", group);
+        CibNode two = CibNode.start("n2", new CibRole(_ -> files), group, folder);
+        IpcClient client = one.connect(ClientListener.NONE)) {
+      awaitView(one, 2);
+      one.synchronise(1);
+      files.full(true);
+      var change = client.requestAsync(CibNode.xml(ADD_NODE));
+      files.awaitFailure();
+      group.putOut(two.name, "it did not answer");
+      Throwable failure = assertThrows(ExecutionException.class, change::get).getCause();
+      assertEquals("unknown-outcome", assertInstanceOf(IpcException.class, failure).error().code());
     }
   }
 

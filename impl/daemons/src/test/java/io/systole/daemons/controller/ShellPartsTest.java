@@ -1,29 +1,18 @@
 package io.systole.daemons.controller;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
-import com.google.common.collect.ImmutableList;
-import io.systole.cib.Cib;
-import io.systole.cib.PatchCodec;
+import io.systole.daemons.local.Inbox;
 import io.systole.daemons.local.LocalBus;
 import io.systole.daemons.runtime.BareContext;
+import io.systole.daemons.runtime.EpochGroup;
 import io.systole.daemons.runtime.KeyedTimers;
-import io.systole.daemons.scheduler.SchedulerRole;
-import io.systole.ipc.IpcRequest;
-import io.systole.ipc.IpcServer;
-import io.systole.ipc.ServerOptions;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.MessageId;
 import io.systole.kernel.NodeName;
-import io.systole.kernel.ViewId;
-import io.systole.protocol.controller.ControllerEffect;
 import io.systole.protocol.controller.ControllerEvent;
-import io.systole.xml.Element;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.AfterEach;
@@ -61,65 +50,22 @@ class ShellPartsTest {
   }
 
   @Test
-  void requestsToTheCibManagerKeepTheirEpochAndQuorum() throws Exception {
-    try (var _ =
-        IpcServer.open(
-            ServerOptions.of(context.socket("cib"), "cib", "test"),
-            request -> seen.add(request.body()))) {
-      CibClient client = new CibClient(context, listener);
-      context.loop().execute(client::open);
-      assertEquals("subscribe", next(Element.class).name());
+  void theEpochIsRepeatedForADaemonThatComesLate() throws Exception {
+    Inbox<Epoch> heard = new Inbox<>();
+    try (ControllerGroups groups = new ControllerGroups(context, listener)) {
       context
           .loop()
-          .execute(() ->
-              client.propose(
-                  new ControllerEffect.ProposeEdits(1, Optional.of(EPOCH), ImmutableList.of())));
-      Element change = next(Element.class);
-      context
-          .loop()
-          .execute(() ->
-              client.synchronise(
-                  new ControllerEffect.SynchroniseCib(EPOCH, NODE, new ViewId(1, NODE), false)));
-      assertEquals(
-          List.of("7", "false"),
-          List.of(change.attribute("epoch", ""), next(Element.class).attribute("quorate", "")));
+          .execute(() -> {
+            groups.join();
+            groups.announce(EPOCH, new MessageId(NODE, 1, 1, 0));
+          });
+      next(ControllerEvent.EpochSeen.class);
+      BareContext late =
+          new BareContext(
+              bus.engine(new NodeName("n2")), context.folder(), context.thread(), context.loop());
+      context.loop().execute(() -> EpochGroup.join(late, heard::add));
+      assertEquals(EPOCH, heard.next());
     }
-  }
-
-  @Test
-  void aSchedulerThatHasAnotherCibGetsTheWholeOne() throws Exception {
-    Element first = Cib.empty().root();
-    Element second = first.with("have-quorum", "1");
-    Element graph = Element.of("transition_graph");
-    try (var _ =
-            IpcServer.open(
-                ServerOptions.of(context.socket("scheduler"), "scheduler", "test"), seen::add);
-        SchedulerClient client = new SchedulerClient(context, listener)) {
-      context.loop().execute(client::open);
-      next(ControllerEvent.Connected.class);
-      context.loop().execute(() -> client.ask(new ControllerEffect.AskScheduler(1, first)));
-      next(IpcRequest.class).reply(graph);
-      assertEquals(1, next(ControllerEvent.Scheduled.class).number());
-
-      context.loop().execute(() -> client.ask(new ControllerEffect.AskScheduler(2, second)));
-      IpcRequest patch = next(IpcRequest.class);
-      assertEquals(PatchCodec.DIFF, patch.body().children().getFirst().name());
-      patch.fail(SchedulerRole.OTHER_CIB);
-      IpcRequest whole = assertInstanceOf(IpcRequest.class, seen.take());
-      assertEquals(List.of(second), whole.body().children());
-      whole.reply(graph);
-      assertEquals(2, next(ControllerEvent.Scheduled.class).number());
-    }
-  }
-
-  @Test
-  void aFencingKeepsItsEpoch() throws Exception {
-    FencerClient client = new FencerClient(context, listener, new AlertSender(context));
-    context
-        .loop()
-        .execute(() ->
-            client.event(DaemonLink.under(EPOCH, "fenced").attribute("target", "n2").build()));
-    assertEquals(Optional.of(EPOCH), next(ControllerEvent.FencingHeard.class).asOf());
   }
 
   @Test

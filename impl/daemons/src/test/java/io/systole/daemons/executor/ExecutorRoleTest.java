@@ -14,6 +14,7 @@ import io.systole.ipc.IpcException;
 import io.systole.xml.Element;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
@@ -154,6 +155,47 @@ final class ExecutorRoleTest {
       assertEquals(ImmutableList.of("node1 a start", "node1 a started"), node.noted());
       Files.delete(node.stateOf("a"));
       assertEquals("a_monitor_300 0:7", node.next(), "the monitor goes on");
+    }
+  }
+
+  @Test
+  void theEpochAndTheOrdersOutliveACrash() throws Exception {
+    try (ExecutorNode node = ExecutorNode.start(folder)) {
+      Element start = execute(2, node.order("a", "start", 0));
+      node.ask(start);
+      assertEquals("a_start_0 0:0", node.next());
+      node.ask(execute(2, node.order("a", "stop", 0)));
+      assertEquals("a_stop_0 0:0", node.next());
+      node.crash();
+      assertEquals("stale-epoch", refusal(node, execute(1, node.order("b", "start", 0))));
+      node.ask(start);
+      node.ask(execute(2, node.order("a", "monitor", 0)));
+      assertEquals("a_monitor_0 0:7", node.next());
+    }
+  }
+
+  @Test
+  void aServiceOutlivesTheExecutorThatHasStartedIt() throws Exception {
+    Path script = Files.createDirectories(folder.resolve("init.d")).resolve("service");
+    Files.writeString(script, "#!/bin/sh\nsetsid sleep 600 </dev/null >/dev/null 2>&1 &\n");
+    Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwxr-xr-x"));
+    try (ExecutorNode node = ExecutorNode.start(folder)) {
+      Element order = node.order("a", "start", 0);
+      Element service = Element.of("primitive", "id", "a", "class", "lsb", "type", "service");
+      node.order(order.withChildren(ImmutableList.of(service, order.children().getLast())));
+      assertEquals("a_start_0 0:0", node.next());
+      List<ProcessHandle> before = node.living();
+      node.crash();
+      assertFalse(Collections.disjoint(before, node.living()), "the service was killed");
+    }
+  }
+
+  @Test
+  void aStopDoesNotWaitForAMonitorThatHangs() throws Exception {
+    try (ExecutorNode node = ExecutorNode.start(folder)) {
+      node.order(node.order("a", "monitor", 1000, "op_sleep", "600", "CRM_meta_timeout", "600000"));
+      node.order(node.order("a", "stop", 0));
+      assertEquals("a_stop_0 0:0", node.next());
     }
   }
 

@@ -6,10 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.cluster.ClusterEngine;
 import io.systole.daemons.local.LocalBus;
 import io.systole.daemons.local.LocalNode;
+import io.systole.daemons.runtime.EpochMessage;
 import io.systole.daemons.runtime.RoleException;
 import io.systole.ipc.IpcException;
+import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
@@ -18,6 +21,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
@@ -45,6 +49,7 @@ class FencerRoleTest {
           plug=*) plug="${line#plug=}" ;;
           pids=*) pids="${line#pids=}" ;;
           broken=*) broken=yes ;;
+          silent=*) exec sleep 600 ;;
         esac
       done
       if [ -n "$broken" ]; then echo "no route to device" >&2; exit 1; fi
@@ -124,6 +129,80 @@ class FencerRoleTest {
     assertEquals("failed", fenced.attribute("status", ""), fenced.toString());
     assertTrue(fenced.attribute("reason", "").contains("no route to device"), fenced.toString());
     assertTrue(victim.isAlive());
+  }
+
+  @Test
+  void anAgentThatDoesNotEndHasFailed() throws Exception {
+    configure(
+        n2,
+        "<param name='pcmk_host_list' value='victim'/><param name='silent' value='yes'/>"
+            + "<param name='pcmk_off_timeout' value='1s'/>");
+    assertEquals("failed", n1.ask(fence("off")).attribute("status", ""));
+  }
+
+  @Test
+  void aDeviceThatTellsNoStatusIsNotUsed() throws Exception {
+    configure(n2, "<param name='pcmk_host_check' value='status'/>");
+    assertEquals("failed", n1.ask(fence("off")).attribute("status", ""));
+    assertTrue(victim.isAlive());
+  }
+
+  @Test
+  void aDelayedRequestIsOvertaken() throws Exception {
+    configure(n1, "<param name='pcmk_host_list' value='victim'/>");
+    var _ = n1.askAsync(fence("off").with("delay-millis", "3600000"));
+    n1.ask(fence("off").with("target", "other"));
+    assertEquals(
+        List.of(),
+        n1.ask(Element.of("fence-history")).children().stream()
+            .filter(operation -> operation.attribute("target", "").equals("victim"))
+            .toList());
+  }
+
+  @Test
+  void anEarlyFencingDoesNotRepeatAnother() throws Exception {
+    configure(n1, "<param name='pcmk_host_list' value='victim'/>");
+    Element early = fence("off").with("early", "true").with("epoch", "2").with("coordinator", "n1");
+    assertEquals("ok", n1.ask(early).attribute("status", ""));
+    assertEquals(
+        "other-fencing", assertThrows(IpcException.class, () -> n1.ask(early)).error().code());
+  }
+
+  /** The device has reported a success, and the node runs on. */
+  @Test
+  void aNodeHearsOfItsFencingWhenItIsBack() throws Exception {
+    Path pids = folder.resolve("pids");
+    Files.move(pids.resolve("victim"), pids.resolve("n3"));
+    configure(n1, "<param name='pcmk_host_list' value='n3'/>");
+    n3.ask(Element.of("subscribe"));
+    bus.part(new NodeName("n3"));
+    Element order = fence("off").with("target", "n3").with("epoch", "3").with("coordinator", "n1");
+    Element fenced = n1.ask(order);
+    assertEquals("ok", fenced.attribute("status", ""));
+    bus.part();
+    assertEquals(fenced, n3.event("fenced"));
+  }
+
+  @Test
+  void anEpochOfTheGroupReachesTheFencer() throws Exception {
+    met();
+    Element epoch = EpochMessage.of(new Epoch(5, new NodeName("n2")));
+    ClusterEngine.Group dc = bus.engine(new NodeName("dc")).join(EpochMessage.GROUP, LocalBus.DEAF);
+    n1.askUntil(
+        Element.of("fence-history"),
+        history -> {
+          dc.multicast(epoch);
+          return history.attribute("epoch", "").equals("5");
+        });
+    Element order = fence("off").with("epoch", "4").with("coordinator", "n1");
+    assertEquals(
+        "stale-epoch", assertThrows(IpcException.class, () -> n1.ask(order)).error().code());
+  }
+
+  @Test
+  void aFencerThatIsPutOutOfItsGroupEnds() throws Exception {
+    bus.putOut(new NodeName("n1"), "fencing");
+    assertTrue(n1.end().contains("cut off"));
   }
 
   @Test

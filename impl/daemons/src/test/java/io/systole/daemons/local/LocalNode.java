@@ -85,6 +85,20 @@ public final class LocalNode implements AutoCloseable {
     }
   }
 
+  /** Why the role has ended its process, which it has to do before long. */
+  public String end() throws InterruptedException {
+    Throwable cause = failures.poll(PATIENCE_SECONDS, TimeUnit.SECONDS);
+    if (cause == null) {
+      throw new AssertionError(name + " goes on");
+    }
+    return cause.toString();
+  }
+
+  /** Where a role of this node listens. */
+  public Path socket(String otherRole) {
+    return surroundings.configuration().socket(otherRole);
+  }
+
   /** Ends the role and starts it anew, with nothing of what it knew. */
   public void restart() throws RoleException, IpcException {
     close();

@@ -1,0 +1,80 @@
+package io.systole.daemons.controller;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.systole.cib.Cib;
+import io.systole.daemons.local.LocalBus;
+import io.systole.daemons.local.LocalNode;
+import io.systole.ipc.IpcException;
+import io.systole.kernel.NodeName;
+import io.systole.xml.Element;
+import io.systole.xml.Xml;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A controller at its socket and in its groups; the test plays the node's other daemons. */
+class ControllerRoleTest {
+
+  private static final NodeName SELF = new NodeName("n1");
+
+  private final LocalBus bus = new LocalBus();
+  @TempDir private Path folder;
+  private LocalNode node;
+
+  @BeforeEach
+  void start() throws Exception {
+    node = new LocalNode(bus, SELF, folder, ControllerRole::new);
+  }
+
+  @AfterEach
+  void stop() {
+    node.close();
+    bus.close();
+  }
+
+  @Test
+  void subscribersHearOfTheNodesOwnFencingAlsoIfTheyComeLate() throws Exception {
+    try (PlayedDaemon executor = play("executor");
+        PlayedDaemon fencer = play("fencer")) {
+      node.ask(Element.of("subscribe"));
+      executor.answer("subscribe", Element.of("subscribed"));
+      executor.answer(
+          "history",
+          Xml.parse(
+              "<lrm_resources><lrm_resource id='a'><lrm_rsc_op id='a_last_0' operation='start'"
+                  + " rc-code='0' op-status='0'/></lrm_resource></lrm_resources>"));
+      // A new connection is made only after all that the old one has brought.
+      executor.close();
+      try (PlayedDaemon again = play("executor")) {
+        again.asked("subscribe");
+      }
+      fencer.answer("subscribe", Element.of("subscribed"));
+      fencer.tell(Element.of("fenced", "target", "n1", "action", "off", "status", "ok"));
+      Element told = node.event("own-fencing");
+      assertEquals("stop", told.attribute("reaction", ""));
+      node.ask(Element.of("subscribe"));
+      assertEquals(told, node.event("own-fencing"));
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"controller", "epoch"})
+  void aControllerThatIsPutOutOfAGroupEnds(String group) throws Exception {
+    try (PlayedDaemon cib = play("cib")) {
+      cib.answer("subscribe", Cib.empty().root());
+      cib.answer("state", Element.of("cib-state"));
+      bus.putOut(SELF, group);
+      assertTrue(node.end().contains("cut off"));
+    }
+  }
+
+  private PlayedDaemon play(String role) throws IpcException {
+    return new PlayedDaemon(node.socket(role), role);
+  }
+}

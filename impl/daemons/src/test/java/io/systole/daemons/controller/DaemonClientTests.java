@@ -1,0 +1,74 @@
+package io.systole.daemons.controller;
+
+import io.systole.daemons.local.Inbox;
+import io.systole.daemons.local.LocalBus;
+import io.systole.daemons.runtime.BareContext;
+import io.systole.ipc.IpcException;
+import io.systole.kernel.Epoch;
+import io.systole.kernel.NodeName;
+import io.systole.protocol.controller.ControllerEvent;
+import io.systole.xml.Element;
+import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * The controller's clients with one daemon, which the test plays. The simulation sees a mistake of
+ * a client only if it breaks a promise, and the machines make up for many. So these tests compare
+ * each effect with its request, and each answer with its event.
+ */
+abstract class DaemonClientTests {
+
+  static final NodeName SELF = new NodeName("n1");
+  static final NodeName OTHER = new NodeName("n2");
+  static final Epoch EPOCH = new Epoch(7, SELF);
+
+  final Inbox<ControllerEvent> heard = new Inbox<>();
+  PlayedDaemon daemon;
+  DaemonClients clients;
+
+  private final String role;
+  private final LocalBus bus = new LocalBus();
+  private BareContext context;
+
+  DaemonClientTests(String role) {
+    this.role = role;
+  }
+
+  @BeforeEach
+  void open(@TempDir Path folder) throws IpcException {
+    context = new BareContext(bus.engine(SELF), folder);
+    context.thread().start();
+    startDaemon();
+    clients = new DaemonClients(context, (event, _) -> heard.add(event), new AlertSender(context));
+    onLoop(clients::open);
+  }
+
+  @AfterEach
+  void close() {
+    onLoop(clients::close);
+    context.loop().stop();
+    daemon.close();
+    bus.close();
+  }
+
+  void startDaemon() throws IpcException {
+    daemon = new PlayedDaemon(context.socket(role), role);
+  }
+
+  /** Returns when the controller's loop has done that. */
+  void onLoop(Runnable work) {
+    CompletableFuture.runAsync(work, context.loop()).orTimeout(10, TimeUnit.SECONDS).join();
+  }
+
+  /** A message under {@link #EPOCH}. */
+  static Element underEpoch(String name, String... attributes) {
+    return Element.builder(name)
+        .attributes("epoch", "7", "coordinator", "n1")
+        .attributes(attributes)
+        .build();
+  }
+}

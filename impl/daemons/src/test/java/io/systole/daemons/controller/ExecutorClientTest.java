@@ -1,0 +1,91 @@
+package io.systole.daemons.controller;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+
+import io.systole.cib.graph.TransitionKey;
+import io.systole.kernel.Epoch;
+import io.systole.protocol.controller.ControllerEffect;
+import io.systole.protocol.controller.ControllerEvent;
+import io.systole.protocol.controller.Service;
+import io.systole.xml.Element;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** What the controller says to the executor and hears from it. */
+class ExecutorClientTest extends DaemonClientTests {
+
+  private static final TransitionKey KEY = new TransitionKey(1, 2, 0, "u");
+  private static final Element OPERATION =
+      Element.of("rsc_op")
+          .plus(Element.of("primitive", "id", "a"))
+          .plus(
+              Element.of("attributes", "CRM_meta_operation", "status", "CRM_meta_interval", "300"));
+  private static final Element EXECUTED =
+      Element.of("executed", "transition-key", KEY.toString(), "rsc", "a", "rc-code", "7");
+
+  ExecutorClientTest() {
+    super("executor");
+  }
+
+  @BeforeEach
+  void subscribe() throws InterruptedException {
+    daemon.answer("subscribe", Element.of("subscribed"));
+    assertEquals(new ControllerEvent.Connected(Service.EXECUTOR), heard.next());
+  }
+
+  @Test
+  void aResultHasItsExitStatusAndEntries() throws Exception {
+    execute();
+    assertEquals(
+        underEpoch("execute").plus(OPERATION), daemon.answer("execute", Element.of("accepted")));
+    Element entries = Element.of("lrm_resource", "id", "a").plus(Element.of("lrm_rsc_op"));
+    daemon.tell(EXECUTED.with("operation", "start").plus(entries));
+    assertEquals(new ControllerEvent.Executed(KEY, 7, entries), heard.next());
+  }
+
+  @Test
+  void aDeletedResourceIsForgotten() throws Exception {
+    daemon.tell(EXECUTED.with("operation", "delete"));
+    assertEquals(new ControllerEvent.ResourceForgotten(KEY, "a"), heard.next());
+  }
+
+  @Test
+  void aRefusedOrderIsTold() throws Exception {
+    execute();
+    daemon.refuse("execute", "bad-request");
+    assertEquals(KEY, assertInstanceOf(ControllerEvent.ExecuteRefused.class, heard.next()).key());
+  }
+
+  @Test
+  void anOrderThatCameTooLateHasNotFailed() throws Exception {
+    execute();
+    daemon.refuse("execute", "stale-transition");
+    execute();
+    daemon.refuse("execute", "stale-epoch");
+    daemon.answer("executor-state", Element.of("state", "epoch", "9", "coordinator", "n2"));
+    assertEquals(new ControllerEvent.EpochRefused(EPOCH, new Epoch(9, OTHER)), heard.next());
+  }
+
+  @Test
+  void aCancellationNamesWhatRecurs() throws Exception {
+    onLoop(() ->
+        clients.executor().cancel(new ControllerEffect.CancelOperation(EPOCH, KEY, OPERATION)));
+    assertEquals(
+        underEpoch("cancel", "rsc", "a", "operation", "status", "interval", "300"),
+        daemon.answer("cancel", Element.of("cancelled")));
+    assertEquals(new ControllerEvent.OperationCancelled(KEY), heard.next());
+  }
+
+  @Test
+  void theHistoryIncludesRemoteNodes() throws Exception {
+    Element history = Element.of("lrm_resources").plus(Element.of("lrm_resource", "id", "a"));
+    onLoop(() -> clients.executor().askHistory());
+    assertEquals(Element.of("history", "remote-nodes", "true"), daemon.answer("history", history));
+    assertEquals(new ControllerEvent.HistoryTold(history), heard.next());
+  }
+
+  private void execute() {
+    onLoop(() -> clients.executor().execute(new ControllerEffect.Execute(EPOCH, KEY, OPERATION)));
+  }
+}

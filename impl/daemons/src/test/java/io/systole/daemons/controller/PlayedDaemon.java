@@ -1,0 +1,58 @@
+package io.systole.daemons.controller;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.systole.daemons.local.Inbox;
+import io.systole.ipc.IpcError;
+import io.systole.ipc.IpcException;
+import io.systole.ipc.IpcRequest;
+import io.systole.ipc.IpcServer;
+import io.systole.ipc.Peer;
+import io.systole.ipc.ServerOptions;
+import io.systole.xml.Element;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/** A daemon's real socket, at which the test answers. */
+final class PlayedDaemon implements AutoCloseable {
+
+  private final Inbox<IpcRequest> requests = new Inbox<>();
+  private final IpcServer server;
+  private Optional<Peer> client = Optional.empty();
+
+  PlayedDaemon(Path socket, String role) throws IpcException {
+    this.server = IpcServer.open(ServerOptions.of(socket, role, "test"), requests::add);
+  }
+
+  /** The next request, which has to have that name. */
+  IpcRequest asked(String name) throws InterruptedException {
+    IpcRequest request = requests.next();
+    assertEquals(name, request.body().name());
+    client = Optional.of(request.peer());
+    return request;
+  }
+
+  /** Answers the next request, and returns it. */
+  Element answer(String name, Element answer) throws InterruptedException {
+    IpcRequest request = asked(name);
+    request.reply(answer);
+    return request.body();
+  }
+
+  /** Fails the next request with the reason "no", and returns it. */
+  Element refuse(String name, String code) throws InterruptedException {
+    IpcRequest request = asked(name);
+    request.fail(new IpcError(code, "no", "ask again"));
+    return request.body();
+  }
+
+  /** Sends an event to the client that asked last. */
+  void tell(Element event) {
+    client.orElseThrow().event(event);
+  }
+
+  @Override
+  public void close() {
+    server.close();
+  }
+}
