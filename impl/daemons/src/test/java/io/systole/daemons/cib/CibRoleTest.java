@@ -15,6 +15,7 @@ import io.systole.xml.Element;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
@@ -274,6 +275,21 @@ final class CibRoleTest {
       group.putOut(two.name, "it did not answer");
       Throwable failure = assertThrows(ExecutionException.class, change::get).getCause();
       assertEquals("unknown-outcome", assertInstanceOf(IpcException.class, failure).error().code());
+    }
+  }
+
+  @Test
+  void aReplicaThatMakesAnotherCibJoinsAgain() throws Exception {
+    LocalGroup group = new LocalGroup(2);
+    try (CibNode one = start("n1", group);
+        CibNode two = start("n2", group)) {
+      awaitView(one, 2);
+      one.synchronise(1);
+      group.misread(
+          two.name, sent -> CibNode.xml(sent.toString().replace("uname=\"n1\"", "uname=\"n9\"")));
+      assertEquals("unknown-outcome", one.failure(ADD_NODE));
+      awaitView(two, 4);
+      assertEquals(List.of(), two.ask("<query section='nodes'/>").children());
     }
   }
 

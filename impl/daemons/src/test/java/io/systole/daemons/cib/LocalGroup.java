@@ -7,13 +7,17 @@ import io.systole.kernel.NodeName;
 import io.systole.kernel.View;
 import io.systole.kernel.ViewId;
 import io.systole.xml.Element;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 
 /** One group in this JVM, in agreed order, without any fault. */
 public final class LocalGroup {
 
   private final int quorum;
   private final TreeMap<NodeName, EngineListener> members = new TreeMap<>();
+  private final Map<NodeName, UnaryOperator<Element>> misreading = new HashMap<>();
   private long views;
 
   public LocalGroup(int quorum) {
@@ -39,6 +43,11 @@ public final class LocalGroup {
     listener.disconnected(reason);
   }
 
+  /** Has a member get something else than was sent, as if it were of another build. */
+  synchronized void misread(NodeName member, UnaryOperator<Element> reading) {
+    misreading.put(member, reading);
+  }
+
   private synchronized void leave(NodeName self) {
     if (members.remove(self) != null) {
       tellView();
@@ -48,7 +57,8 @@ public final class LocalGroup {
   /** The lock is the order. */
   private synchronized void multicast(NodeName sender, Element message) {
     if (members.containsKey(sender)) {
-      members.values().forEach(listener -> listener.delivered(sender, message));
+      members.forEach((member, listener) ->
+          listener.delivered(sender, misreading.getOrDefault(member, same -> same).apply(message)));
     }
   }
 
