@@ -16,6 +16,7 @@ import io.systole.protocol.controller.ControllerEvent;
 import io.systole.protocol.controller.Service;
 import io.systole.protocol.join.HeldCib;
 import io.systole.xml.Element;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -73,6 +74,15 @@ class CibClientTest extends DaemonClientTests {
     daemon.tell(patched(second, third).with("digest", FIRST.digest().toString()));
     assertEquals(new ControllerEvent.Disconnected(Service.CIB), heard.next());
     subscribe();
+  }
+
+  @Test
+  void aWholeCibIsWhatTheNextPatchsetAppliesTo() throws Exception {
+    Cib second = Cib.of(FIRST.root().with("have-quorum", "1"));
+    Cib third = Cib.of(second.root().with("dc-uuid", "2"));
+    daemon.tell(Element.of("cib-changed").plus(second.root()));
+    daemon.tell(patched(second, third));
+    assertEquals(List.of(second, third), List.of(changed(), changed()));
   }
 
   @Test

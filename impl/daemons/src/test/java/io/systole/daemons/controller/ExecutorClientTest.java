@@ -45,6 +45,20 @@ class ExecutorClientTest extends DaemonClientTests {
   }
 
   @Test
+  void aNotificationHasAResultWithoutEntries() throws Exception {
+    daemon.tell(EXECUTED.with("operation", "notify"));
+    assertEquals(
+        new ControllerEvent.Executed(KEY, 7, Element.of("lrm_resource", "id", "a")), heard.next());
+  }
+
+  @Test
+  void aRefusedCancellationIsTold() throws Exception {
+    cancel();
+    daemon.refuse("cancel", "bad-request");
+    assertEquals(KEY, assertInstanceOf(ControllerEvent.ExecuteRefused.class, heard.next()).key());
+  }
+
+  @Test
   void aDeletedResourceIsForgotten() throws Exception {
     daemon.tell(EXECUTED.with("operation", "delete"));
     assertEquals(new ControllerEvent.ResourceForgotten(KEY, "a"), heard.next());
@@ -69,8 +83,7 @@ class ExecutorClientTest extends DaemonClientTests {
 
   @Test
   void aCancellationNamesWhatRecurs() throws Exception {
-    onLoop(() ->
-        clients.executor().cancel(new ControllerEffect.CancelOperation(EPOCH, KEY, OPERATION)));
+    cancel();
     assertEquals(
         underEpoch("cancel", "rsc", "a", "operation", "status", "interval", "300"),
         daemon.answer("cancel", Element.of("cancelled")));
@@ -83,6 +96,11 @@ class ExecutorClientTest extends DaemonClientTests {
     onLoop(() -> clients.executor().askHistory());
     assertEquals(Element.of("history", "remote-nodes", "true"), daemon.answer("history", history));
     assertEquals(new ControllerEvent.HistoryTold(history), heard.next());
+  }
+
+  private void cancel() {
+    onLoop(() ->
+        clients.executor().cancel(new ControllerEffect.CancelOperation(EPOCH, KEY, OPERATION)));
   }
 
   private void execute() {

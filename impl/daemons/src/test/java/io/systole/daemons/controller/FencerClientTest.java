@@ -81,16 +81,18 @@ class FencerClientTest extends DaemonClientTests {
 
   @Test
   void onlyTheClustersSuccessesAgainstThatNodeAreCounted() throws Exception {
-    Element counted = fenced("ok", "controller").with("finished", "0");
-    daemon.tell(counted);
-    daemon.answer(
-        "fence-history",
+    Element ok = fenced("ok", "controller");
+    Element other = ok.with("finished", "1");
+    Element history =
         Element.of("fence-operations")
-            .plus(counted)
-            .plus(counted.with("status", "failed"))
-            .plus(counted.with("client", "stonith_admin"))
-            .plus(counted.with("action", "on"))
-            .plus(counted.with("target", "n3")));
+            .plus(ok.with("finished", "70"))
+            .plus(other.with("status", "failed"))
+            .plus(other.with("client", "stonith_admin"))
+            .plus(other.with("action", "on"))
+            .plus(other.with("target", "n3"));
+    assertEquals(List.of(Duration.ofSeconds(30)), FencerClient.ages(history, OTHER, 100));
+    daemon.tell(ok);
+    daemon.answer("fence-history", history);
     var remembered = heard.next(ControllerEvent.FencingsRemembered.class);
     assertEquals(OTHER, remembered.target());
     assertEquals(1, remembered.ago().size());
