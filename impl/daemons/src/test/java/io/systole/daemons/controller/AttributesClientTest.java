@@ -56,7 +56,7 @@ class AttributesClientTest extends DaemonClientTests {
     daemon.close();
     assertEquals(new ControllerEvent.Disconnected(Service.ATTRIBUTES), heard.next());
     change();
-    startDaemon();
+    daemon = play();
     subscribe();
     assertChanged();
   }

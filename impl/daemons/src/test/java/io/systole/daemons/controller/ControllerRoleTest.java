@@ -40,20 +40,19 @@ class ControllerRoleTest {
 
   @Test
   void subscribersHearOfTheNodesOwnFencingAlsoIfTheyComeLate() throws Exception {
-    try (PlayedDaemon executor = play("executor");
-        PlayedDaemon fencer = play("fencer")) {
-      node.ask(Element.of("subscribe"));
+    node.ask(Element.of("subscribe"));
+    try (PlayedDaemon executor = play("executor")) {
       executor.answer("subscribe", Element.of("subscribed"));
       executor.answer(
           "history",
           Xml.parse(
               "<lrm_resources><lrm_resource id='a'><lrm_rsc_op id='a_last_0' operation='start'"
                   + " rc-code='0' op-status='0'/></lrm_resource></lrm_resources>"));
-      // A new connection is made only after all that the old one has brought.
-      executor.close();
-      try (PlayedDaemon again = play("executor")) {
-        again.asked("subscribe");
-      }
+    }
+    try (PlayedDaemon executor = play("executor");
+        PlayedDaemon fencer = play("fencer")) {
+      // The controller connects again only after it has taken the history.
+      executor.asked("subscribe");
       fencer.answer("subscribe", Element.of("subscribed"));
       fencer.tell(Element.of("fenced", "target", "n1", "action", "off", "status", "ok"));
       Element told = node.event("own-fencing");

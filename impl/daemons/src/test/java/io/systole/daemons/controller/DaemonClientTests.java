@@ -42,7 +42,7 @@ abstract class DaemonClientTests {
   void open(@TempDir Path folder) throws IpcException {
     context = new BareContext(bus.engine(SELF), folder);
     context.thread().start();
-    startDaemon();
+    daemon = play();
     clients = new DaemonClients(context, (event, _) -> heard.add(event), new AlertSender(context));
     onLoop(clients::open);
   }
@@ -55,8 +55,8 @@ abstract class DaemonClientTests {
     bus.close();
   }
 
-  void startDaemon() throws IpcException {
-    daemon = new PlayedDaemon(context.socket(role), role);
+  PlayedDaemon play() throws IpcException {
+    return new PlayedDaemon(context.socket(role), role);
   }
 
   /** Returns when the controller's loop has done that. */

@@ -114,7 +114,7 @@ class FencerClientTest extends DaemonClientTests {
     daemon.asked("fence");
     daemon.close();
     assertEquals(new ControllerEvent.Disconnected(Service.FENCER), heard.next());
-    startDaemon();
+    daemon = play();
     subscribe();
   }
 
