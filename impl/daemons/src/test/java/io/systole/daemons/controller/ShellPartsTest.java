@@ -13,8 +13,6 @@ import io.systole.kernel.NodeName;
 import io.systole.protocol.controller.ControllerEvent;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -28,7 +26,7 @@ class ShellPartsTest {
   private static final Epoch EPOCH = new Epoch(7, NODE);
 
   private final LocalBus bus = new LocalBus();
-  private final BlockingQueue<Object> seen = new LinkedBlockingQueue<>();
+  private final Inbox<Object> seen = new Inbox<>();
   private final ControllerEventListener listener = (event, _) -> seen.add(event);
   private BareContext context;
 
@@ -44,11 +42,6 @@ class ShellPartsTest {
     bus.close();
   }
 
-  private <T> T next(Class<T> kind) throws InterruptedException {
-    Object one = seen.take();
-    return kind.isInstance(one) ? kind.cast(one) : next(kind);
-  }
-
   @Test
   void theEpochIsRepeatedForADaemonThatComesLate() throws Exception {
     Inbox<Epoch> heard = new Inbox<>();
@@ -59,7 +52,7 @@ class ShellPartsTest {
             groups.join();
             groups.announce(EPOCH, new MessageId(NODE, 1, 1, 0));
           });
-      next(ControllerEvent.EpochSeen.class);
+      seen.next(ControllerEvent.EpochSeen.class);
       BareContext late =
           new BareContext(
               bus.engine(new NodeName("n2")), context.folder(), context.thread(), context.loop());
@@ -77,7 +70,7 @@ class ShellPartsTest {
             groups.join();
             groups.announce(EPOCH, new MessageId(NODE, 1, 1, 0));
           });
-      assertEquals(EPOCH, next(ControllerEvent.EpochSeen.class).epoch());
+      assertEquals(EPOCH, seen.next(ControllerEvent.EpochSeen.class).epoch());
     }
   }
 
@@ -92,7 +85,7 @@ class ShellPartsTest {
           timers.start("b", Duration.ZERO, () -> seen.add("replaced"));
           timers.start("b", Duration.ZERO, () -> seen.add("last"));
         });
-    assertEquals("last", seen.take());
+    assertEquals("last", seen.next());
   }
 
   @Test
@@ -107,7 +100,7 @@ class ShellPartsTest {
             listener)) {
       other.join();
       // The bus gives each view to n1 first.
-      while (next(ControllerEvent.ViewChanged.class).view().members().size() < 2) {
+      while (seen.next(ControllerEvent.ViewChanged.class).view().members().size() < 2) {
         Thread.onSpinWait();
       }
     }
@@ -119,6 +112,6 @@ class ShellPartsTest {
           stopped.loop().stop();
         });
     stopped.thread().start();
-    assertEquals("nothing", next(String.class));
+    assertEquals("nothing", seen.next(String.class));
   }
 }

@@ -60,7 +60,7 @@ public final class LocalBus implements AutoCloseable {
     });
   }
 
-  /** Parts these nodes from the others, and from no others; without any all are together. */
+  /** Parts these nodes from the rest. With no nodes, all are together again. */
   public void part(NodeName... nodes) {
     thread.execute(() -> {
       apart.clear();
@@ -69,7 +69,7 @@ public final class LocalBus implements AutoCloseable {
     });
   }
 
-  /** Nothing is delivered until the answer is completed. */
+  /** Delivers nothing until the returned future is completed. */
   public CompletableFuture<Boolean> pause() {
     CompletableFuture<Boolean> resumed = new CompletableFuture<>();
     thread.execute(resumed::join);
