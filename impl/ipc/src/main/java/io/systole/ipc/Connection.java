@@ -3,9 +3,6 @@ package io.systole.ipc;
 import io.systole.xml.Element;
 import io.systole.xml.XmlLimits;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.SocketChannel;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Future;
@@ -17,57 +14,50 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
 /**
- * One side of a conversation: messages out by a thread of its own, so that nobody who sends waits
- * for a peer that does not read.
+ * One side of a conversation. What is sent waits in an outbox, so that nobody who sends waits for a
+ * peer that does not read.
  */
-final class Connection {
+abstract sealed class Connection permits SocketConnection, DirectConnection {
 
   /** How long a peer may take to read the last words before the connection is closed anyway. */
   private static final Duration LAST_WORDS = Duration.ofSeconds(2);
 
-  private static final int CHUNK = 64 << 10;
-
-  private final SocketChannel channel;
+  final Outbox outbox;
   private final ScheduledExecutorService timers;
-  private final Outbox outbox;
-  private final FrameReader reader;
-  private volatile Codec codec = Codec.NONE;
   private volatile Optional<Future<?>> closing = Optional.empty();
 
-  Connection(SocketChannel channel, int maxQueued, ScheduledExecutorService timers) {
-    this.channel = channel;
+  Connection(int maxQueued, ScheduledExecutorService timers) {
     this.timers = timers;
     this.outbox = new Outbox(maxQueued);
-    this.reader = new FrameReader(channel, this::beginWaiting);
   }
 
   /**
    * Lets messages go out.
    *
-   * @param writer makes the thread that writes
+   * @param writer makes the thread that writes, if one is needed
    * @param ended is called when no more will, because all is said or because the peer has gone
    */
-  void startWriting(Thread.Builder writer, Runnable ended) {
-    writer.start(() -> {
-      write();
-      ended.run();
-    });
-  }
+  abstract void startWriting(Thread.Builder writer, Runnable ended);
 
   /** What comes from now on may be packed so; for the reading thread alone. */
-  void unpackBy(Codec agreed) {
-    reader.agree(agreed);
-  }
+  abstract void unpackBy(Codec agreed);
 
   /** What goes out from now on is packed so. */
-  void packBy(Codec agreed) {
-    codec = agreed;
-  }
+  abstract void packBy(Codec agreed);
 
   /** See {@link FrameReader#next}; for the reading thread alone. */
-  Optional<Element> read(XmlLimits limits, Duration rest) throws IOException, IpcException {
-    return reader.next(limits, rest);
-  }
+  abstract Optional<Element> read(XmlLimits limits, Duration rest) throws IOException, IpcException;
+
+  /** Who is at the other side. */
+  abstract Credentials peer() throws IOException;
+
+  abstract boolean isOpen();
+
+  /** Has {@link #read} come to an end. */
+  abstract void stopReading();
+
+  /** Lets go of the other side. */
+  abstract void release();
 
   /** Begins a wait after which nothing more is read from the peer. */
   FrameReader.Patience.Waiting beginWaiting(Duration limit) {
@@ -135,24 +125,7 @@ final class Connection {
   void close() {
     outbox.end();
     closing.ifPresent(timer -> timer.cancel(false));
-    try {
-      channel.close();
-    } catch (IOException e) {
-      // The descriptor is released all the same, and nobody is left to tell.
-      throw new UncheckedIOException("closing a local socket", e);
-    }
-  }
-
-  boolean isOpen() {
-    return channel.isOpen();
-  }
-
-  private void stopReading() {
-    try {
-      channel.shutdownInput();
-    } catch (IOException e) {
-      close();
-    }
+    release();
   }
 
   private void closeSoon() {
@@ -163,33 +136,4 @@ final class Connection {
   }
 
   private static void nothing() {}
-
-  private void write() {
-    try {
-      var batch = outbox.take();
-      while (!batch.isEmpty()) {
-        for (Outbox.Message message : batch) {
-          write(message.content());
-          message.written().run();
-        }
-        batch = outbox.take();
-      }
-      close();
-    } catch (IOException e) {
-      // The peer reads no more. Its last words may still be on their way in: the reader closes.
-      outbox.end();
-    } catch (InterruptedException e) {
-      close();
-    }
-  }
-
-  private void write(Element message) throws IOException {
-    ByteBuffer frame = codec.frame(message);
-    int end = frame.limit();
-    while (frame.position() < end) {
-      // In pieces, because the JDK copies each into memory of the same size outside of the heap.
-      frame.limit(Math.min(end, frame.position() + CHUNK));
-      channel.write(frame);
-    }
-  }
 }

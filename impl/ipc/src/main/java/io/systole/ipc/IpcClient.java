@@ -14,11 +14,13 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 
 /** A conversation with a role on this node. Safe to use from any thread. */
 public final class IpcClient implements Conversation {
@@ -31,7 +33,6 @@ public final class IpcClient implements Conversation {
 
   private final ClientOptions options;
   private final ClientListener listener;
-  private final SocketChannel channel;
   private final ScheduledThreadPoolExecutor timers;
   private final Connection connection;
   private final CompletableFuture<String> serverBuild = new CompletableFuture<>();
@@ -40,12 +41,20 @@ public final class IpcClient implements Conversation {
   private final AtomicBoolean closedByUs = new AtomicBoolean();
   private volatile Optional<IpcException> end = Optional.empty();
 
-  private IpcClient(ClientOptions options, ClientListener listener, SocketChannel channel) {
+  private IpcClient(
+      ClientOptions options,
+      ClientListener listener,
+      Function<ScheduledExecutorService, Connection> connect) {
     this.options = options;
     this.listener = listener;
-    this.channel = channel;
     this.timers = Timers.create("ipc-client-" + options.role());
-    this.connection = new Connection(channel, MAX_QUEUED, timers);
+    this.connection = connect.apply(timers);
+  }
+
+  /** What the reading thread does before the hello. It may block. */
+  @FunctionalInterface
+  private interface Approach {
+    void make() throws IpcException;
   }
 
   /** Connects without a listener. */
@@ -62,18 +71,40 @@ public final class IpcClient implements Conversation {
   public static IpcClient connect(ClientOptions options, ClientListener listener)
       throws IpcException {
     SocketFile.checkPath(options.socket());
-    IpcClient client;
+    SocketChannel channel;
     try {
-      client = new IpcClient(options, listener, SocketChannel.open(StandardProtocolFamily.UNIX));
+      channel = SocketChannel.open(StandardProtocolFamily.UNIX);
     } catch (IOException e) {
       throw broken(options, e);
     }
-    client.thread("reader").start(client::run);
+    IpcClient client =
+        new IpcClient(
+            options, listener, timers -> new SocketConnection(channel, MAX_QUEUED, timers));
+    return client.begin(() -> client.reach(channel));
+  }
+
+  /** The same with a server of this process, without its socket. */
+  public static IpcClient connect(IpcServer server, ClientOptions options, ClientListener listener)
+      throws IpcException {
+    IpcClient client =
+        new IpcClient(
+            options,
+            listener,
+            timers -> {
+              DirectConnection connection = new DirectConnection(MAX_QUEUED, timers);
+              server.accept(connection);
+              return connection;
+            });
+    return client.begin(() -> {});
+  }
+
+  private IpcClient begin(Approach approach) throws IpcException {
+    thread("reader").start(() -> run(approach));
     try {
-      String _ = client.await(client.serverBuild, options.connectTimeout(), "hello");
-      return client;
+      String _ = await(serverBuild, options.connectTimeout(), "hello");
+      return this;
     } catch (IpcException e) {
-      client.close();
+      close();
       throw e;
     }
   }
@@ -176,10 +207,11 @@ public final class IpcClient implements Conversation {
     }
   }
 
-  private void run() {
+  private void run(Approach approach) {
     IpcException reason;
     try {
-      connectAndGreet();
+      approach.make();
+      greet();
       reason = readAll();
     } catch (IpcException e) {
       reason = e;
@@ -210,7 +242,7 @@ public final class IpcClient implements Conversation {
     return !serverBuild.isCompletedExceptionally();
   }
 
-  private void connectAndGreet() throws IOException, IpcException {
+  private void reach(SocketChannel channel) throws IpcException {
     try {
       channel.connect(UnixDomainSocketAddress.of(options.socket()));
     } catch (ConnectException e) {
@@ -218,6 +250,9 @@ public final class IpcClient implements Conversation {
     } catch (IOException e) {
       throw Files.exists(options.socket()) ? broken(options, e) : absent(e);
     }
+  }
+
+  private void greet() throws IOException, IpcException {
     connection.startWriting(thread("writer"), () -> {});
     connection.send(IpcMessages.hello(options.role(), options.build(), options.codec()));
     Element said = read().orElseThrow(this::closedError);

@@ -2,7 +2,6 @@ package io.systole.ipc;
 
 import java.io.IOException;
 import java.nio.channels.ClosedChannelException;
-import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -110,11 +109,20 @@ public final class IpcServer implements AutoCloseable {
     connections.remove(connection.number());
   }
 
+  /** Serves a client of this process. A server that is closing ends the conversation at once. */
+  void accept(DirectConnection client) {
+    DirectConnection served = new DirectConnection(options.limits().maxQueued(), timers);
+    DirectConnection.join(client, served);
+    begin(served);
+    if (closing.getCount() == 0) {
+      served.close();
+    }
+  }
+
   private void acceptAll() {
     while (closing.getCount() > 0) {
       try {
-        SocketChannel channel = file.channel().accept();
-        begin(channel);
+        begin(new SocketConnection(file.channel().accept(), options.limits().maxQueued(), timers));
       } catch (ClosedChannelException e) {
         return;
       } catch (IOException e) {
@@ -126,17 +134,16 @@ public final class IpcServer implements AutoCloseable {
     }
   }
 
-  private void begin(SocketChannel channel) {
+  private void begin(Connection connection) {
     long number = numbers.incrementAndGet();
     boolean full = connections.size() >= options.limits().maxConnections();
-    Connection connection = new Connection(channel, options.limits().maxQueued(), timers);
     if (full) {
       connection.startWriting(
           Thread.ofVirtual().name("ipc-" + options.role() + "-" + number + "-writer"), () -> {});
       connection.finishWith(IpcMessages.refused(tooMany()));
       return;
     }
-    ServerConnection served = new ServerConnection(this, number, connection, channel);
+    ServerConnection served = new ServerConnection(this, number, connection);
     connections.put(number, served);
     served.start();
   }

@@ -2,7 +2,6 @@ package io.systole.ipc;
 
 import io.systole.xml.Element;
 import java.io.IOException;
-import java.nio.channels.SocketChannel;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
@@ -12,7 +11,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import java.util.logging.Level;
 import java.util.logging.Logger;
-import jdk.net.ExtendedSocketOptions;
 
 /** One client of a server, from the moment that it connected. */
 final class ServerConnection implements Peer {
@@ -22,17 +20,15 @@ final class ServerConnection implements Peer {
   private final IpcServer server;
   private final long number;
   private final Connection connection;
-  private final SocketChannel channel;
   private final Semaphore inFlight;
   private final CountDownLatch ended = new CountDownLatch(1);
   private volatile IpcMessages.Hello hello = IpcMessages.Hello.UNHEARD;
   private volatile Credentials credentials = new Credentials("unknown", "unknown");
 
-  ServerConnection(IpcServer server, long number, Connection connection, SocketChannel channel) {
+  ServerConnection(IpcServer server, long number, Connection connection) {
     this.server = server;
     this.number = number;
     this.connection = connection;
-    this.channel = channel;
     this.inFlight = new Semaphore(server.options().limits().maxInFlight());
   }
 
@@ -154,7 +150,7 @@ final class ServerConnection implements Peer {
 
   /** Whoever is refused has been heard first: a client that is still writing can't read why. */
   private boolean greet() throws IOException, IpcException {
-    identify();
+    credentials = connection.peer();
     Optional<IpcException> objection = objection();
     Optional<Element> said;
     try {
@@ -206,12 +202,6 @@ final class ServerConnection implements Peer {
                 + server.options().limits().helloTimeout().toMillis()
                 + " ms of the connection",
             "begin with <hello>"));
-  }
-
-  @SuppressForbidden("java.base has no way to ask who the peer is")
-  private void identify() throws IOException {
-    var peer = channel.getOption(ExtendedSocketOptions.SO_PEERCRED);
-    credentials = new Credentials(peer.user().getName(), peer.group().getName());
   }
 
   /** Why this client may not talk to the server, if it may not. */

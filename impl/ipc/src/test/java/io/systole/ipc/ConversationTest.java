@@ -21,10 +21,17 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Clients and servers that keep to the protocol. */
+/** Clients and servers that keep to the protocol, at a socket and within a process. */
 @Timeout(30)
+@ParameterizedClass(name = "direct: {0}")
+@ValueSource(booleans = {false, true})
 class ConversationTest {
+
+  @Parameter private boolean direct;
 
   @TempDir private Path folder;
   private EchoServer server;
@@ -39,9 +46,48 @@ class ConversationTest {
     server.close();
   }
 
+  private IpcClient client(ClientListener listener) throws IpcException {
+    ClientOptions options = ClientOptions.of(server.socket, "test", "build-of-client");
+    return direct
+        ? IpcClient.connect(server.server(), options, listener)
+        : IpcClient.connect(options, listener);
+  }
+
+  @Test
+  @SuppressWarnings("ReferenceEquality") // that is the point
+  void onlyADirectConversationSharesItsElements() throws Exception {
+    Element sent = Element.of("echo");
+    try (IpcClient client = client(ClientListener.NONE)) {
+      assertEquals(direct, sent == client.request(sent));
+    }
+  }
+
+  @Test
+  void aServerThatHasClosedIsNotReached() {
+    server.close();
+    assertThrows(IpcException.class, () -> client(ClientListener.NONE));
+  }
+
+  @Test
+  void aClientThatLeavesWithAllItsRequestsOpenIsForgotten() throws Exception {
+    try (IpcClient client = client(ClientListener.NONE)) {
+      for (int i = 0; i < IpcLimits.DEFAULT.maxInFlight(); i++) {
+        var _ = client.requestAsync(Element.of("hold"));
+      }
+      for (int i = 0; i < IpcLimits.DEFAULT.maxInFlight(); i++) {
+        var _ = server.held.take();
+      }
+      if (!direct) {
+        // At a socket the end shows only when something is written.
+        server.server().close();
+      }
+    }
+    assertEquals("test", server.gone.take().role());
+  }
+
   @Test
   void bothSidesLearnWhoTheOtherIs() throws Exception {
-    try (IpcClient client = server.client()) {
+    try (IpcClient client = client(ClientListener.NONE)) {
       assertEquals("build-of-server", client.serverBuild());
       client.request(Element.of("subscribe"));
       Peer peer = server.subscribed.take();
@@ -53,7 +99,7 @@ class ConversationTest {
 
   @Test
   void anAnswerBelongsToItsRequest() throws Exception {
-    try (IpcClient client = server.client()) {
+    try (IpcClient client = client(ClientListener.NONE)) {
       CompletableFuture<Element> late = client.requestAsync(Element.of("hold"));
       IpcRequest held = server.held.take();
       List<CompletableFuture<Element>> answers = new ArrayList<>();
@@ -77,14 +123,14 @@ class ConversationTest {
       body.child(Element.of("nvpair", "id", "id-" + i, "value", "<&>\"\n\u00e4"));
     }
     Element sent = body.build();
-    try (IpcClient client = server.client()) {
+    try (IpcClient client = client(ClientListener.NONE)) {
       assertEquals(sent, client.request(sent));
     }
   }
 
   @Test
   void aRefusedRequestSaysWhyAndTheConversationGoesOn() throws Exception {
-    try (IpcClient client = server.client()) {
+    try (IpcClient client = client(ClientListener.NONE)) {
       IpcException refused =
           assertThrows(IpcException.class, () -> client.request(Element.of("dance")));
       assertEquals(IpcException.Kind.FAILED, refused.kind());
@@ -97,7 +143,7 @@ class ConversationTest {
   @Test
   void eventsComeInOrder() throws Exception {
     BlockingQueue<Element> heard = new LinkedBlockingQueue<>();
-    try (IpcClient client = server.client(new Recorder(heard, new CompletableFuture<>()))) {
+    try (IpcClient client = client(new Recorder(heard, new CompletableFuture<>()))) {
       client.request(Element.of("subscribe"));
       Peer peer = server.subscribed.take();
       for (int i = 0; i < 100; i++) {
@@ -111,7 +157,7 @@ class ConversationTest {
 
   @Test
   void anAnswerThatDoesNotComeTimesOut() throws Exception {
-    try (IpcClient client = server.client()) {
+    try (IpcClient client = client(ClientListener.NONE)) {
       IpcException late =
           assertThrows(
               IpcException.class, () -> client.request(Element.of("hold"), Duration.ofMillis(50)));
@@ -123,7 +169,7 @@ class ConversationTest {
   @Test
   void theEndOfTheServerIsHeard() throws Exception {
     CompletableFuture<IpcException> end = new CompletableFuture<>();
-    IpcClient client = server.client(new Recorder(new LinkedBlockingQueue<>(), end));
+    IpcClient client = client(new Recorder(new LinkedBlockingQueue<>(), end));
     CompletableFuture<Element> unanswered = client.requestAsync(Element.of("hold"));
     IpcRequest held = server.held.take();
     server.close();
@@ -139,7 +185,7 @@ class ConversationTest {
   @Test
   void whatWasAnsweredBeforeTheEndArrives() throws Exception {
     for (int round = 0; round < 20; round++) {
-      IpcClient client = server.client();
+      IpcClient client = client(ClientListener.NONE);
       CompletableFuture<Element> answer = client.requestAsync(Element.of("hold"));
       server.held.take().reply(Element.of("left"));
       server.close();
@@ -152,7 +198,7 @@ class ConversationTest {
   @Test
   void aPeerThatWasCutOffHearsWhy() throws Exception {
     CompletableFuture<IpcException> end = new CompletableFuture<>();
-    try (IpcClient client = server.client(new Recorder(new LinkedBlockingQueue<>(), end))) {
+    try (IpcClient client = client(new Recorder(new LinkedBlockingQueue<>(), end))) {
       client.request(Element.of("subscribe"));
       server.subscribed.take().cutOff(new IpcError("evicted", "enough of you", "behave"));
       assertEquals(IpcException.Kind.REFUSED, end.get().kind());
@@ -163,7 +209,7 @@ class ConversationTest {
   @Test
   void aClientThatClosesHearsNothingMore() throws Exception {
     CompletableFuture<IpcException> end = new CompletableFuture<>();
-    IpcClient client = server.client(new Recorder(new LinkedBlockingQueue<>(), end));
+    IpcClient client = client(new Recorder(new LinkedBlockingQueue<>(), end));
     CompletableFuture<Element> unanswered = client.requestAsync(Element.of("hold"));
     client.close();
     assertTrue(unanswered.handle((answer, failure) -> failure instanceof IpcException).get());

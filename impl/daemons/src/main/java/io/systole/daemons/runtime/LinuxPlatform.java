@@ -5,7 +5,9 @@ import io.systole.ipc.ClientOptions;
 import io.systole.ipc.Conversation;
 import io.systole.ipc.IpcClient;
 import io.systole.ipc.IpcException;
+import io.systole.ipc.IpcServer;
 import io.systole.kernel.Trace;
+import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadLocalRandom;
@@ -67,8 +69,11 @@ public record LinuxPlatform(RoleContext context) implements Platform {
 
   @Override
   public Conversation connect(String role, ClientListener listener) throws IpcException {
-    return IpcClient.connect(
-        ClientOptions.of(context.socket(role), context.role(), context.build()), listener);
+    ClientOptions options = ClientOptions.of(context.socket(role), context.role(), context.build());
+    Optional<IpcServer> neighbour = context.neighbour(role);
+    return neighbour.isPresent()
+        ? IpcClient.connect(neighbour.get(), options, listener)
+        : IpcClient.connect(options, listener);
   }
 
   @Override

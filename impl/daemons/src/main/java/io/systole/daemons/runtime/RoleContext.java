@@ -2,6 +2,7 @@ package io.systole.daemons.runtime;
 
 import io.systole.cluster.ClusterEngine;
 import io.systole.cluster.EngineException;
+import io.systole.ipc.IpcServer;
 import io.systole.kernel.NodeName;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -36,6 +37,11 @@ public interface RoleContext {
 
   /** Ends the process (in compact mode, the node) because of a cause that no role can survive. */
   void fatal(Throwable cause);
+
+  /** The server of the role that is called {@code role}, if that runs in this process. */
+  default Optional<IpcServer> neighbour(String role) {
+    return Optional.empty();
+  }
 
   default Platform platform() {
     return new LinuxPlatform(this);

@@ -18,6 +18,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -48,12 +50,24 @@ public final class RoleHost implements AutoCloseable {
    * @param engines opens the engine
    * @param build the build id that is told to others
    * @param fatal is told of what no role can survive; it ends the process
+   * @param servers of the roles that run, by name
    */
   public record Surroundings(
       NodeConfiguration configuration,
       EngineFactory engines,
       String build,
-      Consumer<Throwable> fatal) {}
+      Consumer<Throwable> fatal,
+      ConcurrentMap<String, IpcServer> servers) {
+
+    /** Before any role runs. */
+    public Surroundings(
+        NodeConfiguration configuration,
+        EngineFactory engines,
+        String build,
+        Consumer<Throwable> fatal) {
+      this(configuration, engines, build, fatal, new ConcurrentHashMap<>());
+    }
+  }
 
   private RoleHost(Role role, Surroundings surroundings) {
     this.role = role;
@@ -136,6 +150,7 @@ public final class RoleHost implements AutoCloseable {
     // The socket first: while another process of this role is alive this one must not begin. What
     // clients ask meanwhile waits behind the start.
     server = Optional.of(openServer());
+    context.surroundings().servers().put(role.name(), server.get());
     thread.start();
     watchdog = Optional.of(LoopWatchdog.watch(thread, context.log(), LoopWatchdog.LIMIT));
     await(started);
@@ -192,6 +207,7 @@ public final class RoleHost implements AutoCloseable {
   }
 
   private void end() {
+    server.ifPresent(own -> context.surroundings().servers().remove(role.name(), own));
     server.ifPresent(IpcServer::close);
     watchdog.ifPresent(LoopWatchdog::close);
     context.loop().stop();
@@ -283,6 +299,11 @@ public final class RoleHost implements AutoCloseable {
     @Override
     public ClusterEngine openEngine() throws EngineException {
       return surroundings.engines().open(configuration(), role, build());
+    }
+
+    @Override
+    public Optional<IpcServer> neighbour(String other) {
+      return Optional.ofNullable(surroundings.servers().get(other));
     }
 
     @Override

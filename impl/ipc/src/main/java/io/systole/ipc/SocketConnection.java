@@ -1,0 +1,111 @@
+package io.systole.ipc;
+
+import io.systole.xml.Element;
+import io.systole.xml.XmlLimits;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.SocketChannel;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.ScheduledExecutorService;
+import jdk.net.ExtendedSocketOptions;
+
+/** One side of a conversation in frames on a socket, which a thread of its own writes. */
+final class SocketConnection extends Connection {
+
+  private static final int CHUNK = 64 << 10;
+
+  private final SocketChannel channel;
+  private final FrameReader reader;
+  private volatile Codec codec = Codec.NONE;
+
+  SocketConnection(SocketChannel channel, int maxQueued, ScheduledExecutorService timers) {
+    super(maxQueued, timers);
+    this.channel = channel;
+    this.reader = new FrameReader(channel, this::beginWaiting);
+  }
+
+  @Override
+  void startWriting(Thread.Builder writer, Runnable ended) {
+    writer.start(() -> {
+      write();
+      ended.run();
+    });
+  }
+
+  @Override
+  void unpackBy(Codec agreed) {
+    reader.agree(agreed);
+  }
+
+  @Override
+  void packBy(Codec agreed) {
+    codec = agreed;
+  }
+
+  @Override
+  Optional<Element> read(XmlLimits limits, Duration rest) throws IOException, IpcException {
+    return reader.next(limits, rest);
+  }
+
+  @Override
+  @SuppressForbidden("java.base has no way to ask who the peer is")
+  Credentials peer() throws IOException {
+    var peer = channel.getOption(ExtendedSocketOptions.SO_PEERCRED);
+    return new Credentials(peer.user().getName(), peer.group().getName());
+  }
+
+  @Override
+  boolean isOpen() {
+    return channel.isOpen();
+  }
+
+  @Override
+  void stopReading() {
+    try {
+      channel.shutdownInput();
+    } catch (IOException e) {
+      close();
+    }
+  }
+
+  @Override
+  void release() {
+    try {
+      channel.close();
+    } catch (IOException e) {
+      // The descriptor is released all the same, and nobody is left to tell.
+      throw new UncheckedIOException("closing a local socket", e);
+    }
+  }
+
+  private void write() {
+    try {
+      var batch = outbox.take();
+      while (!batch.isEmpty()) {
+        for (Outbox.Message message : batch) {
+          write(message.content());
+          message.written().run();
+        }
+        batch = outbox.take();
+      }
+      close();
+    } catch (IOException e) {
+      // The peer reads no more. Its last words may still be on their way in: the reader closes.
+      outbox.end();
+    } catch (InterruptedException e) {
+      close();
+    }
+  }
+
+  private void write(Element message) throws IOException {
+    ByteBuffer frame = codec.frame(message);
+    int end = frame.limit();
+    while (frame.position() < end) {
+      // In pieces, because the JDK copies each into memory of the same size outside of the heap.
+      frame.limit(Math.min(end, frame.position() + CHUNK));
+      channel.write(frame);
+    }
+  }
+}
