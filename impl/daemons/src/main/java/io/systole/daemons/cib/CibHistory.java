@@ -1,6 +1,7 @@
 package io.systole.daemons.cib;
 
 import com.google.common.base.Suppliers;
+import com.google.common.primitives.Longs;
 import io.systole.cib.Cib;
 import io.systole.cib.CibException;
 import io.systole.cib.PatchCodec;
@@ -23,9 +24,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Supplier;
@@ -47,6 +48,7 @@ final class CibHistory implements AutoCloseable {
   static final int MOST = 50;
 
   private static final String SUFFIX = ".xml.gz";
+  private static final int LONGEST_LINE = 1 << 14;
 
   private final RoleContext context;
   private final Path folder;
@@ -81,7 +83,8 @@ final class CibHistory implements AutoCloseable {
       return line().plus(diff.get()).plus(cib.root());
     }
 
-    static Entry read(Element entry) throws CibException {
+    static Entry read(InputStream file) throws IOException, XmlException, CibException {
+      Element entry = Xml.parse(file, XmlLimits.FILE);
       Element diff = only(entry, PatchCodec.DIFF);
       return new Entry(
           Long.parseLong(entry.attribute("number", "")),
@@ -103,9 +106,14 @@ final class CibHistory implements AutoCloseable {
   private final class Kept {
 
     final long number;
-    private volatile Optional<Entry> unwritten;
+    private volatile Optional<Entry> unwritten = Optional.empty();
     private volatile Optional<Element> line = Optional.empty();
-    private volatile SoftReference<Entry> remembered;
+    private volatile SoftReference<Entry> remembered = new SoftReference<>(null);
+
+    /** One that an earlier process has written. It is read when somebody asks. */
+    Kept(long number) {
+      this.number = number;
+    }
 
     Kept(Entry entry) {
       this.number = entry.number();
@@ -121,13 +129,18 @@ final class CibHistory implements AutoCloseable {
 
     /** For a list. */
     Optional<Element> line() {
-      return line.or(() -> unwritten.map(Entry::line));
+      Optional<Element> known = unwritten.map(Entry::line).or(() -> line);
+      if (known.isPresent()) {
+        return known;
+      }
+      line = read(file(number), CibHistory::startTag);
+      return line;
     }
 
     Optional<Element> whole() {
       Optional<Entry> known = unwritten.or(() -> Optional.ofNullable(remembered.get()));
       if (known.isEmpty()) {
-        known = read(file(number));
+        known = read(file(number), Entry::read);
         known.ifPresent(entry -> remembered = new SoftReference<>(entry));
       }
       return known.map(Entry::whole);
@@ -187,7 +200,7 @@ final class CibHistory implements AutoCloseable {
   /** The newest configuration that can be read. */
   Optional<Cib> newest() {
     return entries.reversed().stream()
-        .flatMap(kept -> read(file(kept.number)).stream())
+        .flatMap(kept -> read(file(kept.number), Entry::read).stream())
         .map(Entry::cib)
         .findFirst();
   }
@@ -209,29 +222,38 @@ final class CibHistory implements AutoCloseable {
     if (!disk.exists(folder)) {
       return;
     }
-    List<Kept> read = new ArrayList<>();
     try {
-      for (String file :
-          disk.folder(folder).list().stream().filter(name -> name.endsWith(SUFFIX)).toList()) {
-        read(file)
-            .ifPresent(entry -> {
-              Kept kept = new Kept(entry);
-              kept.written(entry);
-              read.add(kept);
-            });
+      List<Long> numbers =
+          disk.folder(folder).list().stream()
+              .filter(name -> name.endsWith(SUFFIX))
+              .map(name -> Longs.tryParse(name.substring(0, name.length() - SUFFIX.length())))
+              .filter(Objects::nonNull)
+              .sorted()
+              .toList();
+      for (long number : numbers.subList(Math.max(0, numbers.size() - MOST), numbers.size())) {
+        entries.add(new Kept(number));
+        last = number;
       }
     } catch (IOException e) {
       context.log().log(Level.WARNING, "the history of the CIB can't be read from " + folder, e);
     }
-    read.sort((a, b) -> Long.compare(a.number, b.number));
-    entries.addAll(read.subList(Math.max(0, read.size() - MOST), read.size()));
-    last = entries.isEmpty() ? 0 : entries.getLast().number;
   }
 
-  private Optional<Entry> read(String file) {
+  /** The line of an entry is its start tag. No value in that has a bare {@code >}. */
+  private static Element startTag(InputStream file) throws IOException, XmlException {
+    String head = new String(file.readNBytes(LONGEST_LINE), StandardCharsets.UTF_8);
+    return Xml.parse(head.substring(0, head.indexOf('>') + 1) + "</entry>");
+  }
+
+  @FunctionalInterface
+  private interface Reader<T> {
+    T read(InputStream file) throws IOException, XmlException, CibException;
+  }
+
+  private <T> Optional<T> read(String file, Reader<T> reader) {
     try (InputStream in =
         new GZIPInputStream(new ByteArrayInputStream(disk.folder(folder).read(file)))) {
-      return Optional.of(Entry.read(Xml.parse(in, XmlLimits.FILE)));
+      return Optional.of(reader.read(in));
     } catch (IOException | XmlException | CibException | RuntimeException e) {
       // Numbers and times are read as they are: a file that nobody has written is passed over.
       context.log().log(

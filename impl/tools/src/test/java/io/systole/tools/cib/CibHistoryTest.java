@@ -197,6 +197,21 @@ final class CibHistoryTest {
   }
 
   @Test
+  void aRestartListsTheSameAndPassesOverADamagedEntry() throws Exception {
+    List<String> lines = said(node.systole("cib", "log")).lines().toList();
+    node.close();
+    while (!Files.exists(folder.resolve("state/cib-history/3.xml.gz"))) {
+      Thread.onSpinWait();
+    }
+    Files.writeString(folder.resolve("state/cib-history/2.xml.gz"), "damaged");
+    node = LoneNode.start(folder);
+    assertEquals(
+        Stream.of(lines.getFirst(), lines.getLast()).map(l -> l.replaceAll(" +", " ")).toList(),
+        said(node.systole("cib", "log")).lines().map(l -> l.replaceAll(" +", " ")).toList());
+    assertEquals(ExitCode.NO_SUCH, node.systole("cib", "show", "2").code());
+  }
+
+  @Test
   void whereNothingWasKeptTheLogSaysNothing() throws Exception {
     try (LoneNode fresh = LoneNode.start(Files.createDirectory(folder.resolve("f")))) {
       assertEquals("", said(fresh.systole("cib", "log")));
