@@ -6,8 +6,6 @@ import java.lang.foreign.Linker;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.SymbolLookup;
 import java.lang.invoke.MethodHandle;
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.MethodType;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
@@ -78,22 +76,6 @@ public final class Library {
         .orElseThrow(() ->
             new MissingLibraryException(
                 "the library " + name + " has no " + symbol + "; " + remedy, null));
-  }
-
-  /**
-   * A C function pointer on a static method, for the life of the process. An exception that leaves
-   * the method ends the process, so it must not.
-   */
-  public static MemorySegment callback(
-      MethodHandles.Lookup lookup, String method, FunctionDescriptor descriptor) {
-
-    MethodType type = descriptor.toMethodType();
-    try {
-      MethodHandle handle = lookup.findStatic(lookup.lookupClass(), method, type);
-      return LINKER.upcallStub(handle, descriptor, Arena.global());
-    } catch (NoSuchMethodException | IllegalAccessException e) {
-      throw new IllegalStateException("no method " + method + " of type " + type, e);
-    }
   }
 
   /** What to throw when a call of a C function itself fails, which no C function does. */

@@ -1,13 +1,9 @@
 package io.systole.cluster.corosync;
 
-import static java.lang.foreign.ValueLayout.JAVA_INT;
-import static java.lang.foreign.ValueLayout.JAVA_LONG;
-
 import com.google.common.collect.ImmutableSortedMap;
 import io.systole.kernel.NodeName;
 import io.systole.posix.Library;
 import java.lang.foreign.Arena;
-import java.lang.foreign.MemorySegment;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
@@ -37,9 +33,9 @@ final class Cmap {
 
   private Cmap(Arena arena) throws CorosyncException {
     this.arena = arena;
-    MemorySegment pointer = arena.allocate(JAVA_LONG);
+    Memory pointer = Memory.of(arena, Long.BYTES);
     INITIALIZE.check(pointer.address());
-    this.handle = pointer.get(JAVA_LONG, 0);
+    this.handle = pointer.bytes().getLong(0);
   }
 
   /** The cluster's nodes by their ids. */
@@ -56,12 +52,12 @@ final class Cmap {
 
   private ImmutableSortedMap<Integer, NodeName> readNodes() throws CorosyncException {
     TreeMap<Integer, NodeName> nodes = new TreeMap<>();
-    MemorySegment pointer = arena.allocate(JAVA_LONG);
+    Memory pointer = Memory.of(arena, Long.BYTES);
     ITERATE.check(handle, text(NODES), pointer.address());
-    long iterator = pointer.get(JAVA_LONG, 0);
-    MemorySegment key = arena.allocate(KEY_BYTES);
+    long iterator = pointer.bytes().getLong(0);
+    Memory key = Memory.of(arena, KEY_BYTES);
     while (CsError.of(NEXT.call(handle, iterator, key.address())) == CsError.OK) {
-      String name = key.getString(0);
+      String name = key.text();
       if (NODE_ID.matcher(name).matches()) {
         int id = number(name);
         nodes.put(id, name(name.substring(0, name.lastIndexOf('.') + 1), id));
@@ -72,15 +68,15 @@ final class Cmap {
   }
 
   private int number(String key) throws CorosyncException {
-    MemorySegment value = arena.allocate(JAVA_INT);
+    Memory value = Memory.of(arena, Integer.BYTES);
     GET_NUMBER.check(handle, text(key), value.address());
-    return value.get(JAVA_INT, 0);
+    return value.bytes().getInt(0);
   }
 
   private NodeName name(String prefix, int id) throws CorosyncException {
-    MemorySegment value = arena.allocate(VALUE_BYTES);
-    MemorySegment length = arena.allocate(JAVA_LONG);
-    length.set(JAVA_LONG, 0, VALUE_BYTES);
+    Memory value = Memory.of(arena, VALUE_BYTES);
+    Memory length = Memory.of(arena, Long.BYTES);
+    length.bytes().putLong(0, VALUE_BYTES);
     int code = GET.call(handle, text(prefix + "name"), value.address(), length.address());
     if (CsError.of(code) == CsError.NOT_EXIST) {
       throw new CorosyncException(
@@ -90,13 +86,13 @@ final class Cmap {
     }
     CorosyncException.check("cmap_get of " + prefix + "name", code);
     try {
-      return new NodeName(value.getString(0));
+      return new NodeName(value.text());
     } catch (IllegalArgumentException e) {
       throw new CorosyncException("the name of node " + id + " can't be used: " + e.getMessage());
     }
   }
 
   private long text(String text) {
-    return arena.allocateFrom(text).address();
+    return Memory.of(arena, text).address();
   }
 }

@@ -106,6 +106,16 @@ public final class CorosyncEngine implements ClusterEngine {
     load(Cpg::load);
     load(Quorum::load);
     load(Nodes::read);
+    for (Class<?> host :
+        ImmutableList.of(
+            CorosyncEngine.class,
+            Membership.class,
+            Cpg.class,
+            Quorum.class,
+            WordCallback.class,
+            SendLimiter.class)) {
+      var _ = host.getNestMembers();
+    }
   }
 
   private static void poll() throws CorosyncException {
@@ -306,10 +316,12 @@ public final class CorosyncEngine implements ClusterEngine {
     while (running) {
       runLetters();
       passTime();
+      int held = 0;
       for (Membership membership : memberships.values()) {
         membership.flush();
+        held += membership.held();
       }
-      room.hold(memberships.values().stream().mapToInt(Membership::held).sum());
+      room.hold(held);
       if (own.isEmpty() && letters.isEmpty()) {
         await(waiting);
       }
@@ -345,11 +357,13 @@ public final class CorosyncEngine implements ClusterEngine {
 
   private static Connection tryToConnect() throws CorosyncException {
     Nodes nodes = Nodes.read();
-    int node;
-    try (Cpg probe = Cpg.open("systole")) {
-      node = probe.localNode();
+    Quorum quorum = Quorum.open();
+    try {
+      return new Connection(quorum, nodes, quorum.localNode());
+    } catch (CorosyncException e) {
+      quorum.close();
+      throw e;
     }
-    return new Connection(Quorum.open(), nodes, node);
   }
 
   private void runLetters() {
@@ -376,10 +390,8 @@ public final class CorosyncEngine implements ClusterEngine {
   }
 
   private void await(Poll waiting) throws CorosyncException {
-    ImmutableList<Membership> all =
-        memberships.values().stream()
-            .filter(membership -> membership.fd() >= 0)
-            .collect(ImmutableList.toImmutableList());
+    // A membership without a connection has a negative descriptor, which is not waited for.
+    ImmutableList<Membership> all = ImmutableList.copyOf(memberships.values());
     int[] fds = new int[all.size() + 1];
     fds[0] = connection().quorum().fd();
     for (int i = 0; i < all.size(); i++) {
@@ -403,7 +415,10 @@ public final class CorosyncEngine implements ClusterEngine {
       if (membership.isHeldUp()) {
         least = Math.min(least, BUSY.toNanos());
       }
-      least = Math.min(least, membership.wakeAt().map(at -> at - now).orElse(Long.MAX_VALUE));
+      Optional<Long> wakeAt = membership.wakeAt();
+      if (wakeAt.isPresent()) {
+        least = Math.min(least, wakeAt.get() - now);
+      }
     }
     return least == Long.MAX_VALUE
         ? -1

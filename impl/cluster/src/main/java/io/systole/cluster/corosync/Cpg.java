@@ -1,17 +1,10 @@
 package io.systole.cluster.corosync;
 
-import static java.lang.foreign.ValueLayout.ADDRESS;
-import static java.lang.foreign.ValueLayout.JAVA_BYTE;
-import static java.lang.foreign.ValueLayout.JAVA_INT;
-import static java.lang.foreign.ValueLayout.JAVA_LONG;
-
 import com.google.common.collect.ImmutableList;
+import io.systole.cluster.corosync.WordCallback.Arguments;
 import io.systole.posix.Library;
 import java.lang.foreign.Arena;
-import java.lang.foreign.FunctionDescriptor;
-import java.lang.foreign.MemoryLayout;
-import java.lang.foreign.MemorySegment;
-import java.lang.invoke.MethodHandles;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,7 +13,6 @@ import java.util.List;
  * A connection to Corosync's closed process groups, in one group. One thread uses it, whose stack
  * has to have room for {@code cpg_dispatch}: that alone takes more than a megabyte.
  */
-@SuppressWarnings("restricted") // it reads what libcpg hands over
 final class Cpg implements AutoCloseable {
 
   private static final int MODEL_V1 = 1;
@@ -29,32 +21,16 @@ final class Cpg implements AutoCloseable {
   private static final int MAX_NAME = 128;
   private static final int ADDRESS_BYTES = 3 * Integer.BYTES;
 
-  private static final MemoryLayout MODEL =
-      MemoryLayout.structLayout(
-          JAVA_INT,
-          MemoryLayout.paddingLayout(4),
-          ADDRESS,
-          ADDRESS,
-          ADDRESS,
-          JAVA_INT,
-          MemoryLayout.paddingLayout(4));
-  private static final MemoryLayout NAME =
-      MemoryLayout.structLayout(JAVA_INT, MemoryLayout.sequenceLayout(MAX_NAME, JAVA_BYTE));
-  private static final MemoryLayout IOVEC = MemoryLayout.structLayout(ADDRESS, JAVA_LONG);
+  /** {@code cpg_model_v1_data_t}: the model, three callbacks, and flags. */
+  private static final int MODEL_BYTES = 5 * Long.BYTES;
 
-  private static final FunctionDescriptor ON_DELIVER =
-      FunctionDescriptor.ofVoid(JAVA_LONG, ADDRESS, JAVA_INT, JAVA_INT, ADDRESS, JAVA_LONG);
-  private static final FunctionDescriptor ON_MEMBERS =
-      FunctionDescriptor.ofVoid(
-          JAVA_LONG, ADDRESS, ADDRESS, JAVA_LONG, ADDRESS, JAVA_LONG, ADDRESS, JAVA_LONG);
-  private static final FunctionDescriptor ON_RING =
-      FunctionDescriptor.ofVoid(JAVA_LONG, Handles.RING_ID, JAVA_INT, ADDRESS);
+  /** {@code struct iovec}: an address and a length. */
+  private static final int VECTOR_BYTES = 2 * Long.BYTES;
 
   private static final Library LIBRARY = Library.open("libcpg.so.4", Handles.install("libcpg4"));
   private static final WordFunction INITIALIZE = new WordFunction(LIBRARY, "cpg_model_initialize");
   private static final WordFunction FINALIZE = new WordFunction(LIBRARY, "cpg_finalize");
   private static final WordFunction FD_GET = new WordFunction(LIBRARY, "cpg_fd_get");
-  private static final WordFunction LOCAL_GET = new WordFunction(LIBRARY, "cpg_local_get");
   private static final WordFunction JOIN = new WordFunction(LIBRARY, "cpg_join");
   private static final WordFunction LEAVE = new WordFunction(LIBRARY, "cpg_leave");
   private static final WordFunction DISPATCH = new WordFunction(LIBRARY, "cpg_dispatch");
@@ -63,10 +39,10 @@ final class Cpg implements AutoCloseable {
   /** Callbacks run on the thread that dispatches, so one set of them serves all connections. */
   private static final ThreadLocal<List<News>> NEWS = ThreadLocal.withInitial(ArrayList::new);
 
-  private static final MemorySegment CALLBACKS = callbacks();
+  private static final Memory CALLBACKS = callbacks();
 
   private final Arena arena = Arena.ofConfined();
-  private final MemorySegment name;
+  private final Memory name;
   private final long handle;
   private final int fd;
 
@@ -101,24 +77,25 @@ final class Cpg implements AutoCloseable {
     record Ring(int creator, long sequence, ImmutableList<Integer> nodes) implements News {}
   }
 
-  private static MemorySegment callbacks() {
-    MemorySegment model = Arena.global().allocate(MODEL);
-    MethodHandles.Lookup lookup = MethodHandles.lookup();
-    model.set(JAVA_INT, 0, MODEL_V1);
-    model.set(ADDRESS, 8, Library.callback(lookup, "onDeliver", ON_DELIVER));
-    model.set(ADDRESS, 16, Library.callback(lookup, "onMembers", ON_MEMBERS));
-    model.set(ADDRESS, 24, Library.callback(lookup, "onRing", ON_RING));
-    model.set(JAVA_INT, 32, DELIVER_INITIAL_TOTEM_CONF);
+  private static Memory callbacks() {
+    Memory model = Memory.of(Arena.global(), MODEL_BYTES);
+    model
+        .bytes()
+        .putInt(0, MODEL_V1)
+        .putLong(8, WordCallback.of(Cpg::onDeliver))
+        .putLong(16, WordCallback.of(Cpg::onMembers))
+        .putLong(24, WordCallback.of(Cpg::onRing))
+        .putInt(32, DELIVER_INITIAL_TOTEM_CONF);
     return model;
   }
 
   private Cpg(String group) throws CorosyncException {
-    MemorySegment result = arena.allocate(JAVA_LONG);
+    Memory result = Memory.of(arena, Long.BYTES);
     try {
       INITIALIZE.check(result.address(), MODEL_V1, CALLBACKS.address());
-      handle = result.get(JAVA_LONG, 0);
+      handle = result.bytes().getLong(0);
       FD_GET.check(handle, result.address());
-      fd = result.get(JAVA_INT, 0);
+      fd = result.bytes().getInt(0);
     } catch (CorosyncException e) {
       arena.close();
       throw e;
@@ -128,9 +105,8 @@ final class Cpg implements AutoCloseable {
       throw new IllegalArgumentException(
           "a group's name of " + bytes.length + " bytes is too long");
     }
-    name = arena.allocate(NAME);
-    name.set(JAVA_INT, 0, bytes.length);
-    MemorySegment.copy(bytes, 0, name, JAVA_BYTE, Integer.BYTES, bytes.length);
+    name = Memory.of(arena, Integer.BYTES + MAX_NAME);
+    name.bytes().putInt(0, bytes.length).put(Integer.BYTES, bytes);
   }
 
   /** Loads what a connection needs. */
@@ -150,13 +126,6 @@ final class Cpg implements AutoCloseable {
     return fd;
   }
 
-  /** This node's id. */
-  int localNode() throws CorosyncException {
-    MemorySegment number = arena.allocate(JAVA_INT);
-    LOCAL_GET.check(handle, number.address());
-    return number.get(JAVA_INT, 0);
-  }
-
   void join() throws CorosyncException {
     JOIN.check(handle, name.address());
   }
@@ -164,9 +133,8 @@ final class Cpg implements AutoCloseable {
   /** Sends to the group in the agreed order, and tells whether Corosync has taken it. */
   boolean multicast(byte[] frame) throws CorosyncException {
     try (Arena message = Arena.ofConfined()) {
-      MemorySegment vector = message.allocate(IOVEC);
-      vector.set(ADDRESS, 0, message.allocateFrom(JAVA_BYTE, frame));
-      vector.set(JAVA_LONG, ADDRESS.byteSize(), frame.length);
+      Memory vector = Memory.of(message, VECTOR_BYTES + frame.length);
+      vector.bytes().putLong(vector.address() + VECTOR_BYTES).putLong(frame.length).put(frame);
       return MULTICAST.attempt(handle, TYPE_AGREED, vector.address(), 1);
     }
   }
@@ -189,51 +157,41 @@ final class Cpg implements AutoCloseable {
     arena.close();
   }
 
-  @SuppressWarnings("unused") // libcpg calls it
-  private static void onDeliver(
-      long from, MemorySegment group, int node, int pid, MemorySegment message, long length) {
-    NEWS.get().add(new News.Message(node, pid, message.reinterpret(length).toArray(JAVA_BYTE)));
+  private static void onDeliver(Arguments given) {
+    long _ = given.word(); // the handle
+    long _ = given.word(); // the group
+    int node = given.number();
+    int pid = given.number();
+    ByteBuffer message = Memory.at(given.word(), given.word());
+    byte[] frame = new byte[message.remaining()];
+    message.get(frame);
+    NEWS.get().add(new News.Message(node, pid, frame));
   }
 
-  @SuppressWarnings("unused") // libcpg calls it
-  private static void onMembers(
-      long from,
-      MemorySegment group,
-      MemorySegment members,
-      long memberCount,
-      MemorySegment left,
-      long leftCount,
-      MemorySegment joined,
-      long joinedCount) {
-    NEWS.get()
-        .add(
-            new News.Members(
-                addresses(members, memberCount),
-                addresses(left, leftCount),
-                addresses(joined, joinedCount)));
+  private static void onMembers(Arguments given) {
+    long _ = given.word(); // the handle
+    long _ = given.word(); // the group
+    NEWS.get().add(new News.Members(addresses(given), addresses(given), addresses(given)));
   }
 
-  @SuppressWarnings("unused") // libcpg calls it
-  private static void onRing(long from, MemorySegment ring, int nodeCount, MemorySegment nodes) {
-    ImmutableList.Builder<Integer> all = ImmutableList.builder();
-    for (int node : Handles.nodes(nodes, nodeCount)) {
-      all.add(node);
+  private static void onRing(Arguments given) {
+    long _ = given.word(); // the handle
+    WordCallback.RingId ring = given.ring();
+    long count = given.number();
+    ByteBuffer list = Memory.at(given.word(), count * Integer.BYTES);
+    ImmutableList.Builder<Integer> nodes = ImmutableList.builder();
+    while (list.hasRemaining()) {
+      nodes.add(list.getInt());
     }
-    NEWS.get()
-        .add(
-            new News.Ring(
-                ring.get(JAVA_INT, 0), ring.get(JAVA_LONG, Handles.RING_ID_SEQUENCE), all.build()));
+    NEWS.get().add(new News.Ring(ring.creator(), ring.sequence(), nodes.build()));
   }
 
-  private static ImmutableList<Address> addresses(MemorySegment list, long count) {
+  /** The next two arguments are a list and its length. */
+  private static ImmutableList<Address> addresses(Arguments given) {
+    ByteBuffer list = Memory.at(given.word(), given.word() * ADDRESS_BYTES);
     ImmutableList.Builder<Address> all = ImmutableList.builder();
-    MemorySegment whole = list.reinterpret(count * ADDRESS_BYTES);
-    for (long at = 0; at < whole.byteSize(); at += ADDRESS_BYTES) {
-      all.add(
-          new Address(
-              whole.get(JAVA_INT, at),
-              whole.get(JAVA_INT, at + Integer.BYTES),
-              whole.get(JAVA_INT, at + 2 * Integer.BYTES)));
+    while (list.hasRemaining()) {
+      all.add(new Address(list.getInt(), list.getInt(), list.getInt()));
     }
     return all.build();
   }

@@ -49,6 +49,9 @@ final class Membership implements ClusterEngine.Group {
   private static final Duration RETRY = Duration.ofMillis(20);
   private static final Duration ANSWER_OVERDUE = Duration.ofSeconds(1);
 
+  /** The first of January 2025, UTC. */
+  private static final Instant QUARTER_CENTURY = Instant.ofEpochSecond(1_735_689_600);
+
   private final CorosyncEngine engine;
   private final String group;
   private final EngineListener listener;
@@ -290,7 +293,7 @@ final class Membership implements ClusterEngine.Group {
 
   /** Hundredths of a second of this century's second quarter; a ring has room for 87 years. */
   private static long hundredths() {
-    return Duration.between(Instant.parse("2025-01-01T00:00:00Z"), Instant.now()).toMillis() / 10;
+    return Duration.between(QUARTER_CENTURY, Instant.now()).toMillis() / 10;
   }
 
   private GroupProcess process(Cpg.Address address) throws CorosyncException {

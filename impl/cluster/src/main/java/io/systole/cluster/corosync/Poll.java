@@ -1,12 +1,8 @@
 package io.systole.cluster.corosync;
 
-import static java.lang.foreign.ValueLayout.JAVA_INT;
-import static java.lang.foreign.ValueLayout.JAVA_LONG;
-import static java.lang.foreign.ValueLayout.JAVA_SHORT;
-
 import io.systole.posix.Library;
 import java.lang.foreign.Arena;
-import java.lang.foreign.MemorySegment;
+import java.nio.ByteBuffer;
 
 /** Waits for file descriptors that are not the JVM's own. One thread waits; any may wake it up. */
 final class Poll implements AutoCloseable {
@@ -24,13 +20,14 @@ final class Poll implements AutoCloseable {
   private static final WordFunction CLOSE = new WordFunction(LIBC, "close");
 
   private final Arena arena = Arena.ofShared();
-  private final MemorySegment one = arena.allocate(JAVA_LONG);
-  private final MemorySegment counter = arena.allocate(JAVA_LONG);
+  private final Memory one = Memory.of(arena, Long.BYTES);
+  private final Memory counter = Memory.of(arena, Long.BYTES);
+  private Memory set = Memory.of(arena, POLLFD_BYTES);
   private final int wakeup;
   private boolean open = true;
 
   Poll() throws CorosyncException {
-    one.set(JAVA_LONG, 0, 1);
+    one.bytes().putLong(0, 1);
     wakeup = EVENTFD.call(0, EFD_CLOEXEC_NONBLOCK);
     if (wakeup < 0) {
       arena.close();
@@ -46,24 +43,26 @@ final class Poll implements AutoCloseable {
    */
   boolean[] await(int[] fds, int millis) {
     boolean[] ready = new boolean[fds.length];
-    try (Arena call = Arena.ofConfined()) {
-      MemorySegment set = call.allocate((fds.length + 1L) * POLLFD_BYTES, Integer.BYTES);
-      for (int i = 0; i <= fds.length; i++) {
-        set.set(JAVA_INT, (long) i * POLLFD_BYTES, i < fds.length ? fds[i] : wakeup);
-        set.set(JAVA_SHORT, (long) i * POLLFD_BYTES + Integer.BYTES, POLLIN);
-      }
-      if (POLL.call(set.address(), fds.length + 1L, millis) <= 0) {
-        // Time is over, or a signal came: whoever waits looks again.
-        return ready;
-      }
-      for (int i = 0; i < fds.length; i++) {
-        ready[i] = set.get(JAVA_SHORT, (long) i * POLLFD_BYTES + REVENTS) != 0;
-      }
-      if (set.get(JAVA_SHORT, (long) fds.length * POLLFD_BYTES + REVENTS) != 0) {
-        int _ = READ.call(wakeup, counter.address(), Long.BYTES);
-      }
+    int last = fds.length * POLLFD_BYTES;
+    if (set.bytes().capacity() <= last) {
+      set = Memory.of(arena, 2 * last);
+    }
+    ByteBuffer entries = set.bytes();
+    for (int i = 0; i <= fds.length; i++) {
+      entries.putInt(i * POLLFD_BYTES, i < fds.length ? fds[i] : wakeup);
+      entries.putShort(i * POLLFD_BYTES + Integer.BYTES, POLLIN);
+    }
+    if (POLL.call(set.address(), fds.length + 1L, millis) <= 0) {
+      // Time is over, or a signal came: whoever waits looks again.
       return ready;
     }
+    for (int i = 0; i < fds.length; i++) {
+      ready[i] = entries.getShort(i * POLLFD_BYTES + REVENTS) != 0;
+    }
+    if (entries.getShort(last + REVENTS) != 0) {
+      int _ = READ.call(wakeup, counter.address(), Long.BYTES);
+    }
+    return ready;
   }
 
   /** Ends the present wait, or the next one at once. */

@@ -1,16 +1,8 @@
 package io.systole.cluster.corosync;
 
-import static java.lang.foreign.ValueLayout.ADDRESS;
-import static java.lang.foreign.ValueLayout.JAVA_INT;
-import static java.lang.foreign.ValueLayout.JAVA_LONG;
-
 import com.google.common.collect.ImmutableList;
 import io.systole.posix.Library;
 import java.lang.foreign.Arena;
-import java.lang.foreign.FunctionDescriptor;
-import java.lang.foreign.MemoryLayout;
-import java.lang.foreign.MemorySegment;
-import java.lang.invoke.MethodHandles;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -20,17 +12,14 @@ final class Quorum implements AutoCloseable {
   private static final int MODEL_V1 = 1;
   private static final int TRACK_CURRENT_AND_CHANGES = 3;
 
-  /** {@code quorum_model_v1_data_t}. */
-  private static final MemoryLayout MODEL =
-      MemoryLayout.structLayout(JAVA_INT, MemoryLayout.paddingLayout(4), ADDRESS, ADDRESS);
+  /** {@code quorum_model_v1_data_t}: the model and two callbacks. */
+  private static final int MODEL_BYTES = 3 * Long.BYTES;
 
   /** {@code struct votequorum_info}: nine numbers and a name of 255 bytes. */
-  private static final long INFO_BYTES = 9 * Integer.BYTES + 255 + 1;
+  private static final int INFO_BYTES = 9 * Integer.BYTES + 255 + 1;
 
-  private static final long INFO_QUORUM = 6 * Integer.BYTES;
-
-  private static final FunctionDescriptor ON_QUORUM =
-      FunctionDescriptor.ofVoid(JAVA_LONG, JAVA_INT, Handles.RING_ID, JAVA_INT, ADDRESS);
+  private static final int INFO_NODE = 0;
+  private static final int INFO_QUORUM = 6 * Integer.BYTES;
 
   private static final Library QUORUM =
       Library.open("libquorum.so.5", Handles.install("libquorum5"));
@@ -51,7 +40,7 @@ final class Quorum implements AutoCloseable {
   /** Callbacks run on the thread that dispatches, so one set of them serves all connections. */
   private static final ThreadLocal<List<News>> NEWS = ThreadLocal.withInitial(ArrayList::new);
 
-  private static final MemorySegment CALLBACKS = callbacks();
+  private static final Memory CALLBACKS = callbacks();
 
   private final Arena arena = Arena.ofConfined();
   private final long handle;
@@ -66,23 +55,22 @@ final class Quorum implements AutoCloseable {
   record News(int creator, long sequence, boolean quorate) {}
 
   /** The list of nodes has no callback: groups receive it in order with their messages. */
-  private static MemorySegment callbacks() {
-    MemorySegment model = Arena.global().allocate(MODEL);
-    model.set(JAVA_INT, 0, MODEL_V1);
-    model.set(ADDRESS, 8, Library.callback(MethodHandles.lookup(), "onQuorum", ON_QUORUM));
+  private static Memory callbacks() {
+    Memory model = Memory.of(Arena.global(), MODEL_BYTES);
+    model.bytes().putInt(0, MODEL_V1).putLong(8, WordCallback.of(Quorum::onQuorum));
     return model;
   }
 
   private Quorum() throws CorosyncException {
-    MemorySegment pointer = arena.allocate(JAVA_LONG);
-    MemorySegment number = arena.allocate(JAVA_INT);
+    Memory pointer = Memory.of(arena, Long.BYTES);
+    Memory number = Memory.of(arena, Integer.BYTES);
     try {
       INITIALIZE.check(pointer.address(), MODEL_V1, CALLBACKS.address(), number.address());
-      handle = pointer.get(JAVA_LONG, 0);
+      handle = pointer.bytes().getLong(0);
       FD_GET.check(handle, number.address());
-      fd = number.get(JAVA_INT, 0);
+      fd = number.bytes().getInt(0);
       VOTES_INITIALIZE.check(pointer.address());
-      votes = pointer.get(JAVA_LONG, 0);
+      votes = pointer.bytes().getLong(0);
       TRACK_START.check(handle, TRACK_CURRENT_AND_CHANGES);
     } catch (CorosyncException e) {
       arena.close();
@@ -119,10 +107,19 @@ final class Quorum implements AutoCloseable {
 
   /** How many votes are needed to be quorate. */
   int votesNeeded() throws CorosyncException {
+    return Math.max(1, info(INFO_QUORUM));
+  }
+
+  /** This node's id. */
+  int localNode() throws CorosyncException {
+    return info(INFO_NODE);
+  }
+
+  private int info(int field) throws CorosyncException {
     try (Arena call = Arena.ofConfined()) {
-      MemorySegment info = call.allocate(INFO_BYTES, Integer.BYTES);
+      Memory info = Memory.of(call, INFO_BYTES);
       VOTES_INFO.check(votes, 0, info.address());
-      return Math.max(1, info.get(JAVA_INT, INFO_QUORUM));
+      return info.bytes().getInt(field);
     }
   }
 
@@ -133,14 +130,10 @@ final class Quorum implements AutoCloseable {
     arena.close();
   }
 
-  @SuppressWarnings("unused") // libquorum calls it
-  private static void onQuorum(
-      long from, int quorate, MemorySegment ring, int nodeCount, MemorySegment nodes) {
-    NEWS.get()
-        .add(
-            new News(
-                ring.get(JAVA_INT, 0),
-                ring.get(JAVA_LONG, Handles.RING_ID_SEQUENCE),
-                quorate != 0));
+  private static void onQuorum(WordCallback.Arguments given) {
+    long _ = given.word(); // the handle
+    boolean quorate = given.number() != 0;
+    WordCallback.RingId ring = given.ring();
+    NEWS.get().add(new News(ring.creator(), ring.sequence(), quorate));
   }
 }

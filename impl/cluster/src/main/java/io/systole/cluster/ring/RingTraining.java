@@ -1,10 +1,12 @@
 package io.systole.cluster.ring;
 
-import com.google.common.base.Preconditions;
 import com.google.common.collect.ImmutableSortedSet;
 import io.systole.cluster.Packing;
+import io.systole.kernel.Cause;
 import io.systole.kernel.NodeName;
+import io.systole.kernel.Runner;
 import io.systole.kernel.Step;
+import io.systole.kernel.Trace;
 import io.systole.xml.Element;
 import java.io.IOException;
 import java.util.ArrayDeque;
@@ -17,7 +19,8 @@ import java.util.TreeMap;
  * makes the archive has no Corosync. One process begins, a second joins, and the first is lost.
  */
 public final class RingTraining {
-  private final TreeMap<GroupProcess, RingGroupState> members = new TreeMap<>();
+  private final TreeMap<GroupProcess, Runner<RingGroupState, RingGroupEvent, RingGroupEffect>>
+      members = new TreeMap<>();
   private final Deque<RingGroupEvent> agreed = new ArrayDeque<>();
 
   private RingTraining() {}
@@ -43,7 +46,17 @@ public final class RingTraining {
   }
 
   private void join(GroupProcess process, Ring ring) {
-    members.put(process, RingGroupState.initial(process, 1, members.size()));
+    RingGroupState initial = RingGroupState.initial(process, 1, members.size());
+    members.put(
+        process,
+        new Runner<>(
+            "ring",
+            process.node(),
+            1,
+            new RingGroup(),
+            initial,
+            RingGroupInvariants.ALL,
+            Trace.NONE));
     step(process, quorum(ring));
     step(process, new RingGroupEvent.RingChanged(ring));
     toAll(new RingGroupEvent.MembersChanged(processes(), ImmutableSortedSet.of(), false));
@@ -67,9 +80,9 @@ public final class RingTraining {
 
   private void step(GroupProcess process, RingGroupEvent event) {
     Step<RingGroupState, RingGroupEffect> step =
-        new RingGroup().step(Objects.requireNonNull(members.get(process)), event);
-    Preconditions.checkState(RingGroupInvariants.ALL.broken(step.state()).isEmpty());
-    members.put(process, step.state());
+        Objects.requireNonNull(members.get(process))
+            .step(event, new Cause.Local("training"))
+            .step();
     for (RingGroupEffect effect : step.effects()) {
       if (effect instanceof RingGroupEffect.Multicast(RingMessage message)) {
         agreed.add(new RingGroupEvent.Received(process, overTheWire(message)));

@@ -1,0 +1,48 @@
+package io.systole.cluster.corosync;
+
+import java.lang.foreign.Arena;
+import java.lang.foreign.MemorySegment;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
+
+/**
+ * Memory that C reads or writes. It is used as a buffer: a segment's own accessors make the JVM
+ * generate classes at each start of a daemon, and are slow until they are compiled.
+ */
+@SuppressWarnings("restricted") // it reads what the libraries hand over
+record Memory(long address, ByteBuffer bytes) {
+
+  /** So many zeros, for as long as the arena is open. */
+  static Memory of(Arena arena, int size) {
+    return of(arena.allocate(size, Long.BYTES));
+  }
+
+  /** A string as C has it. */
+  static Memory of(Arena arena, String text) {
+    byte[] encoded = text.getBytes(StandardCharsets.UTF_8);
+    Memory memory = of(arena, encoded.length + 1);
+    memory.bytes.put(0, encoded);
+    return memory;
+  }
+
+  private static Memory of(MemorySegment segment) {
+    return new Memory(segment.address(), segment.asByteBuffer().order(ByteOrder.nativeOrder()));
+  }
+
+  /** What a callback was given, until it returns. */
+  static ByteBuffer at(long address, long size) {
+    return of(MemorySegment.ofAddress(address).reinterpret(size)).bytes;
+  }
+
+  /** The string that C has written here. */
+  String text() {
+    int length = 0;
+    while (length < bytes.limit() && bytes.get(length) != 0) {
+      length++;
+    }
+    byte[] encoded = new byte[length];
+    bytes.get(0, encoded);
+    return new String(encoded, StandardCharsets.UTF_8);
+  }
+}

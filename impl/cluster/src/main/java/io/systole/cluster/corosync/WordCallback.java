@@ -1,0 +1,85 @@
+package io.systole.cluster.corosync;
+
+import static java.lang.foreign.ValueLayout.JAVA_LONG;
+
+import java.lang.foreign.Arena;
+import java.lang.foreign.FunctionDescriptor;
+import java.lang.foreign.Linker;
+import java.lang.foreign.MemoryLayout;
+import java.lang.invoke.MethodHandle;
+import java.lang.invoke.MethodHandles;
+import java.nio.ByteBuffer;
+import java.util.Collections;
+import java.util.function.Consumer;
+
+/**
+ * A function that C calls with up to eight numbers or pointers. All such functions have one
+ * signature, for the reason that {@link WordFunction} gives.
+ */
+@SuppressWarnings("restricted") // being called by C is what it is for
+final class WordCallback {
+
+  private static final FunctionDescriptor SIGNATURE =
+      FunctionDescriptor.ofVoid(Collections.nCopies(8, JAVA_LONG).toArray(new MemoryLayout[0]));
+
+  private final Consumer<Arguments> receiver;
+
+  private WordCallback(Consumer<Arguments> receiver) {
+    this.receiver = receiver;
+  }
+
+  /** {@code struct cpg_ring_id} and {@code struct quorum_ring_id}. */
+  record RingId(int creator, long sequence) {}
+
+  /** The arguments of one call, to be taken in order. Those beyond the last are arbitrary. */
+  static final class Arguments {
+
+    /** Other 64-bit machines pass a structure of 16 bytes as two words. */
+    private static final boolean BY_REFERENCE = System.getProperty("os.arch").equals("s390x");
+
+    private final long[] words;
+    private int next;
+
+    private Arguments(long... words) {
+      this.words = words;
+    }
+
+    /** A pointer, a size or a handle. */
+    long word() {
+      return words[next++];
+    }
+
+    /** A number of 32 bits. The rest of its register is arbitrary. */
+    int number() {
+      return (int) word();
+    }
+
+    RingId ring() {
+      if (!BY_REFERENCE) {
+        return new RingId(number(), word());
+      }
+      ByteBuffer ring = Memory.at(word(), 2 * Long.BYTES);
+      return new RingId(ring.getInt(0), ring.getLong(Long.BYTES));
+    }
+  }
+
+  /**
+   * A function pointer, for the life of the process. An exception that leaves the receiver ends the
+   * process, so it must not.
+   */
+  static long of(Consumer<Arguments> receiver) {
+    try {
+      MethodHandle called =
+          MethodHandles.lookup()
+              .bind(new WordCallback(receiver), "called", SIGNATURE.toMethodType());
+      return Linker.nativeLinker().upcallStub(called, SIGNATURE, Arena.global()).address();
+    } catch (NoSuchMethodException | IllegalAccessException e) {
+      throw new IllegalStateException("the method that C calls is missing", e);
+    }
+  }
+
+  @SuppressWarnings("unused") // C calls it
+  private void called(long a, long b, long c, long d, long e, long f, long g, long h) {
+    receiver.accept(new Arguments(a, b, c, d, e, f, g, h));
+  }
+}
