@@ -28,6 +28,7 @@ public final class AgentRunner {
   private final FenceAgents fenceAgents;
   private final InitScripts initScripts;
   private final SystemdUnits units;
+  private final ImmutableSortedMap<String, String> ocfEnvironment;
 
   /** The resource that stands for the connection to a remote node. */
   private static final AgentName REMOTE = AgentName.ocf("pacemaker", "remote");
@@ -39,6 +40,7 @@ public final class AgentRunner {
   public AgentRunner(AgentSettings settings, CommandRunner commands) {
     this.settings = settings;
     this.commands = commands;
+    this.ocfEnvironment = OcfEnvironment.common(settings.environment());
     this.fenceAgents = new FenceAgents(settings, commands);
     this.initScripts = new InitScripts(settings.services().initScripts(), commands);
     this.units = new SystemdUnits(settings.services());
@@ -163,19 +165,18 @@ public final class AgentRunner {
                 environment(call, found.get().root()),
                 "",
                 call.limits()));
-    String what =
-        String.format(Locale.ROOT, "%s of %s (%s)", call.action(), call.resource(), agent);
+    String what = call.action() + " of " + call.resource() + " (" + agent + ")";
     return new AgentRun(
         run.result().thenApply(result -> AgentResults.of(result, what)), run::cancel);
   }
 
   private ImmutableSortedMap<String, String> environment(AgentCall call, Path root) {
-    SortedMap<String, String> all = new TreeMap<>(settings.environment());
-    all.putAll(OcfEnvironment.of(call, root));
+    SortedMap<String, String> all = new TreeMap<>(ocfEnvironment);
+    OcfEnvironment.add(call, root, all);
     if (!call.mark().isEmpty()) {
       all.put(AgentCall.MARK, call.mark());
     }
-    return ImmutableSortedMap.copyOf(all);
+    return ImmutableSortedMap.copyOfSorted(all);
   }
 
   private record Found(Path program, Path root) {}

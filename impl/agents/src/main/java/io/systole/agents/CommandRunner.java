@@ -1,13 +1,15 @@
 package io.systole.agents;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Maps;
 import io.systole.agents.CommandResult.Ending;
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -40,8 +42,14 @@ public final class CommandRunner {
   private static final ImmutableList<String> INHERITED_FAMILIES =
       ImmutableList.of("CIB_", "SYSTOLE_");
 
+  /** What every program has in its environment. */
+  private static final ImmutableMap<String, String> COMMON = common();
+
   /** How long a killed process may take to be gone before it is no longer waited for. */
   private static final Duration KILL_GRACE = Duration.ofSeconds(5);
+
+  /** Most agents have ended by then, and have written less than a pipe holds. */
+  private static final long FIRST_LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
   private static final long SHORTEST_LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
   private static final long LONGEST_LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
@@ -98,15 +106,22 @@ public final class CommandRunner {
   private static Process process(Command command) throws IOException {
     ImmutableList<String> argv =
         ImmutableList.<String>builder().add(SETSID).addAll(command.argv()).build();
-    ProcessBuilder builder = new ProcessBuilder(argv).directory(Path.of("/").toFile());
+    ProcessBuilder builder = new ProcessBuilder(argv).directory(new File("/"));
     Map<String, String> environment = builder.environment();
-    environment.keySet().removeIf(name -> !isInherited(name));
-    environment.putIfAbsent("HOME", System.getProperty("user.home"));
-    environment.put("PATH", PATH);
-    environment.put("LANG", LOCALE);
-    environment.put("LC_ALL", LOCALE);
+    environment.clear();
+    environment.putAll(COMMON);
     environment.putAll(command.environment());
     return builder.start();
+  }
+
+  private static ImmutableMap<String, String> common() {
+    return ImmutableMap.<String, String>builder()
+        .put("HOME", System.getProperty("user.home"))
+        .putAll(Maps.filterKeys(System.getenv(), CommandRunner::isInherited))
+        .put("PATH", PATH)
+        .put("LANG", LOCALE)
+        .put("LC_ALL", LOCALE)
+        .buildKeepingLast();
   }
 
   private static boolean isInherited(String name) {
@@ -153,7 +168,7 @@ public final class CommandRunner {
     CommandResult until(Duration timeout, CommandRun run) throws IOException, InterruptedException {
       // A configured timeout may be longer than a long has nanoseconds.
       long deadline = started + Math.min(TimeUnit.NANOSECONDS.convert(timeout), Long.MAX_VALUE / 2);
-      long look = SHORTEST_LOOK_NANOS;
+      long look = Math.min(FIRST_LOOK_NANOS, deadline - started);
       boolean timedOut = false;
       while (!process.waitFor(look, TimeUnit.NANOSECONDS)) {
         look = drain() ? SHORTEST_LOOK_NANOS : Math.min(2 * look, LONGEST_LOOK_NANOS);

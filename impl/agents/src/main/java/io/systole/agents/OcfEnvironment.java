@@ -35,28 +35,33 @@ final class OcfEnvironment {
     return Optional.empty();
   }
 
-  static ImmutableSortedMap<String, String> of(AgentCall call, Path root) {
-    SortedMap<String, String> all = new TreeMap<>();
-    all.put("OCF_ROOT", root.toString());
+  /** What is the same for all calls, on top of what is {@code configured}. */
+  static ImmutableSortedMap<String, String> common(Map<String, String> configured) {
+    SortedMap<String, String> all = new TreeMap<>(configured);
     all.put("OCF_RA_VERSION_MAJOR", "1");
     all.put("OCF_RA_VERSION_MINOR", "1");
-    all.put("OCF_RESOURCE_INSTANCE", call.resource());
-    all.put("OCF_RESOURCE_TYPE", call.agent().type());
-    all.put("OCF_RESOURCE_PROVIDER", call.agent().provider());
     all.put("OCF_EXIT_REASON_PREFIX", AgentResults.EXIT_REASON_PREFIX);
     all.put("OCF_RESKEY_crm_feature_set", FEATURE_SET);
-    all.put("__OCF_ACTION", call.action());
     all.put("PCMK_service", "systole-executor");
     all.put("PCMK_debug", "0");
     all.put("HA_debug", "0");
     // Without a facility agents log to their standard error, which is kept with the result.
     all.put("HA_LOGFACILITY", "none");
     all.put("PCMK_logfacility", "none");
+    return ImmutableSortedMap.copyOfSorted(all);
+  }
+
+  /** Adds what belongs to one call. */
+  static void add(AgentCall call, Path root, Map<String, String> all) {
+    all.put("OCF_ROOT", root.toString());
+    all.put("OCF_RESOURCE_INSTANCE", call.resource());
+    all.put("OCF_RESOURCE_TYPE", call.agent().type());
+    all.put("OCF_RESOURCE_PROVIDER", call.agent().provider());
+    all.put("__OCF_ACTION", call.action());
     call.parameters().forEach((name, value) -> all.put("OCF_RESKEY_" + name, value));
     String level = call.parameters().get(LEVEL);
     if (level != null) {
       all.put(LEVEL, level);
     }
-    return ImmutableSortedMap.copyOf(all);
   }
 }

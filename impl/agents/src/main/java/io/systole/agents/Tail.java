@@ -26,14 +26,14 @@ final class Tail {
 
   /** Takes what is there now; whether there was anything. */
   boolean drain() throws IOException {
-    byte[] chunk = new byte[CHUNK];
     int taken = 0;
     while (taken < MAX_AT_ONCE) {
       int ready = from.available();
       if (ready <= 0) {
         break;
       }
-      int read = from.read(chunk, 0, Math.min(ready, CHUNK));
+      byte[] chunk = new byte[Math.min(ready, CHUNK)];
+      int read = from.read(chunk, 0, chunk.length);
       if (read <= 0) {
         break;
       }

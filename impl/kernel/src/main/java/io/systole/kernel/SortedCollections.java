@@ -2,7 +2,6 @@ package io.systole.kernel;
 
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
-import com.google.common.collect.Maps;
 import java.util.Comparator;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -14,6 +13,9 @@ public final class SortedCollections {
 
   public static <K extends Comparable<K>, V> ImmutableSortedMap<K, V> with(
       ImmutableSortedMap<K, V> map, K key, V value) {
+    if (map.isEmpty() || (map.size() == 1 && map.containsKey(key))) {
+      return ImmutableSortedMap.of(key, value);
+    }
     TreeMap<K, V> copy = new TreeMap<>(map);
     copy.put(key, value);
     return ImmutableSortedMap.copyOfSorted(copy);
@@ -21,9 +23,12 @@ public final class SortedCollections {
 
   public static <K extends Comparable<K>, V> ImmutableSortedMap<K, V> without(
       ImmutableSortedMap<K, V> map, K key) {
-    return map.containsKey(key)
-        ? ImmutableSortedMap.copyOfSorted(Maps.filterKeys(map, k -> !k.equals(key)))
-        : map;
+    if (!map.containsKey(key)) {
+      return map;
+    }
+    TreeMap<K, V> copy = new TreeMap<>(map);
+    copy.remove(key);
+    return ImmutableSortedMap.copyOfSorted(copy);
   }
 
   public static <T extends Comparable<T>> ImmutableSortedSet<T> with(

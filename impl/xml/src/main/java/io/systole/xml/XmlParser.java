@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
 /** Parses one document. */
 final class XmlParser {
 
+  /** The first elements share nothing: most documents are messages that have no more. */
+  private static final int UNSHARED = 16;
+
   private final XMLStreamReader reader;
   private final XmlLimits limits;
   private final RecentStrings strings = new RecentStrings();
@@ -149,21 +152,20 @@ final class XmlParser {
     String[] values = new String[count];
     for (int i = 0; i < count; i++) {
       names[i] = reader.getAttributeLocalName(i);
-      values[i] = strings.cleaned(reader.getAttributeValue(i));
+      values[i] = cleaned(reader.getAttributeValue(i));
     }
-    return new Open(
-        strings.cleaned(reader.getLocalName()), names(names), values, reader.getLocation());
+    return new Open(cleaned(reader.getLocalName()), names(names), values, reader.getLocation());
+  }
+
+  private String cleaned(String text) {
+    return elements <= UNSHARED ? XmlText.cleaned(text) : strings.cleaned(text);
   }
 
   private AttributeNames names(String[] names) {
-    if (names.length == 0) {
-      return AttributeNames.NONE;
+    if (elements <= UNSHARED || names.length == 0) {
+      return AttributeNames.of(names);
     }
-    return shared.computeIfAbsent(Arrays.asList(names), this::shared);
-  }
-
-  private AttributeNames shared(List<String> names) {
-    return AttributeNames.shared(names.stream().map(strings::cleaned).toList());
+    return shared.computeIfAbsent(Arrays.asList(names), AttributeNames::shared);
   }
 
   /** Reads to the end, so that what follows the root is checked as well. */

@@ -14,7 +14,7 @@ final class XmlText {
   static String cleaned(String value) {
     for (int i = 0; i < value.length(); i++) {
       char c = value.charAt(i);
-      if (!isPlain(c)) {
+      if ((c < ' ' || c >= Character.MIN_SURROGATE) && !isPlain(c)) {
         return cleanedFrom(i, value);
       }
     }

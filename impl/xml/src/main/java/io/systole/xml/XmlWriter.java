@@ -1,5 +1,7 @@
 package io.systole.xml;
 
+import org.jspecify.annotations.Nullable;
+
 /** Writes elements. */
 final class XmlWriter {
 
@@ -72,7 +74,7 @@ final class XmlWriter {
     int done = 0;
     for (int i = 0; i < value.length(); i++) {
       String escaped = escaped(value.charAt(i), attribute);
-      if (!escaped.isEmpty()) {
+      if (escaped != null) {
         out.append(value, done, i).append(escaped);
         done = i + 1;
       }
@@ -84,21 +86,21 @@ final class XmlWriter {
     }
   }
 
-  /** How a character is written, or the empty string if as it is. */
-  private static String escaped(char c, boolean attribute) {
+  /** How a character is written, or null if as it is. */
+  private static @Nullable String escaped(char c, boolean attribute) {
     if (c > '>') {
-      return "";
+      return null;
     }
     return switch (c) {
       case '&' -> "&amp;";
       case '<' -> "&lt;";
       case '>' -> "&gt;";
-      case '"' -> attribute ? "&quot;" : "";
+      case '"' -> attribute ? "&quot;" : null;
       // A parser folds these into spaces in an attribute, and a carriage return anywhere.
-      case '\n' -> attribute ? "&#10;" : "";
-      case '\t' -> attribute ? "&#9;" : "";
+      case '\n' -> attribute ? "&#10;" : null;
+      case '\t' -> attribute ? "&#9;" : null;
       case '\r' -> "&#13;";
-      default -> "";
+      default -> null;
     };
   }
 }

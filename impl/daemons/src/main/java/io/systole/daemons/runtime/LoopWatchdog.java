@@ -1,7 +1,8 @@
 package io.systole.daemons.runtime;
 
 import java.time.Duration;
-import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.logging.Level;
 import java.util.logging.Logger;
@@ -15,50 +16,58 @@ public final class LoopWatchdog implements AutoCloseable {
   /** An event that takes longer is worth the administrator's notice. */
   public static final Duration LIMIT = Duration.ofSeconds(5);
 
+  /** One thread looks at all loops of the process, so that it wakes up once for them all. */
+  private static final ScheduledExecutorService LOOKS =
+      Executors.newSingleThreadScheduledExecutor(
+          Thread.ofPlatform().daemon().name("loop-watchdog").factory());
+
   private final LoopThread loop;
   private final Logger log;
-  private final Duration limit;
-  private final CountDownLatch closed = new CountDownLatch(1);
+  private final long limitNanos;
+  private long reported;
+  private volatile boolean closed;
 
   private LoopWatchdog(LoopThread loop, Logger log, Duration limit) {
     this.loop = loop;
     this.log = log;
-    this.limit = limit;
+    this.limitNanos = limit.toNanos();
   }
 
-  /** Watches from now on, on a thread of its own. */
+  /** Watches from now on. */
   public static LoopWatchdog watch(LoopThread loop, Logger log, Duration limit) {
     LoopWatchdog watchdog = new LoopWatchdog(loop, log, limit);
-    Thread.ofPlatform().daemon().name(loop.thread().getName() + "-watchdog").start(watchdog::run);
+    watchdog.lookAtNextBeat();
     return watchdog;
   }
 
   @Override
   public void close() {
-    closed.countDown();
+    closed = true;
   }
 
-  private void run() {
-    long reported = 0;
-    Duration rest = limit;
-    try {
-      while (!closed.await(rest.toNanos(), TimeUnit.NANOSECONDS)) {
-        rest = limit;
-        LoopThread.Busy busy = loop.busy().orElse(null);
-        if (busy == null || busy.sinceNanos() == reported) {
-          continue;
-        }
-        Duration taken = Duration.ofNanos(System.nanoTime() - busy.sinceNanos());
-        if (taken.compareTo(limit) >= 0) {
-          reported = busy.sinceNanos();
-          report(busy, taken);
-        } else {
-          rest = limit.minus(taken);
-        }
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
+  private void lookAtNextBeat() {
+    lookIn(limitNanos - Math.floorMod(System.nanoTime(), limitNanos));
+  }
+
+  private void lookIn(long nanos) {
+    var _ = LOOKS.schedule(this::look, nanos, TimeUnit.NANOSECONDS);
+  }
+
+  private void look() {
+    if (closed) {
+      return;
     }
+    LoopThread.Busy busy = loop.busy().orElse(null);
+    if (busy != null && busy.sinceNanos() != reported) {
+      long taken = System.nanoTime() - busy.sinceNanos();
+      if (taken < limitNanos) {
+        lookIn(limitNanos - taken);
+        return;
+      }
+      reported = busy.sinceNanos();
+      report(busy, Duration.ofNanos(taken));
+    }
+    lookAtNextBeat();
   }
 
   private void report(LoopThread.Busy busy, Duration taken) {

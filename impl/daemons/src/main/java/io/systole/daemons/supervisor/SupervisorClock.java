@@ -8,6 +8,20 @@ final class SupervisorClock {
 
   private SupervisorClock() {}
 
+  /**
+   * For how many milliseconds time alone changes nothing. That is more than a tick only while all
+   * roles have answered and none is due to be asked.
+   */
+  static long untilNextLook(SupervisorState state) {
+    SupervisorLimits limits = state.limits();
+    long calm = state.phase() == NodePhase.UP ? SupervisorLimits.LONGEST_CALM : 0;
+    for (Watched role : state.roles()) {
+      long untilAsked = role.heard() + limits.peace() - state.awake();
+      calm = Math.min(calm, role.phase() == RolePhase.RUNNING ? untilAsked : 0);
+    }
+    return Math.min(Math.max(0, calm) + limits.tick(), SupervisorLimits.LONGEST_CALM);
+  }
+
   static Step<SupervisorState, SupervisorEffect> ticked(SupervisorState before) {
     SupervisorState state = before;
     ImmutableList.Builder<SupervisorEffect> effects = ImmutableList.builder();

@@ -1,9 +1,11 @@
 package io.systole.daemons.supervisor;
 
+import static com.google.common.collect.Iterables.all;
 import static io.systole.kernel.Invariants.invariant;
 
-import com.google.common.collect.ImmutableList;
 import io.systole.kernel.Invariants;
+import java.util.HashSet;
+import java.util.Set;
 
 /** What is true of every state of a supervisor. */
 public final class SupervisorInvariants {
@@ -24,16 +26,12 @@ public final class SupervisorInvariants {
   private SupervisorInvariants() {}
 
   private static boolean idsFitPhases(SupervisorState state) {
-    return state.roles().stream().allMatch(role -> role.phase().hasProcess() == role.pid() > 0);
+    return all(state.roles(), role -> role.phase().hasProcess() == role.pid() > 0);
   }
 
   private static boolean idsDiffer(SupervisorState state) {
-    ImmutableList<Long> pids =
-        state.roles().stream()
-            .map(Watched::pid)
-            .filter(pid -> pid > 0)
-            .collect(ImmutableList.toImmutableList());
-    return pids.stream().distinct().count() == pids.size();
+    Set<Long> pids = new HashSet<>();
+    return all(state.roles(), role -> role.pid() <= 0 || pids.add(role.pid()));
   }
 
   private static boolean stoppingStartsNothing(SupervisorState state) {

@@ -36,6 +36,9 @@ public record SupervisorLimits(
 
   private static final long LONGEST_TICK = 1_000;
 
+  /** A look also tells the service manager that the supervisor lives. */
+  static final long LONGEST_CALM = 5_000;
+
   /** The rests keep a role that cannot start below the restarts per minute for ever. */
   static final int FAILURES_IN_A_ROW = 20;
 
@@ -50,7 +53,10 @@ public record SupervisorLimits(
         configured.watchdog().map(watchdog -> watchdog.timeout().toMillis()).orElse(0L));
   }
 
-  /** From one look at the roles to the next. Rests and limits end at such a look. */
+  /**
+   * From one look at the roles to the next, unless all is calm. Rests and limits end at such a
+   * look.
+   */
   long tick() {
     return Math.min(pingInterval, LONGEST_TICK);
   }

@@ -77,7 +77,7 @@ public final class SupervisorMachine
       return state.withTime(now, state.awake());
     }
     long passed = Math.max(0, now - state.clock());
-    long most = 2 * state.limits().tick();
+    long most = SupervisorClock.untilNextLook(state) + state.limits().tick();
     return state.withTime(Math.max(state.clock(), now), state.awake() + Math.min(passed, most));
   }
 

@@ -1,6 +1,7 @@
 package io.systole.daemons.supervisor;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Iterables;
 import io.systole.daemons.health.NodeHealth;
 import io.systole.daemons.runtime.Builds;
 import io.systole.daemons.runtime.LogRotation;
@@ -17,7 +18,6 @@ import io.systole.kernel.Cause;
 import io.systole.kernel.Runner;
 import io.systole.xml.Element;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -48,7 +48,9 @@ public final class SupervisorRole implements Role {
 
   /** What there is once the role was started. */
   private record Begun(
-      RoleContext context, Runner<SupervisorState, SupervisorEvent, SupervisorEffect> runner) {}
+      RoleContext context,
+      Runner<SupervisorState, SupervisorEvent, SupervisorEffect> runner,
+      Looks looks) {}
 
   /** Whoever runs a supervisor. */
   public interface Owner {
@@ -83,7 +85,8 @@ public final class SupervisorRole implements Role {
                     "Supervisor",
                     new SupervisorMachine(),
                     SupervisorState.initial(limits, context.build(), layout.processes()),
-                    SupervisorInvariants.ALL)));
+                    SupervisorInvariants.ALL)),
+            new Looks(context.loop(), this::ticked));
     manager = manager(context);
 
     watchdog = WatchdogFeeder.of(context, this::watchdogFailed);
@@ -93,7 +96,6 @@ public final class SupervisorRole implements Role {
     if (stopAsked) {
       stop(true);
     }
-    var _ = context.loop().every(Duration.ofMillis(limits.tick()), "supervision", this::ticked);
   }
 
   private static Optional<ServiceManager> manager(RoleContext context) {
@@ -187,6 +189,14 @@ public final class SupervisorRole implements Role {
     for (SupervisorEffect effect : result.step().effects()) {
       carryOut(effect);
     }
+    planLook();
+  }
+
+  /** Nobody would tell of the end of a process without a link, so that is not calm. */
+  private void planLook() {
+    long tick = state().limits().tick();
+    boolean linked = ready && Iterables.all(links.values(), RoleLink::isConnected);
+    begun().looks().plan(linked ? SupervisorClock.untilNextLook(state()) : tick, tick);
   }
 
   private void carryOut(SupervisorEffect effect) {
@@ -408,6 +418,7 @@ public final class SupervisorRole implements Role {
       if (process != null) {
         lookAfter(role, process);
       }
+      planLook();
     }
   }
 }

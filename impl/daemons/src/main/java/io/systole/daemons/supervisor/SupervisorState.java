@@ -1,6 +1,8 @@
 package io.systole.daemons.supervisor;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Iterables;
+import com.google.common.collect.Lists;
 import java.util.Optional;
 
 /**
@@ -54,15 +56,14 @@ public record SupervisorState(
   }
 
   public Optional<Watched> role(String name) {
-    return roles.stream().filter(role -> role.name().equals(name)).findFirst();
+    return Iterables.tryFind(roles, role -> role.name().equals(name)).toJavaUtil();
   }
 
   /** With one role replaced by its successor of the same name. */
   SupervisorState with(Watched changed) {
     return withRoles(
-        roles.stream()
-            .map(role -> role.name().equals(changed.name()) ? changed : role)
-            .collect(ImmutableList.toImmutableList()));
+        ImmutableList.copyOf(
+            Lists.transform(roles, role -> role.name().equals(changed.name()) ? changed : role)));
   }
 
   SupervisorState withRoles(ImmutableList<Watched> newRoles) {

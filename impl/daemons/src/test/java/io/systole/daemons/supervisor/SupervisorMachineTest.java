@@ -75,6 +75,39 @@ class SupervisorMachineTest {
   }
 
   @Test
+  void aCalmNodeIsLookedAtOncePerPingAndASilentRoleEachSecond() {
+    state =
+        SupervisorState.initial(
+            new SupervisorLimits(5_000, 30_000, 60_000, 10_000, 300_000, 3, 0),
+            "b1",
+            ImmutableList.of("cib"));
+    step(new SupervisorEvent.Began(now));
+    assertEquals(1_000, SupervisorClock.untilNextLook(state));
+    start("cib", 10);
+    assertEquals(5_000, SupervisorClock.untilNextLook(state));
+    assertEquals(ImmutableList.of(new SupervisorEffect.Ping("cib")), tick(5_000));
+    for (int second = 6; second < 34; second++) {
+      assertEquals(1_000, SupervisorClock.untilNextLook(state));
+      tick(1_000);
+      assertEquals(RolePhase.RUNNING, phase("cib"));
+    }
+    tick(1_000);
+    assertEquals(RolePhase.STUCK, phase("cib"));
+  }
+
+  @Test
+  void aNodeWithAWatchdogIsNeverCalm() {
+    state =
+        SupervisorState.initial(
+            new SupervisorLimits(3_000, 7_000, 60_000, 10_000, 300_000, 3, 15_000),
+            "b1",
+            ImmutableList.of("cib"));
+    step(new SupervisorEvent.Began(now));
+    start("cib", 10);
+    assertEquals(1_000, SupervisorClock.untilNextLook(state));
+  }
+
+  @Test
   void aRoleThatIsThereIsAdopted() {
     step(new SupervisorEvent.Began(now));
     assertEquals(

@@ -1,15 +1,17 @@
 package io.systole.protocol.executor;
 
+import static com.google.common.collect.Iterables.all;
 import static io.systole.kernel.Invariants.invariant;
 
-import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
-import com.google.common.collect.Maps;
 import io.systole.kernel.Invariants;
+import java.util.HashSet;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.Set;
+import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 
-/** What is true of every state of an executor. */
+/** What is true of every state of an executor. Without streams: each monitor pays for them. */
 public final class ExecutorInvariants {
 
   private ExecutorInvariants() {}
@@ -25,49 +27,34 @@ public final class ExecutorInvariants {
           .andOfEachPart(
               ExecutorInvariants::changedResources,
               List.of(
-                  invariant(
-                      "CallOnce",
-                      state ->
-                          state.resources().values().stream()
-                              .allMatch(ExecutorInvariants::eachCallOnce)),
+                  invariant("CallOnce", each((_, resource) -> eachCallOnce(resource))),
                   invariant(
                       "CallIdsWereGiven",
-                      state ->
-                          calls(state)
-                              .allMatch(call -> call.id() >= 1 && call.id() <= state.lastCallId())),
+                      eachCall((state, call) -> call.id() >= 1 && call.id() <= state.lastCallId())),
                   invariant(
-                      "NoReplacedCoordinatorIsObeyed",
-                      state ->
-                          waiting(state)
-                              .allMatch(
-                                  call -> call.again() || call.epoch().equals(state.epoch()))),
+                      "NoReplacedCoordinatorIsObeyed", each(ExecutorInvariants::waitingAreCurrent)),
                   invariant(
                       "NoEpochIsAheadOfTheSeen",
-                      state ->
-                          calls(state)
-                              .allMatch(call -> call.epoch().compareTo(state.epoch()) <= 0)),
+                      eachCall((state, call) -> call.epoch().compareTo(state.epoch()) <= 0)),
+                  invariant("QueuesAreBounded", each((_, resource) -> isBounded(resource))),
                   invariant(
-                      "QueuesAreBounded",
-                      state ->
-                          state.resources().values().stream()
-                              .allMatch(r ->
-                                  r.waiting().size() <= 2 * ExecutorState.MAX_WAITING
-                                      && r.recurring().size() <= ExecutorState.MAX_WAITING)),
-                  invariant(
-                      "OnlyRecurringRecurs",
-                      state ->
-                          state.resources().values().stream()
-                              .allMatch(ExecutorInvariants::onlyRecurringRecurs)),
+                      "OnlyRecurringRecurs", each((_, resource) -> onlyRecurringRecurs(resource))),
                   invariant(
                       "NothingRecursBeyondAStop",
-                      state ->
-                          state.resources().values().stream()
-                              .allMatch(ExecutorInvariants::nothingRecursBeyondAStop)),
+                      each((_, resource) -> nothingRecursBeyondAStop(resource))),
                   invariant(
                       "NothingIsKeptForNothing",
-                      state ->
-                          state.resources().values().stream()
-                              .noneMatch(ManagedResource::isForgettable))));
+                      each((_, resource) -> !resource.isForgettable()))));
+
+  private static Predicate<ExecutorState> each(BiPredicate<ExecutorState, ManagedResource> holds) {
+    return state -> all(state.resources().values(), resource -> holds.test(state, resource));
+  }
+
+  private static Predicate<ExecutorState> eachCall(BiPredicate<ExecutorState, Call> holds) {
+    return each((state, resource) ->
+        all(resource.active(), call -> holds.test(state, call))
+            && all(resource.recurring().values(), again -> holds.test(state, again.call())));
+  }
 
   /** The conditions compare a resource with the epoch and the last call, and with nothing else. */
   @SuppressWarnings("ReferenceEquality") // to compare values would cost what is to be saved
@@ -75,64 +62,55 @@ public final class ExecutorInvariants {
     if (!after.epoch().equals(before.epoch()) || after.lastCallId() < before.lastCallId()) {
       return after;
     }
+    ImmutableSortedMap.Builder<String, ManagedResource> changed = ImmutableSortedMap.naturalOrder();
+    for (ManagedResource now : after.resources().values()) {
+      if (before.resources().get(now.id()) != now) {
+        changed.put(now.id(), now);
+      }
+    }
     return new ExecutorState(
-        after.epoch(),
-        after.lastCallId(),
-        after.limit(),
-        after.received(),
-        ImmutableSortedMap.copyOfSorted(
-            Maps.filterValues(after.resources(), now -> before.resources().get(now.id()) != now)));
+        after.epoch(), after.lastCallId(), after.limit(), after.received(), changed.buildOrThrow());
   }
 
   private static boolean nothingWaitsWithoutCause(ExecutorState state) {
-    return state.running() == state.limit()
-        || state.resources().values().stream()
-            .allMatch(r -> r.waiting().isEmpty() || r.running().isPresent());
+    return all(state.resources().values(), r -> r.waiting().isEmpty() || r.running().isPresent())
+        || state.running() == state.limit();
   }
 
   private static boolean eachCallOnce(ManagedResource resource) {
-    ImmutableList<Long> ids =
-        Stream.concat(resource.running().stream(), resource.waiting().stream())
-            .map(Call::id)
-            .collect(ImmutableList.toImmutableList());
-    return ids.stream().distinct().count() == ids.size();
+    Set<Long> ids = new HashSet<>();
+    return all(resource.active(), call -> ids.add(call.id()));
+  }
+
+  private static boolean waitingAreCurrent(ExecutorState state, ManagedResource resource) {
+    return all(resource.waiting(), call -> call.again() || call.epoch().equals(state.epoch()));
+  }
+
+  private static boolean isBounded(ManagedResource resource) {
+    return resource.waiting().size() <= 2 * ExecutorState.MAX_WAITING
+        && resource.recurring().size() <= ExecutorState.MAX_WAITING;
   }
 
   private static boolean onlyRecurringRecurs(ManagedResource resource) {
-    return resource.recurring().entrySet().stream()
-            .allMatch(
-                e -> e.getKey().isRecurring() && e.getValue().call().operation().equals(e.getKey()))
-        && resource.history().recurring().keySet().stream().allMatch(OperationKey::isRecurring)
-        && resource.history().last().stream().noneMatch(e -> e.order().operation().isRecurring())
-        && Stream.concat(resource.running().stream(), resource.waiting().stream())
-            .filter(call -> call.operation().isRecurring())
-            .filter(call ->
-                !(resource.unwanted() && resource.running().filter(call::equals).isPresent()))
-            .allMatch(call -> resource.recurring().containsKey(call.operation()));
+    return all(
+            resource.recurring().entrySet(),
+            e -> e.getKey().isRecurring() && e.getValue().call().operation().equals(e.getKey()))
+        && all(resource.history().recurring().keySet(), OperationKey::isRecurring)
+        && resource.history().last().filter(e -> e.order().operation().isRecurring()).isEmpty()
+        && all(
+            resource.active(),
+            call ->
+                !call.operation().isRecurring()
+                    || (resource.unwanted() && resource.running().filter(call::equals).isPresent())
+                    || resource.recurring().containsKey(call.operation()));
   }
 
   /** Whatever recurs was ordered after every stop that is still to come. */
   private static boolean nothingRecursBeyondAStop(ManagedResource resource) {
-    long lastStop =
-        Stream.concat(resource.running().stream(), resource.waiting().stream())
-            .filter(call -> call.operation().isStop())
-            .mapToLong(Call::id)
-            .max()
-            .orElse(0);
-    return resource.recurring().values().stream().allMatch(r -> r.call().id() > lastStop);
-  }
-
-  private static Stream<Call> waiting(ExecutorState state) {
-    return state.resources().values().stream().flatMap(r -> r.waiting().stream());
-  }
-
-  private static Stream<Call> calls(ExecutorState state) {
-    return state.resources().values().stream()
-        .flatMap(r ->
-            Stream.of(
-                    r.waiting().stream(),
-                    r.running().stream(),
-                    r.recurring().values().stream().map(Recurrence::call))
-                .flatMap(s -> s));
+    return all(
+        resource.active(),
+        call ->
+            !call.operation().isStop()
+                || all(resource.recurring().values(), again -> again.call().id() > call.id()));
   }
 }

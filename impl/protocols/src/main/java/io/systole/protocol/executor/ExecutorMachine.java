@@ -1,6 +1,7 @@
 package io.systole.protocol.executor;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Iterables;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.Machine;
 import io.systole.kernel.Step;
@@ -196,8 +197,7 @@ public final class ExecutorMachine
   }
 
   private static boolean isActive(ManagedResource resource, long callId) {
-    return resource.running().filter(c -> c.id() == callId).isPresent()
-        || resource.waiting().stream().anyMatch(c -> c.id() == callId);
+    return Iterables.any(resource.active(), call -> call.id() == callId);
   }
 
   private static Step<ExecutorState, ExecutorEffect> restarted(ExecutorState state, long atMillis) {

@@ -5,7 +5,6 @@ import io.systole.cib.graph.TransitionKey;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.SortedCollections;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * All that a node's executor knows.
@@ -41,9 +40,11 @@ public record ExecutorState(
 
   /** How many calls run that count for the limit. */
   public long running() {
-    return resources.values().stream()
-        .filter(r -> r.running().isPresent() && r.isLimited())
-        .count();
+    long count = 0;
+    for (ManagedResource resource : resources.values()) {
+      count += resource.running().isPresent() && resource.isLimited() ? 1 : 0;
+    }
+    return count;
   }
 
   /** How many resources may be active on the node. */
@@ -54,15 +55,18 @@ public record ExecutorState(
   /** Whether operations run or wait that are done once, and whose end somebody waits for. */
   public boolean isBusy() {
     return resources.values().stream()
-        .flatMap(r -> Stream.concat(r.running().stream(), r.waiting().stream()))
+        .flatMap(resource -> resource.active().stream())
         .anyMatch(call -> !call.operation().isRecurring());
   }
 
   /** The resource of which {@code callId} runs. */
   Optional<ManagedResource> running(long callId) {
-    return resources.values().stream()
-        .filter(r -> r.running().filter(c -> c.id() == callId).isPresent())
-        .findFirst();
+    for (ManagedResource resource : resources.values()) {
+      if (resource.running().isPresent() && resource.running().get().id() == callId) {
+        return Optional.of(resource);
+      }
+    }
+    return Optional.empty();
   }
 
   ExecutorState with(Epoch newEpoch) {

@@ -9,7 +9,9 @@ import io.systole.protocol.executor.ExecutorEffect.RememberEpoch;
 import io.systole.protocol.executor.ExecutorEffect.RememberOrder;
 import io.systole.protocol.executor.ExecutorEffect.RememberResource;
 import io.systole.protocol.executor.ExecutorEffect.Run;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -79,21 +81,24 @@ final class ExecutorStepBuilder {
   }
 
   private void runWhatMayRun() {
-    long running = state.running();
-    while (true) {
-      boolean room = running < state.limit();
-      Optional<ManagedResource> next =
-          state.resources().values().stream()
-              .filter(
-                  r -> r.running().isEmpty() && !r.waiting().isEmpty() && (room || !r.isLimited()))
-              .min(FIRST_ORDERED);
-      if (next.isEmpty()) {
-        return;
+    List<ManagedResource> ready = new ArrayList<>();
+    for (ManagedResource resource : state.resources().values()) {
+      if (resource.running().isEmpty() && !resource.waiting().isEmpty()) {
+        ready.add(resource);
       }
-      ManagedResource resource = next.get().run();
-      put(resource);
-      act(new Run(resource.running().orElseThrow(), resource.isStartedFenceDevice()));
-      running += resource.isLimited() ? 1 : 0;
+    }
+    if (ready.isEmpty()) {
+      return;
+    }
+    ready.sort(FIRST_ORDERED);
+    long room = state.limit() - state.running();
+    for (ManagedResource next : ready) {
+      if (room > 0 || !next.isLimited()) {
+        ManagedResource resource = next.run();
+        put(resource);
+        act(new Run(resource.running().orElseThrow(), resource.isStartedFenceDevice()));
+        room -= resource.isLimited() ? 1 : 0;
+      }
     }
   }
 

@@ -44,11 +44,18 @@ public record ManagedResource(
    * would keep the node from stopping its own resources.
    */
   boolean isLimited() {
-    return !running
-        .map(call -> call.order().agent())
-        .or(() -> waiting.stream().findFirst().map(call -> call.order().agent()))
-        .orElse(agent)
-        .isConnection();
+    ImmutableList<Call> calls = active();
+    return !(calls.isEmpty() ? agent : calls.getFirst().order().agent()).isConnection();
+  }
+
+  /** The call that runs, then those that wait. */
+  ImmutableList<Call> active() {
+    if (running.isEmpty()) {
+      return waiting;
+    }
+    return waiting.isEmpty()
+        ? ImmutableList.of(running.get())
+        : ImmutableList.<Call>builder().add(running.get()).addAll(waiting).build();
   }
 
   /** The order by which the node holds a connection that has not failed since, if it does. */
@@ -108,7 +115,7 @@ public record ManagedResource(
    * changes with every monitor and is found out again.
    */
   ManagedResource lasting() {
-    ManagedResource lasting = withWaiting(only(call -> !call.again()));
+    ManagedResource lasting = waiting.isEmpty() ? this : withWaiting(only(call -> !call.again()));
     return running.filter(Call::again).isPresent() ? lasting.idle() : lasting;
   }
 

@@ -4,7 +4,6 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
-import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -42,7 +41,7 @@ public record FencingHistory(ImmutableSortedMap<OperationId, FencingRecord> reco
 
   /** All that is known by both. Commutative, associative and idempotent. */
   public FencingHistory merge(FencingHistory other) {
-    return merge(other.records.values());
+    return other.records.isEmpty() ? this : merge(other.records.values());
   }
 
   /** This history with what one more record says. */
@@ -68,11 +67,11 @@ public record FencingHistory(ImmutableSortedMap<OperationId, FencingRecord> reco
   }
 
   private FencingHistory merge(Iterable<FencingRecord> others) {
-    Map<OperationId, FencingRecord> merged = new TreeMap<>(records);
+    TreeMap<OperationId, FencingRecord> merged = new TreeMap<>(records);
     for (FencingRecord other : others) {
       merged.merge(other.id(), other, FencingRecord::merge);
     }
-    ImmutableSortedMap<OperationId, FencingRecord> all = ImmutableSortedMap.copyOf(merged);
+    ImmutableSortedMap<OperationId, FencingRecord> all = ImmutableSortedMap.copyOfSorted(merged);
     int surplus = all.size() - MAX_RECORDS;
     if (surplus <= 0) {
       return new FencingHistory(all);

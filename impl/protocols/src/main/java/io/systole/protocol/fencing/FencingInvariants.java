@@ -1,5 +1,6 @@
 package io.systole.protocol.fencing;
 
+import static com.google.common.collect.Iterables.all;
 import static io.systole.kernel.Invariants.invariant;
 
 import io.systole.kernel.Invariants;
@@ -16,7 +17,7 @@ public final class FencingInvariants {
 
   public static final Invariants<FencingState> ALL =
       Invariants.of(
-          invariant("RoundsAreOwn", each(FencingInvariants::isOwn)),
+          invariant("RoundsAreOwn", each((state, round) -> isOwn(state, round.id()))),
           invariant("RoundsAreUndecided", each(FencingInvariants::isUndecided)),
           invariant("OwnPendingOperationsHaveRounds", FencingInvariants::ownPendingHaveRounds),
           invariant("PhaseFitsRound", each(FencingInvariants::phaseFits)),
@@ -33,12 +34,11 @@ public final class FencingInvariants {
   private FencingInvariants() {}
 
   private static Predicate<FencingState> each(BiPredicate<FencingState, Round> holds) {
-    return state -> state.rounds().values().stream().allMatch(r -> holds.test(state, r));
+    return state -> all(state.rounds().values(), r -> holds.test(state, r));
   }
 
-  private static boolean isOwn(FencingState state, Round round) {
-    return round.id().originator().equals(state.self())
-        && round.id().incarnation() == state.incarnation();
+  private static boolean isOwn(FencingState state, OperationId id) {
+    return id.originator().equals(state.self()) && id.incarnation() == state.incarnation();
   }
 
   private static boolean isUndecided(FencingState state, Round round) {
@@ -47,12 +47,9 @@ public final class FencingInvariants {
   }
 
   private static boolean ownPendingHaveRounds(FencingState state) {
-    return state
-        .history()
-        .pending(r ->
-            r.id().originator().equals(state.self()) && r.id().incarnation() == state.incarnation())
-        .stream()
-        .allMatch(r -> state.rounds().containsKey(r.id()));
+    return all(
+        state.history().records().values(),
+        r -> !r.isPending() || !isOwn(state, r.id()) || state.rounds().containsKey(r.id()));
   }
 
   private static boolean phaseFits(FencingState state, Round round) {
@@ -85,12 +82,15 @@ public final class FencingInvariants {
 
   private static boolean pendingAreMembers(FencingState state) {
     return !state.isMember(state.self())
-        || state.history().pending(r -> !state.isMember(r.id().originator())).isEmpty();
+        || all(
+            state.history().records().values(),
+            r -> !r.isPending() || state.isMember(r.id().originator()));
   }
 
   private static boolean leadersArePending(FencingState state) {
-    return state.leading().entrySet().stream()
-        .allMatch(e ->
+    return all(
+        state.leading().entrySet(),
+        e ->
             state
                 .history()
                 .record(e.getValue())
@@ -99,17 +99,21 @@ public final class FencingInvariants {
   }
 
   private static boolean noNodeFencesItself(FencingState state) {
-    return state.calls().values().stream()
-        .map(c -> c.order().aim())
-        .allMatch(a -> a.action().byTargetItself() || !a.target().equals(state.self()));
+    return all(
+        state.calls().values(),
+        call -> {
+          Aim aim = call.order().aim();
+          return aim.action().byTargetItself() || !aim.target().equals(state.self());
+        });
   }
 
   private static boolean devicesAreNotOverloaded(FencingState state) {
-    return state.calls().values().stream()
-        .filter(DeviceCall::isRunning)
-        .map(DeviceCall::device)
-        .filter(d -> d.actionLimit() > 0)
-        .allMatch(d -> running(state, d) <= d.actionLimit());
+    return all(
+        state.calls().values(),
+        call ->
+            !call.isRunning()
+                || call.device().actionLimit() <= 0
+                || running(state, call.device()) <= call.device().actionLimit());
   }
 
   /** Only runs under the same settings are compared: a limit may be lowered while agents run. */
@@ -120,14 +124,14 @@ public final class FencingInvariants {
   }
 
   private static boolean successHasExecutor(FencingState state) {
-    return state.history().records().values().stream()
-        .filter(FencingRecord::hasSucceeded)
-        .allMatch(r -> r.conclusion().flatMap(Conclusion::executor).isPresent());
+    return all(
+        state.history().records().values(),
+        r -> !r.hasSucceeded() || r.conclusion().flatMap(Conclusion::executor).isPresent());
   }
 
   private static boolean counterIsGreatest(FencingState state) {
-    return state.history().records().keySet().stream().allMatch(i -> i.counter() <= state.counter())
-        && state.rounds().keySet().stream().allMatch(i -> i.counter() <= state.counter());
+    return all(state.history().records().keySet(), id -> id.counter() <= state.counter())
+        && all(state.rounds().keySet(), id -> id.counter() <= state.counter());
   }
 
   private static boolean areBounded(FencingState state) {
