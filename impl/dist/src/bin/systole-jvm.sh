@@ -57,18 +57,20 @@ if ! find_java; then
 fi
 
 # The class path in one order, whatever the order of the folder: an archive of classes is made for one. A JVM opens each jar before the
-# one that it needs, so what few processes use is last. The first two name the class SystemLogs, which says why.
+# one that it needs, so what few processes use is last. The first has the class SystemLogs, which says why.
 first_jars=
+early_jars=
 common_jars=
 last_jars=
 for jar in "$systole_home"/lib/*.jar "$systole_home"/lib/posix/*.jar; do
   case ${jar##*/} in
     systole-daemons-* | systole-tools-*) first_jars=$first_jars:$jar ;;
-    systole-* | guava-* | failureaccess-* | aalto-* | stax2-* | pcollections-* | zstd-* | jing-*) common_jars=$common_jars:$jar ;;
+    systole-cluster-* | guava-*) early_jars=:$jar$early_jars ;;
+    systole-* | failureaccess-* | aalto-* | stax2-* | pcollections-* | zstd-* | jing-*) common_jars=$common_jars:$jar ;;
     *) last_jars=$last_jars:$jar ;;
   esac
 done
-class_path=$first_jars$common_jars$last_jars
+class_path=$first_jars$early_jars$common_jars$last_jars
 class_path=${class_path#:}
 
 # What every process of ours is started with. SYSTOLE_ARCHIVE is the folder of the archives of loaded classes that
@@ -77,6 +79,8 @@ archive=${SYSTOLE_ARCHIVE:-$systole_home/archive}
 # With the classes that zstd-jni has for Java 22 and later, its first use takes four times as long.
 common_options="-Djdk.util.jar.version=21 -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData --enable-native-access=ALL-UNNAMED
   --sun-misc-unsafe-memory-access=allow -Dsystole.home=$systole_home -Djffi.boot.library.path=$systole_home/lib/posix/jni"
+# Unless it is named, the first socket has every jar searched for another provider.
+common_options="$common_options -Djava.nio.channels.spi.SelectorProvider=sun.nio.ch.EPollSelectorProvider"
 
 # What command line tools are started with besides: the console that can only ask and print, which takes a tenth of the time to find
 # that the one with line editing takes.

@@ -4,7 +4,15 @@ import com.google.common.collect.ImmutableSet;
 import io.systole.cluster.corosync.CorosyncEngine;
 import io.systole.cluster.ring.RingTraining;
 import io.systole.daemons.executor.ExecutorRole;
+import io.systole.daemons.messaging.EngineTraining;
+import io.systole.daemons.runtime.ConfigurationException;
+import io.systole.daemons.runtime.NodeConfiguration;
 import io.systole.daemons.supervisor.ProcessLayout;
+import io.systole.protocol.fencing.FencingRefusal;
+import io.systole.xml.Element;
+import io.systole.xml.Xml;
+import io.systole.xml.XmlException;
+import java.nio.file.Path;
 
 /**
  * Runs as {@link Systoled} does, and loads beforehand what a node with Corosync would. What was
@@ -14,10 +22,17 @@ public final class ClassArchiveTraining {
 
   private ClassArchiveTraining() {}
 
-  public static void main(String[] arguments) {
+  public static void main(String[] arguments) throws ConfigurationException, XmlException {
+    var _ = NodeConfiguration.read(Path.of(System.getProperty("systole.training.corosync")));
     if (ImmutableSet.of(ProcessLayout.CORE, ExecutorRole.NAME).contains(arguments[0])) {
       CorosyncEngine.load();
+      EngineTraining.load();
       RingTraining.run(arguments[0].equals(ProcessLayout.CORE));
+    }
+    if (arguments[0].equals(ProcessLayout.CORE)) {
+      // What a node needs that has a stored CIB and joins a running cluster.
+      var _ = Xml.parse(Xml.writeIndented(Element.of("cib")));
+      var _ = FencingRefusal.values();
     }
     Systoled.main(arguments);
   }

@@ -28,6 +28,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.stream.Stream;
@@ -138,7 +139,7 @@ public final class Systoled {
                 new SupervisorRole.Owner() {
                   @Override
                   public void ready() {
-                    nextBuild.prepare();
+                    afterTheStart(nextBuild::prepare);
                   }
 
                   @Override
@@ -232,7 +233,7 @@ public final class Systoled {
                   .limit(hosts.size() - 1L)
                   .map(RoleHost::loop)
                   .collect(ImmutableList.toImmutableList()));
-      Builds.holdFiles();
+      afterTheStart(Builds::holdFiles);
       return ended.get();
     } catch (RoleException e) {
       log().severe("can't start: " + e.getMessage());
@@ -246,6 +247,11 @@ public final class Systoled {
       hosts.reversed().forEach(RoleHost::close);
       stopped.countDown();
     }
+  }
+
+  /** Preparing for an update takes as long as the start itself, which the cluster waits for. */
+  private static void afterTheStart(Runnable preparation) {
+    CompletableFuture.delayedExecutor(2, TimeUnit.SECONDS).execute(preparation);
   }
 
   private static Logger log() {

@@ -5,11 +5,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Passes what the JDK logs on to {@code java.util.logging}, as the JDK would by itself. But it
- * first searches the class path for a class like this one, at the first logger and at exit. To open
- * every jar takes 60 ms. The search ends at the second jar that names this class, so the daemons
- * and the tools both do, and the launchers put them first.
+ * first searches the class path for classes like this one, when a process is started and at exit.
+ * To open every jar takes up to 0.2 s. The search ends at the second class that it finds, so the
+ * first jar names two.
  */
-public final class SystemLogs extends System.LoggerFinder {
+public class SystemLogs extends System.LoggerFinder {
+
+  /** Ends the search, and is never used. */
+  public static final class Second extends SystemLogs {}
 
   @Override
   public System.Logger getLogger(String name, Module module) {
