@@ -12,6 +12,8 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -54,6 +56,10 @@ public final class CommandRunner {
   private static final long SHORTEST_LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
   private static final long LONGEST_LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
+  /** A thread for each running program. A virtual one costs each call more processor time. */
+  private static final Executor WATCHERS =
+      Executors.newCachedThreadPool(Thread.ofPlatform().daemon().name("command-", 1).factory());
+
   private final ProcessGroups groups;
 
   public CommandRunner(ProcessGroups groups) {
@@ -63,9 +69,7 @@ public final class CommandRunner {
   /** Starts a command and returns at once; see {@link CommandRun#result}. */
   public CommandRun start(Command command) {
     CommandRun run = new CommandRun(groups);
-    Thread.ofVirtual()
-        .name("run " + command.argv().getFirst())
-        .start(() -> run.ended(carryOut(command, run)));
+    WATCHERS.execute(() -> run.ended(carryOut(command, run)));
     return run;
   }
 
