@@ -1,10 +1,12 @@
 package io.systole.xml;
 
+import java.util.Arrays;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The names of an element's attributes, in order. A document's elements have few different sets of
- * names, so those that are parsed share them, and each element has its values alone.
+ * names, so they share them, and each element has its values alone.
  */
 final class AttributeNames {
 
@@ -12,6 +14,9 @@ final class AttributeNames {
 
   /** With fewer names a look at each is as fast as hashing. */
   private static final int FEW = 4;
+
+  /** The last names that were built, by their hash. Threads may overwrite each other's. */
+  private static final @Nullable AttributeNames[] RECENT = new AttributeNames[256];
 
   private final String[] names;
 
@@ -25,7 +30,22 @@ final class AttributeNames {
 
   /** Names for one element; the array is not copied. */
   static AttributeNames of(String[] names) {
-    return names.length == 0 ? NONE : new AttributeNames(names, new int[0]);
+    return names.length == 0 ? NONE : new AttributeNames(names, NONE.table);
+  }
+
+  /** The first {@code count} names, shared with elements that were built just before. */
+  static AttributeNames recent(String[] names, int count) {
+    int hash = 0;
+    for (int i = 0; i < count; i++) {
+      hash = 31 * hash + names[i].hashCode();
+    }
+    int place = (hash ^ (hash >>> 16)) & (RECENT.length - 1);
+    AttributeNames known = RECENT[place];
+    if (known == null || !Arrays.equals(known.names, 0, known.size(), names, 0, count)) {
+      known = of(Arrays.copyOf(names, count));
+      RECENT[place] = known;
+    }
+    return known;
   }
 
   /** Names that many elements will share, so that it pays to make them quick to search. */

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +24,8 @@ import org.jspecify.annotations.Nullable;
  * equal. The {@link #digest()} says the same in 128 bits and is computed once.
  */
 public final class Element {
+
+  private static final String[] NO_VALUES = {};
 
   private final String name;
   private final AttributeNames names;
@@ -57,7 +60,7 @@ public final class Element {
 
   /** An element with {@code name} and nothing in it. */
   public static Element of(String name) {
-    return new Element(name, AttributeNames.NONE, new String[0], ImmutableList.of(), "", 0, 0);
+    return new Element(name, AttributeNames.NONE, NO_VALUES, ImmutableList.of(), "", 0, 0);
   }
 
   /**
@@ -177,7 +180,7 @@ public final class Element {
 
   /** This element and all below it, parents before children, in the order of the document. */
   public Stream<Element> descendants() {
-    return Stream.concat(Stream.of(this), children.stream().flatMap(Element::descendants));
+    return StreamSupport.stream(new Descendants(this), false);
   }
 
   /** How many elements the tree has, this one included. */
@@ -459,8 +462,8 @@ public final class Element {
     public Element build() {
       return new Element(
           name,
-          AttributeNames.of(Arrays.copyOf(names, count)),
-          Arrays.copyOf(values, count),
+          AttributeNames.recent(names, count),
+          count == 0 ? NO_VALUES : Arrays.copyOf(values, count),
           ImmutableList.copyOf(children),
           text,
           line,
