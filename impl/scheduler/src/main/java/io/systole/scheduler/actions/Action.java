@@ -3,8 +3,6 @@ package io.systole.scheduler.actions;
 import com.google.common.collect.ImmutableMap;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
-import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -36,7 +34,7 @@ public final class Action {
   String cancelledTask = "";
   String reason = "";
   Map<String, String> configured = ImmutableMap.of();
-  final Map<String, String> meta = LinkedHashMap.newLinkedHashMap(1);
+  private ImmutableMap<String, String> meta = ImmutableMap.of();
 
   /**
    * Names an action.
@@ -67,7 +65,7 @@ public final class Action {
   /** An action that is known whole when it is made. */
   public Action(int index, Name name, @Nullable Node node, Map<String, String> meta, int priority) {
     this(index, name, node);
-    this.meta.putAll(meta);
+    this.meta = ImmutableMap.copyOf(meta);
     this.priority = priority;
   }
 
@@ -168,7 +166,19 @@ public final class Action {
 
   /** What is told to those who run it, beside the operation's options. */
   public Map<String, String> meta() {
-    return Collections.unmodifiableMap(meta);
+    return meta;
+  }
+
+  /** Adds to {@link #meta}. */
+  void tell(String name, String value) {
+    tell(ImmutableMap.of(name, value));
+  }
+
+  void tell(ImmutableMap<String, String> more) {
+    meta =
+        meta.isEmpty()
+            ? more
+            : ImmutableMap.<String, String>builder().putAll(meta).putAll(more).buildKeepingLast();
   }
 
   @Override

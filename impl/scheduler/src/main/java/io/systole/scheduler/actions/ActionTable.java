@@ -30,13 +30,14 @@ public final class ActionTable {
 
   /** Adds an action that is not there yet. */
   Action add(Action.Name name, @Nullable Node node) {
-    Action action = new Action(all.size(), name, node);
-    all.add(action);
     Resource resource = name.resource();
-    if (resource == null) {
+    TaskActions others = resource == null ? null : of(name, resource);
+    Action action = new Action(all.size(), others == null ? name : others.shared(name), node);
+    all.add(action);
+    if (others == null) {
       points.put(name.key(), action);
     } else {
-      of(name, resource).add(action);
+      others.add(action);
       if (node != null && name.task().equals("stop")) {
         stopsOn.get(node.index()).add(action);
       }

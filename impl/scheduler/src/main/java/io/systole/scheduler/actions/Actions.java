@@ -1,7 +1,7 @@
 package io.systole.scheduler.actions;
 
 import com.google.common.collect.ImmutableList;
-import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSetMultimap;
 import io.systole.scheduler.assignment.Assignment;
 import io.systole.scheduler.preferences.Preferences;
@@ -21,7 +21,7 @@ public final class Actions {
   private final ActionTable table;
   private final ImmutableList<Order> orders;
   private final Role[] nextRoles;
-  private final ImmutableSet<Resource> byNumber;
+  private final ImmutableMap<Resource, List<Resource>> byNumber;
   private final ImmutableSetMultimap<Resource, Node> neverOn;
   private final NodeConditions conditions;
 
@@ -32,7 +32,7 @@ public final class Actions {
     this.table = actions.table;
     this.orders = ImmutableList.copyOf(actions.orders);
     this.nextRoles = actions.nextRoles.clone();
-    this.byNumber = ImmutableSet.copyOf(actions.byNumber);
+    this.byNumber = ImmutableMap.copyOf(actions.byNumber);
     this.neverOn = ImmutableSetMultimap.copyOf(actions.neverOn);
     this.conditions = actions.conditions;
   }
@@ -79,7 +79,8 @@ public final class Actions {
 
   /** The parts of a resource in the order in which their actions were thought of. */
   public List<Resource> children(Resource resource) {
-    return ActionsBuilder.children(assignment, byNumber, resource);
+    List<Resource> numbered = byNumber.get(resource);
+    return numbered == null ? assignment.children(resource) : numbered;
   }
 
   /** Whether a node that was there to be asked about a clone was not, since it is never there. */

@@ -1,5 +1,6 @@
 package io.systole.scheduler.actions;
 
+import com.google.common.collect.ImmutableList;
 import com.google.common.collect.LinkedHashMultimap;
 import com.google.common.collect.SetMultimap;
 import io.systole.scheduler.assignment.Assignment;
@@ -14,9 +15,9 @@ import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.state.Role;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The actions while they are being gathered. */
@@ -34,8 +35,10 @@ final class ActionsBuilder {
   /** How the nodes will be, as far as it is known by now. */
   NodeConditions conditions;
 
-  /** Clones that were looked for somewhere, whose instances go by number from then on. */
-  final Set<Resource> byNumber = new LinkedHashSet<>();
+  /**
+   * Clones that were looked for somewhere, with their instances, which go by number from then on.
+   */
+  final Map<Resource, List<Resource>> byNumber = new LinkedHashMap<>();
 
   /** Of each clone the nodes where it is not looked for, since it can only ever be elsewhere. */
   final SetMultimap<Resource, Node> neverOn = LinkedHashMultimap.create();
@@ -74,14 +77,16 @@ final class ActionsBuilder {
   }
 
   List<Resource> children(Resource resource) {
-    return children(assignment, byNumber, resource);
+    return byNumber.getOrDefault(resource, assignment.children(resource));
   }
 
-  static List<Resource> children(Assignment assignment, Set<Resource> byNumber, Resource resource) {
-    List<Resource> children = assignment.children(resource);
-    return byNumber.contains(resource)
-        ? children.stream().sorted(Comparator.comparingInt(Resource::instance)).toList()
-        : children;
+  /** The instances of a clone, which go by number from now on. */
+  List<Resource> numbered(Resource clone) {
+    return byNumber.computeIfAbsent(
+        clone,
+        _ ->
+            ImmutableList.sortedCopyOf(
+                Comparator.comparingInt(Resource::instance), assignment.children(clone)));
   }
 
   Role nextRole(Resource resource) {

@@ -21,7 +21,7 @@ final class Cancellation {
     }
     cancel.cancelledTask = task;
     cancel.configured = actions.metas.of(resource, task, interval);
-    cancel.meta.put("operation", task);
+    cancel.tell("operation", task);
     return cancel;
   }
 }

@@ -120,7 +120,7 @@ final class FencingActions {
       }
     }
     boolean important = node.priority() == top && lowest < top;
-    fencing.meta.put("priority-fencing-delay", Long.toString(important ? delay : 0));
+    fencing.tell("priority-fencing-delay", Long.toString(important ? delay : 0));
   }
 
   // Shutting down
@@ -141,7 +141,7 @@ final class FencingActions {
           ORDERED,
           UNRUNNABLE_FIRST_BLOCKS);
     }
-    shutdown.meta.put("op_no_wait", "true");
+    shutdown.tell("op_no_wait", "true");
     return shutdown;
   }
 

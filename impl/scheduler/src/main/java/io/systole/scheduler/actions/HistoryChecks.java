@@ -46,7 +46,7 @@ final class HistoryChecks {
     for (ClusterState.Whereabouts old : actions.cluster.clearedHistories()) {
       Action delete = actions.action(old.resource(), "lrm_delete", old.node(), false);
       // It changes nothing that runs, so that nothing follows if it fails.
-      delete.meta.put("on-fail", "ignore");
+      delete.tell("on-fail", "ignore");
     }
     // What was not reached before is not known to be as its history says.
     NodeConditions present = NodeConditions.of(actions.cluster.nodes());
@@ -133,7 +133,7 @@ final class HistoryChecks {
 
   private void clearFailCount(Resource resource, Node node, String reason) {
     Action clear = actions.action(resource, "clear_failcount", node, false);
-    clear.meta.put("op_no_wait", "true");
+    clear.tell("op_no_wait", "true");
     clear.reason = reason;
   }
 
@@ -187,7 +187,7 @@ final class HistoryChecks {
 
   private void cancel(Resource resource, Node node, HistoryEntry entry) {
     Action cancel = Cancellation.add(actions, resource, entry.task(), entry.intervalMillis(), node);
-    cancel.meta.put("call_id", Integer.toString(entry.callId()));
+    cancel.tell("call_id", Integer.toString(entry.callId()));
     actions.order(Order.End.of(resource, "stop_0"), Order.End.of(cancel), "cancellation", ORDERED);
   }
 

@@ -81,7 +81,7 @@ final class MigrationActions {
       Action to = migrate(resource, "migrate_to", current, next);
       to.needs = start.needs;
       if (!resource.isConnection()) {
-        to.meta.put("record-pending", "true");
+        to.tell("record-pending", "true");
       }
       tell(to, current, next);
       order(resource, "monitor", "migrate_to", ORDERED);
@@ -97,8 +97,8 @@ final class MigrationActions {
   }
 
   private static void tell(Action action, Node current, @Nullable Node next) {
-    action.meta.put("migrate_source", current.name());
-    action.meta.put("migrate_target", next == null ? "" : next.name());
+    action.tell("migrate_source", current.name());
+    action.tell("migrate_target", next == null ? "" : next.name());
   }
 
   private Action migrate(

@@ -91,10 +91,10 @@ final class NotificationPoints {
     String key = resource.id() + "_" + kind.key + "_notify_" + around.task + "_0";
     Action action = actions.action(new Action.Name(resource, task, 0, key), null, around.optional);
     action.pseudo = true;
-    action.meta.put("notify_key_type", kind.key);
-    action.meta.put("notify_key_operation", around.task);
-    action.meta.put("notify_type", kind.type());
-    action.meta.put("notify_operation", kind.task);
+    action.tell("notify_key_type", kind.key);
+    action.tell("notify_key_operation", around.task);
+    action.tell("notify_type", kind.type());
+    action.tell("notify_operation", kind.task);
     return action;
   }
 

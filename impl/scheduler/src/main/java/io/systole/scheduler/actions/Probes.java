@@ -3,6 +3,7 @@ package io.systole.scheduler.actions;
 import static io.systole.scheduler.preferences.Relation.ORDERED;
 import static io.systole.scheduler.preferences.Relation.UNRUNNABLE_FIRST_BLOCKS;
 
+import com.google.common.collect.ImmutableMap;
 import io.systole.cib.options.ClusterOption;
 import io.systole.cib.values.Values;
 import io.systole.scheduler.preferences.DiscoveryTable;
@@ -15,6 +16,9 @@ import java.util.Optional;
 
 /** Looks for resources where it is not known whether they run. */
 final class Probes {
+
+  private static final ImmutableMap<String, String> EXPECTS_STOPPED =
+      ImmutableMap.of("op_target_rc", "7");
 
   private final ActionsBuilder actions;
   private final DiscoveryTable discovery;
@@ -46,7 +50,7 @@ final class Probes {
         Action again =
             actions.action(
                 Action.Name.point("probe_complete", "probe_complete-" + node.name()), node, false);
-        again.meta.put("op_no_wait", "true");
+        again.tell("op_no_wait", "true");
         continue;
       }
       for (Resource resource : actions.cluster.topLevel()) {
@@ -89,17 +93,24 @@ final class Probes {
       actions.neverOn.put(clone, node);
       return false;
     }
-    actions.byNumber.add(clone);
-    List<Resource> instances = actions.children(clone);
+    List<Resource> instances = actions.numbered(clone);
     if (clone.unique()) {
       return addAll(instances, node);
     }
-    return !instances.isEmpty() && add(representative(instances, node), node);
+    if (instances.isEmpty() || (instances.getFirst().isPrimitive() && isSeen(clone, node))) {
+      return false;
+    }
+    return add(representative(clone, instances, node), node);
+  }
+
+  /** Whether the node knows of any part of any instance of an anonymous clone. */
+  private static boolean isSeen(Resource clone, Node node) {
+    return clone.status().knownOn(node);
   }
 
   /** Of instances that are all alike, the one that is known there in part, or will be there. */
-  private Resource representative(List<Resource> instances, Node node) {
-    for (Resource instance : instances) {
+  private Resource representative(Resource clone, List<Resource> instances, Node node) {
+    for (Resource instance : isSeen(clone, node) ? instances : List.<Resource>of()) {
       if (instance.status().knownOn(node)) {
         return instance;
       }
@@ -120,9 +131,9 @@ final class Probes {
     probe.optional = false;
     unfencing.order(resource, node, probe, ORDERED);
     if (!resource.status().running().contains(node)) {
-      probe.meta.put("op_target_rc", "7");
+      probe.tell(EXPECTS_STOPPED);
     } else if (actions.role(resource) == Role.PROMOTED) {
-      probe.meta.put("op_target_rc", "8");
+      probe.tell("op_target_rc", "8");
     }
     Resource outermost = resource.top();
     Resource top = outermost.isClone() ? outermost : resource;
@@ -143,6 +154,9 @@ final class Probes {
     if (resource.status().knownOn(node) || !resource.anonymousInstance()) {
       return resource.status().knownOn(node);
     }
+    if (resource.top().isClone() && !isSeen(resource.top(), node)) {
+      return false;
+    }
     for (Resource instance : resource.top().children()) {
       if (instance.isPrimitive()
           ? instance.status().knownOn(node)
@@ -159,6 +173,9 @@ final class Probes {
   }
 
   private boolean wanted(Resource resource, Node node) {
+    if (known(resource, node) || resource.orphan()) {
+      return false;
+    }
     boolean allowed = actions.assignment.scores(resource).has(node.index());
     if (!allowed && discovery.isExclusive(resource)) {
       return false;
@@ -168,9 +185,6 @@ final class Probes {
       return false;
     }
     if (!node.isMember() && !possibleBehindConnection(resource, node)) {
-      return false;
-    }
-    if (resource.orphan() || known(resource, node)) {
       return false;
     }
     if (resource.container() != null && !resource.isConnection()) {

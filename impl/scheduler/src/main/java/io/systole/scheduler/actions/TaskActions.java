@@ -44,6 +44,13 @@ final class TaskActions {
     return interval == otherInterval && task.equals(otherTask);
   }
 
+  /** The same name, with one key for the actions on all nodes. */
+  Action.Name shared(Action.Name name) {
+    return all.isEmpty() || !all.getFirst().key.equals(name.key())
+        ? name
+        : new Action.Name(name.resource(), name.task(), name.interval(), all.getFirst().key);
+  }
+
   void add(Action action) {
     all.add(action);
     if (action.node == null) {

@@ -46,7 +46,7 @@ final class Unfencing {
       return known;
     }
     Action action = actions.action(Action.Name.point("stonith", key), node, true);
-    action.meta.put("stonith_action", how);
+    action.tell("stonith_action", how);
     if (counts()) {
       tellDevices(action, node);
     }
@@ -75,8 +75,8 @@ final class Unfencing {
         require(action, node, PARAMETERS_CHANGED);
       }
     }
-    action.meta.put("digests_all", all.toString());
-    action.meta.put("digests_secure", open.toString());
+    action.tell("digests_all", all.toString());
+    action.tell("digests_secure", open.toString());
   }
 
   /** The devices that unfence, the last configured one first. */

@@ -1,5 +1,7 @@
 package io.systole.scheduler.ordering;
 
+import com.google.common.collect.ArrayListMultimap;
+import com.google.common.collect.ListMultimap;
 import io.systole.cib.options.ResourceOption;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.state.Node;
@@ -16,21 +18,27 @@ final class CollectiveActions {
 
   private static final int ALL = Flags.OPTIONAL | Flags.RUNNABLE | Flags.PSEUDO;
 
+  private static final int ANYWHERE = -1;
+
   private final ActionGraph graph;
 
   // Each part has links to its collective, so a search per link would take quadratic time.
   private final Map<Viewpoint, Parts> parts = new LinkedHashMap<>();
+  private final Map<Action, Members> members = new LinkedHashMap<>();
   private final Map<Viewpoint, List<Action>> sameTask = new LinkedHashMap<>();
 
-  /** An action as seen from a node or, with -1, from anywhere; by their indices. */
+  /** An action as seen from a node or from anywhere; by their indices. */
   private record Viewpoint(int action, int node) {
     static Viewpoint of(Action action, @Nullable Node node) {
-      return new Viewpoint(action.index(), node == null ? -1 : node.index());
+      return new Viewpoint(action.index(), node == null ? ANYWHERE : node.index());
     }
   }
 
   /** What the parts of a collective do for one of its actions. */
   private record Parts(Tally primitives, List<Action> groups) {}
+
+  /** The same for all viewpoints; the primitives' actions by their node's index. */
+  private record Members(ListMultimap<Integer, Action> primitives, List<Action> groups) {}
 
   CollectiveActions(ActionGraph graph) {
     this.graph = graph;
@@ -111,14 +119,31 @@ final class CollectiveActions {
   }
 
   private Parts findParts(Action action, Resource collective, @Nullable Node node) {
-    Parts found = new Parts(new Tally(), new ArrayList<>());
-    for (Resource instance : instances(action, collective)) {
-      Action part =
-          graph.first(instance, partTask(action, instance), instance.isPrimitive() ? node : null);
-      if (part != null && instance.isPrimitive()) {
-        graph.flags.count(part, found.primitives);
-      } else if (part != null) {
-        found.groups.add(part);
+    Members all =
+        members.computeIfAbsent(action, _ -> members(instances(action, collective), action));
+    Parts found = new Parts(new Tally(), all.groups);
+    for (Action part : all.primitives.get(node == null ? ANYWHERE : node.index())) {
+      graph.flags.count(part, found.primitives);
+    }
+    return found;
+  }
+
+  /** One walk over the instances serves all nodes. */
+  private Members members(List<Resource> instances, Action action) {
+    Members found = new Members(ArrayListMultimap.create(2, 1), new ArrayList<>(0));
+    for (Resource instance : instances) {
+      String task = partTask(action, instance);
+      Action first = graph.first(instance, task, null);
+      if (first != null && !instance.isPrimitive()) {
+        found.groups.add(first);
+      } else if (first != null) {
+        found.primitives.put(ANYWHERE, first);
+        for (Action part : graph.find(instance, task, 0)) {
+          Node node = part.node();
+          if (node != null && graph.first(instance, task, node) == part) {
+            found.primitives.put(node.index(), part);
+          }
+        }
       }
     }
     return found;

@@ -121,6 +121,7 @@ final class Activity {
           container.status.mustStop = true;
         } else if (container != null) {
           container.status.mustStopOn.add(node);
+          container.status.absent = false;
         } else if (active) {
           status.mustStopOn.add(node);
         }

@@ -2,8 +2,10 @@ package io.systole.scheduler.state;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.LinkedHashMultimap;
 import com.google.common.collect.ListMultimap;
 import com.google.common.collect.MultimapBuilder;
+import com.google.common.collect.SetMultimap;
 import io.systole.cib.options.ClusterOption;
 import io.systole.cib.resources.AttributeSets;
 import io.systole.cib.resources.NodeAttributes;
@@ -57,6 +59,7 @@ final class ClusterReader {
   final FailureHistory failures;
   final List<ClusterState.UnresolvedFailure> unresolvedFailures = new ArrayList<>();
   final List<ClusterState.FailedOperation> failedOperations = new ArrayList<>();
+  private final SetMultimap<Node, String> notedFailures = LinkedHashMultimap.create();
   RecordedHistories histories = new RecordedHistories();
   long recheckBy;
   private boolean heedsTickets = true;
@@ -172,10 +175,7 @@ final class ClusterReader {
 
   /** Notes that an operation failed, whatever follows from that. */
   void noteFailure(Resource resource, Node node, HistoryEntry entry) {
-    boolean known =
-        failedOperations.stream()
-            .anyMatch(f -> f.node() == node && f.entry().key().equals(entry.key()));
-    if (node.isMember() && node.online && !known) {
+    if (node.isMember() && node.online && notedFailures.put(node, entry.key())) {
       // As the node has reported it, and not as it is judged.
       failedOperations.add(
           new ClusterState.FailedOperation(resource, node, HistoryEntry.of(entry.xml())));

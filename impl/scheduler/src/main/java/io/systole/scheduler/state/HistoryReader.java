@@ -2,7 +2,9 @@ package io.systole.scheduler.state;
 
 import io.systole.xml.Element;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +19,8 @@ final class HistoryReader {
   private final ResultReader results;
   private final Activity activity;
   private final ShutdownLocks locks;
+  private final Absences absences = new Absences();
+  private final Map<Node, NodeHistories> byNode = new LinkedHashMap<>();
 
   HistoryReader(ClusterReader cluster) {
     this.cluster = cluster;
@@ -31,9 +35,23 @@ final class HistoryReader {
     if (state == null) {
       return;
     }
-    List<RecordedHistory> histories = cluster.histories.of(state).all();
-    histories.forEach(history -> readResource(node, history));
-    histories.forEach(this::linkRemovedGuest);
+    NodeHistories histories = cluster.histories.of(state);
+    byNode.put(node, histories);
+    boolean failures = cluster.failures.anyOn(node);
+    List<RecordedHistory> read = new ArrayList<>();
+    for (int i = 0; i < histories.size(); i++) {
+      int absence = histories.absence(i);
+      if (absence == NodeHistories.EVENTFUL || !absences.passOver(absence, node, failures)) {
+        read.add(histories.get(i));
+        readResource(node, read.getLast(), absence);
+      }
+    }
+    read.forEach(this::linkRemovedGuest);
+  }
+
+  /** All nodes have been read. */
+  void conclude() {
+    absences.conclude(byNode);
   }
 
   /** What is no longer configured was in a container, which may be read after it. */
@@ -44,7 +62,7 @@ final class HistoryReader {
     }
   }
 
-  private void readResource(Node node, RecordedHistory history) {
+  private void readResource(Node node, RecordedHistory history, int absence) {
     List<HistoryEntry> entries = history.entries();
     Resource resource = find(node, history.name());
     if (resource == null) {
@@ -69,6 +87,10 @@ final class HistoryReader {
     limitRole(resource);
     if (before.compareTo(status.role) > 0) {
       status.role = before;
+    }
+    status.absent = false;
+    if (absence != NodeHistories.EVENTFUL) {
+      absences.read(absence, resource, history);
     }
   }
 

@@ -1,5 +1,6 @@
 package io.systole.scheduler.state;
 
+import com.google.common.base.CharMatcher;
 import io.systole.cib.resources.NodeAttributes;
 import io.systole.cib.resources.NodeDefinition;
 import io.systole.cib.resources.NodeKind;
@@ -11,6 +12,8 @@ import java.util.Locale;
 
 /** Reads the nodes that are configured. */
 final class NodeReader {
+
+  private static final CharMatcher ZERO = CharMatcher.is('0');
 
   private final ClusterReader cluster;
 
@@ -104,8 +107,8 @@ final class NodeReader {
       if (Character.isDigit(x) && Character.isDigit(y)) {
         int endI = endOfDigits(a, i);
         int endJ = endOfDigits(b, j);
-        String left = a.substring(i, endI).replaceFirst("^0+(?=.)", "");
-        String right = b.substring(j, endJ).replaceFirst("^0+(?=.)", "");
+        String left = ZERO.trimLeadingFrom(a.substring(i, endI));
+        String right = ZERO.trimLeadingFrom(b.substring(j, endJ));
         int order =
             left.length() != right.length()
                 ? Integer.compare(left.length(), right.length())

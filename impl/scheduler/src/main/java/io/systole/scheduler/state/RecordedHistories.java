@@ -1,7 +1,5 @@
 package io.systole.scheduler.state;
 
-import com.google.common.collect.ImmutableList;
-import io.systole.cib.resources.RemoteConnections;
 import io.systole.xml.Element;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -14,65 +12,41 @@ public final class RecordedHistories {
 
   private static final Element NONE = Element.of("lrm_resources");
 
-  private Map<String, OfNode> before = new LinkedHashMap<>();
-  private Map<String, OfNode> present = new LinkedHashMap<>();
+  /** Numbers of resources that are gone may add up to this before all is read anew. */
+  private static final int SPARE_NUMBERS = 10_000;
 
-  /** Each node has a history of each resource. One name and agent for all are compared faster. */
-  private final Map<String, RecordedHistory> firstOfName = new LinkedHashMap<>();
+  private Map<String, NodeHistories> before = new LinkedHashMap<>();
+  private Map<String, NodeHistories> present = new LinkedHashMap<>();
+  private final Map<Subject, Integer> numbers = new LinkedHashMap<>();
 
-  /**
-   * What one node has recorded.
-   *
-   * @param from its element {@code lrm_resources}
-   * @param connections the histories of connections to remote nodes
-   */
-  record OfNode(
-      Element from, ImmutableList<RecordedHistory> all, ImmutableList<Element> connections) {
-
-    @SuppressWarnings("ReferenceEquality") // equality would compute the digest of all histories
-    private boolean isFrom(Element resources) {
-      return from == resources;
-    }
-  }
+  /** What an absence is about. */
+  private record Subject(String name, RecordedHistory.Agent agent) {}
 
   /** Another CIB is read from now on. What it does not have is forgotten at the next call. */
   void begin() {
     before = present;
     present = new LinkedHashMap<>();
-    firstOfName.clear();
+    int most = before.values().stream().mapToInt(NodeHistories::size).max().orElse(0);
+    if (numbers.size() > 2 * most + SPARE_NUMBERS) {
+      numbers.clear();
+      before.clear();
+    }
   }
 
   /** What a {@code node_state} has. */
-  OfNode of(Element state) {
+  NodeHistories of(Element state) {
     Element resources = state.at("lrm", "lrm_resources").orElse(NONE);
-    OfNode known = present.getOrDefault(state.id(), before.remove(state.id()));
-    OfNode read = known != null && known.isFrom(resources) ? known : read(resources);
+    NodeHistories known = present.getOrDefault(state.id(), before.remove(state.id()));
+    NodeHistories read =
+        known != null && known.isFrom(resources)
+            ? known
+            : new NodeHistories(resources, this::number);
     present.put(state.id(), read);
     return read;
   }
 
-  private OfNode read(Element resources) {
-    ImmutableList.Builder<RecordedHistory> all =
-        ImmutableList.builderWithExpectedSize(resources.children().size());
-    ImmutableList.Builder<Element> connections = ImmutableList.builder();
-    for (Element history : resources.children()) {
-      if (!history.is("lrm_resource")) {
-        continue;
-      }
-      RecordedHistory first = firstOfName.get(history.id());
-      RecordedHistory.Agent agent = RecordedHistory.Agent.of(history);
-      RecordedHistory read =
-          first != null && first.agent().equals(agent)
-              ? RecordedHistory.of(history, first.name(), first.agent())
-              : RecordedHistory.of(history, history.id(), agent);
-      if (first == null) {
-        firstOfName.put(read.name(), read);
-      }
-      all.add(read);
-      if (agent.type().equals("remote") && RemoteConnections.isConnection(history)) {
-        connections.add(history);
-      }
-    }
-    return new OfNode(resources, all.build(), connections.build());
+  private int number(Element absence) {
+    return numbers.computeIfAbsent(
+        new Subject(absence.id(), RecordedHistory.Agent.of(absence)), _ -> numbers.size());
   }
 }

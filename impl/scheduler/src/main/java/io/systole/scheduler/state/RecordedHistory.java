@@ -33,7 +33,7 @@ public record RecordedHistory(
     }
   }
 
-  static RecordedHistory of(Element history, String name, Agent agent) {
+  static RecordedHistory of(Element history) {
     List<HistoryEntry> entries = new ArrayList<>(history.children().size());
     for (Element entry : history.children()) {
       if (entry.is("lrm_rsc_op")) {
@@ -43,8 +43,8 @@ public record RecordedHistory(
     entries.sort(HistoryEntry::compareAge);
     return new RecordedHistory(
         history,
-        name,
-        agent,
+        history.id(),
+        Agent.of(history),
         ImmutableList.copyOf(entries),
         Values.leadingNumber(history.attribute("shutdown-lock", "0")).orElse(0),
         history.has("container"));

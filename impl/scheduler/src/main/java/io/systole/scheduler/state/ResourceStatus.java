@@ -27,6 +27,9 @@ public final class ResourceStatus {
   /** Whether it is to be stopped wherever it turns out to be. */
   boolean mustStop;
 
+  /** Whether one more absence would change nothing; see {@link Absences}. */
+  boolean absent;
+
   String historyName = "";
   String pendingTask = "";
   @Nullable Node pendingNode;
@@ -183,6 +186,7 @@ public final class ResourceStatus {
     return unmigratable;
   }
 
+  /** What the nodes remember. Of those that only did not find it, most are left out. */
   public Map<Node, History> histories() {
     return Collections.unmodifiableMap(histories);
   }

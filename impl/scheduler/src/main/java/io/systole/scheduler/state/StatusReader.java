@@ -34,6 +34,7 @@ final class StatusReader {
     }
     states.forEach(this::readCondition);
     readHistories(states);
+    histories.conclude();
     for (Resource resource : cluster.resources) {
       if (resource.status.mustStop && !resource.status.running.isEmpty()) {
         resource.status.mustStopOn.add(resource.status.running.getFirst());

@@ -45,6 +45,47 @@ class PlannerTest {
     assertTrue(withActions > 900, withActions + " graphs have actions");
   }
 
+  /** A history with a lock, be it of the time 0, is read in full. */
+  @Test
+  void absencesThatArePassedOverChangeNothing() throws Exception {
+    int passedOver = 0;
+    for (int seed = 0; seed < 150; seed++) {
+      Random random = new Random(seed);
+      Element cib = executed(Plan.of(RandomCib.of(seed), NOW, Origin.LIVE));
+      for (int step = 0; step < 4; step++) {
+        Plan brief = Plan.of(cib, NOW, Origin.LIVE);
+        Plan full = Plan.of(withLocks(cib), NOW, Origin.LIVE);
+        assertEquals(full.graph().toXml(), brief.graph().toXml(), "seed " + seed);
+        assertEquals(knowledge(full.cluster()), knowledge(brief.cluster()), "seed " + seed);
+        passedOver += histories(full.cluster()) - histories(brief.cluster());
+        cib = changed(brief, random);
+      }
+    }
+    assertTrue(passedOver > 300, passedOver + " absences were passed over");
+  }
+
+  private static Element withLocks(Element element) {
+    return element.is("lrm_resource")
+        ? element.with("shutdown-lock", element.attribute("shutdown-lock", "0"))
+        : element.withChildren(element.children().stream().map(PlannerTest::withLocks).toList());
+  }
+
+  private static List<String> knowledge(ClusterState cluster) {
+    return cluster.resources().stream()
+        .map(r ->
+            List.of(
+                    r.id(),
+                    r.status().role(),
+                    r.status().nextRole(),
+                    cluster.nodes().stream().filter(r.status()::knownOn).toList())
+                .toString())
+        .toList();
+  }
+
+  private static int histories(ClusterState cluster) {
+    return cluster.resources().stream().mapToInt(r -> r.status().histories().size()).sum();
+  }
+
   @Test
   void theHistoriesOfOtherNodesAreNotReadAgain() throws Exception {
     Planner planner = new Planner();

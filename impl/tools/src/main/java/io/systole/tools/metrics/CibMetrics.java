@@ -138,7 +138,10 @@ record CibMetrics(ClusterState cluster, Exposition out) {
   }
 
   private void failures(Resource resource) {
-    for (Node node : resource.status().histories().keySet()) {
+    for (Node node : cluster.nodes()) {
+      if (!resource.status().knownOn(node) && !resource.status().histories().containsKey(node)) {
+        continue;
+      }
       String[] labels = {
         "node",
         node.name(),

@@ -1,0 +1,94 @@
+package io.systole.scheduler.state;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.primitives.Ints;
+import io.systole.cib.resources.RemoteConnections;
+import io.systole.xml.Element;
+import java.util.function.ToIntFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What one node has recorded. In a large cluster nearly all of that is <em>absences</em>: histories
+ * that say nothing but that a probe did not find the resource. These are read only on demand.
+ */
+final class NodeHistories {
+
+  /** In place of the number of an absence: the history says more. */
+  static final int EVENTFUL = -1;
+
+  private final Element from;
+  private final ImmutableList<Element> xml;
+  private final int[] absences;
+  private final @Nullable RecordedHistory[] read;
+  private final ImmutableList<Element> connections;
+
+  /**
+   * Looks at the histories of a node.
+   *
+   * @param from its element {@code lrm_resources}
+   * @param numbering gives the absences of one name and agent one number on all nodes
+   */
+  NodeHistories(Element from, ToIntFunction<Element> numbering) {
+    this.from = from;
+    this.xml = from.children("lrm_resource");
+    this.absences = new int[xml.size()];
+    this.read = new RecordedHistory[xml.size()];
+    ImmutableList.Builder<Element> found = ImmutableList.builder();
+    for (int i = 0; i < absences.length; i++) {
+      Element history = xml.get(i);
+      absences[i] = isAbsence(history) ? numbering.applyAsInt(history) : EVENTFUL;
+      if (history.attribute("type", "").equals("remote")
+          && RemoteConnections.isConnection(history)) {
+        found.add(history);
+      }
+    }
+    this.connections = found.build();
+  }
+
+  private static boolean isAbsence(Element history) {
+    if (history.children().size() != 1
+        || history.has("shutdown-lock")
+        || history.has("container")) {
+      return false;
+    }
+    Element entry = history.children().getFirst();
+    return entry.is("lrm_rsc_op")
+        && entry.attribute("rc-code", "").equals("7")
+        && entry.attribute("op-status", "").equals("0")
+        && entry.attribute("operation", "").equals("monitor")
+        && entry.attribute("interval", "").equals("0")
+        && entry.id().endsWith("_last_0");
+  }
+
+  @SuppressWarnings("ReferenceEquality") // equality would compute the digest of all histories
+  boolean isFrom(Element resources) {
+    return from == resources;
+  }
+
+  int size() {
+    return absences.length;
+  }
+
+  /** The number of the absence at this place, or {@link #EVENTFUL}. */
+  int absence(int place) {
+    return absences[place];
+  }
+
+  RecordedHistory ofAbsence(int number) {
+    return get(Ints.indexOf(absences, number));
+  }
+
+  RecordedHistory get(int place) {
+    RecordedHistory known = read[place];
+    if (known == null) {
+      known = RecordedHistory.of(xml.get(place));
+      read[place] = known;
+    }
+    return known;
+  }
+
+  /** The histories of connections to remote nodes. */
+  ImmutableList<Element> connections() {
+    return connections;
+  }
+}
