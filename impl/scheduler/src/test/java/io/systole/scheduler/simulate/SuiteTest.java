@@ -1,25 +1,38 @@
 package io.systole.scheduler.simulate;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertIterableEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.google.common.base.CharMatcher;
 import com.google.common.base.Splitter;
-import com.google.common.collect.EnumMultiset;
+import com.google.common.base.Suppliers;
+import com.google.common.collect.ImmutableList;
 import com.google.common.collect.LinkedHashMultimap;
-import com.google.common.collect.Multiset;
+import com.google.common.collect.Lists;
 import com.google.common.collect.SetMultimap;
 import com.google.common.io.Resources;
 import io.systole.xml.Xml;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
  * Pacemaker's own regression suite, where it is present: {@code -Dsystole.cts=FOLDER}, the
@@ -31,6 +44,7 @@ import org.junit.jupiter.api.Test;
 class SuiteTest {
 
   private static final long CLOCK = 1_790_000_000L;
+  private static final Pattern STEP = Pattern.compile("^\\s*\\w+:\\s+(?=\\S+ allocation score)");
 
   /** What a case results in, each with a folder and a list of its own. */
   private enum Kind {
@@ -59,12 +73,12 @@ class SuiteTest {
     }
 
     private static String bare(String line) {
-      return line.replaceAll("\\s", "");
+      return CharMatcher.whitespace().removeFrom(line);
     }
 
     /** The step of the assignment at which a score is told has another name in each version. */
     private static String withoutStep(String line) {
-      return bare(line.replaceFirst("^\\s*\\w+:\\s+(?=\\S+ allocation score)", ""));
+      return bare(STEP.matcher(line).replaceFirst(""));
     }
   }
 
@@ -83,53 +97,90 @@ class SuiteTest {
     return here.resolveSibling("shared").resolve("cts-scheduler");
   }
 
-  /** How many cases of a group pass, kind by kind. */
-  private static final class Tally {
-    private final Multiset<Kind> passed = EnumMultiset.create(Kind.class);
-    private int total;
+  private static final int CASES_PER_PART = 12;
+
+  /** Kept for a mutation run, which repeats the parts thousands of times in one process. */
+  private static final Map<Path, List<String>> WANTED = new ConcurrentHashMap<>();
+
+  private static final Supplier<List<List<Suite.Case>>> PARTS = Suppliers.memoize(SuiteTest::parts);
+  private static final Supplier<SetMultimap<Kind, String>> PASSING =
+      Suppliers.memoize(SuiteTest::passing);
+
+  @BeforeAll
+  static void isPresent() {
+    boolean present = Files.isRegularFile(folder().resolve("manifest.tsv"));
+    if (!present) {
+      System.out.println("SKIPPED: no scheduler suite at " + folder());
+    }
+    assumeTrue(present);
+  }
+
+  /** In parts, small cases first, so that a mutation run stops early. */
+  @TestFactory
+  Stream<DynamicTest> whatPassedStillPasses() {
+    return PARTS.get().stream()
+        .map(part -> DynamicTest.dynamicTest("from " + part.getFirst().name(), () -> check(part)));
+  }
+
+  private static void check(List<Suite.Case> part) throws Exception {
+    Suite suite = new Suite(folder(), CLOCK);
+    for (Suite.Case one : part) {
+      Suite.Results results = suite.results(one);
+      for (Kind kind : Kind.values()) {
+        if (PASSING.get().containsEntry(kind, one.name())) {
+          assertIterableEquals(wanted(one, kind), actual(results, kind), kind + " " + one.name());
+        }
+      }
+    }
   }
 
   @Test
-  void whatPassedStillPasses() throws Exception {
-    Path folder = folder();
-    boolean present = Files.isRegularFile(folder.resolve("manifest.tsv"));
-    if (!present) {
-      System.out.println("SKIPPED: no scheduler suite at " + folder);
-    }
-    assumeTrue(present);
-    Map<String, Tally> tallies = new TreeMap<>();
+  void whatPassedIsStillInTheSuite() {
+    Set<String> missing = new TreeSet<>(PASSING.get().values());
+    PARTS.get().forEach(part -> part.forEach(one -> missing.remove(one.name())));
+    assertEquals(Set.of(), missing);
+  }
+
+  @Test
+  @EnabledIfSystemProperty(named = "systole.cts.write", matches = "true")
+  void theListsAreWrittenAndNoneShrinks() throws Exception {
     SetMultimap<Kind, String> passing = LinkedHashMultimap.create();
-    Suite suite = new Suite(folder, CLOCK);
+    Suite suite = new Suite(folder(), CLOCK);
     for (Suite.Case one : suite.cases()) {
-      Tally tally = tallies.computeIfAbsent(one.group(), g -> new Tally());
-      tally.total++;
       Suite.Results results = suite.results(one);
       for (Kind kind : Kind.values()) {
-        if (passes(folder, one, kind, results)) {
-          tally.passed.add(kind);
+        if (wanted(one, kind).equals(actual(results, kind))) {
           passing.put(kind, one.name());
         }
       }
     }
-    tallies.forEach(SuiteTest::print);
-    if (Boolean.getBoolean("systole.cts.write")) {
-      write(passing);
-    }
-    List<String> broken = new ArrayList<>();
-    for (Kind kind : Kind.values()) {
-      Set<String> found = passing.get(kind);
-      System.out.println(kind + ": " + found.size() + " pass");
-      names(kind).stream().filter(n -> !found.contains(n)).forEach(n -> broken.add(kind + " " + n));
-    }
-    assertEquals(List.of(), broken, "cases that passed fail now, or are not in the suite");
+    write(passing);
+    System.out.println("of " + suite.cases().size() + " cases pass " + passing.keys());
+    assertTrue(passing.entries().containsAll(PASSING.get().entries()));
   }
 
-  private static void print(String group, Tally tally) {
-    StringBuilder line = new StringBuilder(group);
-    for (Kind kind : Kind.values()) {
-      line.append(", ").append(kind).append(' ').append(tally.passed.count(kind));
+  private static List<List<Suite.Case>> parts() {
+    Path inputs = folder().resolve("xml");
+    Comparator<Suite.Case> bySize =
+        Comparator.comparingLong(one -> inputs.resolve(one.name() + ".xml").toFile().length());
+    try {
+      return Lists.partition(
+          ImmutableList.sortedCopyOf(bySize, new Suite(folder(), CLOCK).cases()), CASES_PER_PART);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
-    System.out.println(line.append(" of ").append(tally.total));
+  }
+
+  private static SetMultimap<Kind, String> passing() {
+    SetMultimap<Kind, String> passing = LinkedHashMultimap.create();
+    try {
+      for (Kind kind : Kind.values()) {
+        passing.putAll(kind, names(kind));
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return passing;
   }
 
   private static List<String> names(Kind kind) throws IOException {
@@ -146,17 +197,23 @@ class SuiteTest {
     }
   }
 
-  private static boolean passes(Path folder, Suite.Case one, Kind kind, Suite.Results results)
-      throws Exception {
-    String wanted =
-        Files.readString(folder.resolve(kind.extension).resolve(one.name() + "." + kind.extension));
-    String actual =
+  private static List<String> wanted(Suite.Case one, Kind kind) throws Exception {
+    Path file = folder().resolve(kind.extension).resolve(one.name() + "." + kind.extension);
+    List<String> lines = WANTED.get(file);
+    if (lines == null) {
+      lines = kind.lines(Files.readString(file));
+      WANTED.put(file, lines);
+    }
+    return lines;
+  }
+
+  private static List<String> actual(Suite.Results results, Kind kind) throws Exception {
+    return kind.lines(
         switch (kind) {
           case GRAPH -> results.graph();
           case SUMMARY -> results.summary();
           case SCORES -> results.scores();
           case DOT -> results.dot();
-        };
-    return kind.lines(wanted).equals(kind.lines(actual));
+        });
   }
 }
