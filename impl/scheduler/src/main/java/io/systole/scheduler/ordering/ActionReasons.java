@@ -23,13 +23,11 @@ final class ActionReasons {
     return reasons.get(action.index());
   }
 
-  /** Takes a flag away on account of another action; true if it was there. */
-  boolean clearFlag(Action action, int flag, Action cause) {
-    boolean had = flags.clear(action, flag);
-    if (had) {
+  /** Takes a flag away on account of another action. */
+  void clearFlag(Action action, int flag, Action cause) {
+    if (flags.clear(action, flag)) {
       note(action, flag, cause);
     }
-    return had;
   }
 
   /** Notes why an action is about to lose those of its flags that are not in {@code rest}. */

@@ -86,10 +86,4 @@ public final class Flags {
     tallies.get(action.index()).add(tally);
     tally.add(of(action));
   }
-
-  Flags copy() {
-    Flags copy = new Flags();
-    copy.bits = bits.clone();
-    return copy;
-  }
 }
