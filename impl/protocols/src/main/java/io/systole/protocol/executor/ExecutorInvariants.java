@@ -5,7 +5,7 @@ import static io.systole.kernel.Invariants.invariant;
 
 import com.google.common.collect.ImmutableSortedMap;
 import io.systole.kernel.Invariants;
-import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BiPredicate;
@@ -78,7 +78,7 @@ public final class ExecutorInvariants {
   }
 
   private static boolean eachCallOnce(ManagedResource resource) {
-    Set<Long> ids = new HashSet<>();
+    Set<Long> ids = new LinkedHashSet<>();
     return all(resource.active(), call -> ids.add(call.id()));
   }
 
