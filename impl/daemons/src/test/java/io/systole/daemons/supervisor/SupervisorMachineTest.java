@@ -56,12 +56,7 @@ class SupervisorMachineTest {
 
   @Test
   void aRoleThatAnswersIsLeftInPeaceAndHasTheWholeTimeoutAfterwards() {
-    state =
-        SupervisorState.initial(
-            new SupervisorLimits(5_000, 30_000, 60_000, 10_000, 300_000, 3, 0),
-            "b1",
-            ImmutableList.of("cib"));
-    step(new SupervisorEvent.Began(now));
+    beginWithOneRole(new SupervisorLimits(5_000, 30_000, 60_000, 10_000, 300_000, 3, 0));
     start("cib", 10);
     for (int second = 1; second < 34; second++) {
       now += 1_000;
@@ -76,12 +71,7 @@ class SupervisorMachineTest {
 
   @Test
   void aCalmNodeIsLookedAtOncePerPingAndASilentRoleEachSecond() {
-    state =
-        SupervisorState.initial(
-            new SupervisorLimits(5_000, 30_000, 60_000, 10_000, 300_000, 3, 0),
-            "b1",
-            ImmutableList.of("cib"));
-    step(new SupervisorEvent.Began(now));
+    beginWithOneRole(new SupervisorLimits(5_000, 30_000, 60_000, 10_000, 300_000, 3, 0));
     assertEquals(1_000, SupervisorClock.untilNextLook(state));
     start("cib", 10);
     assertEquals(5_000, SupervisorClock.untilNextLook(state));
@@ -97,12 +87,7 @@ class SupervisorMachineTest {
 
   @Test
   void aNodeWithAWatchdogIsNeverCalm() {
-    state =
-        SupervisorState.initial(
-            new SupervisorLimits(3_000, 7_000, 60_000, 10_000, 300_000, 3, 15_000),
-            "b1",
-            ImmutableList.of("cib"));
-    step(new SupervisorEvent.Began(now));
+    beginWithOneRole(new SupervisorLimits(3_000, 7_000, 60_000, 10_000, 300_000, 3, 15_000));
     start("cib", 10);
     assertEquals(1_000, SupervisorClock.untilNextLook(state));
   }
@@ -367,6 +352,11 @@ class SupervisorMachineTest {
 
   private ImmutableList<SupervisorEffect> replaced(String role, long pid) {
     return acts(step(new SupervisorEvent.Exited(role, pid, "b2", RoleEnd.of("it ended"), now)));
+  }
+
+  private void beginWithOneRole(SupervisorLimits limits) {
+    state = SupervisorState.initial(limits, "b1", ImmutableList.of("cib"));
+    step(new SupervisorEvent.Began(now));
   }
 
   private void startAll() {
