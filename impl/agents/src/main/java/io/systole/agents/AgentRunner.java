@@ -29,6 +29,7 @@ public final class AgentRunner {
   private final InitScripts initScripts;
   private final SystemdUnits units;
   private final ImmutableSortedMap<String, String> ocfEnvironment;
+  private final RecentLaunches launches = new RecentLaunches();
 
   /** The resource that stands for the connection to a remote node. */
   private static final AgentName REMOTE = AgentName.ocf("pacemaker", "remote");
@@ -158,16 +159,19 @@ public final class AgentRunner {
       return AgentRun.ended(
           AgentResult.notRun(OperationStatus.ERROR, OcfExitCode.NOT_CONFIGURED, bad.get()));
     }
-    CommandRun run =
-        commands.start(
-            new Command(
-                ImmutableList.of(program.toString(), call.action()),
-                environment(call, found.get().root()),
-                "",
-                call.limits()));
+    CommandRun run = commands.start(launches.of(call, program, () -> launch(call, found.get())));
     String what = call.action() + " of " + call.resource() + " (" + agent + ")";
     return new AgentRun(
         run.result().thenApply(result -> AgentResults.of(result, what)), run::cancel);
+  }
+
+  private CommandRunner.Launch launch(AgentCall call, Found found) {
+    return new CommandRunner.Launch(
+        new Command(
+            ImmutableList.of(found.program().toString(), call.action()),
+            environment(call, found.root()),
+            "",
+            call.limits()));
   }
 
   private ImmutableSortedMap<String, String> environment(AgentCall call, Path root) {

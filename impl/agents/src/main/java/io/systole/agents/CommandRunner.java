@@ -1,5 +1,6 @@
 package io.systole.agents;
 
+import com.google.common.base.Suppliers;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
@@ -15,6 +16,7 @@ import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /**
  * Runs programs, each in a session and process group of its own, so that a program and all that it
@@ -66,10 +68,26 @@ public final class CommandRunner {
     this.groups = groups;
   }
 
+  /** A command that can be started any number of times. */
+  static final class Launch {
+
+    private final Command command;
+    private final Supplier<ProcessBuilder> builder;
+
+    Launch(Command command) {
+      this.command = command;
+      this.builder = Suppliers.memoize(() -> builder(command));
+    }
+  }
+
   /** Starts a command and returns at once; see {@link CommandRun#result}. */
   public CommandRun start(Command command) {
+    return start(new Launch(command));
+  }
+
+  CommandRun start(Launch launch) {
     CommandRun run = new CommandRun(groups);
-    WATCHERS.execute(() -> run.ended(carryOut(command, run)));
+    WATCHERS.execute(() -> run.ended(carryOut(launch, run)));
     return run;
   }
 
@@ -78,12 +96,12 @@ public final class CommandRunner {
     return start(command).result().join();
   }
 
-  private CommandResult carryOut(Command command, CommandRun run) {
+  private CommandResult carryOut(Launch launch, CommandRun run) {
     long started = System.nanoTime();
     try {
-      Process process = process(command);
+      Process process = launch.builder.get().start();
       run.started(process);
-      return carryOut(command, run, process, started);
+      return carryOut(launch.command, run, process, started);
     } catch (IOException | RuntimeException e) {
       return notStarted(e, started);
     } catch (InterruptedException e) {
@@ -107,7 +125,7 @@ public final class CommandRunner {
     }
   }
 
-  private static Process process(Command command) throws IOException {
+  private static ProcessBuilder builder(Command command) {
     ImmutableList<String> argv =
         ImmutableList.<String>builder().add(SETSID).addAll(command.argv()).build();
     ProcessBuilder builder = new ProcessBuilder(argv).directory(new File("/"));
@@ -115,7 +133,7 @@ public final class CommandRunner {
     environment.clear();
     environment.putAll(COMMON);
     environment.putAll(command.environment());
-    return builder.start();
+    return builder;
   }
 
   private static ImmutableMap<String, String> common() {
