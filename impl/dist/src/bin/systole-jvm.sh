@@ -57,7 +57,7 @@ if ! find_java; then
 fi
 
 # The class path in one order, whatever the order of the folder: an archive of classes is made for one. A JVM opens each jar before the
-# one that it needs, so what few processes use is last. The first has the class SystemLogs, which says why.
+# one that it needs, so what few processes use is last. The class SystemLogs says why these two are first.
 first_jars=
 early_jars=
 common_jars=

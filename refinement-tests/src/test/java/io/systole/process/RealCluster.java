@@ -63,12 +63,18 @@ final class RealCluster implements AutoCloseable {
     return cluster;
   }
 
-  /** A cluster whose folder is there and whose nodes are not started yet. */
-  static RealCluster prepared() throws IOException {
+  /** The image that was built; where there is none, says so. */
+  static Path image() {
     Path image = Path.of(System.getProperty(IMAGE, "impl/dist/target/systole"));
     if (!Files.isExecutable(image.resolve("bin/systoled"))) {
       Assumptions.abort("SKIPPED: there is no image at " + image + "; run ci/build or mvn verify");
     }
+    return image;
+  }
+
+  /** A cluster whose folder is there and whose nodes are not started yet. */
+  static RealCluster prepared() throws IOException {
+    Path _ = image();
     LocalLayout layout = LocalLayout.create(Files.createTempDirectory("systole-test-"), SIZE);
     Optional<Path> logs = Optional.ofNullable(System.getProperty(KEPT_LOGS)).map(Path::of);
     return new RealCluster(new LocalCluster(layout, logs));

@@ -6,8 +6,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Passes what the JDK logs on to {@code java.util.logging}, as the JDK would by itself. But it
  * first searches the class path for classes like this one, when a process is started and at exit.
- * To open every jar takes up to 0.2 s. The search ends at the second class that it finds, so the
- * first jar names two.
+ * To open every jar takes up to 0.2 s. The search always looks ahead to the next jar that names
+ * such a class, and then for a second class. So the first jar names two, and the second jar names
+ * one.
  */
 public class SystemLogs extends System.LoggerFinder {
 
