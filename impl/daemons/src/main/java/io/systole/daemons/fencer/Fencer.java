@@ -141,11 +141,14 @@ final class Fencer {
       return;
     }
     configured = devices;
+    AgentAbilities readWith = abilities;
     agents.learn(
         read,
         metadata -> {
           abilities = metadata;
-          learned(epoch, devices, read);
+          if (!metadata.equals(readWith)) {
+            learned(epoch, devices, read);
+          }
           request.reply(Element.of("accepted"));
         });
     if (request.body().is("devices")) {
