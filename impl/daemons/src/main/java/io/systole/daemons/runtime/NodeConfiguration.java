@@ -114,7 +114,7 @@ public record NodeConfiguration(
 
     public static final Supervision DEFAULT =
         new Supervision(
-            Duration.ofSeconds(5),
+            Duration.ofSeconds(10),
             Duration.ofSeconds(30),
             Duration.ofSeconds(60),
             Duration.ofSeconds(10),

@@ -37,7 +37,7 @@ public record SupervisorLimits(
   private static final long LONGEST_TICK = 1_000;
 
   /** A look also tells the service manager that the supervisor lives. */
-  static final long LONGEST_CALM = 5_000;
+  static final long LONGEST_CALM = 10_000;
 
   /** The rests keep a role that cannot start below the restarts per minute for ever. */
   static final int FAILURES_IN_A_ROW = 20;
