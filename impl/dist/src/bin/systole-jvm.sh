@@ -1,20 +1,8 @@
 # shellcheck shell=sh
-# What the launchers beside it share; read with ". ". Sets systole_home and java, or ends with what to do.
+# What the launchers beside it share; read with ". ", after `launcher` is set to the launcher's own path without links.
 
-# The folder of the image: the launcher may have been called by a link, from any place.
-systole_home=$0
-while [ -L "$systole_home" ]; do
-  link=$(readlink "$systole_home")
-  case "$link" in
-    /*) systole_home=$link ;;
-    *) systole_home=${systole_home%/*}/$link ;;
-  esac
-done
-case "$systole_home" in
-  */*) systole_home=${systole_home%/*} ;;
-  *) systole_home=. ;;
-esac
-systole_home=$(cd -P "$systole_home/.." && pwd) || exit 78
+systole_home=${launcher:?}
+systole_home=${systole_home%/*/*}
 
 # A JDK's release file tells its version without starting it.
 is_our_java() {
@@ -51,36 +39,41 @@ find_java() {
   return 1
 }
 
-if ! find_java; then
-  echo "${0##*/}: Systole needs Java 25: install a JDK 25 and set JAVA_HOME to it" >&2
-  exit 78
-fi
-
 # The class path in one order, whatever the order of the folder: an archive of classes is made for one. A JVM opens each jar before the
 # one that it needs, so what few processes use is last. The class SystemLogs says why these two are first.
-first_jars=
-early_jars=
-common_jars=
-last_jars=
-for jar in "$systole_home"/lib/*.jar "$systole_home"/lib/posix/*.jar; do
-  case ${jar##*/} in
-    systole-daemons-* | systole-tools-*) first_jars=$first_jars:$jar ;;
-    systole-cluster-* | guava-*) early_jars=:$jar$early_jars ;;
-    systole-* | failureaccess-* | aalto-* | stax2-* | pcollections-* | zstd-* | jing-*) common_jars=$common_jars:$jar ;;
-    *) last_jars=$last_jars:$jar ;;
-  esac
-done
-class_path=$first_jars$early_jars$common_jars$last_jars
-class_path=${class_path#:}
+set_class_path() {
+  first_jars=
+  early_jars=
+  common_jars=
+  last_jars=
+  for jar in "$systole_home"/lib/*.jar "$systole_home"/lib/posix/*.jar; do
+    case ${jar##*/} in
+      systole-daemons-* | systole-tools-*) first_jars=$first_jars:$jar ;;
+      systole-cluster-* | guava-*) early_jars=:$jar$early_jars ;;
+      systole-* | failureaccess-* | aalto-* | stax2-* | pcollections-* | zstd-* | jing-*) common_jars=$common_jars:$jar ;;
+      *) last_jars=$last_jars:$jar ;;
+    esac
+  done
+  class_path=$first_jars$early_jars$common_jars$last_jars
+  class_path=${class_path#:}
+}
 
-# What every process of ours is started with. SYSTOLE_ARCHIVE is the folder of the archives of loaded classes that
-# systole-archive makes; a JVM that has none, or that is another than the one that made it, starts without, and slower.
-archive=${SYSTOLE_ARCHIVE:-$systole_home/archive}
-# With the classes that zstd-jni has for Java 22 and later, its first use takes four times as long.
-common_options="-Djdk.util.jar.version=21 -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData --enable-native-access=ALL-UNNAMED
-  --sun-misc-unsafe-memory-access=allow -Dsystole.home=$systole_home -Djffi.boot.library.path=$systole_home/lib/posix/jni"
-# Unless it is named, the first socket has every jar searched for another provider.
-common_options="$common_options -Djava.nio.channels.spi.SelectorProvider=sun.nio.ch.EPollSelectorProvider"
+# Sets java, class_path, archive and common_options, or ends with what to do.
+prepare_java() {
+  if ! find_java; then
+    echo "${0##*/}: Systole needs Java 25: install a JDK 25 and set JAVA_HOME to it" >&2
+    exit 78
+  fi
+  set_class_path
+  # What every process of ours is started with. SYSTOLE_ARCHIVE is the folder of the archives of loaded classes that
+  # systole-archive makes; a JVM that has none, or that is another than the one that made it, starts without, and slower.
+  archive=${SYSTOLE_ARCHIVE:-$systole_home/archive}
+  # With the classes that zstd-jni has for Java 22 and later, its first use takes four times as long.
+  common_options="-Djdk.util.jar.version=21 -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData --enable-native-access=ALL-UNNAMED
+    --sun-misc-unsafe-memory-access=allow -Dsystole.home=$systole_home -Djffi.boot.library.path=$systole_home/lib/posix/jni"
+  # Unless it is named, the first socket has every jar searched for another provider.
+  common_options="$common_options -Djava.nio.channels.spi.SelectorProvider=sun.nio.ch.EPollSelectorProvider"
+}
 
 # What command line tools are started with besides: the console that can only ask and print, which takes a tenth of the time to find
 # that the one with line editing takes.
@@ -98,6 +91,7 @@ heap_of() {
 
 # Runs a command line tool: $1 is its main class.
 run_tool() {
+  prepare_java
   # In the C locale the JVM would lose all letters outside ASCII, in arguments, file names and output.
   case ${LC_ALL:-${LC_CTYPE:-${LANG:-C}}} in
     C | POSIX | *[Uu][Tt][Ff]*8) export LC_ALL=C.UTF-8 ;; # another UTF-8 locale may not be installed
