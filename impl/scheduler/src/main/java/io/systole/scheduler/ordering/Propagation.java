@@ -138,9 +138,7 @@ final class Propagation {
    */
   private void spread(Action then, int was) {
     visit(then);
-    if ((was & Flags.RUNNABLE) != 0 && !flags.has(then, Flags.RUNNABLE)) {
-      blocking.blockDependents(then);
-    }
+    blockIfLost(then, was);
     visitAfter(then);
   }
 
@@ -186,12 +184,8 @@ final class Propagation {
     int ownThen = flags.of(then);
     int firstFlags = collectives.flagsFor(first, thenNode);
     int thenFlags = collectives.flagsFor(then, firstNode);
-    if (flags.of(first) != ownFirst) {
-      enqueueAround(first);
-    }
-    if (flags.of(then) != ownThen) {
-      enqueueAround(then);
-    }
+    followParts(first, ownFirst);
+    followParts(then, ownThen);
     int firstWas = relevant(first);
     int thenWas = relevant(then);
     int counted = apply(new Pair(first, then, firstFlags, thenFlags, link), runnableBefore);
@@ -203,6 +197,20 @@ final class Propagation {
       spread(then, thenWas);
     }
     return counted;
+  }
+
+  /** A collective's action changes when it is looked at, if those of its parts have changed. */
+  private void followParts(Action action, int was) {
+    if (flags.of(action) != was) {
+      blockIfLost(action, was);
+      enqueueAround(action);
+    }
+  }
+
+  private void blockIfLost(Action action, int was) {
+    if ((was & Flags.RUNNABLE) != 0 && !flags.has(action, Flags.RUNNABLE)) {
+      blocking.blockDependents(action);
+    }
   }
 
   private @Nullable Node place(Action action) {
@@ -360,9 +368,7 @@ final class Propagation {
 
   /** Its own restart follows from a part's change before the next part is looked at. */
   private void partChanged(Action part, int was) {
-    if ((was & Flags.RUNNABLE) != 0 && !flags.has(part, Flags.RUNNABLE)) {
-      blocking.blockDependents(part);
-    }
+    blockIfLost(part, was);
     Resource resource = part.resource();
     for (Resource above = resource == null ? null : resource.parent();
         above != null;
