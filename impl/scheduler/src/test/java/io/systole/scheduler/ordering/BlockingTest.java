@@ -1,0 +1,81 @@
+package io.systole.scheduler.ordering;
+
+import static io.systole.scheduler.TinyCib.cloned;
+import static io.systole.scheduler.TinyCib.primitive;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.systole.scheduler.GraphWords;
+import io.systole.scheduler.Scheduler;
+import io.systole.scheduler.TinyCib;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What must be with a resource that has a node and cannot start does not start either. */
+class BlockingTest {
+
+  private static final String OFF = primitive("off", "target-role=Stopped");
+
+  private static String with(String dependent, String primary, String more) {
+    return "<rsc_colocation id='c-%s' rsc='%s' with-rsc='%s' score='INFINITY' %s/>"
+        .formatted(dependent, dependent, primary, more);
+  }
+
+  @Test
+  void whatNeedsNoQuorumWaitsForCompanyThatDoes() {
+    TinyCib cib =
+        TinyCib.nodes("n")
+            .resources(
+                primitive("a"),
+                primitive("b", "requires=nothing"),
+                primitive("alone", "requires=nothing"))
+            .constraints(with("b", "a", ""));
+    GraphWords plan =
+        new GraphWords(Scheduler.schedule(cib.build().with("have-quorum", "0"), 0).graph());
+    assertEquals(List.of("alone_start_0 n"), plan.work());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"Started, true", "Promoted, false"})
+  void aPromotionThatCannotBeHoldsUpOnlyWhatNeedsThatRole(String role, boolean starts) {
+    GraphWords plan =
+        TinyCib.nodes("n")
+            .resources(OFF, cloned("p", primitive("a"), "promotable=true"), primitive("z"))
+            .status("n", "master-a", "10")
+            .constraints(
+                "<rsc_order id='o' first='off' then='p' then-action='promote'/>",
+                with("z", "p", "with-rsc-role='" + role + "'"))
+            .ran("n", "a", "start=0")
+            .plan();
+    assertEquals(starts ? List.of("z_start_0 n") : List.of(), plan.work());
+  }
+
+  @Test
+  void instancesThatAreHeldUpOneByOneHoldUpTheirCompany() {
+    GraphWords plan =
+        TinyCib.nodes("m", "n")
+            .resources(
+                primitive("z"),
+                cloned("q", primitive("b"), "interleave=true"),
+                cloned("p", primitive("a"), "interleave=true"),
+                OFF)
+            .constraints(
+                "<rsc_order id='o1' first='off' then='p'/>",
+                "<rsc_order id='o2' first='p' then='q'/>",
+                with("z", "q", ""))
+            .plan();
+    assertEquals(List.of(), plan.work());
+  }
+
+  /** The chain is longer than what is followed by recursion, and is declared from its far end. */
+  @Test
+  void aChainIsBlockedToItsEnd() {
+    TinyCib cib = TinyCib.nodes("n").resources(OFF, primitive("alone"));
+    for (int i = 250; i > 0; i--) {
+      cib.resources(primitive("r" + i)).constraints(with("r" + i, "r" + (i - 1), ""));
+    }
+    cib.resources(primitive("r0")).constraints("<rsc_order id='o' first='off' then='r0'/>");
+    assertEquals(List.of("alone_start_0 n"), cib.plan().work());
+  }
+}

@@ -1,0 +1,73 @@
+package io.systole.scheduler.ordering;
+
+import static io.systole.scheduler.TinyCib.cloned;
+import static io.systole.scheduler.TinyCib.group;
+import static io.systole.scheduler.TinyCib.primitive;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.systole.scheduler.GraphWords;
+import io.systole.scheduler.TinyCib;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Nothing is known of {@code a}. What would restart for its start waits for its probes. */
+class RestartsAfterProbesTest {
+
+  private static TinyCib after(String id, String resource) {
+    return TinyCib.nodes("m", "n")
+        .resources(primitive("a"), resource)
+        .constraints(
+            "<rsc_order id='o' first='a' then='%s'/>".formatted(id),
+            "<rsc_location id='l' rsc='a' node='m' score='100'/>");
+  }
+
+  @Test
+  void eachMemberOfAGroupWaits() {
+    GraphWords plan =
+        after("g", group("g", primitive("b"), primitive("c")))
+            .ran("n", "b", "start=0")
+            .ran("n", "c", "start=0")
+            .plan();
+    assertTrue(plan.waits("b_stop_0 n", "a_monitor_0 m"));
+    assertTrue(plan.waits("c_stop_0 n", "a_monitor_0 m"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, true", "true, false"})
+  void anInterleavedInstanceWaitsOnlyOnTheSameNode(boolean interleave, boolean elsewhere) {
+    GraphWords plan =
+        after("q", cloned("q", primitive("b"), "interleave=" + interleave))
+            .ran("m", "b", "start=0")
+            .ran("n", "b", "start=0")
+            .plan();
+    assertTrue(plan.waits("b_stop_0 m", "a_monitor_0 m"));
+    assertEquals(elsewhere, plan.waits("b_stop_0 n", "a_monitor_0 m"));
+  }
+
+  @Test
+  void aDemotionWaits() {
+    GraphWords plan =
+        TinyCib.nodes("n")
+            .resources(primitive("a"), cloned("q", primitive("b"), "promotable=true"))
+            .status("n", "master-b", "10")
+            .constraints("<rsc_order id='o' first='a' then='q' then-action='promote'/>")
+            .ran("n", "b", "start=0 promote=0 monitor/10000=9")
+            .plan();
+    assertTrue(plan.waits("b_demote_0 n", "a_monitor_0 n"));
+  }
+
+  @Test
+  void aStopForAnotherReasonDoesNotWait() {
+    GraphWords plan =
+        TinyCib.nodes("n")
+            .resources(primitive("a"), primitive("b"))
+            .constraints("<rsc_order id='o' first='a' then='b' kind='Optional'/>")
+            .ran("n", "b", "start=0 monitor/10000=1")
+            .plan();
+    assertTrue(plan.work().contains("b_stop_0 n"));
+    assertFalse(plan.waits("b_stop_0 n", "a_monitor_0 n"));
+  }
+}
