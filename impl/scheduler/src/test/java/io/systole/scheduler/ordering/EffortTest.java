@@ -55,7 +55,10 @@ class EffortTest {
     Preferences preferences = Preferences.of(cluster);
     Assignment assignment = Assignment.of(cluster, preferences);
     Effort effort = OrderedActions.of(Actions.of(cluster, preferences, assignment)).effort();
+    assertEquals(effort.links() + effort.followed() + effort.walked(), effort.steps());
+    assertTrue(effort.links() > 0 && effort.followed() > 0, effort::toString);
     if (!running) {
+      assertTrue(effort.walked() > 0, effort::toString);
       // All is looked for everywhere, or this says nothing about the work that is feared.
       assertTrue(effort.actions() > (long) nodes * resources, effort::toString);
     }

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.scheduler.GraphWords;
 import io.systole.scheduler.TinyCib;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -56,5 +57,29 @@ class NotificationsTest {
     assertTrue(plan.actions().contains("c_post_notify_running_0"), plan::toString);
     assertEquals(told, plan.actions().contains("a_pre_notify_start_0 n"), plan::toString);
     assertEquals(told, plan.actions().contains("a_post_notify_start_0 m"), plan::toString);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"host, 'm n'", "guest, ''"})
+  void hostsAreToldOnlyWhereAttributesAreTheirs(String target, String hosts) {
+    GraphWords plan =
+        TinyCib.nodes("m", "n")
+            .resources(
+                cloned("c", primitive("a"), "notify=true", "container-attribute-target=" + target))
+            .plan();
+    assertEquals(hosts, plan.attribute("a:0_start_0 m", "CRM_meta_notify_all_hosts"));
+  }
+
+  @Test
+  void aClonedGroupIsToldOfAFencedMember() {
+    GraphWords plan =
+        TinyCib.nodes("n", "m")
+            .fencing()
+            .resources(cloned("c", TinyCib.group("g", primitive("a")), "notify=true"))
+            .ran("n", "a", "start=0")
+            .ran("m", "a", "start=0")
+            .lost("m")
+            .plan();
+    assertTrue(plan.waits("a_notified_0", "a_post_notify_stop_0 n"), plan::toString);
   }
 }
