@@ -1,6 +1,7 @@
 package io.systole.tools;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
 import io.systole.ipc.ClientListener;
 import io.systole.ipc.ClientOptions;
 import io.systole.ipc.IpcClient;
@@ -31,6 +32,7 @@ public final class ClusterClient implements AutoCloseable {
   private static final String COMPRESS = "SYSTOLE_COMPRESS";
 
   private static final String NOT_SYNCHRONISED = "not-synchronised";
+  private static final String UNKNOWN_OUTCOME = "unknown-outcome";
 
   private final Path run;
   private final String command;
@@ -68,14 +70,19 @@ public final class ClusterClient implements AutoCloseable {
    * for a moment after each change of membership, it waits.
    */
   public Element change(Element change) throws ToolException {
+    return change(change, ImmutableSet.of(NOT_SYNCHRONISED));
+  }
+
+  /** After an error with one of the {@code passing} codes, the change is sent again. */
+  private Element change(Element change, ImmutableSet<String> passing) throws ToolException {
     long deadline = System.nanoTime() + AGREEMENT.toNanos();
     while (true) {
       try {
         return client("cib").request(change);
       } catch (IpcException e) {
         boolean agreeing =
-            e.kind() == IpcException.Kind.FAILED && e.error().code().equals(NOT_SYNCHRONISED);
-        if (!agreeing || !awaitAgreement(deadline)) {
+            e.kind() == IpcException.Kind.FAILED && passing.contains(e.error().code());
+        if (!agreeing || deadline - System.nanoTime() < 0 || !awaitAgreement(deadline)) {
           throw failed("cib", e);
         }
       }
@@ -109,11 +116,15 @@ public final class ClusterClient implements AutoCloseable {
     return state.is("cib-state") && state.attribute("synchronised", "").equals("true");
   }
 
-  /** Merges a fragment into a section. */
+  /**
+   * Merges a fragment into a section, and again if a change of membership has left open whether
+   * that was done. So the fragment sets values and counts nothing up.
+   */
   public Element modify(String section, Element fragment) throws ToolException {
     return change(
         Element.of("change")
-            .plus(Element.of("modify", "section", section, "create", "true").plus(fragment)));
+            .plus(Element.of("modify", "section", section, "create", "true").plus(fragment)),
+        ImmutableSet.of(NOT_SYNCHRONISED, UNKNOWN_OUTCOME));
   }
 
   /** The whole CIB at each change, the present one first, until this client is closed. */

@@ -34,7 +34,14 @@ record Journal(Manager to, Journal.Step next, String id, boolean maintenance, El
     LOAD,
     COMPARE,
     THAW,
-    DONE
+    DONE;
+
+    boolean asksTheManager() {
+      return switch (this) {
+        case FREEZE, LOAD, COMPARE, THAW -> true;
+        case STOP, PREPARE, START, DONE -> false;
+      };
+    }
   }
 
   static Optional<Journal> read() throws ToolException {

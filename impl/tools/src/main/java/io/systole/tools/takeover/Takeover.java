@@ -3,6 +3,7 @@ package io.systole.tools.takeover;
 import static com.google.common.base.Strings.lenientFormat;
 
 import com.google.common.base.Ascii;
+import com.google.common.base.Stopwatch;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Maps;
 import io.systole.cib.options.ClusterOption;
@@ -16,6 +17,7 @@ import io.systole.tools.shell.Shell;
 import io.systole.tools.status.Services;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -30,6 +32,12 @@ record Takeover(Terminal terminal, Shell here, ImmutableList<NodeShell> nodes, b
   static final String QUERY = "cibadmin --query";
 
   private static final String WAIT = "crm_resource --wait --timeout=600s";
+
+  /** A node that restarts changes the membership twice. */
+  private static final int ATTEMPTS = 4;
+
+  /** A step that has taken longer is not repeated. */
+  private static final Duration PATIENCE = Duration.ofMinutes(2);
 
   /** Pacemaker has no event for it, and waits 20 s for a coordinator that is not there. */
   private static final String AWAIT_NODES =
@@ -55,7 +63,30 @@ record Takeover(Terminal terminal, Shell here, ImmutableList<NodeShell> nodes, b
     }
   }
 
-  private void take(Journal journal) throws ToolException {
+  /**
+   * A node whose daemons restart can make a command of the manager fail. Since nothing is recovered
+   * meanwhile, the step is then repeated when that node is back.
+   */
+  void take(Journal journal) throws ToolException {
+    Stopwatch since = Stopwatch.createStarted();
+    for (int attempt = 1; ; attempt++) {
+      try {
+        attempt(journal);
+        return;
+      } catch (ToolException e) {
+        boolean patient = attempt < ATTEMPTS && since.elapsed().compareTo(PATIENCE) < 0;
+        if (!patient || e.code() != ExitCode.ERROR || !journal.next().asksTheManager()) {
+          throw e;
+        }
+        terminal.line(e.getMessage());
+        e.remedy().lines().forEach(line -> terminal.line("  " + line));
+        terminal.line("trying again when all nodes have joined");
+        awaitNodes();
+      }
+    }
+  }
+
+  private void attempt(Journal journal) throws ToolException {
     switch (journal.next()) {
       case FREEZE -> maintain(true);
       case STOP -> onAll(_ -> Manager.STOP_BOTH);
@@ -68,13 +99,17 @@ record Takeover(Terminal terminal, Shell here, ImmutableList<NodeShell> nodes, b
                       Setup.systoleXml(clusterName(journal.cib()), node)));
       case START -> {
         onAll(_ -> "systemctl enable --now " + journal.to().unit());
-        String _ = here.must("count=" + nodes.size() + "\n" + AWAIT_NODES);
+        awaitNodes();
       }
       case LOAD -> load(journal);
       case COMPARE -> compare(journal);
       case THAW -> maintain(journal.maintenance());
       case DONE -> throw new IllegalStateException("nothing follows the last step");
     }
+  }
+
+  private void awaitNodes() throws ToolException {
+    String _ = here.must("count=" + nodes.size() + "\n" + AWAIT_NODES);
   }
 
   private void maintain(boolean on) throws ToolException {
@@ -162,8 +197,12 @@ record Takeover(Terminal terminal, Shell here, ImmutableList<NodeShell> nodes, b
   }
 
   private void compare(Journal journal) throws ToolException {
-    String _ = here.must(WAIT);
-    List<String> differences = TakeoverChecks.differences(journal.cib(), here.document(QUERY));
+    List<String> differences = differences(journal);
+    if (!differences.isEmpty()) {
+      // A node may have been away just then.
+      awaitNodes();
+      differences = differences(journal);
+    }
     differences.forEach(terminal::line);
     if (!differences.isEmpty() && !force) {
       throw new ToolException(
@@ -171,5 +210,10 @@ record Takeover(Terminal terminal, Shell here, ImmutableList<NodeShell> nodes, b
           "the end of the maintenance would change something",
           "Remove the cause, or accept it with --force.");
     }
+  }
+
+  private List<String> differences(Journal journal) throws ToolException {
+    String _ = here.must(WAIT);
+    return TakeoverChecks.differences(journal.cib(), here.document(QUERY));
   }
 }

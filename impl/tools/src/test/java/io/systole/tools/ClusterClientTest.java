@@ -1,0 +1,57 @@
+package io.systole.tools;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import io.systole.ipc.IpcError;
+import io.systole.ipc.IpcRequest;
+import io.systole.ipc.IpcServer;
+import io.systole.ipc.ServerOptions;
+import io.systole.xml.Element;
+import java.nio.file.Path;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A CIB manager's socket, at which the first change has an unknown outcome. */
+final class ClusterClientTest {
+  private final AtomicInteger changes = new AtomicInteger();
+  private IpcServer server;
+  private ClusterClient client;
+
+  @BeforeEach
+  void open(@TempDir Path run) throws Exception {
+    server = IpcServer.open(ServerOptions.of(run.resolve("cib.sock"), "cib", "test"), this::answer);
+    client = new ClusterClient(run);
+  }
+
+  @AfterEach
+  void close() {
+    client.close();
+    server.close();
+  }
+
+  @Test
+  void aSettingIsSentAgain() throws Exception {
+    assertEquals("changed", client.modify("nodes", Element.of("node", "id", "1")).name());
+    assertEquals(2, changes.get());
+  }
+
+  @Test
+  void anyOtherChangeIsNotMadeTwice() {
+    assertThrows(ToolException.class, () -> client.change(Element.of("change")));
+    assertEquals(1, changes.get());
+  }
+
+  private void answer(IpcRequest request) {
+    if (!request.body().is("change")) {
+      request.reply(Element.of("cib-state", "synchronised", "true"));
+    } else if (changes.incrementAndGet() == 1) {
+      request.fail(new IpcError("unknown-outcome", "nodes came or went", "look"));
+    } else {
+      request.reply(Element.of("changed"));
+    }
+  }
+}
