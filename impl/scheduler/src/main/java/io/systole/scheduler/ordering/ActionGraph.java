@@ -5,6 +5,7 @@ import io.systole.scheduler.actions.ActionTable;
 import io.systole.scheduler.actions.Actions;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
+import io.systole.scheduler.state.Role;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashSet;
@@ -151,5 +152,18 @@ final class ActionGraph {
       lists.set(action.index(), links);
     }
     links.add(link);
+  }
+
+  /** The role that a primitive has now, or the greatest among the parts of a collective. */
+  Role greatestRole(Resource resource) {
+    if (resource.isPrimitive()) {
+      return actions.assignment().role(resource);
+    }
+    Role greatest = Role.UNKNOWN;
+    for (Resource child : resource.children()) {
+      Role role = greatestRole(child);
+      greatest = role.compareTo(greatest) > 0 ? role : greatest;
+    }
+    return greatest;
   }
 }

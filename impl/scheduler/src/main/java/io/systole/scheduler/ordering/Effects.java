@@ -67,7 +67,7 @@ final class Effects {
 
   /** Whether a one-way ordering finds that what then does is done. */
   private boolean settled(Resource resource, Action then) {
-    Role role = greatestRole(resource);
+    Role role = graph.greatestRole(resource);
     if (then.is("stop") && role == Role.STOPPED) {
       return true;
     }
@@ -76,18 +76,6 @@ final class Effects {
         && role.atLeast(Role.STARTED)
         && running.size() == 1
         && running.get(0) == graph.actions.assignment().node(resource);
-  }
-
-  private Role greatestRole(Resource resource) {
-    if (resource.isPrimitive()) {
-      return graph.actions.assignment().role(resource);
-    }
-    Role greatest = Role.UNKNOWN;
-    for (Resource child : resource.children()) {
-      Role role = greatestRole(child);
-      greatest = role.compareTo(greatest) > 0 ? role : greatest;
-    }
-    return greatest;
   }
 
   /** Two actions that are not tied to one node can be on the same one. */

@@ -105,7 +105,17 @@ final class Propagation {
     for (int i = 0; i < known; i++) {
       if (after.get(i).flags != 0) {
         visit(after.get(i).then);
+        enqueueBeyondClone(action, after.get(i).then);
       }
+    }
+  }
+
+  /** An instance changes how its clone looks from one node, also if the clone's flags stay. */
+  private void enqueueBeyondClone(Action part, Action end) {
+    Resource instance = part.resource();
+    Resource clone = end.resource();
+    if (instance != null && clone != null && clone.isClone() && instance.parent() == clone) {
+      graph.after(end).forEach(link -> enqueue(link.then));
     }
   }
 

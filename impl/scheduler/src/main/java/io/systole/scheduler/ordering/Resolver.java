@@ -58,7 +58,7 @@ final class Resolver {
     if (!found.isEmpty() || resource == thenResource) {
       return found;
     }
-    Role role = state(resource);
+    Role role = graph.greatestRole(resource);
     boolean moot =
         interval == 0
             && ((task.equals("stop") && role == Role.STOPPED)
@@ -67,18 +67,6 @@ final class Resolver {
       return List.of();
     }
     return List.of(graph.addPlaceholder(resource, task, interval));
-  }
-
-  private Role state(Resource resource) {
-    if (resource.isPrimitive()) {
-      return graph.actions.assignment().role(resource);
-    }
-    Role greatest = Role.UNKNOWN;
-    for (Resource child : resource.children()) {
-      Role role = state(child);
-      greatest = role.compareTo(greatest) > 0 ? role : greatest;
-    }
-    return greatest;
   }
 
   private void linkAll(@Nullable Action first, Order order, @Nullable Resource thenResource) {

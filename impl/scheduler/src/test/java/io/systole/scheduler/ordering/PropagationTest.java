@@ -11,18 +11,23 @@ import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Propagation follows each change to its end, in small clusters that are drawn by seed. */
 class PropagationTest {
 
   private static final int CLUSTERS = 400;
+
+  /** An instance restarts on one node while its clone starts anyway on the other. */
+  private static final int RARE = 8352;
+
   private static final int RESOURCES = 4;
   private static final List<String> NODES = List.of("m", "n");
 
   @Test
   void aSecondRunChangesNothing() {
-    for (int seed = 0; seed < CLUSTERS; seed++) {
+    for (int seed : IntStream.concat(IntStream.range(0, CLUSTERS), IntStream.of(RARE)).toArray()) {
       Element cib = cluster(new Random(seed));
       ActionGraph graph = linked(cib);
       new Propagation(graph).run();
