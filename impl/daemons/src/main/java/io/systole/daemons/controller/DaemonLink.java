@@ -123,7 +123,7 @@ final class DaemonLink implements AutoCloseable {
                   case ABSENT, CLOSED -> {}
                   case REFUSED, TIMED_OUT, BUSY, MALFORMED, UNUSABLE, FAILED -> {
                     failed.accept(reason);
-                    if (reason.error().code().equals("stale-epoch")) {
+                    if (isStale(reason)) {
                       course.epochRequest().ifPresent(question -> learnEpoch(request, question));
                     }
                   }
@@ -157,7 +157,19 @@ final class DaemonLink implements AutoCloseable {
     ask(
         request,
         _ -> {},
-        reason -> warn(role() + " refused <" + request.name() + ">: " + reason.error()));
+        reason -> {
+          String refusal = role() + " refused <" + request.name() + ">: " + reason.error();
+          // An epoch that opens overtakes requests in most joins; they are made again under it.
+          if (isStale(reason)) {
+            log(refusal);
+          } else {
+            warn(refusal);
+          }
+        });
+  }
+
+  private static boolean isStale(IpcException reason) {
+    return reason.error().code().equals("stale-epoch");
   }
 
   /** A request under an epoch. */
