@@ -78,7 +78,7 @@ record Takeover(Terminal terminal, Shell here, ImmutableList<NodeShell> nodes, b
         if (!patient || e.code() != ExitCode.ERROR || !journal.next().asksTheManager()) {
           throw e;
         }
-        terminal.line(e.getMessage());
+        terminal.line(String.valueOf(e.getMessage()));
         e.remedy().lines().forEach(line -> terminal.line("  " + line));
         terminal.line("trying again when all nodes have joined");
         awaitNodes();
