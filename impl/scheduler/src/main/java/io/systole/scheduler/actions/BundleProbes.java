@@ -37,10 +37,6 @@ final class BundleProbes {
     }
     if (probes.add(replica.container(), node)) {
       any = true;
-      Resource content = bundle.content();
-      if (content != null) {
-        actions.order(replica.container(), "monitor", content, "start", Order.bits(ORDERED));
-      }
       if (bundle.replicasPerHost() == 1) {
         oneAtMost(bundle, replica);
       }

@@ -7,6 +7,7 @@ import io.systole.cib.options.ClusterOption;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 import java.util.ArrayList;
+import java.util.IntSummaryStatistics;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -111,16 +112,13 @@ final class FencingActions {
     if (delay == 0 || reason == null || !reason.delayed()) {
       return;
     }
-    int top = 0;
-    int lowest = Integer.MAX_VALUE;
-    for (Node each : actions.cluster.nodes()) {
-      if (each.isMember()) {
-        top = Math.max(top, each.priority());
-        lowest = Math.min(lowest, each.priority());
-      }
-    }
-    boolean important = node.priority() == top && lowest < top;
-    fencing.tell("priority-fencing-delay", Long.toString(important ? delay : 0));
+    List<Node> members = actions.cluster.nodes().stream().filter(Node::isMember).toList();
+    IntSummaryStatistics priorities = members.stream().mapToInt(Node::priority).summaryStatistics();
+    // A minority does not fence a majority, so there is no race for the node to win.
+    boolean race = 2 * members.stream().filter(Node::online).count() <= members.size();
+    boolean important =
+        node.priority() == priorities.getMax() && priorities.getMin() < priorities.getMax();
+    fencing.tell("priority-fencing-delay", Long.toString(race && important ? delay : 0));
   }
 
   // Shutting down

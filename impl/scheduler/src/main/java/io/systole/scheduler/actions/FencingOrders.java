@@ -4,11 +4,16 @@ import static io.systole.scheduler.preferences.Relation.GUEST_ALLOWED;
 import static io.systole.scheduler.preferences.Relation.ORDERED;
 import static io.systole.scheduler.preferences.Relation.UNRUNNABLE_FIRST_BLOCKS;
 
+import com.google.common.collect.ImmutableList;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 
 /** What the fencing of a node does to what runs there, and what waits for it. */
 final class FencingOrders {
+
+  /** A migration makes a resource active on its target, as a start does. */
+  private static final ImmutableList<String> ACTIVATIONS =
+      ImmutableList.of("start", "promote", "migrate_to", "migrate_from");
 
   private final ActionsBuilder actions;
   private final NotificationPoints notifications;
@@ -38,7 +43,7 @@ final class FencingOrders {
     if (resource.requires() == Resource.Requires.NOTHING) {
       return;
     }
-    for (String task : new String[] {"start", "promote"}) {
+    for (String task : ACTIVATIONS) {
       for (Action action : actions.table.of(resource, task, 0)) {
         switch (action.needs) {
           case NOTHING -> {

@@ -26,6 +26,7 @@ final class GuestProbes {
       return true;
     }
     if (actions.role(container) == Role.STOPPED) {
+      awaitProbe(container, resource);
       return false;
     }
     if (stops(container, node)) {
@@ -33,6 +34,14 @@ final class GuestProbes {
       return false;
     }
     return true;
+  }
+
+  /** A container of which nothing is known may turn out to run, with the resource in it. */
+  private void awaitProbe(Resource container, Resource resource) {
+    Node host = actions.assignment.node(container);
+    if (host != null && !container.status().knownOn(host)) {
+      actions.order(container, "monitor", resource.top(), "start", Order.bits(ORDERED));
+    }
   }
 
   private boolean stops(Resource container, Node guest) {

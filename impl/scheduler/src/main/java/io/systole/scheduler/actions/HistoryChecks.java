@@ -146,16 +146,22 @@ final class HistoryChecks {
       return;
     }
     boolean active = resource.status().running().contains(node);
-    if (!agent.equals(history.recorded().agent())) {
+    boolean sameAgent = agent.equals(history.recorded().agent());
+    if (!sameAgent) {
       if (active) {
         actions.action(resource, "stop", node, false);
         actions.startPending[resource.index()] = true;
       }
       unfencing.deviceChanged(resource, node, Unfencing.DEFINITION_CHANGED);
       Cleanup.add(actions, resource, node, false);
-    } else if (active) {
+    }
+    if (active && (sameAgent || inMaintenance(resource, node))) {
       checkEntries(resource, node, history);
     }
+  }
+
+  private static boolean inMaintenance(Resource resource, Node node) {
+    return resource.status().maintenance() || node.maintenance();
   }
 
   private void checkEntries(Resource resource, Node node, ResourceStatus.History history) {
@@ -167,7 +173,7 @@ final class HistoryChecks {
     for (int i = Math.max(0, start); i < entries.size(); i++) {
       HistoryEntry entry = entries.get(i);
       boolean recurring = entry.intervalMillis() > 0;
-      if (recurring && (resource.status().maintenance() || node.maintenance())) {
+      if (recurring && inMaintenance(resource, node)) {
         cancel(resource, node, entry);
       } else if (recurring || defines(entry.task())) {
         boolean changed = checkDefinition(resource, node, entry);

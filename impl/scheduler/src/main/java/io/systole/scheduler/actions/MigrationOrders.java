@@ -5,7 +5,6 @@ import static io.systole.scheduler.preferences.Relation.ORDERED;
 
 import io.systole.scheduler.state.Resource;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** What is ordered for starts and stops is ordered for migrations, which stand for them. */
 final class MigrationOrders {
@@ -18,8 +17,8 @@ final class MigrationOrders {
 
   void add() {
     for (Order order : List.copyOf(actions.orders)) {
-      Resource first = taskOnly(order.first());
-      Resource then = taskOnly(order.then());
+      Resource first = order.first().resource();
+      Resource then = order.then().resource();
       boolean unrelated =
           first != null
               && then != null
@@ -30,10 +29,6 @@ final class MigrationOrders {
         add(order, first, then);
       }
     }
-  }
-
-  private static @Nullable Resource taskOnly(Order.End end) {
-    return end.action() == null ? end.resource() : null;
   }
 
   private static boolean migrates(Resource resource) {

@@ -31,6 +31,7 @@ public final class Inputs {
     this.ordered = ordered;
     this.dropped = new LinkedHashSet<>();
     dropped.addAll(new LoadCycles(ordered, this).find());
+    dropped.addAll(new ConnectionCycles(ordered, this).find());
   }
 
   public boolean inGraph(Action action) {
@@ -56,6 +57,11 @@ public final class Inputs {
       return true;
     }
     return ordered.actions().conditions().clean(node);
+  }
+
+  /** Whether first is in the graph, and then has to wait for it. */
+  boolean awaited(Link link) {
+    return counts(link) && inGraph(link.first());
   }
 
   /** Whether then has to wait for first, provided that first is in the graph. */

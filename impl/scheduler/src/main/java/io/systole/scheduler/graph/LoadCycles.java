@@ -44,7 +44,7 @@ final class LoadCycles {
   }
 
   private boolean waits(Link link) {
-    return !dropped.contains(link) && inputs.counts(link) && inputs.inGraph(link.first());
+    return !dropped.contains(link) && inputs.awaited(link);
   }
 
   private boolean leadsTo(Action from, Action goal) {

@@ -64,7 +64,8 @@ final class TicketReader {
   }
 
   private Need need(Element constraint, ClusterState.Ticket ticket, String roleText) {
-    Role role = Role.parse(roleText).orElse(Role.UNKNOWN);
+    // What is promoted or unpromoted is started, too.
+    Role role = Role.parse(roleText).filter(named -> named != Role.STARTED).orElse(Role.UNKNOWN);
     LossPolicy policy =
         switch (constraint.attribute("loss-policy", "")) {
           case "fence" -> cluster.options.fencing() ? LossPolicy.FENCE : LossPolicy.STOP;

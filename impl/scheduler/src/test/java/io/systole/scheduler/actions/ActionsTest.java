@@ -235,4 +235,14 @@ class ActionsTest {
     assertEquals(instances, clone.cloneMax());
     assertEquals(1, clone.cloneNodeMax());
   }
+
+  @Test
+  void maintenanceEndsAMonitorAlsoIfTheAgentWasChanged() {
+    GraphWords plan =
+        TinyCib.nodes("n")
+            .resources(TinyCib.watched("a", "maintenance=true").replace("type='D'", "type='E'"))
+            .ran("n", "a", "start=0 monitor/10000=0")
+            .plan();
+    assertEquals(List.of("cancel a_monitor_10000 n"), plan.actions());
+  }
 }

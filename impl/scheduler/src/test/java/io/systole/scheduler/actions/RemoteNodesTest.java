@@ -34,6 +34,30 @@ class RemoteNodesTest {
   }
 
   @Test
+  void nothingStartsUntilItIsKnownThatAGuestsMachineIsOff() {
+    GraphWords plan =
+        TinyCib.nodes("m", "n")
+            .resources(primitive("vm", "remote-node=guest"), primitive("a"))
+            .constraints(at("vm", "m"), at("a", "n"))
+            .plan();
+    assertTrue(plan.waits("a_start_0 n", "vm_monitor_0 m"));
+    assertFalse(plan.waits("a_start_0 n", "vm_start_0 m"));
+  }
+
+  @Test
+  void aConnectionMigratesWhenWhatStopsBehindItHasStopped() {
+    GraphWords plan =
+        TinyCib.nodes("m", "n")
+            .fencing()
+            .resources(connection("r"), primitive("a", "target-role=Stopped"))
+            .attribute("m", "standby", "true")
+            .connected("m", "r", "start=0")
+            .ran("r", "a", "start=0")
+            .plan();
+    assertTrue(plan.waits("r_migrate_to_0 m", "a_stop_0 r"));
+  }
+
+  @Test
   void whatRunsBehindAConnectionIsStartedAfterItAndByItsHost() {
     GraphWords plan =
         TinyCib.nodes("n")

@@ -1,0 +1,77 @@
+package io.systole.scheduler.graph;
+
+import static io.systole.scheduler.TinyCib.connection;
+import static io.systole.scheduler.TinyCib.primitive;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.systole.scheduler.GraphWords;
+import io.systole.scheduler.TinyCib;
+import org.junit.jupiter.api.Test;
+
+/** What a connection waits for does not wait for that connection. */
+class ConnectionCyclesTest {
+
+  private static String at(String resource, String node) {
+    return "<rsc_location id='l-%s' rsc='%s' node='%s' score='INFINITY'/>"
+        .formatted(resource, resource, node);
+  }
+
+  private static String order(String first, String then) {
+    return "<rsc_order id='o-%s' first='%s' then='%s'/>".formatted(then, first, then);
+  }
+
+  private static void assertNoCycle(GraphWords plan) {
+    plan.actions().forEach(action -> assertFalse(plan.waits(action, action), action));
+  }
+
+  @Test
+  void whatAConnectionNeedsStartsBeforeItIsLookedForBehindIt() {
+    GraphWords plan =
+        TinyCib.nodes("n")
+            .resources(primitive("tunnel"), connection("r"), primitive("other"))
+            .constraints(order("tunnel", "r"), at("tunnel", "n"), at("other", "n"))
+            .plan();
+    assertNoCycle(plan);
+    assertTrue(plan.waits("tunnel_monitor_0 r", "tunnel_start_0 n"));
+    assertTrue(plan.waits("tunnel_start_0 n", "tunnel_monitor_0 n"));
+    assertTrue(plan.waits("other_start_0 n", "other_monitor_0 r"));
+  }
+
+  @Test
+  void twoConnectionsDoNotWaitForEachOthersProbes() {
+    GraphWords plan =
+        TinyCib.nodes("n")
+            .resources(primitive("a"), primitive("b"), connection("r"), connection("s"))
+            .constraints(order("a", "r"), order("b", "s"), at("a", "n"), at("b", "n"))
+            .plan();
+    assertNoCycle(plan);
+    assertTrue(plan.waits("s_start_0 n", "b_start_0 n"));
+  }
+
+  @Test
+  void whatMovesOntoAGuestStopsFirstIfTheGuestsMoveNeedsThat() {
+    GraphWords plan =
+        TinyCib.nodes("m", "n")
+            .resources(
+                primitive("vm", "remote-node=guest"),
+                primitive("db"),
+                primitive("web"),
+                primitive("other"))
+            .constraints(
+                order("db", "web"),
+                at("vm", "n"),
+                at("db", "guest"),
+                at("web", "guest"),
+                at("other", "guest"))
+            .ran("m", "vm", "start=0")
+            .connected("m", "guest", "start=0")
+            .ran("guest", "db", "start=0")
+            .ran("n", "web", "start=0")
+            .ran("n", "other", "start=0")
+            .plan();
+    assertNoCycle(plan);
+    assertTrue(plan.waits("guest_start_0 n", "web_stop_0 n"));
+    assertTrue(plan.waits("other_stop_0 n", "guest_start_0 n"));
+  }
+}
