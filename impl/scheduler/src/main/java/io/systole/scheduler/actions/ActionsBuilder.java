@@ -67,6 +67,7 @@ final class ActionsBuilder {
     boolean stepsDown =
         demotes()
             && resource.isPrimitive()
+            && resource.requires() != Resource.Requires.NOTHING
             && role(resource).atLeast(Role.UNPROMOTED)
             && next.compareTo(Role.UNPROMOTED) > 0;
     return stepsDown ? Role.UNPROMOTED : next;

@@ -30,7 +30,7 @@ final class GuestProbes {
       return false;
     }
     if (stops(container, node)) {
-      actions.order(container, "stop", resource, "start", Order.bits(ORDERED));
+      actions.order(container, "stop", resource.top(), "start", Order.bits(ORDERED));
       return false;
     }
     return true;

@@ -106,7 +106,8 @@ final class HistoryChecks {
       Action action =
           actions.action(
               Action.Name.of(resource, entry.task(), entry.intervalMillis()), node, true);
-      action.runnable &= !resource.orphan();
+      // It would fail if it began anew with a connection while its resource stops.
+      action.runnable &= !resource.orphan() && actions.assignment.node(resource) != null;
       action.reschedule |= resource.status().expiredMonitors().contains(entry.id());
     }
   }
@@ -193,6 +194,8 @@ final class HistoryChecks {
 
   private void cancel(Resource resource, Node node, HistoryEntry entry) {
     Action cancel = Cancellation.add(actions, resource, entry.task(), entry.intervalMillis(), node);
+    // Its stop ends the monitors of what has no node.
+    cancel.runnable &= actions.assignment.node(resource) != null;
     cancel.tell("call_id", Integer.toString(entry.callId()));
     actions.order(Order.End.of(resource, "stop_0"), Order.End.of(cancel), "cancellation", ORDERED);
   }

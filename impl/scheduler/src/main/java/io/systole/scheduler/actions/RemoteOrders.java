@@ -88,7 +88,7 @@ final class RemoteOrders {
         // What was there is gone with the container.
         after(container, action, FIRST_IMPLIES_THEN);
       }
-      case "stop", "demote" -> {
+      case "stop", "demote", "migrate_to" -> {
         // A container that failed takes with it what ran there.
         if (!container.status().failed()) {
           before(action, connection);

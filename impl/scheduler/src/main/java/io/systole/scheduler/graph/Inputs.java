@@ -31,7 +31,7 @@ public final class Inputs {
     this.ordered = ordered;
     this.dropped = new LinkedHashSet<>();
     dropped.addAll(new LoadCycles(ordered, this).find());
-    dropped.addAll(new ConnectionCycles(ordered, this).find());
+    dropped.addAll(new AccessCycles(ordered, this).find());
   }
 
   public boolean inGraph(Action action) {

@@ -129,7 +129,9 @@ final class Notifications {
     Action stop = graph.first(resource, "stop", null);
     boolean stays = stop == null || flags.has(stop, Flags.OPTIONAL);
     for (Node node : resource.status().running()) {
-      if (graph.actions.conditions().unclean(node)) {
+      boolean stoppedByFencing =
+          node.remoteRequiresReset() && stop != null && flags.has(stop, Flags.PSEUDO);
+      if (stoppedByFencing || graph.actions.conditions().unclean(node)) {
         continue;
       }
       notify(resource, node, round, true);

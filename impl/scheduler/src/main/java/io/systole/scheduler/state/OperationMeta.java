@@ -158,13 +158,14 @@ public final class OperationMeta {
 
   private static boolean onFailIsNonsense(
       Map<String, String> meta, Resource resource, String task, long interval) {
-    String value = meta.getOrDefault("on-fail", "");
+    String value = meta.getOrDefault("on-fail", "").toLowerCase(Locale.ROOT);
     boolean demote = value.equals("demote");
     boolean promotes = task.equals("promote");
     boolean watchesPromoted =
         task.equals("monitor") && interval > 0 && isPromoted(meta.getOrDefault("role", ""));
+    boolean needsAStop = value.equals("stop") || value.equals("standby");
     return (demote && !promotes && !watchesPromoted)
-        || (task.equals("stop") && value.equals("stop") && resource.isPrimitive());
+        || (task.equals("stop") && needsAStop && resource.isPrimitive());
   }
 
   /** What follows when the operation fails. */

@@ -245,4 +245,25 @@ class ActionsTest {
             .plan();
     assertEquals(List.of("cancel a_monitor_10000 n"), plan.actions());
   }
+
+  @Test
+  void whatRequiresNothingStaysPromotedWithoutQuorum() {
+    TinyCib cib =
+        TinyCib.nodes("n")
+            .option("no-quorum-policy", "demote")
+            .resources(cloned("c", primitive("a", "requires=nothing"), "promotable=true"))
+            .status("n", "master-a", "5")
+            .ran("n", "a", "start=0 promote=0");
+    assertEquals(List.of(), new GraphWords(Quorum.without(cib.build())).work());
+  }
+
+  @Test
+  void aMonitorThatIsNoLongerConfiguredEndsWithItsResource() {
+    GraphWords plan =
+        TinyCib.nodes("n")
+            .resources(primitive("a", "target-role=Stopped"))
+            .ran("n", "a", "start=0 monitor/10000=0")
+            .plan();
+    assertEquals(List.of("a_stop_0 n"), plan.actions());
+  }
 }

@@ -65,4 +65,16 @@ class OnFailTest {
     assertFalse(plan.work().contains("stonith-r-reboot r"), () -> plan.work().toString());
     assertTrue(plan.work().stream().anyMatch(action -> action.startsWith("r_start_0")));
   }
+
+  @ParameterizedTest
+  @CsvSource({"stop", "standby", "Standby", "demote"})
+  void aFailedStopIsFencedIfItsRemedyWouldBeAnotherStop(String onFail) {
+    GraphWords plan =
+        TinyCib.nodes("n", "m")
+            .fencing()
+            .resources(with(primitive("a"), "name='stop' interval='0' on-fail='" + onFail + "'"))
+            .ran("m", "a", "start=0 stop=1")
+            .plan();
+    assertTrue(plan.waits("a_start_0 n", "stonith-m-reboot m"), () -> plan.work().toString());
+  }
 }

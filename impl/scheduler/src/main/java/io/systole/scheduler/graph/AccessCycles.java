@@ -1,6 +1,7 @@
 package io.systole.scheduler.graph;
 
 import io.systole.scheduler.actions.Action;
+import io.systole.scheduler.actions.ActionTable;
 import io.systole.scheduler.actions.Order;
 import io.systole.scheduler.ordering.Link;
 import io.systole.scheduler.ordering.OrderedActions;
@@ -15,11 +16,12 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Lets the connection to a remote or guest node start. Two kinds of waiting for it are precautions:
- * a start waits for a probe on that node, and what moves there runs on until the node is reached.
- * What the connection itself waits for does without them, as it does if the node is unreachable.
+ * Lets an action begin that gives access to a node: the start of its connection, or its unfencing.
+ * Two kinds of waiting for it are precautions: others wait for a probe on that node, and what moves
+ * there runs on until the node is reached. What the action itself waits for does without them, as
+ * it does if the node is unreachable.
  */
-final class ConnectionCycles {
+final class AccessCycles {
 
   private static final int MERELY_ORDERED = Order.bits(Relation.ORDERED);
 
@@ -27,35 +29,41 @@ final class ConnectionCycles {
   private final Inputs inputs;
   private final Set<Link> dropped = new LinkedHashSet<>();
 
-  ConnectionCycles(OrderedActions ordered, Inputs inputs) {
+  AccessCycles(OrderedActions ordered, Inputs inputs) {
     this.ordered = ordered;
     this.inputs = inputs;
   }
 
   /** The links that are not to be waited for. */
   Set<Link> find() {
+    ActionTable table = ordered.actions().table();
     for (Node node : ordered.actions().cluster().nodes()) {
       Resource connection = node.connection();
       if (connection != null) {
-        ordered.actions().table().of(connection, "start", 0).stream()
-            .filter(inputs::inGraph)
-            .forEach(start -> free(start, node));
+        table.of(connection, "start", 0).forEach(start -> free(start, node));
+      }
+      Action unfencing = table.point("stonith-" + node.name() + "-on");
+      if (unfencing != null) {
+        free(unfencing, node);
       }
     }
     return dropped;
   }
 
-  /** Walks back through all that the start waits for. */
-  private void free(Action start, Node node) {
+  /** Walks back through all that the access waits for. */
+  private void free(Action access, Node node) {
+    if (!inputs.inGraph(access)) {
+      return;
+    }
     BitSet seen = new BitSet();
-    Deque<Action> open = new ArrayDeque<>(List.of(start));
+    Deque<Action> open = new ArrayDeque<>(List.of(access));
     while (!open.isEmpty()) {
       for (Link link : ordered.before(open.pop())) {
         Action first = link.first();
         if (dropped.contains(link) || !inputs.awaited(link)) {
           continue;
         }
-        if (isPrecaution(link, start, node)) {
+        if (isPrecaution(link, access, node)) {
           dropped.add(link);
         } else if (!seen.get(first.index())) {
           seen.set(first.index());
@@ -65,10 +73,15 @@ final class ConnectionCycles {
     }
   }
 
-  private static boolean isPrecaution(Link link, Action start, Node node) {
+  private static boolean isPrecaution(Link link, Action access, Node node) {
     Action first = link.first();
-    return first == start
-        ? link.flags() == MERELY_ORDERED && link.then().is("stop")
-        : first.is("monitor") && first.interval() == 0 && first.node() == node;
+    if (first == access) {
+      return link.flags() == MERELY_ORDERED && link.then().is("stop");
+    }
+    // A member is within reach, so nothing starts while it may run there.
+    return first.is("monitor")
+        && first.interval() == 0
+        && first.node() == node
+        && !(node.isMember() && link.then().is("start"));
   }
 }

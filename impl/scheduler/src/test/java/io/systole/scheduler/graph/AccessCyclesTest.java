@@ -1,5 +1,6 @@
 package io.systole.scheduler.graph;
 
+import static io.systole.scheduler.TinyCib.cloned;
 import static io.systole.scheduler.TinyCib.connection;
 import static io.systole.scheduler.TinyCib.primitive;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -9,8 +10,8 @@ import io.systole.scheduler.GraphWords;
 import io.systole.scheduler.TinyCib;
 import org.junit.jupiter.api.Test;
 
-/** What a connection waits for does not wait for that connection. */
-class ConnectionCyclesTest {
+/** What a connection or an unfencing waits for does not wait for it in turn. */
+class AccessCyclesTest {
 
   private static String at(String resource, String node) {
     return "<rsc_location id='l-%s' rsc='%s' node='%s' score='INFINITY'/>"
@@ -73,5 +74,23 @@ class ConnectionCyclesTest {
     assertNoCycle(plan);
     assertTrue(plan.waits("guest_start_0 n", "web_stop_0 n"));
     assertTrue(plan.waits("other_stop_0 n", "guest_start_0 n"));
+  }
+
+  @Test
+  void whatStopsForAnUnfencingDoesNotWaitForProbesAfterIt() {
+    GraphWords plan =
+        TinyCib.nodes("m", "n")
+            .option("fencing-enabled", "true")
+            .resources(
+                primitive("dev", "provides=unfencing").replace("'ocf' provider='t'", "'stonith'"),
+                cloned("disks", primitive("disk")),
+                cloned("mounts", primitive("mount")))
+            .constraints(order("disks", "mounts"))
+            .ran("m", "disk", "start=0")
+            .ran("m", "mount", "start=0")
+            .ran("n", "disk", "start=0")
+            .plan();
+    assertNoCycle(plan);
+    assertTrue(plan.waits("stonith-n-on n", "disk_stop_0 n"));
   }
 }
