@@ -1,5 +1,6 @@
 package io.systole.protocol.controller;
 
+import com.google.common.collect.ImmutableSet;
 import io.systole.cib.options.ClusterOption;
 import io.systole.kernel.Epoch;
 import io.systole.xml.Element;
@@ -16,8 +17,9 @@ import java.util.Optional;
 final class OwnFencing {
 
   private static final String PANIC = "panic";
-  private static final String NOT_INSTALLED = "5";
-  private static final String NOT_RUNNING = "7";
+
+  /** The results of a probe: invalid parameter, not installed, not running. */
+  private static final ImmutableSet<String> NOTHING_FOUND = ImmutableSet.of("2", "5", "7");
 
   private OwnFencing() {}
 
@@ -81,7 +83,7 @@ final class OwnFencing {
     String result = entry.attribute("rc-code", "");
     return switch (entry.attribute("operation", "")) {
       case "stop" -> result.equals("0");
-      case "monitor" -> result.equals(NOT_RUNNING) || result.equals(NOT_INSTALLED);
+      case "monitor" -> NOTHING_FOUND.contains(result);
       default -> false;
     };
   }

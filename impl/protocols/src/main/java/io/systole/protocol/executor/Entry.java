@@ -34,16 +34,17 @@ public record Entry(long callId, OperationOrder order, Outcome outcome, Times ti
             times.tookMillis()));
   }
 
-  /** Whether the resource was surely not active when the call ended. */
+  /** Whether the resource was not active when the call ended, as the scheduler reads it, too. */
   public boolean showsStopped() {
     if (outcome.opStatus() != Outcome.DONE) {
-      return false;
+      return outcome.opStatus() == Outcome.NO_AGENT && order.operation().isProbe();
     }
-    int rc = outcome.rcCode();
-    return order.operation().isStop()
-        ? rc == Outcome.RC_OK
-        : order.operation().isProbe()
-            && (rc == Outcome.RC_NOT_RUNNING || rc == Outcome.RC_NOT_INSTALLED);
+    return switch (outcome.rcCode()) {
+      case Outcome.RC_OK -> order.operation().isStop();
+      case Outcome.RC_NOT_RUNNING, Outcome.RC_NOT_INSTALLED, Outcome.RC_INVALID_PARAMETER ->
+          order.operation().isProbe();
+      default -> false;
+    };
   }
 
   boolean isFailure() {

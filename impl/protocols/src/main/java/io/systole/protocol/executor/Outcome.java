@@ -27,10 +27,14 @@ public record Outcome(
   /** {@link #opStatus} of what could not be carried out. */
   public static final int ERROR = 4;
 
+  /** {@link #opStatus} of what has no agent. */
+  static final int NO_AGENT = 7;
+
   /** {@link #opStatus} of what is still under way. */
   public static final int PENDING = -1;
 
   static final int RC_OK = 0;
+  static final int RC_INVALID_PARAMETER = 2;
   static final int RC_NOT_INSTALLED = 5;
 
   /** The exit status of a monitor that finds the resource stopped. */

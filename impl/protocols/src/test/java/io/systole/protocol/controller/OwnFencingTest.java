@@ -56,7 +56,13 @@ class OwnFencingTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"start, 0, true", "stop, 0, false", "monitor, 7, false", "monitor, 0, true"})
+  @CsvSource({
+    "start, 0, true",
+    "stop, 0, false",
+    "monitor, 7, false",
+    "monitor, 2, false",
+    "monitor, 0, true"
+  })
   void aNewControllerCountsWhatAnEarlierOneHasStarted(
       String operation, String result, boolean stops) {
     TestCluster cluster = new TestCluster(3).start(2);

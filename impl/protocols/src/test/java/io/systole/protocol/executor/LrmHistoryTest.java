@@ -13,6 +13,8 @@ import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import io.systole.xml.XmlException;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class LrmHistoryTest {
 
@@ -114,5 +116,22 @@ final class LrmHistoryTest {
     XmlException e =
         assertThrows(XmlException.class, () -> OperationOrder.parse(Xml.parse(document)));
     assertTrue(String.valueOf(e.getMessage()).contains(reason), e.getMessage());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "monitor, 7, 0, true",
+    "monitor, 5, 7, true",
+    "monitor, 2, 0, true",
+    "monitor, 6, 0, false",
+    "monitor, 0, 0, false",
+    "monitor, 7, 2, false",
+    "stop, 0, 0, true",
+    "stop, 5, 7, false",
+    "start, 2, 0, false"
+  })
+  void aNodeHoldsNothingThatCannotRunThere(String task, int rc, int status, boolean stopped) {
+    OperationOrder order = order(3, "a", OperationKey.once(task));
+    assertEquals(stopped, new Entry(7, order, new Outcome(rc, status, ""), TIMES).showsStopped());
   }
 }

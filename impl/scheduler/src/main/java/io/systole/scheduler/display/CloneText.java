@@ -141,11 +141,8 @@ final class CloneText {
   }
 
   private static String notThere(Resource clone, Node node, boolean disabled) {
-    for (Resource primitive : ResourceDisplay.primitives(clone)) {
-      if (primitive.status().agentMissingOn().contains(node)) {
-        return "Stopped (Not installed)";
-      }
-    }
-    return disabled ? "Stopped (disabled)" : "Stopped";
+    return ResourceDisplay.whyUnusable(ResourceDisplay.primitives(clone), node)
+        .map(why -> "Stopped (" + why + ")")
+        .orElse(disabled ? "Stopped (disabled)" : "Stopped");
   }
 }

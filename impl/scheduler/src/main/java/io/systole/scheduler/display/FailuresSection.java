@@ -2,14 +2,13 @@ package io.systole.scheduler.display;
 
 import io.systole.scheduler.state.ClusterState.FailedOperation;
 import io.systole.scheduler.state.HistoryEntry;
+import io.systole.scheduler.state.Node;
 import io.systole.xml.Element;
 import java.util.List;
 import java.util.Optional;
 
 /** The operations that failed and that nobody has cleaned up. */
 final class FailuresSection {
-
-  private static final int NOT_INSTALLED = 5;
 
   private final View view;
   private final Moments moments;
@@ -34,14 +33,12 @@ final class FailuresSection {
         .toList();
   }
 
-  /** An agent need not be installed on each node, but it has to be on one. */
+  /** A resource need not be usable on each node, but it has to be on one. */
   private boolean isHarmless(FailedOperation failure) {
-    HistoryEntry entry = failure.entry();
-    return entry.isProbe()
-        && (entry.rc() == NOT_INSTALLED || entry.status() == HistoryEntry.NOT_INSTALLED)
+    return failure.entry().foundUnusable()
         && view.cluster().nodes().stream()
-            .anyMatch(
-                node -> node.online() && !ResourceDisplay.lacksAgent(failure.resource(), node));
+            .filter(Node::online)
+            .anyMatch(node -> ResourceDisplay.whyUnusable(failure.resource(), node).isEmpty());
   }
 
   /** The resource by the name that the node knows it by. */

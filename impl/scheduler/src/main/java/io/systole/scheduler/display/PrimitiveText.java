@@ -46,9 +46,8 @@ final class PrimitiveText {
     if (node != null) {
       line.append(' ').append(node.name());
     }
-    if (ResourceDisplay.role(resource) == Role.STOPPED
-        && ResourceDisplay.lacksAgent(resource, node)) {
-      line.append(" (Not installed) ");
+    if (ResourceDisplay.role(resource) == Role.STOPPED) {
+      ResourceDisplay.whyUnusable(resource, node).ifPresent(why -> line.append(" (" + why + ") "));
     }
     line.append(inBrackets(flags(resource, node)));
     Optional<String> description =

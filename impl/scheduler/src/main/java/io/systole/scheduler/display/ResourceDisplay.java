@@ -152,19 +152,26 @@ final class ResourceDisplay {
         && resource.children().stream().allMatch(ResourceDisplay::allManaged);
   }
 
-  /** Whether a look for the resource on the node, or on any, failed for want of its agent. */
-  static boolean lacksAgent(Resource resource, @Nullable Node node) {
+  /** Why a probe found that the resource cannot run on the node, or on any. */
+  static Optional<String> whyUnusable(Resource resource, @Nullable Node node) {
     Resource parent = resource.parent();
     if (parent != null && parent.isClone() && resource.anonymousInstance()) {
       // Which instance was looked for does not matter.
-      return parent.children().stream().anyMatch(instance -> misses(instance, node));
+      return whyUnusable(parent.children(), node);
     }
-    return misses(resource, node);
+    return whyUnusable(List.of(resource), node);
   }
 
-  private static boolean misses(Resource resource, @Nullable Node node) {
-    var missing = resource.status().agentMissingOn();
-    return node == null ? !missing.isEmpty() : missing.contains(node);
+  static Optional<String> whyUnusable(List<Resource> resources, @Nullable Node node) {
+    return resources.stream()
+        .flatMap(resource -> resource.status().unusableOn().entrySet().stream())
+        .filter(found -> node == null || found.getKey() == node)
+        .findFirst()
+        .map(found ->
+            switch (found.getValue()) {
+              case NOT_INSTALLED -> "Not installed";
+              case INVALID_PARAMETER -> "Invalid parameter";
+            });
   }
 
   /** What is under way, as a display says it; the empty string if nothing is. */

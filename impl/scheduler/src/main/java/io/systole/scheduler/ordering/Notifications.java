@@ -184,10 +184,12 @@ final class Notifications {
   }
 
   /**
-   * Whether it can be told: a guest must not be on a host that may have to be fenced and cannot.
+   * Whether it can be told: a member must have joined, and a guest must not be on a host that may
+   * have to be fenced and cannot.
    */
   private boolean reachable(Node node) {
     return graph.actions.conditions().online(node)
+        && !node.pending()
         && (!node.isGuest() || graph.actions.cluster().canFence(node));
   }
 

@@ -70,6 +70,14 @@ public record HistoryEntry(
     return task.equals("monitor") && intervalMillis == 0;
   }
 
+  /**
+   * Whether a probe found that the resource cannot run on this node, and so does not: its software
+   * is missing, or a parameter is invalid there.
+   */
+  public boolean foundUnusable() {
+    return isProbe() && (rc == 2 || rc == 5 || status == NOT_INSTALLED);
+  }
+
   /** Whether a look at the resource gave one of the answers that are no failure. */
   boolean isClean() {
     return switch (rc) {

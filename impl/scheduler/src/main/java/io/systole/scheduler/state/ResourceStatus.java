@@ -43,7 +43,7 @@ public final class ResourceStatus {
   /** By the node's index. */
   final BitSet known = new BitSet();
 
-  final Set<Node> agentMissingOn = new LinkedHashSet<>();
+  final Map<Node, Unusable> unusableOn = new LinkedHashMap<>();
   final Set<Node> mustStopOn = new LinkedHashSet<>();
   final Set<Node> mayStopOn = new LinkedHashSet<>();
   final Set<Node> mustDemoteOn = new LinkedHashSet<>();
@@ -158,9 +158,19 @@ public final class ResourceStatus {
     return !known.isEmpty();
   }
 
-  /** The nodes on which a look for the resource found that its agent is not installed. */
-  public Set<Node> agentMissingOn() {
-    return Collections.unmodifiableSet(agentMissingOn);
+  /** Why a resource cannot run on a node. */
+  public enum Unusable {
+    NOT_INSTALLED,
+    INVALID_PARAMETER
+  }
+
+  /** The nodes on which a probe found that the resource cannot run there. */
+  public Map<Node, Unusable> unusableOn() {
+    return Collections.unmodifiableMap(unusableOn);
+  }
+
+  public boolean lacksAgentOn(Node node) {
+    return unusableOn.get(node) == Unusable.NOT_INSTALLED;
   }
 
   public Set<Node> mustStopOn() {

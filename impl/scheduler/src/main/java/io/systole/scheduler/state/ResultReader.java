@@ -1,6 +1,7 @@
 package io.systole.scheduler.state;
 
 import io.systole.cib.values.Score;
+import io.systole.scheduler.state.ResourceStatus.Unusable;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -282,8 +283,9 @@ final class ResultReader {
     Resource resource = outcome.resource;
     outcome.lastFailure = entry;
     cluster.noteFailure(resource, outcome.node, entry);
-    if (entry.isProbe() && (entry.rc() == 5 || entry.status() == HistoryEntry.NOT_INSTALLED)) {
-      resource.status.agentMissingOn.add(outcome.node);
+    if (entry.foundUnusable()) {
+      resource.status.unusableOn.put(
+          outcome.node, entry.rc() == 2 ? Unusable.INVALID_PARAMETER : Unusable.NOT_INSTALLED);
     }
     worsen(outcome, configured);
     switch (entry.task()) {
@@ -304,7 +306,7 @@ final class ResultReader {
         // A start or monitor says nothing more than that it failed.
       }
     }
-    if (entry.isProbe() && entry.rc() == 5) {
+    if (entry.foundUnusable()) {
       outcome.role(Role.STOPPED);
     } else {
       activateIfLess(outcome);

@@ -263,4 +263,15 @@ final class ClusterDisplayTest {
     page.end();
     assertEquals("<h2>&lt;b&gt;</h2>\n<ul>\n<li>a &amp; b</li>\n</ul>\n", page.toString());
   }
+
+  @Test
+  void whatAProbeFoundUnusableIsAFailureOnlyIfNoNodeIsLeft() {
+    sections.add(Section.FAILURES);
+    details.add(Detail.INACTIVE);
+    TinyCib cib =
+        TinyCib.nodes("n1", "n2").resources(TinyCib.primitive("db")).ran("n1", "db", "monitor=2");
+    assertTrue(shown(cib).contains("Stopped (Invalid parameter)"), () -> shown(cib));
+    assertFalse(shown(cib).contains("Failed Resource Actions"));
+    assertTrue(shown(cib.ran("n2", "db", "monitor=5")).contains("Failed Resource Actions"));
+  }
 }

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.scheduler.GraphWords;
 import io.systole.scheduler.TinyCib;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -81,5 +82,21 @@ class NotificationsTest {
             .lost("m")
             .plan();
     assertTrue(plan.waits("a_notified_0", "a_post_notify_stop_0 n"), plan::toString);
+  }
+
+  @Test
+  void aNodeThatHasNotJoinedIsToldNothing() {
+    GraphWords plan =
+        TinyCib.nodes("l", "m", "n")
+            .fencing()
+            .resources(cloned("c", primitive("a"), "notify=true"))
+            .state("m", "in_ccm='true' crmd='online' join='pending' expected='member'")
+            .lost("n")
+            .ran("l", "a", "start=0")
+            .ran("m", "a", "start=0")
+            .ran("n", "a", "start=0")
+            .plan();
+    assertTrue(plan.actions().contains("a_pre_notify_stop_0 l"), plan::toString);
+    assertEquals(List.of(), plan.actions().stream().filter(a -> a.endsWith(" m")).toList());
   }
 }

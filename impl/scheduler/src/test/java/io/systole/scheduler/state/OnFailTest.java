@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.scheduler.GraphWords;
 import io.systole.scheduler.TinyCib;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -76,5 +77,18 @@ class OnFailTest {
             .ran("m", "a", "start=0 stop=1")
             .plan();
     assertTrue(plan.waits("a_start_0 n", "stonith-m-reboot m"), () -> plan.work().toString());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2", "5"})
+  void aNodeWhereAProbeFindsAResourceUnusableIsAvoidedWithoutAStop(int result) {
+    GraphWords plan =
+        TinyCib.nodes("m", "n")
+            .resources(primitive("a"), primitive("b"))
+            .ran("m", "a", "monitor=" + result)
+            .ran("m", "b", "monitor=" + result)
+            .ran("n", "a", "start=0")
+            .plan();
+    assertEquals(List.of("b_start_0 n"), plan.work());
   }
 }

@@ -34,7 +34,7 @@ record AgentChecks(AgentChecks.Catalog agents, ClusterState cluster, Findings ou
                     || node.standby()
                     || (preferences.scores(resource).has(node.index())
                         && preferences.scores(resource).get(node.index()) >= 0)
-                    || resource.status().agentMissingOn().contains(node))
+                    || resource.status().lacksAgentOn(node))
             .toList();
     Multimaps.index(allowed, resource -> AgentCatalog.nameOf(resource.xml()))
         .asMap()
@@ -56,7 +56,7 @@ record AgentChecks(AgentChecks.Catalog agents, ClusterState cluster, Findings ou
           }
         });
     allowed.stream()
-        .filter(resource -> node != null && resource.status().agentMissingOn().contains(node))
+        .filter(resource -> node != null && resource.status().lacksAgentOn(node))
         .forEach(resource ->
             out.add(
                 Check.AGENT_MISSING,
