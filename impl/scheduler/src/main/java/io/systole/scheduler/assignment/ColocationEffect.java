@@ -194,6 +194,11 @@ final class ColocationEffect {
   }
 
   private void interleaved(Colocation colocation, Resource dependent, Resource clone) {
+    if (colocation.score() <= -Score.INFINITY && assignment.provisional(dependent)) {
+      // To avoid one partner alone would lead to the node of the next, in each plan anew.
+      assignment.children(clone).forEach(instance -> apply(colocation, dependent, instance));
+      return;
+    }
     Resource match = instances.compatible(dependent, clone, Role.UNKNOWN, false);
     if (match != null) {
       apply(colocation, dependent, match);

@@ -106,7 +106,8 @@ final class ResourceXml {
     flag(xml, "disabled", ResourceDisplay.disabled(clone));
     flag(xml, "failed", clone.status().failed());
     flag(xml, "failure_ignored", clone.status().ignoresFailure());
-    xml.attribute("target_role", clone.meta("target-role"));
+    Resource content = clone.children().isEmpty() ? clone : clone.children().getFirst();
+    xml.attribute("target_role", clone.meta("target-role").or(() -> content.meta("target-role")));
     xml.attribute("description", view.description(clone));
     boolean any = false;
     for (Resource instance : clone.children()) {

@@ -254,4 +254,17 @@ class PlacementTest {
             .orElse("none"));
     assertEquals(false, assign(two()).lines().isEmpty());
   }
+
+  @Test
+  void anInterleavedCloneAvoidsEveryInstanceOfAnother() {
+    TinyCib cib =
+        TinyCib.nodes("l", "m", "n")
+            .resources(
+                cloned("c", primitive("a"), "clone-max=2"),
+                cloned("d", primitive("b"), "interleave=true"))
+            .constraints("<rsc_colocation id='apart' rsc='d' with-rsc='c' score='-INFINITY'/>")
+            .ran("l", "a", "start=0")
+            .ran("m", "a", "start=0");
+    assertEquals("a:0=l a:1=m b:0=n b:1=- b:2=-", places(cib));
+  }
 }

@@ -274,4 +274,13 @@ final class ClusterDisplayTest {
     assertFalse(shown(cib).contains("Failed Resource Actions"));
     assertTrue(shown(cib.ran("n2", "db", "monitor=5")).contains("Failed Resource Actions"));
   }
+
+  @Test
+  void aCloneHasTheTargetRoleOfWhatItClones() {
+    TinyCib cib =
+        TinyCib.nodes("n")
+            .resources(TinyCib.cloned("c", TinyCib.primitive("a", "target-role=Stopped")));
+    Element clone = display(cib).xml().getFirst().child("clone").orElseThrow();
+    assertEquals("Stopped", clone.attribute("target_role", ""));
+  }
 }
