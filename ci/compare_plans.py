@@ -15,7 +15,7 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 LIST = Path(__file__).with_name("plan-differences.txt")
-CASE = re.compile(r"\d+-(?:cold|settled|lost|aside|changed|failed)")
+CASE = re.compile(r"\d+-(?:cold|settled|lost|aside|changed|failed|troubled)")
 
 
 def reasons(text: str) -> dict[str, str]:
@@ -38,12 +38,16 @@ def changes(report: str) -> set[str]:
     return {re.sub(r"^(Start \S+:)\d+ ", r"\1N ", line) for line in plain}
 
 
-def our_plans(image: Path, folder: Path, cases: list[str]) -> dict[str, set[str]]:
-    """One process plans all cases."""
+def simulate(image: Path, folder: Path, cases: list[str]) -> None:
+    """One process plans all cases in `folder`/xml, and writes its results beside them."""
     (folder / "manifest.tsv").write_text(
         "name\tgroup\targs\n" + "".join(f"{case}\trandom\t\n" for case in cases))
     subprocess.run([image / "bin/systole", "simulate", "--suite", folder, "--out", folder],
                    check=True, stdout=subprocess.DEVNULL)
+
+
+def our_plans(image: Path, folder: Path, cases: list[str]) -> dict[str, set[str]]:
+    simulate(image, folder, cases)
     return {case: changes((folder / f"summary/{case}.summary").read_text()) for case in cases}
 
 

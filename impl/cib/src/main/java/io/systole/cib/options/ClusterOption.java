@@ -148,8 +148,8 @@ public enum ClusterOption implements CibOption {
           .since("2.0.4")
           .means(
               "How much later the node is fenced whose resources have the greater priority, so"
-                  + " that it wins where two nodes would fence each other. Twice the longest delay"
-                  + " of the devices is a good value.")),
+                  + " that it wins where two nodes would fence each other. A majority does not"
+                  + " wait. Twice the longest delay of the devices is a good value.")),
   NODE_PENDING_TIMEOUT(
       time("node-pending-timeout", "0")
           .since("2.1.7")
