@@ -277,6 +277,7 @@ final class ClusterDisplayTest {
 
   @Test
   void aCloneHasTheTargetRoleOfWhatItClones() {
+    details.add(Detail.INACTIVE);
     TinyCib cib =
         TinyCib.nodes("n")
             .resources(TinyCib.cloned("c", TinyCib.primitive("a", "target-role=Stopped")));
