@@ -283,7 +283,9 @@ final class ResultReader {
     Resource resource = outcome.resource;
     outcome.lastFailure = entry;
     cluster.noteFailure(resource, outcome.node, entry);
-    if (entry.foundUnusable()) {
+    // What is in a replica has no other node to go to, so a wrong parameter is its failure.
+    boolean unusable = entry.foundUnusable() && !(entry.rc() == 2 && resource.inReplica());
+    if (unusable) {
       resource.status.unusableOn.put(
           outcome.node, entry.rc() == 2 ? Unusable.INVALID_PARAMETER : Unusable.NOT_INSTALLED);
     }
@@ -306,7 +308,7 @@ final class ResultReader {
         // A start or monitor says nothing more than that it failed.
       }
     }
-    if (entry.foundUnusable()) {
+    if (unusable) {
       outcome.role(Role.STOPPED);
     } else {
       activateIfLess(outcome);
