@@ -39,12 +39,11 @@ public record Entry(long callId, OperationOrder order, Outcome outcome, Times ti
     if (outcome.opStatus() != Outcome.DONE) {
       return outcome.opStatus() == Outcome.NO_AGENT && order.operation().isProbe();
     }
-    return switch (outcome.rcCode()) {
-      case Outcome.RC_OK -> order.operation().isStop();
-      case Outcome.RC_NOT_RUNNING, Outcome.RC_NOT_INSTALLED, Outcome.RC_INVALID_PARAMETER ->
-          order.operation().isProbe();
-      default -> false;
-    };
+    int rc = outcome.rcCode();
+    boolean unusable = rc == Outcome.RC_NOT_INSTALLED || rc == Outcome.RC_INVALID_PARAMETER;
+    return order.operation().isStop()
+        ? rc == Outcome.RC_OK
+        : order.operation().isProbe() && (rc == Outcome.RC_NOT_RUNNING || unusable);
   }
 
   boolean isFailure() {
