@@ -102,6 +102,15 @@ public final class ActionTable {
     return points.get(key);
   }
 
+  /** The action that fences a node in that way; {@code on} unfences it. */
+  public @Nullable Action fencing(Node node, String how) {
+    return point(fencingKey(node, how));
+  }
+
+  static String fencingKey(Node node, String how) {
+    return "stonith-" + node.name() + "-" + how;
+  }
+
   /** The stops on a node. */
   public List<Action> stopsOn(Node node) {
     return Collections.unmodifiableList(stopsOn.get(node.index()));

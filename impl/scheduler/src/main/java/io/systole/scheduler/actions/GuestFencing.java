@@ -55,7 +55,7 @@ final class GuestFencing {
 
   private @Nullable Action fencing(Node host) {
     String how = actions.cluster.options().fencingAction();
-    return actions.table.point("stonith-" + host.name() + "-" + how);
+    return actions.table.fencing(host, how);
   }
 
   private void follow(Action first, Action fencing) {

@@ -40,7 +40,7 @@ final class Unfencing {
 
   /** The action that fences a node; not needed until someone says so. */
   Action fence(Node node, String how) {
-    String key = "stonith-" + node.name() + "-" + how;
+    String key = ActionTable.fencingKey(node, how);
     Action known = actions.table.point(key);
     if (known != null) {
       return known;

@@ -42,7 +42,7 @@ final class AccessCycles {
       if (connection != null) {
         table.of(connection, "start", 0).forEach(start -> free(start, node));
       }
-      Action unfencing = table.point("stonith-" + node.name() + "-on");
+      Action unfencing = table.fencing(node, "on");
       if (unfencing != null) {
         free(unfencing, node);
       }

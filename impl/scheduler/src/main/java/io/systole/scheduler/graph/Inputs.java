@@ -60,7 +60,7 @@ public final class Inputs {
   }
 
   /** Whether first is in the graph, and then has to wait for it. */
-  boolean awaited(Link link) {
+  public boolean awaited(Link link) {
     return counts(link) && inGraph(link.first());
   }
 

@@ -98,7 +98,7 @@ final class Dot {
 
   private void links(Action then) {
     for (Link link : ordered.before(then)) {
-      boolean inGraph = inputs.inGraph(then) && inputs.inGraph(link.first()) && inputs.counts(link);
+      boolean inGraph = inputs.inGraph(then) && inputs.awaited(link);
       if (!inGraph && (link.flags() == 0 || inputs.elsewhere(link))) {
         continue;
       }
