@@ -1,16 +1,18 @@
 package io.systole.scheduler;
 
 import io.systole.scheduler.state.ClusterState;
+import io.systole.scheduler.state.Definitions;
 import io.systole.scheduler.state.RecordedHistories;
 import io.systole.xml.Element;
 
 /**
  * Plans for one live cluster again and again. Each plan equals that of {@link Plan#of}, but the
- * histories of a node are read only when they are other elements than the time before. For one
+ * resources' definitions and the histories of a node are read only when they have changed. For one
  * thread.
  */
 public final class Planner {
 
+  private final Definitions definitions = new Definitions();
   private final RecordedHistories histories = new RecordedHistories();
 
   /**
@@ -20,6 +22,6 @@ public final class Planner {
    * @param nowEpochSeconds the time at which rules are evaluated
    */
   public Plan plan(Element cib, long nowEpochSeconds) {
-    return Plan.of(ClusterState.read(cib, nowEpochSeconds, histories));
+    return Plan.of(ClusterState.read(cib, nowEpochSeconds, definitions, histories));
   }
 }

@@ -26,13 +26,7 @@ public final class ResourceOptions {
 
   /** Adds to {@code input} which agent a resource has, for rules that ask about it. */
   public static RuleInput about(Element resource, RuleInput input) {
-    return resource.is("primitive")
-        ? input.withResource(
-            new RuleInput.Agent(
-                resource.attribute("class", ""),
-                resource.attribute("provider", ""),
-                resource.attribute("type", "")))
-        : input;
+    return resource.is("primitive") ? input.withResource(RuleInput.Agent.of(resource)) : input;
   }
 
   /**

@@ -2,6 +2,7 @@ package io.systole.cib.rules;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
+import io.systole.xml.Element;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +28,16 @@ public record RuleInput(
     ImmutableList<String> matches) {
 
   /** The agent that a {@code rsc_expression} compares. */
-  public record Agent(String standard, String provider, String type) {}
+  public record Agent(String standard, String provider, String type) {
+
+    /** The agent of a configured resource, or of a history. */
+    public static Agent of(Element resource) {
+      return new Agent(
+          resource.attribute("class", ""),
+          resource.attribute("provider", ""),
+          resource.attribute("type", ""));
+    }
+  }
 
   /** The operation that an {@code op_expression} compares. */
   public record Operation(String name, long intervalMillis) {}

@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableMap;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,7 +18,7 @@ public final class Action {
   final @Nullable Resource resource;
   final String task;
   final long interval;
-  final String key;
+  final Name name;
   @Nullable Node node;
   int place;
   boolean optional = true;
@@ -33,22 +34,59 @@ public final class Action {
   Resource.Requires needs = Resource.Requires.NOTHING;
   String cancelledTask = "";
   String reason = "";
-  Map<String, String> configured = ImmutableMap.of();
+  String configuredTask = "";
   private ImmutableMap<String, String> meta = ImmutableMap.of();
 
-  /**
-   * Names an action.
-   *
-   * @param key unique on its node: {@code RESOURCE_TASK_INTERVAL}, or the name of a point in time
-   */
-  public record Name(@Nullable Resource resource, String task, long interval, String key) {
+  /** Names an action. */
+  public static final class Name {
+    private final @Nullable Resource resource;
+    private final String task;
+    private final long interval;
+    private final boolean usual;
+
+    /** The usual one is made on demand: most actions never come into a graph. */
+    private @Nullable String key;
+
+    /** A name with a key of its own, or with the usual one for null. */
+    public Name(@Nullable Resource resource, String task, long interval, @Nullable String key) {
+      this.resource = resource;
+      this.task = task;
+      this.interval = interval;
+      this.usual = key == null;
+      this.key = key;
+    }
 
     public static Name of(Resource resource, String task, long interval) {
-      return new Name(resource, task, interval, resource.id() + "_" + task + "_" + interval);
+      return new Name(resource, task, interval, null);
     }
 
     public static Name point(String task, String key) {
       return new Name(null, task, 0, key);
+    }
+
+    @Nullable Resource resource() {
+      return resource;
+    }
+
+    String task() {
+      return task;
+    }
+
+    long interval() {
+      return interval;
+    }
+
+    /** Unique on its node: {@code RESOURCE_TASK_INTERVAL}, or the name of a point in time. */
+    String key() {
+      if (key == null) {
+        key = Objects.requireNonNull(resource).id() + "_" + task + "_" + interval;
+      }
+      return key;
+    }
+
+    /** Of two names of one resource, task and interval: the first, if both have the usual key. */
+    Name sharedWith(Name other) {
+      return usual && other.usual ? this : other;
     }
   }
 
@@ -58,7 +96,7 @@ public final class Action {
     this.resource = name.resource();
     this.task = name.task();
     this.interval = name.interval();
-    this.key = name.key();
+    this.name = name;
     this.node = node;
   }
 
@@ -99,7 +137,7 @@ public final class Action {
   }
 
   public String key() {
-    return key;
+    return name.key();
   }
 
   /** Whether nothing (yet) asks for it. */
@@ -159,9 +197,9 @@ public final class Action {
     return reason;
   }
 
-  /** The operation's options. */
-  public Map<String, String> configured() {
-    return configured;
+  /** The task whose options it is given, or the empty string. */
+  public String configuredTask() {
+    return configuredTask;
   }
 
   /** What is told to those who run it, beside the operation's options. */
@@ -181,8 +219,14 @@ public final class Action {
             : ImmutableMap.<String, String>builder().putAll(meta).putAll(more).buildKeepingLast();
   }
 
+  /** Cheaper than the hash of its identity. It equals itself alone all the same. */
+  @Override
+  public int hashCode() {
+    return index;
+  }
+
   @Override
   public String toString() {
-    return key + (node == null ? "" : " " + node.name());
+    return key() + (node == null ? "" : " " + node.name());
   }
 }

@@ -1,5 +1,6 @@
 package io.systole.scheduler.actions;
 
+import com.google.common.collect.ImmutableList;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 import java.util.ArrayList;
@@ -13,16 +14,17 @@ import org.jspecify.annotations.Nullable;
 public final class ActionTable {
 
   private final List<Action> all = new ArrayList<>();
-  private final List<List<TaskActions>> byResource = new ArrayList<>();
+
+  /** By the resource's index: the first of its tasks. */
+  private final @Nullable TaskActions[] byResource;
+
   private final Map<String, Action> points = new LinkedHashMap<>();
   private final List<List<Action>> stopsOn = new ArrayList<>();
   private final int nodes;
 
   public ActionTable(int resources, int nodes) {
     this.nodes = nodes;
-    for (int i = 0; i < resources; i++) {
-      byResource.add(new ArrayList<>());
-    }
+    this.byResource = new TaskActions[resources];
     for (int i = 0; i < nodes; i++) {
       stopsOn.add(new ArrayList<>());
     }
@@ -46,19 +48,29 @@ public final class ActionTable {
   }
 
   /** The actions of that name, on whatever nodes; none yet if it is new. */
-  TaskActions of(Action.Name name, Resource resource) {
+  private TaskActions of(Action.Name name, Resource resource) {
     TaskActions known = find(name, resource);
     if (known != null) {
       return known;
     }
     TaskActions actions = new TaskActions(TaskActions.task(name, resource), name.interval(), nodes);
-    byResource.get(resource.index()).add(actions);
+    TaskActions last = byResource[resource.index()];
+    if (last == null) {
+      byResource[resource.index()] = actions;
+      return actions;
+    }
+    while (last.next != null) {
+      last = last.next;
+    }
+    last.next = actions;
     return actions;
   }
 
   /** A resource has few tasks, so that none is found faster than by looking at each. */
   private @Nullable TaskActions find(Resource resource, String task, long interval) {
-    for (TaskActions actions : byResource.get(resource.index())) {
+    for (TaskActions actions = byResource[resource.index()];
+        actions != null;
+        actions = actions.next) {
       if (actions.are(task, interval)) {
         return actions;
       }
@@ -78,13 +90,15 @@ public final class ActionTable {
   /** The actions of a resource for a task, on whatever nodes. */
   public List<Action> of(Resource resource, String task, long interval) {
     TaskActions found = find(resource, task, interval);
-    return found == null ? List.of() : found.all();
+    return found == null ? ImmutableList.of() : found.all();
   }
 
   /** All actions of a resource. */
   public List<Action> of(Resource resource) {
     List<Action> found = new ArrayList<>();
-    for (TaskActions actions : byResource.get(resource.index())) {
+    for (TaskActions actions = byResource[resource.index()];
+        actions != null;
+        actions = actions.next) {
       found.addAll(actions.all());
     }
     return found;

@@ -9,7 +9,6 @@ import io.systole.scheduler.preferences.Relation;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.NodeConditions;
-import io.systole.scheduler.state.OperationMeta;
 import io.systole.scheduler.state.Options;
 import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.state.Role;
@@ -29,7 +28,6 @@ final class ActionsBuilder {
   final ActionTable table;
   final List<Order> orders = new ArrayList<>();
   final Role[] nextRoles;
-  final OperationMeta metas;
   final boolean[] startPending;
 
   /** How the nodes will be, as far as it is known by now. */
@@ -48,7 +46,6 @@ final class ActionsBuilder {
     this.preferences = preferences;
     this.assignment = assignment;
     this.table = new ActionTable(cluster.resources().size(), cluster.nodes().size());
-    this.metas = new OperationMeta(cluster);
     this.conditions = assignment.conditions();
     this.nextRoles = new Role[cluster.resources().size()];
     this.startPending = new boolean[cluster.resources().size()];
@@ -117,7 +114,7 @@ final class ActionsBuilder {
     Action action = find(name, node);
     if (action == null) {
       action = table.add(name, node);
-      describe(action, name);
+      describe(action);
     }
     Resource resource = action.resource;
     boolean untouchable =
@@ -146,14 +143,13 @@ final class ActionsBuilder {
     return known == null ? null : known.claim(node);
   }
 
-  private void describe(Action action, Action.Name name) {
+  private void describe(Action action) {
     Resource resource = action.resource;
     if (resource == null) {
       return;
     }
     action.onCoordinator = action.is("lrm_delete");
-    action.configured =
-        table.of(name, resource).configured(() -> metas.of(resource, name.task(), name.interval()));
+    action.configuredTask = action.task;
     if (action.is("start") || action.is("promote")) {
       action.needs = resource.requires();
     }

@@ -20,7 +20,7 @@ final class Cancellation {
       cancel.place = cancelled.place;
     }
     cancel.cancelledTask = task;
-    cancel.configured = actions.metas.of(resource, task, interval);
+    cancel.configuredTask = task;
     cancel.tell("operation", task);
     return cancel;
   }

@@ -11,7 +11,6 @@ import io.systole.scheduler.state.HistoryEntry;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.NodeConditions;
 import io.systole.scheduler.state.OperationMeta;
-import io.systole.scheduler.state.RecordedHistory;
 import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.state.ResourceStatus;
 import java.util.ArrayList;
@@ -51,7 +50,6 @@ final class HistoryChecks {
     // What was not reached before is not known to be as its history says.
     NodeConditions present = NodeConditions.of(actions.cluster.nodes());
     for (Resource owner : actions.cluster.resources()) {
-      RecordedHistory.Agent agent = RecordedHistory.Agent.of(owner.xml());
       List<Map.Entry<Node, ResourceStatus.History>> relevant = new ArrayList<>();
       for (Map.Entry<Node, ResourceStatus.History> entry : owner.status().histories().entrySet()) {
         Node node = entry.getKey();
@@ -61,7 +59,7 @@ final class HistoryChecks {
       }
       relevant.sort(Comparator.comparingInt(entry -> entry.getKey().index()));
       for (Map.Entry<Node, ResourceStatus.History> entry : relevant) {
-        check(owner, agent, entry.getKey(), entry.getValue());
+        check(owner, entry.getKey(), entry.getValue());
         checkNamesakes(owner, entry.getKey(), entry.getValue());
       }
     }
@@ -79,7 +77,7 @@ final class HistoryChecks {
       return;
     }
     if (!namesake.status().running().contains(node)
-        && !RecordedHistory.Agent.of(namesake.xml()).equals(history.recorded().agent())) {
+        && !namesake.agent().equals(history.recorded().agent())) {
       Cleanup.add(actions, namesake, node, false);
     }
   }
@@ -138,8 +136,7 @@ final class HistoryChecks {
     clear.reason = reason;
   }
 
-  private void check(
-      Resource resource, RecordedHistory.Agent agent, Node node, ResourceStatus.History history) {
+  private void check(Resource resource, Node node, ResourceStatus.History history) {
     if (resource.orphan()) {
       if (!resource.anonymousInstance()) {
         Cleanup.add(actions, resource, node, false);
@@ -147,7 +144,7 @@ final class HistoryChecks {
       return;
     }
     boolean active = resource.status().running().contains(node);
-    boolean sameAgent = agent.equals(history.recorded().agent());
+    boolean sameAgent = resource.agent().equals(history.recorded().agent());
     if (!sameAgent) {
       if (active) {
         actions.action(resource, "stop", node, false);

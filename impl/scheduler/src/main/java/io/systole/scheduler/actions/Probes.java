@@ -38,6 +38,7 @@ final class Probes {
     if (!actions.cluster.options().is(ClusterOption.ENABLE_STARTUP_PROBES)) {
       return;
     }
+    List<Resource> open = actions.cluster.topLevel().stream().filter(this::mayNeedProbe).toList();
     for (Node node : actions.cluster.nodes()) {
       if (!actions.conditions.online(node) && isCutOff(node)) {
         actions.conditions = actions.conditions.lost(node, "the connection is unrecoverable");
@@ -53,13 +54,22 @@ final class Probes {
         again.tell("op_no_wait", "true");
         continue;
       }
-      for (Resource resource : actions.cluster.topLevel()) {
+      for (Resource resource : open) {
         // In a container nothing runs but what its bundle is for.
         if (resource.isBundle() || !node.isReplica()) {
           add(resource, node);
         }
       }
     }
+  }
+
+  /** False spares a look at each node, which is most of the work in a cluster at rest. */
+  private boolean mayNeedProbe(Resource resource) {
+    return switch (resource.kind()) {
+      case PRIMITIVE -> resource.status().knownCount() < actions.cluster.nodes().size();
+      case GROUP -> resource.children().stream().anyMatch(this::mayNeedProbe);
+      case CLONE, BUNDLE -> true;
+    };
   }
 
   /** Nobody will ever be able to look at what runs on such a node. */

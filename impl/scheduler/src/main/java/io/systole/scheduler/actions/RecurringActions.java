@@ -53,11 +53,14 @@ final class RecurringActions {
   }
 
   /** Two operations of one name and interval would have one key, so neither is run. */
+  @SuppressWarnings("ReferenceEquality") // an equal one is a second one, too
   private static boolean ambiguous(Resource resource, Operation operation) {
-    return resource.operations().stream()
-            .filter(o -> o.is(operation.name(), operation.intervalMillis()))
-            .count()
-        > 1;
+    for (Operation other : resource.operations()) {
+      if (other != operation && other.is(operation.name(), operation.intervalMillis())) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private static boolean changesState(String task) {

@@ -206,10 +206,10 @@ final class ResourceActions {
   }
 
   private boolean activeTooOften(Resource resource) {
-    int all = resource.status().running().size();
-    int clean =
-        (int) resource.status().running().stream().filter(actions.conditions::clean).count();
-    return (resource.needsFencing() ? all : clean) > 1;
+    List<Node> running = resource.status().running();
+    return running.size() > 1
+        && (resource.needsFencing()
+            || running.stream().filter(actions.conditions::clean).count() > 1);
   }
 
   private void restart(Resource resource, Way way) {

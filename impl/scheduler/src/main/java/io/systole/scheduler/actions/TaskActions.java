@@ -1,13 +1,10 @@
 package io.systole.scheduler.actions;
 
-import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableList;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
-import java.util.Map;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** A resource's actions for one task and interval: one a node, and what has no node (yet). */
@@ -24,8 +21,11 @@ final class TaskActions {
   /** By the node's index, once there are more than a few. */
   private @Nullable Action @Nullable [] byNode;
 
-  /** What the resource configures for the task, which is the same on every node. */
-  private @Nullable Map<String, String> configured;
+  /** A copy of {@code all}, from when it is asked for until an action is added. */
+  private @Nullable ImmutableList<Action> copy;
+
+  /** The next task of the same resource. */
+  @Nullable TaskActions next;
 
   TaskActions(String task, long interval, int nodes) {
     this.task = task;
@@ -46,13 +46,12 @@ final class TaskActions {
 
   /** The same name, with one key for the actions on all nodes. */
   Action.Name shared(Action.Name name) {
-    return all.isEmpty() || !all.getFirst().key.equals(name.key())
-        ? name
-        : new Action.Name(name.resource(), name.task(), name.interval(), all.getFirst().key);
+    return all.isEmpty() ? name : all.getFirst().name.sharedWith(name);
   }
 
   void add(Action action) {
     all.add(action);
+    copy = null;
     if (action.node == null) {
       unplaced.add(action);
     } else {
@@ -82,7 +81,10 @@ final class TaskActions {
   }
 
   List<Action> all() {
-    return Collections.unmodifiableList(all);
+    if (copy == null) {
+      copy = ImmutableList.copyOf(all);
+    }
+    return copy;
   }
 
   /** The first, on a node if one is given. */
@@ -119,15 +121,5 @@ final class TaskActions {
       }
     }
     return there;
-  }
-
-  /** What the resource configures for the task, if it has been looked up already. */
-  Map<String, String> configured(Supplier<Map<String, String>> lookup) {
-    Map<String, String> known = configured;
-    if (known == null) {
-      known = ImmutableMap.copyOf(lookup.get());
-      configured = known;
-    }
-    return known;
   }
 }

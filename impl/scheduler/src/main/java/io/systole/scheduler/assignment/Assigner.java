@@ -202,7 +202,9 @@ final class Assigner {
     if (before != null && !assignment.anyAvailable(assignment.scores(resource))) {
       assignment.scores(resource, before);
     }
-    assignment.recordChange(resource, seen, colocation.id(), with(colocation));
+    if (seen != null) {
+      assignment.recordChange(resource, seen, colocation.id(), with(colocation));
+    }
   }
 
   /** What a colocation says about where its primary is. */

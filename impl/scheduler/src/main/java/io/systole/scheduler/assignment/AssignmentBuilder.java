@@ -9,7 +9,6 @@ import io.systole.scheduler.state.NodeConditions;
 import io.systole.scheduler.state.Replica;
 import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.state.Role;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -78,7 +77,7 @@ final class AssignmentBuilder {
       nextRole[i] = resource.status().nextRole();
       managed[i] = resource.status().managed();
       priority[i] = resource.priority();
-      sorted[i] = new ArrayList<>(resource.instances());
+      sorted[i] = resource.instances();
     }
   }
 

@@ -1,5 +1,6 @@
 package io.systole.scheduler.assignment;
 
+import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Streams;
 import com.google.common.graph.Traverser;
 import io.systole.cib.options.ResourceOption;
@@ -26,10 +27,19 @@ import java.util.stream.Stream;
  */
 final class Colocations {
 
+  private static final Comparator<Colocation> BY_DEPENDENT =
+      importance(Colocation::dependent).thenComparing(c -> c.dependent().id());
+
   private final Preferences preferences;
   private final Map<Resource, List<Colocation>> thisWith = new LinkedHashMap<>();
   private final Map<Resource, List<Colocation>> withThis = new LinkedHashMap<>();
   private final Map<Resource, Integer> firstUnmanaged = new LinkedHashMap<>();
+
+  /** The first primary decides for the others, so one that has no choice comes first. */
+  private final Comparator<Colocation> byPrimary =
+      importance(Colocation::primary)
+          .thenComparing(c -> !decidesFirst(c))
+          .thenComparing(c -> c.primary().id());
 
   Colocations(Preferences preferences) {
     this.preferences = preferences;
@@ -37,33 +47,12 @@ final class Colocations {
 
   /** Those in which the resource depends on another, the most important first. */
   List<Colocation> thisWith(Resource resource) {
-    List<Colocation> known = thisWith.get(resource);
-    if (known == null) {
-      Set<Colocation> found = new LinkedHashSet<>();
-      collect(resource, resource, true, found);
-      // The first primary decides for the others, so one that has no choice comes first.
-      known =
-          sorted(
-              found,
-              importance(Colocation::primary)
-                  .thenComparing(c -> !decidesFirst(c))
-                  .thenComparing(c -> c.primary().id()));
-      thisWith.put(resource, known);
-    }
-    return known;
+    return thisWith.computeIfAbsent(resource, _ -> sorted(resource, true, byPrimary));
   }
 
   /** Those in which another depends on the resource, the most important first. */
   List<Colocation> withThis(Resource resource) {
-    List<Colocation> known = withThis.get(resource);
-    if (known == null) {
-      Set<Colocation> found = new LinkedHashSet<>();
-      collect(resource, resource, false, found);
-      known =
-          sorted(found, importance(Colocation::dependent).thenComparing(c -> c.dependent().id()));
-      withThis.put(resource, known);
-    }
-    return known;
+    return withThis.computeIfAbsent(resource, _ -> sorted(resource, false, BY_DEPENDENT));
   }
 
   /** All that a resource depends on through {@code open} ones, each after its own primaries. */
@@ -101,10 +90,11 @@ final class Colocations {
     return all;
   }
 
-  private static List<Colocation> sorted(Set<Colocation> found, Comparator<Colocation> order) {
-    List<Colocation> list = new ArrayList<>(found);
-    list.sort(order);
-    return list;
+  private List<Colocation> sorted(
+      Resource resource, boolean depends, Comparator<Colocation> order) {
+    Set<Colocation> found = new LinkedHashSet<>();
+    collect(resource, resource, depends, found);
+    return ImmutableList.sortedCopyOf(order, found);
   }
 
   private static Comparator<Colocation> importance(Function<Colocation, Resource> other) {

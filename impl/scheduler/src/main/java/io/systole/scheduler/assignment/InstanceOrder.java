@@ -1,5 +1,6 @@
 package io.systole.scheduler.assignment;
 
+import com.google.common.collect.Iterables;
 import io.systole.cib.values.Score;
 import io.systole.scheduler.preferences.Colocation;
 import io.systole.scheduler.preferences.Scores;
@@ -73,8 +74,7 @@ final class InstanceOrder {
   }
 
   private static boolean failed(Resource resource) {
-    return resource.status().failed()
-        || resource.children().stream().anyMatch(InstanceOrder::failed);
+    return resource.status().failed() || Iterables.any(resource.children(), InstanceOrder::failed);
   }
 
   static int byNumber(Resource a, Resource b) {

@@ -11,11 +11,14 @@ import org.jspecify.annotations.Nullable;
 final class NodeOrder {
 
   private final AssignmentBuilder assignment;
-  private final String strategy;
+  private final boolean minimal;
+  private final boolean balanced;
 
   NodeOrder(AssignmentBuilder assignment) {
     this.assignment = assignment;
-    this.strategy = assignment.cluster.options().placementStrategy();
+    String strategy = assignment.cluster.options().placementStrategy();
+    this.minimal = strategy.equals("minimal");
+    this.balanced = strategy.equals("balanced");
   }
 
   /** The nodes of a table, best first; {@code active} is where the resource runs. */
@@ -47,8 +50,8 @@ final class NodeOrder {
     if (order != 0) {
       return order;
     }
-    if (!strategy.equals("minimal")) {
-      if (strategy.equals("balanced")) {
+    if (!minimal) {
+      if (balanced) {
         order = assignment.capacity.compare(a, b);
         if (order != 0) {
           return order;

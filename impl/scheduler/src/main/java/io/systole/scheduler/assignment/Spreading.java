@@ -159,6 +159,8 @@ final class Spreading {
       assignment.scores(resource).set(node, -Score.INFINITY);
       assignment.recordChange(resource, seen, "", "no place for this instance of the clone there");
     }
-    resource.children().forEach(child -> banTree(child, node));
+    for (int i = 0; i < resource.children().size(); i++) {
+      banTree(resource.children().get(i), node);
+    }
   }
 }

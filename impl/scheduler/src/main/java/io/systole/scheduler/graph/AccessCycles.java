@@ -2,10 +2,8 @@ package io.systole.scheduler.graph;
 
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.actions.ActionTable;
-import io.systole.scheduler.actions.Order;
 import io.systole.scheduler.ordering.Link;
 import io.systole.scheduler.ordering.OrderedActions;
-import io.systole.scheduler.preferences.Relation;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 import java.util.ArrayDeque;
@@ -22,8 +20,6 @@ import java.util.Set;
  * it does if the node is unreachable.
  */
 final class AccessCycles {
-
-  private static final int MERELY_ORDERED = Order.bits(Relation.ORDERED);
 
   private final OrderedActions ordered;
   private final Inputs inputs;
@@ -76,7 +72,7 @@ final class AccessCycles {
   private static boolean isPrecaution(Link link, Action access, Node node) {
     Action first = link.first();
     if (first == access) {
-      return link.flags() == MERELY_ORDERED && link.then().is("stop");
+      return Inputs.isMerelyOrdered(link) && link.then().is("stop");
     }
     // A member is within reach, so nothing starts while it may run there.
     return first.is("monitor")

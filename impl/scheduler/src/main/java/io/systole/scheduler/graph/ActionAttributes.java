@@ -26,52 +26,80 @@ import org.jspecify.annotations.Nullable;
 final class ActionAttributes {
 
   private static final String META = "CRM_meta_";
+  private static final String ON_NODE = META + "on_node";
+  private static final String ON_NODE_UUID = META + "on_node_uuid";
 
   private final OrderedActions ordered;
   private final RemoteRouting routing;
   private final ClusterState cluster;
+  private final OperationMeta metas;
   private final Map<String, String> metaNames = new LinkedHashMap<>();
 
   /** By the resource's index: what its actions for one task on all nodes have in common. */
   private final @Nullable List<Common>[] common;
+
+  /** The probes of a resource follow each other, and differ in their cluster nodes alone. */
+  private @Nullable Written last;
 
   @SuppressWarnings({"unchecked", "rawtypes"})
   ActionAttributes(OrderedActions ordered, RemoteRouting routing) {
     this.ordered = ordered;
     this.routing = routing;
     this.cluster = ordered.actions().cluster();
+    this.metas = new OperationMeta(cluster);
     this.common = new List[cluster.resources().size()];
   }
 
   /**
    * Parameters and options of a task.
    *
-   * @param configured the options that were read, which are one map for all nodes
+   * @param configured the task whose options these are
    * @param all sorted by name
    * @param others parameters whose names are no XML names
    */
   private record Common(
       String task,
       long interval,
-      Map<String, String> configured,
+      String configured,
       SortedMap<String, String> all,
       SortedMap<String, String> others) {
 
     boolean isFor(Action action) {
       return interval == action.interval()
           && action.is(task)
-          && configured.equals(action.configured());
+          && configured.equals(action.configuredTask());
+    }
+  }
+
+  private record Written(Common common, Map<String, String> meta, Element element) {
+    @SuppressWarnings("ReferenceEquality") // another resource may have equal ones
+    boolean fits(Common other, Action action) {
+      return common == other && meta.equals(action.meta());
     }
   }
 
   Element of(Action action, boolean pseudo) {
+    Node node = action.node();
+    if (node == null || pseudo || !node.isMember() || !ordered.told(action).isEmpty()) {
+      return write(action, common(action), pseudo);
+    }
     Common shared = common(action);
+    Written like = last;
+    if (like != null && like.fits(shared, action)) {
+      return like.element.with(ON_NODE, node.name()).with(ON_NODE_UUID, node.id());
+    }
+    Element element = write(action, shared, false);
+    last = new Written(shared, action.meta(), element);
+    return element;
+  }
+
+  private Element write(Action action, Common shared, boolean pseudo) {
     SortedMap<String, String> all = new TreeMap<>(shared.all);
     action.meta().forEach((k, v) -> all.put(meta(k), v));
     ordered.told(action).forEach((k, v) -> all.put(meta(k), v));
     if (action.node() != null && (!pseudo || action.is("stonith"))) {
-      all.put(META + "on_node", action.node().name());
-      all.put(META + "on_node_uuid", action.node().id());
+      all.put(ON_NODE, action.node().name());
+      all.put(ON_NODE_UUID, action.node().id());
     }
     Node host = routing.host(action);
     if (host != null) {
@@ -132,8 +160,13 @@ final class ActionAttributes {
       parameters(action, resource)
           .forEach((k, v) -> (XmlNames.isAttributeName(k) ? all : others).put(k, v));
     }
-    action.configured().forEach((k, v) -> all.put(meta(k), value(k, v)));
-    return new Common(action.task(), action.interval(), action.configured(), all, others);
+    String configured = action.configuredTask();
+    if (resource != null && !configured.isEmpty()) {
+      metas
+          .of(resource, configured, action.interval())
+          .forEach((k, v) -> all.put(meta(k), value(k, v)));
+    }
+    return new Common(action.task(), action.interval(), configured, all, others);
   }
 
   /** All actions share the few names, which a graph would otherwise hold once per action. */

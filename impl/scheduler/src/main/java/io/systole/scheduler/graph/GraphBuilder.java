@@ -33,17 +33,13 @@ public final class GraphBuilder {
   private GraphDocument build() {
     List<Action> all = ordered.all();
     BitSet chosen = new BitSet(all.size());
-    for (Action action : all) {
-      chosen.set(action.index(), inputs.inGraph(action));
-    }
+    List<Action> inGraph = all.stream().filter(inputs::inGraph).toList();
+    inGraph.forEach(action -> chosen.set(action.index()));
     ImmutableList.Builder<GraphDocument.Synapse> synapses =
-        ImmutableList.builderWithExpectedSize(chosen.cardinality());
+        ImmutableList.builderWithExpectedSize(inGraph.size());
     // By the index of what is waited for, the last that waits: two links are one input.
     int[] noted = new int[all.size()];
-    for (Action action : GraphOrder.of(ordered)) {
-      if (!chosen.get(action.index())) {
-        continue;
-      }
+    for (Action action : GraphOrder.of(ordered, inGraph)) {
       ImmutableList.Builder<Integer> waits = ImmutableList.builder();
       for (Link link : ordered.before(action)) {
         int first = link.first().index();

@@ -16,6 +16,9 @@ import java.util.List;
  */
 final class GraphOrder {
 
+  private static final Comparator<Action> LATEST_FIRST =
+      Comparator.comparingInt(Action::place).reversed();
+
   private final Actions actions;
   private final List<List<Action>> ofResource = new ArrayList<>();
   private final List<Action> sorted = new ArrayList<>();
@@ -28,8 +31,9 @@ final class GraphOrder {
     }
   }
 
-  static List<Action> of(OrderedActions actions) {
-    return new GraphOrder(actions).order(actions.all());
+  /** Sorts some of the actions, which come by their indices. */
+  static List<Action> of(OrderedActions actions, List<Action> some) {
+    return new GraphOrder(actions).order(some);
   }
 
   private List<Action> order(List<Action> all) {
@@ -43,9 +47,9 @@ final class GraphOrder {
         ofResource.get(resource.index()).add(action);
       }
     }
-    ofResource.forEach(own -> own.sort(Comparator.comparingInt(Action::place).reversed()));
+    ofResource.forEach(own -> own.sort(LATEST_FIRST));
     actions.assignment().order().forEach(this::add);
-    others.sort(Comparator.comparingInt(Action::place).reversed());
+    others.sort(LATEST_FIRST);
     sorted.addAll(others);
     return sorted;
   }

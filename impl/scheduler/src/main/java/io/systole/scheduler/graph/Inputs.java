@@ -82,7 +82,7 @@ public final class Inputs {
     if (link.has(Relation.IF_FIRST_UNMIGRATABLE) && ordered.migratable(first)) {
       return false;
     }
-    if (flags == MERELY_ORDERED && first.is("stop") && ordered.migratable(first)) {
+    if (isMerelyOrdered(link) && first.is("stop") && ordered.migratable(first)) {
       // What only has an order need not wait for the end of a live migration.
       return false;
     }
@@ -98,6 +98,11 @@ public final class Inputs {
       return !apart && !ordered.optional(first);
     }
     return !stuckBeforeClone(link);
+  }
+
+  /** Whether a link says nothing but what comes first. */
+  static boolean isMerelyOrdered(Link link) {
+    return link.flags() == MERELY_ORDERED;
   }
 
   /** Whether a link only lets a node get rid of one load before it takes another. */

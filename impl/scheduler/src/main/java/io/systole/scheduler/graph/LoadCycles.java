@@ -1,10 +1,8 @@
 package io.systole.scheduler.graph;
 
 import io.systole.scheduler.actions.Action;
-import io.systole.scheduler.actions.Order;
 import io.systole.scheduler.ordering.Link;
 import io.systole.scheduler.ordering.OrderedActions;
-import io.systole.scheduler.preferences.Relation;
 import java.util.ArrayDeque;
 import java.util.BitSet;
 import java.util.Deque;
@@ -16,8 +14,6 @@ import java.util.Set;
  * a circle, nobody could ever begin, so that the last to be planned does not wait.
  */
 final class LoadCycles {
-
-  private static final int ROOM = Order.bits(Relation.IF_ON_SAME_NODE_OR_TARGET);
 
   private final OrderedActions ordered;
   private final Inputs inputs;
@@ -35,7 +31,7 @@ final class LoadCycles {
         continue;
       }
       for (Link link : ordered.before(action)) {
-        if (link.flags() == ROOM && waits(link) && leadsTo(link.first(), action)) {
+        if (Inputs.isForLoad(link) && waits(link) && leadsTo(link.first(), action)) {
           dropped.add(link);
         }
       }

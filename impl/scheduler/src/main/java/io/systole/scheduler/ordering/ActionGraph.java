@@ -1,5 +1,6 @@
 package io.systole.scheduler.ordering;
 
+import com.google.common.collect.ImmutableList;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.actions.ActionTable;
 import io.systole.scheduler.actions.Actions;
@@ -16,6 +17,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Actions and their links while they are being worked out. */
 final class ActionGraph {
+
+  /** So many links are searched faster than a hash table is. */
+  private static final int FEW = 8;
 
   final Actions actions;
   final Flags flags = new Flags();
@@ -66,7 +70,7 @@ final class ActionGraph {
     List<Action> found = table.of(resource, task, interval);
     if (found.isEmpty()) {
       Action placeholder = placeholder(resource, task, interval);
-      return placeholder == null ? found : List.of(placeholder);
+      return placeholder == null ? found : ImmutableList.of(placeholder);
     }
     return found;
   }
@@ -131,10 +135,7 @@ final class ActionGraph {
 
   /** Links two actions; false if they are linked in the same way already. */
   boolean link(Action first, Action then, int relations, String reason) {
-    if (relations == 0 || first == then) {
-      return false;
-    }
-    if (!pairs.add(first.index(), then.index(), relations)) {
+    if (relations == 0 || first == then || !isNew(first, then, relations)) {
       return false;
     }
     links++;
@@ -144,11 +145,33 @@ final class ActionGraph {
     return true;
   }
 
+  /** A link is among the first few at one of its ends, or else it is noted in {@code pairs}. */
+  private boolean isNew(Action first, Action then, int relations) {
+    List<Link> out = after(first);
+    List<Link> in = before(then);
+    if (out.size() < FEW || in.size() < FEW) {
+      return !beginsWith(out.size() < in.size() ? out : in, first, then, relations);
+    }
+    return !beginsWith(out, first, then, relations)
+        && !beginsWith(in, first, then, relations)
+        && pairs.add(first.index(), then.index(), relations);
+  }
+
+  private static boolean beginsWith(List<Link> links, Action first, Action then, int relations) {
+    for (int i = 0; i < Math.min(FEW, links.size()); i++) {
+      Link link = links.get(i);
+      if (link.first == first && link.then == then && (link.asked & relations) != 0) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   /** Many actions have no link on one side, so that a list is made only for the first. */
   private static void add(List<List<Link>> lists, Action action, Link link) {
     List<Link> links = lists.get(action.index());
     if (links.isEmpty()) {
-      links = new ArrayList<>(4);
+      links = new ArrayList<>(2);
       lists.set(action.index(), links);
     }
     links.add(link);

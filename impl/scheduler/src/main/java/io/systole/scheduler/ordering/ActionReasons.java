@@ -8,6 +8,8 @@ import java.util.List;
 /** Why actions are needed or impossible: the action on whose account they became so. */
 final class ActionReasons {
 
+  private static final int[] EXPLAINED = {Flags.OPTIONAL, Flags.RUNNABLE, Flags.MIGRATABLE};
+
   private final Flags flags;
   private final List<String> reasons = new ArrayList<>();
 
@@ -32,7 +34,7 @@ final class ActionReasons {
 
   /** Notes why an action is about to lose those of its flags that are not in {@code rest}. */
   void recordCleared(Action action, int rest, Action cause) {
-    for (int flag : new int[] {Flags.OPTIONAL, Flags.RUNNABLE, Flags.MIGRATABLE}) {
+    for (int flag : EXPLAINED) {
       if (flags.has(action, flag) && (rest & flag) == 0) {
         note(action, flag, cause);
       }

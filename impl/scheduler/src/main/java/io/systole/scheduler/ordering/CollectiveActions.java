@@ -1,7 +1,5 @@
 package io.systole.scheduler.ordering;
 
-import com.google.common.collect.ArrayListMultimap;
-import com.google.common.collect.ListMultimap;
 import io.systole.cib.options.ResourceOption;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.state.Node;
@@ -21,10 +19,10 @@ final class CollectiveActions {
   private static final int ANYWHERE = -1;
 
   private final ActionGraph graph;
+  private final Tally nothing = new Tally();
 
   // Each part has links to its collective, so a search per link would take quadratic time.
-  private final Map<Viewpoint, Parts> parts = new LinkedHashMap<>();
-  private final Map<Action, Members> members = new LinkedHashMap<>();
+  private final Map<Action, Parts> parts = new LinkedHashMap<>();
   private final Map<Viewpoint, List<Action>> sameTask = new LinkedHashMap<>();
 
   /** An action as seen from a node or from anywhere; by their indices. */
@@ -34,11 +32,10 @@ final class CollectiveActions {
     }
   }
 
-  /** What the parts of a collective do for one of its actions. */
-  private record Parts(Tally primitives, List<Action> groups) {}
-
-  /** The same for all viewpoints; the primitives' actions by their node's index. */
-  private record Members(ListMultimap<Integer, Action> primitives, List<Action> groups) {}
+  /**
+   * What the parts of a collective do for one of its actions: primitives counted, groups listed.
+   */
+  private record Parts(Tally anywhere, Map<Node, Tally> byNode, List<Action> groups) {}
 
   CollectiveActions(ActionGraph graph) {
     this.graph = graph;
@@ -111,37 +108,34 @@ final class CollectiveActions {
   }
 
   private Tally tally(Action action, Resource collective, @Nullable Node node) {
-    Parts known =
-        parts.computeIfAbsent(Viewpoint.of(action, node), _ -> findParts(action, collective, node));
-    Tally all = known.groups.isEmpty() ? known.primitives : known.primitives.copy();
+    Parts known = parts.get(action);
+    if (known == null) {
+      known = findParts(action, collective);
+      parts.put(action, known);
+    }
+    Tally primitives = node == null ? known.anywhere : known.byNode.getOrDefault(node, nothing);
+    if (known.groups.isEmpty()) {
+      return primitives;
+    }
+    Tally all = primitives.copy();
     known.groups.forEach(part -> all.add(flags(part, node)));
     return all;
   }
 
-  private Parts findParts(Action action, Resource collective, @Nullable Node node) {
-    Members all =
-        members.computeIfAbsent(action, _ -> members(instances(action, collective), action));
-    Parts found = new Parts(new Tally(), all.groups);
-    for (Action part : all.primitives.get(node == null ? ANYWHERE : node.index())) {
-      graph.flags.count(part, found.primitives);
-    }
-    return found;
-  }
-
   /** One walk over the instances serves all nodes. */
-  private Members members(List<Resource> instances, Action action) {
-    Members found = new Members(ArrayListMultimap.create(2, 1), new ArrayList<>(0));
-    for (Resource instance : instances) {
+  private Parts findParts(Action action, Resource collective) {
+    Parts found = new Parts(new Tally(), new LinkedHashMap<>(), new ArrayList<>(0));
+    for (Resource instance : instances(action, collective)) {
       String task = partTask(action, instance);
       Action first = graph.first(instance, task, null);
       if (first != null && !instance.isPrimitive()) {
         found.groups.add(first);
       } else if (first != null) {
-        found.primitives.put(ANYWHERE, first);
+        graph.flags.count(first, found.anywhere);
         for (Action part : graph.find(instance, task, 0)) {
           Node node = part.node();
           if (node != null && graph.first(instance, task, node) == part) {
-            found.primitives.put(node.index(), part);
+            graph.flags.count(part, found.byNode.computeIfAbsent(node, _ -> new Tally()));
           }
         }
       }

@@ -11,6 +11,8 @@ import org.jspecify.annotations.Nullable;
 /** What each relation makes of two plain actions. */
 final class Effects {
 
+  private static final RelationRule.Facts NO_FACTS = new RelationRule.Facts(false, false, false);
+
   private final ActionGraph graph;
   private final Flags flags;
   private final ActionReasons reasons;
@@ -28,7 +30,8 @@ final class Effects {
    * @param thenFlags likewise
    */
   void apply(Relation relation, Action first, Action then, int firstFlags, int thenFlags) {
-    if (relation == Relation.ASYMMETRIC && then.resource() == null) {
+    if (relation == Relation.ORDERED) {
+      // Most links say no more, and it changes no flag.
       return;
     }
     RelationRule.Pair after =
@@ -56,7 +59,7 @@ final class Effects {
           new RelationRule.Facts(false, managedHere(first.resource(), resource), false);
       case ASYMMETRIC ->
           new RelationRule.Facts(false, false, resource != null && settled(resource, then));
-      default -> new RelationRule.Facts(false, false, false);
+      default -> NO_FACTS;
     };
   }
 

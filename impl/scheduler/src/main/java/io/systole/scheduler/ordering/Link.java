@@ -10,11 +10,16 @@ public final class Link {
   final Action first;
   final Action then;
   final String reason;
+
+  /** The flags that it was made with. */
+  final int asked;
+
   int flags;
 
   Link(Action first, Action then, int flags, String reason) {
     this.first = first;
     this.then = then;
+    this.asked = flags;
     this.flags = flags;
     this.reason = reason;
   }

@@ -4,8 +4,8 @@ import java.util.Arrays;
 
 /**
  * Which relations each two actions are linked by: a hash table from a pair of numbers to a set of
- * bits, in two arrays, because there is a pair for each link and boxing them costs more than the
- * links themselves.
+ * bits, in two arrays, because there may be millions and boxing them costs more than the links
+ * themselves.
  */
 final class PairTable {
 

@@ -1,5 +1,6 @@
 package io.systole.scheduler.ordering;
 
+import com.google.common.collect.ImmutableList;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.actions.Order;
 import io.systole.scheduler.preferences.Relation;
@@ -50,7 +51,7 @@ final class Resolver {
   private List<Action> firsts(Order order, Resource resource, @Nullable Resource thenResource) {
     Action known = order.first().action();
     if (known != null) {
-      return List.of(known);
+      return ImmutableList.of(known);
     }
     String task = order.first().task();
     long interval = order.first().interval();
@@ -64,16 +65,16 @@ final class Resolver {
             && ((task.equals("stop") && role == Role.STOPPED)
                 || (task.equals("demote") && role == Role.UNPROMOTED));
     if (moot) {
-      return List.of();
+      return ImmutableList.of();
     }
-    return List.of(graph.addPlaceholder(resource, task, interval));
+    return ImmutableList.of(graph.addPlaceholder(resource, task, interval));
   }
 
   private void linkAll(@Nullable Action first, Order order, @Nullable Resource thenResource) {
     Action known = order.then().action();
     List<Action> thens;
     if (known != null) {
-      thens = List.of(known);
+      thens = ImmutableList.of(known);
     } else if (thenResource != null) {
       thens = graph.find(thenResource, order.then().task(), order.then().interval());
     } else {

@@ -1,11 +1,10 @@
 package io.systole.scheduler.state;
 
-import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Passes over {@linkplain NodeHistories absences} that are no news. After one was read, the next of
@@ -13,29 +12,53 @@ import org.jspecify.annotations.Nullable;
  */
 final class Absences {
 
-  /** By the number of the absence. */
-  private final List<@Nullable Repeated> repeated = new ArrayList<>();
+  private static final int NONE = -1;
 
-  private record Repeated(Resource resource, ResourceStatus status, BitSet nodes) {}
+  private final List<Resource> resources;
+  private final List<Node> nodes;
+
+  /** By the number of the absence: the index of its resource, once that has been absent. */
+  private int[] subjects = new int[0];
+
+  /** The indices of the resources for which one more absence would change nothing. */
+  private final BitSet absent = new BitSet();
+
+  /** The absences that were passed over: a row per number, a column per node. */
+  private final BitSet passed = new BitSet();
+
+  /** Both lists are the reader's, which fills them before it reads histories. */
+  Absences(List<Resource> resources, List<Node> nodes) {
+    this.resources = resources;
+    this.nodes = nodes;
+  }
 
   /** An absence was read in full. */
   void read(int number, Resource resource, RecordedHistory history) {
     ResourceStatus status = resource.status;
-    status.absent =
+    boolean plain =
         !resource.orphan
             && !resource.isConnection
             && !resource.top().isClone()
             && !resource.top().isBundle()
             && resource.id.equals(history.name())
-            && history.agent().equals(RecordedHistory.Agent.of(resource.xml))
+            && history.agent().equals(resource.agent())
             && status.mustStopOn.isEmpty()
             && status.partialMigrationSource == null;
-    while (repeated.size() <= number) {
-      repeated.add(null);
+    if (!plain) {
+      return;
     }
-    if (status.absent && repeated.get(number) == null) {
-      repeated.set(number, new Repeated(resource, status, new BitSet()));
+    absent.set(resource.index);
+    if (number >= subjects.length) {
+      int known = subjects.length;
+      subjects = Arrays.copyOf(subjects, 2 * number + 1);
+      Arrays.fill(subjects, known, subjects.length, NONE);
     }
+    subjects[number] = resource.index;
+  }
+
+  /** Something has happened to a resource, so that its next absence has to be read. */
+  void changed(Resource resource) {
+    absent.clear(resource.index);
   }
 
   /**
@@ -44,13 +67,13 @@ final class Absences {
    * @param failures whether the node has fail counts, which any history of theirs may let expire
    */
   boolean passOver(int number, Node node, boolean failures) {
-    Repeated known = number < repeated.size() ? repeated.get(number) : null;
-    if (known == null
-        || !known.status.absent
-        || (failures && known.resource.failureTimeoutSeconds() > 0)) {
+    int subject = number < subjects.length ? subjects[number] : NONE;
+    if (subject == NONE
+        || !absent.get(subject)
+        || (failures && resources.get(subject).failureTimeoutSeconds() > 0)) {
       return false;
     }
-    known.nodes.set(node.index);
+    passed.set(number * nodes.size() + node.index);
     return true;
   }
 
@@ -59,18 +82,19 @@ final class Absences {
    * absent; there its history counts after all.
    */
   void conclude(Map<Node, NodeHistories> read) {
-    for (int number = 0; number < repeated.size(); number++) {
-      Repeated each = repeated.get(number);
-      if (each == null) {
+    for (int number = 0; number < subjects.length; number++) {
+      if (subjects[number] == NONE) {
         continue;
       }
-      for (Resource r = each.resource; r != null; r = r.parent) {
-        r.status.known.or(each.nodes);
+      Resource resource = resources.get(subjects[number]);
+      BitSet row = passed.get(number * nodes.size(), (number + 1) * nodes.size());
+      for (Resource r = resource; r != null; r = r.parent) {
+        r.status.known.or(row);
       }
-      for (Node node : each.status.running) {
-        if (each.nodes.get(node.index)) {
+      for (Node node : resource.status.running) {
+        if (row.get(node.index)) {
           RecordedHistory history = Objects.requireNonNull(read.get(node)).ofAbsence(number);
-          each.status.histories.put(node, new ResourceStatus.History(history, List.of()));
+          resource.status.histories.put(node, new ResourceStatus.History(history, List.of()));
         }
       }
     }

@@ -121,7 +121,7 @@ final class Activity {
           container.status.mustStop = true;
         } else if (container != null) {
           container.status.mustStopOn.add(node);
-          container.status.absent = false;
+          cluster.absences.changed(container);
         } else if (active) {
           status.mustStopOn.add(node);
         }

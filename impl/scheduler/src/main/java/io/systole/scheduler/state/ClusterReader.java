@@ -27,6 +27,7 @@ import java.util.Set;
 final class ClusterReader {
 
   final Element cib;
+  final ResolvedConfiguration resolved;
   final Element configuration;
   final Element status;
   final long now;
@@ -56,10 +57,12 @@ final class ClusterReader {
   final List<ClusterState.Whereabouts> clearedHistories = new ArrayList<>();
   final Set<String> unfencingDevices = new LinkedHashSet<>();
   final Set<Resource> promotionForbidden = new LinkedHashSet<>();
+  final Absences absences = new Absences(resources, nodes);
   final FailureHistory failures;
   final List<ClusterState.UnresolvedFailure> unresolvedFailures = new ArrayList<>();
   final List<ClusterState.FailedOperation> failedOperations = new ArrayList<>();
   private final SetMultimap<Node, String> notedFailures = LinkedHashMultimap.create();
+  Definitions definitions = new Definitions();
   RecordedHistories histories = new RecordedHistories();
   long recheckBy;
   private boolean heedsTickets = true;
@@ -72,7 +75,7 @@ final class ClusterReader {
     this.cib = cib;
     this.now = now;
     this.failures = new FailureHistory(now);
-    ResolvedConfiguration resolved = ResolvedConfiguration.of(cib, now);
+    this.resolved = ResolvedConfiguration.of(cib, now);
     this.configuration = resolved.element();
     this.references = resolved.references();
     this.sets = resolved.sets();
@@ -87,8 +90,9 @@ final class ClusterReader {
     return this;
   }
 
-  ClusterReader with(RecordedHistories known) {
-    histories = known;
+  ClusterReader with(Definitions defined, RecordedHistories recorded) {
+    definitions = defined;
+    histories = recorded;
     return this;
   }
 
@@ -104,6 +108,7 @@ final class ClusterReader {
     }
     topLevel.sort(Collections.reverseOrder(java.util.Comparator.comparingInt(Resource::priority)));
     nodes.forEach(Node::freeze);
+    resources.forEach(Resource::freeze);
     return new ClusterState(this);
   }
 

@@ -94,8 +94,9 @@ public final class ClusterState {
   }
 
   /** Reads a live cluster's CIB, with what was read from the one before. */
-  public static ClusterState read(Element cib, long nowEpochSeconds, RecordedHistories histories) {
-    return new ClusterReader(cib, nowEpochSeconds, Origin.LIVE).with(histories).read();
+  public static ClusterState read(
+      Element cib, long nowEpochSeconds, Definitions definitions, RecordedHistories histories) {
+    return new ClusterReader(cib, nowEpochSeconds, Origin.LIVE).with(definitions, histories).read();
   }
 
   public Origin origin() {

@@ -26,6 +26,11 @@ public final class ContainerHost {
     return BundleElements.HOST.equals(parameters.get(ADDRESS));
   }
 
+  /** Whether {@link #resolve} may change a resource's parameters. */
+  static boolean mayApply(Resource resource) {
+    return resource.container != null;
+  }
+
   /** Puts the host's name into a connection's parameters where it is meant. */
   public static void resolve(Map<String, String> parameters, Resource connection, Places places) {
     Resource container = connection.container;

@@ -39,6 +39,9 @@ public final class Digests {
     RESTART
   }
 
+  /** The parameters that an operation would be given now, and their digest. */
+  record Expected(Map<String, String> parameters, String digest) {}
+
   /**
    * Digests of a cluster.
    *
@@ -70,13 +73,13 @@ public final class Digests {
    * known of the parameters it ran with, so that they must be taken to be others.
    */
   public Change compare(Resource resource, Node node, HistoryEntry entry) {
-    Map<String, String> all = parameters(resource, node, entry.task(), entry.intervalMillis());
+    Expected expected = expected(resource, node, entry.task(), entry.intervalMillis());
     String restart = entry.xml().attribute("op-restart-digest", "");
     String digest = entry.xml().attribute("op-digest", "");
-    if (!restart.isEmpty() && !digestOnce(strict(all, entry)).equals(restart)) {
+    if (!restart.isEmpty() && !digestOnce(strict(expected.parameters, entry)).equals(restart)) {
       return Change.RESTART;
     }
-    if (digestOnce(all).equals(digest)) {
+    if (expected.digest.equals(digest)) {
       return Change.SAME;
     }
     if (entry.intervalMillis() > 0) {
@@ -85,6 +88,22 @@ public final class Digests {
     // What only this operation is given cannot be brought in by a reload.
     boolean special = !own(resource, node, entry.task(), 0).isEmpty();
     return restart.isEmpty() || special ? Change.RESTART : Change.RELOADABLE;
+  }
+
+  private Expected expected(Resource resource, Node node, String task, long interval) {
+    Definition.Task known = resource.definition.task(task, interval);
+    if (known.expected != null) {
+      return known.expected;
+    }
+    Map<String, String> all = parameters(resource, node, task, interval);
+    Expected expected = new Expected(all, digestOnce(all));
+    Operation operation = OperationMeta.find(resource, task, interval, true);
+    boolean varies =
+        Parameters.ruled(sets, resource)
+            || (operation != null && sets.ruled(operation.xml(), SetKind.PARAMETERS))
+            || ContainerHost.mayApply(resource);
+    known.expected = varies ? null : expected;
+    return expected;
   }
 
   /** The same as far as it can be told: a CIB that was saved may have had its secrets taken out. */

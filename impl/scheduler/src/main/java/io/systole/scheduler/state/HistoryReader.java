@@ -19,11 +19,12 @@ final class HistoryReader {
   private final ResultReader results;
   private final Activity activity;
   private final ShutdownLocks locks;
-  private final Absences absences = new Absences();
+  private final Absences absences;
   private final Map<Node, NodeHistories> byNode = new LinkedHashMap<>();
 
   HistoryReader(ClusterReader cluster) {
     this.cluster = cluster;
+    this.absences = cluster.absences;
     this.resources = new ResourceReader(cluster);
     this.activity = new Activity(cluster);
     this.locks = new ShutdownLocks(cluster);
@@ -88,7 +89,7 @@ final class HistoryReader {
     if (before.compareTo(status.role) > 0) {
       status.role = before;
     }
-    status.absent = false;
+    absences.changed(resource);
     if (absence != NodeHistories.EVENTFUL) {
       absences.read(absence, resource, history);
     }
@@ -181,14 +182,17 @@ final class HistoryReader {
     boolean several = false;
     for (Resource instance : clone.children) {
       Node place = place(instance);
+      if (place != null && place != node) {
+        continue;
+      }
       Resource member = member(instance, named.configId);
-      if (place != null && place == node) {
+      if (place != null) {
         if (!member.status.running.isEmpty()) {
           several = true;
         } else {
           return checked(node, clone, member);
         }
-      } else if (place == null && free == null && !instance.status.blocked) {
+      } else if (free == null && !instance.status.blocked) {
         Node pending = member.status.pendingNode;
         if (pending == null || pending == node) {
           free = member;

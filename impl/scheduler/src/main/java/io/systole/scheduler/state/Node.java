@@ -196,6 +196,12 @@ public final class Node {
     utilization = ImmutableMap.copyOf(utilization);
   }
 
+  /** Cheaper than the hash of its identity. It equals itself alone all the same. */
+  @Override
+  public int hashCode() {
+    return index;
+  }
+
   @Override
   public String toString() {
     return name;

@@ -1,5 +1,6 @@
 package io.systole.scheduler.state;
 
+import com.google.common.collect.ImmutableMap;
 import io.systole.cib.options.OperationOption;
 import io.systole.cib.options.OptionValues;
 import io.systole.cib.resources.AttributeSets;
@@ -57,7 +58,15 @@ public final class OperationMeta {
   }
 
   /** The options of an operation, times in milliseconds. */
-  public Map<String, String> of(Resource resource, String task, long interval) {
+  public ImmutableMap<String, String> of(Resource resource, String task, long interval) {
+    Definition.Task known = resource.definition.task(task, interval);
+    if (known.options == null) {
+      known.options = ImmutableMap.copyOf(read(resource, task, interval));
+    }
+    return known.options;
+  }
+
+  private Map<String, String> read(Resource resource, String task, long interval) {
     Operation configured = find(resource, task, interval, true);
     Map<String, String> meta = new LinkedHashMap<>();
     RuleInput input =

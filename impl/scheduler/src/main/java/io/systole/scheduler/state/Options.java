@@ -2,9 +2,17 @@ package io.systole.scheduler.state;
 
 import io.systole.cib.options.ClusterOption;
 import io.systole.cib.options.OptionValues;
+import java.util.EnumMap;
+import java.util.Map;
 
 /** The cluster's options as the scheduler asks for them, by the table of options. */
-public record Options(OptionValues values) {
+public final class Options {
+
+  private final OptionValues values;
+  private final String placementStrategy;
+
+  /** Some are asked for once per resource. */
+  private final Map<ClusterOption, Boolean> flags = new EnumMap<>(ClusterOption.class);
 
   /** What is done with resources in a part of the cluster that has no quorum. */
   public enum NoQuorumPolicy {
@@ -24,13 +32,22 @@ public record Options(OptionValues values) {
     CUSTOM
   }
 
+  Options(OptionValues values) {
+    this.values = values;
+    this.placementStrategy = values.choice(ClusterOption.PLACEMENT_STRATEGY);
+  }
+
+  public OptionValues values() {
+    return values;
+  }
+
   /** What is set as it is written, or the default. */
   public String text(ClusterOption option) {
     return values.text(option);
   }
 
   public boolean is(ClusterOption option) {
-    return values.flag(option);
+    return flags.computeIfAbsent(option, values::flag);
   }
 
   public long number(ClusterOption option) {
@@ -56,7 +73,7 @@ public record Options(OptionValues values) {
   }
 
   public String placementStrategy() {
-    return values.choice(ClusterOption.PLACEMENT_STRATEGY);
+    return placementStrategy;
   }
 
   public Health health() {

@@ -28,7 +28,18 @@ public final class Parameters {
 
   static Map<String, String> of(
       AttributeSets sets, long now, Resource resource, @Nullable Node node) {
-    Map<String, String> fixed = resource.fixedParameters;
+    Map<String, String> configured = configured(sets, now, resource, node);
+    return resource.given.isEmpty()
+        ? configured
+        : ImmutableMap.<String, String>builder()
+            .putAll(configured)
+            .putAll(resource.given)
+            .buildKeepingLast();
+  }
+
+  private static Map<String, String> configured(
+      AttributeSets sets, long now, Resource resource, @Nullable Node node) {
+    Map<String, String> fixed = resource.definition.fixedParameters;
     if (fixed != null) {
       return fixed;
     }
@@ -46,10 +57,9 @@ public final class Parameters {
       }
       sets.read(around.xml, SetKind.PARAMETERS, input, found);
     }
-    found.putAll(resource.given);
     ImmutableMap<String, String> parameters = ImmutableMap.copyOf(found);
     if (!ruled(sets, resource)) {
-      resource.fixedParameters = parameters;
+      resource.definition.fixedParameters = parameters;
     }
     return parameters;
   }
@@ -59,8 +69,8 @@ public final class Parameters {
     return !ruled(cluster.sets, resource);
   }
 
-  private static boolean ruled(AttributeSets sets, Resource resource) {
-    return resource.fixedParameters == null
+  static boolean ruled(AttributeSets sets, Resource resource) {
+    return resource.definition.fixedParameters == null
         && (sets.ruled(resource.xml, SetKind.PARAMETERS)
             || (resource.parent != null && ruled(sets, resource.parent)));
   }

@@ -1,5 +1,6 @@
 package io.systole.scheduler.state;
 
+import io.systole.cib.rules.RuleInput;
 import io.systole.xml.Element;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -20,7 +21,7 @@ public final class RecordedHistories {
   private final Map<Subject, Integer> numbers = new LinkedHashMap<>();
 
   /** What an absence is about. */
-  private record Subject(String name, RecordedHistory.Agent agent) {}
+  private record Subject(String name, RuleInput.Agent agent) {}
 
   /** Another CIB is read from now on. What it does not have is forgotten at the next call. */
   void begin() {
@@ -47,6 +48,6 @@ public final class RecordedHistories {
 
   private int number(Element absence) {
     return numbers.computeIfAbsent(
-        new Subject(absence.id(), RecordedHistory.Agent.of(absence)), _ -> numbers.size());
+        new Subject(absence.id(), RuleInput.Agent.of(absence)), _ -> numbers.size());
   }
 }

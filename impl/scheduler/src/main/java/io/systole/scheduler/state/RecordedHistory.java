@@ -1,6 +1,7 @@
 package io.systole.scheduler.state;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.cib.rules.RuleInput.Agent;
 import io.systole.cib.values.Values;
 import io.systole.xml.Element;
 import java.util.ArrayList;
@@ -21,17 +22,6 @@ public record RecordedHistory(
     ImmutableList<HistoryEntry> entries,
     long lockedSince,
     boolean contained) {
-
-  /** The agent of a configured resource, or of a history. */
-  public record Agent(String standard, String provider, String type) {
-
-    public static Agent of(Element resource) {
-      return new Agent(
-          resource.attribute("class", ""),
-          resource.attribute("provider", ""),
-          resource.attribute("type", ""));
-    }
-  }
 
   static RecordedHistory of(Element history) {
     List<HistoryEntry> entries = new ArrayList<>(history.children().size());

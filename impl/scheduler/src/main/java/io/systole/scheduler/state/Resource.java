@@ -52,21 +52,15 @@ public final class Resource {
   final Kind kind;
   final @Nullable Resource parent;
   final Element xml;
-  final Map<String, String> meta;
+  final Definition definition;
   private final OptionValues options;
   final int instance;
   final boolean orphan;
-  final List<Resource> children = new ArrayList<>();
+  List<Resource> children = new ArrayList<>();
   final ImmutableList<Operation> operations;
   private final boolean unique;
   private final boolean promotable;
-  private final int priority;
-  private final long failureTimeoutSeconds;
-  private final RuleInput.Agent agent;
   int cloneMax;
-
-  /** The parameters, once they have been read, if no rule makes them differ from node to node. */
-  @Nullable ImmutableMap<String, String> fixedParameters;
 
   final ResourceStatus status = new ResourceStatus();
 
@@ -89,39 +83,32 @@ public final class Resource {
 
   Resource(int index, Draft draft) {
     this.index = index;
-    this.id = draft.id;
-    this.configId = draft.configId;
-    this.kind = draft.kind;
+    this.definition = draft.definition;
+    this.xml = definition.xml;
+    this.kind = definition.kind;
+    this.options = definition.options;
+    this.operations = definition.operations;
     this.parent = draft.parent;
-    this.xml = draft.xml;
-    this.meta = Collections.unmodifiableMap(draft.meta);
-    this.options = OptionValues.of(draft.meta);
     this.instance = draft.instance;
     this.orphan = draft.orphan;
-    this.operations = draft.operations;
+    this.configId = xml.id();
+    this.id = instance < 0 ? configId : configId + ":" + instance;
     boolean clone = kind == Kind.CLONE;
     this.unique =
         clone
             && metaIs(
                 ResourceOption.GLOBALLY_UNIQUE, metaNumber(ResourceOption.CLONE_NODE_MAX) > 1);
     this.promotable = clone && (metaIs(ResourceOption.PROMOTABLE) || xml.is("master"));
-    this.priority = score(ResourceOption.PRIORITY);
-    this.failureTimeoutSeconds = options.duration(ResourceOption.FAILURE_TIMEOUT).toSeconds();
-    this.agent =
-        new RuleInput.Agent(standard(), xml.attribute("provider", ""), xml.attribute("type", ""));
   }
 
   /** What a resource is made from. */
-  record Draft(
-      String id,
-      String configId,
-      Kind kind,
-      @Nullable Resource parent,
-      Element xml,
-      Map<String, String> meta,
-      int instance,
-      boolean orphan,
-      ImmutableList<Operation> operations) {}
+  record Draft(Definition definition, @Nullable Resource parent, int instance, boolean orphan) {}
+
+  /** All has been read. */
+  void freeze() {
+    children = ImmutableList.copyOf(children);
+    status.freeze();
+  }
 
   public int index() {
     return index;
@@ -162,11 +149,11 @@ public final class Resource {
   }
 
   public Map<String, String> meta() {
-    return meta;
+    return options.given();
   }
 
   public Optional<String> meta(String name) {
-    return Optional.ofNullable(meta.get(name));
+    return Optional.ofNullable(meta().get(name));
   }
 
   public boolean metaIs(ResourceOption option) {
@@ -202,7 +189,7 @@ public final class Resource {
   }
 
   public List<Resource> children() {
-    return Collections.unmodifiableList(children);
+    return children;
   }
 
   public ImmutableList<Operation> operations() {
@@ -310,7 +297,7 @@ public final class Resource {
   }
 
   public String standard() {
-    return xml.attribute("class", "");
+    return definition.agent.standard();
   }
 
   public boolean isFenceDevice() {
@@ -318,23 +305,19 @@ public final class Resource {
   }
 
   public RuleInput.Agent agent() {
-    return agent;
+    return definition.agent;
   }
 
   public int priority() {
-    return priority;
-  }
-
-  private int score(ResourceOption option) {
-    return Score.clamp(options.number(option));
+    return definition.priority;
   }
 
   public int stickiness() {
-    return score(ResourceOption.RESOURCE_STICKINESS);
+    return definition.stickiness;
   }
 
   public int migrationThreshold() {
-    int threshold = score(ResourceOption.MIGRATION_THRESHOLD);
+    int threshold = definition.score(ResourceOption.MIGRATION_THRESHOLD);
     return threshold < 0 ? Score.INFINITY : threshold;
   }
 
@@ -344,7 +327,7 @@ public final class Resource {
       // A connection is tried again then, as if it had not failed.
       return reconnectMillis / 1000;
     }
-    return failureTimeoutSeconds;
+    return definition.failureTimeoutSeconds;
   }
 
   public boolean critical() {
@@ -436,6 +419,12 @@ public final class Resource {
       here = here.parent;
     }
     return false;
+  }
+
+  /** Cheaper than the hash of its identity. It equals itself alone all the same. */
+  @Override
+  public int hashCode() {
+    return index;
   }
 
   @Override

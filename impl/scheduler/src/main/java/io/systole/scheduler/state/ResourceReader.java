@@ -6,17 +6,11 @@ import io.systole.cib.options.ClusterOption;
 import io.systole.cib.options.ResourceOption;
 import io.systole.cib.resources.BundleElements;
 import io.systole.cib.resources.BundleSpec;
-import io.systole.cib.resources.GuestConnections;
 import io.systole.cib.resources.RemoteConnections;
-import io.systole.cib.resources.ResourceOptions;
 import io.systole.cib.values.Score;
-import io.systole.cib.values.Values;
 import io.systole.xml.Element;
-import java.util.LinkedHashSet;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the resources that are configured, templates applied and clones laid out in instances. */
@@ -26,25 +20,16 @@ final class ResourceReader {
   private static final int SPARE = 64;
 
   private final ClusterReader cluster;
-  private final ResourceOptions options;
-
-  /** The clones whose instances were to be told apart, and cannot be as there are services. */
-  private final Set<String> madeAnonymous = new LinkedHashSet<>();
+  private final DefinitionReader definitions;
 
   ResourceReader(ClusterReader cluster) {
     this.cluster = cluster;
-    this.options = new ResourceOptions(cluster.sets, cluster.configuration);
+    this.definitions = new DefinitionReader(cluster.resolved);
   }
 
   void readConfigured() {
-    Element section = cluster.configuration.child("resources").orElse(Element.of("resources"));
-    for (Element child : section.children()) {
-      if (!child.is("template")) {
-        cluster.topLevel.add(read(child, null, -1, false));
-      }
-    }
-    for (Element connection : GuestConnections.of(section)) {
-      cluster.topLevel.add(read(connection, null, -1, false));
+    for (Definition definition : cluster.definitions.of(cluster.resolved)) {
+      cluster.topLevel.add(read(definition, null, -1, false));
     }
     for (Resource resource : cluster.resources) {
       if (resource.isFenceDevice()) {
@@ -59,39 +44,24 @@ final class ResourceReader {
     cluster.resources.forEach(this::settle);
   }
 
-  /** Reads one resource and all that it contains. {@code instance} is -1 outside of clones. */
-  Resource read(Element xml, @Nullable Resource parent, int instance, boolean orphan) {
-    Element expanded = cluster.references.withTemplate(xml);
-    Resource.Kind kind = kind(expanded);
-    Map<String, String> meta = meta(expanded, kind, parent);
-    if (cluster.references.missingTemplate(xml).isPresent()) {
-      // Its template is none, so there is no agent that could start or stop it.
-      meta.put("is-managed", "false");
-    }
-    String id = instance < 0 ? expanded.id() : expanded.id() + ":" + instance;
-    Resource resource =
-        add(
-            new Resource.Draft(
-                id, expanded.id(), kind, parent, expanded, meta, instance, orphan, ops(expanded)));
-    if (kind == Resource.Kind.GROUP) {
-      for (Element child : expanded.children("primitive")) {
-        read(child, resource, instance, orphan);
+  /** Makes one resource and all that it contains. {@code instance} is -1 outside of clones. */
+  private Resource read(
+      Definition definition, @Nullable Resource parent, int instance, boolean orphan) {
+    Resource resource = add(new Resource.Draft(definition, parent, instance, orphan));
+    if (definition.kind == Resource.Kind.GROUP) {
+      for (Definition member : definition.parts) {
+        read(member, resource, instance, orphan);
       }
-    } else if (kind == Resource.Kind.CLONE) {
+    } else if (definition.kind == Resource.Kind.CLONE) {
       layOut(resource);
-    } else if (kind == Resource.Kind.BUNDLE) {
-      BundleSpec.of(expanded).ifPresent(bundle -> layOut(resource, bundle));
+    } else if (definition.kind == Resource.Kind.BUNDLE) {
+      BundleSpec.of(definition.xml).ifPresent(bundle -> layOut(resource, bundle));
     }
     return resource;
   }
 
-  private static Resource.Kind kind(Element xml) {
-    return switch (xml.name()) {
-      case "group" -> Resource.Kind.GROUP;
-      case "clone", "master" -> Resource.Kind.CLONE;
-      case "bundle" -> Resource.Kind.BUNDLE;
-      default -> Resource.Kind.PRIMITIVE;
-    };
+  private Resource readPart(Element xml, Resource bundle) {
+    return read(definitions.read(xml, bundle.meta()), bundle, -1, false);
   }
 
   private Resource add(Resource.Draft draft) {
@@ -114,17 +84,17 @@ final class ResourceReader {
   }
 
   private void layOut(Resource clone) {
-    Element content = content(clone.xml);
-    if (content == null) {
+    if (clone.definition.parts.isEmpty()) {
       return;
     }
+    Definition content = clone.definition.parts.getFirst();
     clone.cloneMax = cloneMax(clone);
     boolean onePerNode = !clone.unique() && clone.parent == null;
     int max = onePerNode ? Math.min(clone.cloneMax, cluster.nodes.size() + SPARE) : clone.cloneMax;
     for (int i = 0; i < max; i++) {
       read(content, clone, i, false);
     }
-    if (max > 0 && madeAnonymous.contains(clone.id)) {
+    if (max > 0 && clone.definition.madeAnonymous) {
       keepNumbers(clone.children.getLast());
     }
     if (max == 0) {
@@ -139,14 +109,14 @@ final class ResourceReader {
    */
   private static void keepNumbers(Resource last) {
     for (Resource member : last.children) {
-      member.keepsNumber = !isService(member.xml);
+      member.keepsNumber = !DefinitionReader.isService(member.xml);
     }
   }
 
   private void layOut(Resource bundle, BundleSpec spec) {
     BundleElements elements = new BundleElements(spec);
     Optional<Element> content = spec.connected() ? spec.content() : Optional.empty();
-    Resource clone = content.map(c -> read(elements.clone(c), bundle, -1, false)).orElse(null);
+    Resource clone = content.map(c -> readPart(elements.clone(c), bundle)).orElse(null);
     // What is cloned without a number has an instance for each node that is known by then.
     cluster.configuredNodes += cluster.newReplicas.get(bundle.id).size();
     ImmutableList.Builder<Replica> replicas = ImmutableList.builder();
@@ -157,9 +127,9 @@ final class ResourceReader {
       }
       replicas.add(
           new Replica(
-              read(elements.container(i), bundle, -1, false),
-              elements.address(i).map(a -> read(a, bundle, -1, false)).orElse(null),
-              clone == null ? null : read(elements.connection(i), bundle, -1, false),
+              readPart(elements.container(i), bundle),
+              elements.address(i).map(a -> readPart(a, bundle)).orElse(null),
+              clone == null ? null : readPart(elements.connection(i), bundle),
               clone == null ? null : clone.children.get(i)));
     }
     bundle.replicas = replicas.build();
@@ -169,21 +139,11 @@ final class ResourceReader {
     bundle.replicasPerHost = spec.perHost();
   }
 
-  static @Nullable Element content(Element clone) {
-    for (Element child : clone.children()) {
-      if (child.is("primitive") || child.is("group")) {
-        return child;
-      }
-    }
-    return null;
-  }
-
   /** Adds an instance beyond those that are wanted, for what was found active. */
   Resource addOrphanInstance(Resource clone) {
-    Element content = content(clone.xml);
     int next = clone.children.stream().mapToInt(Resource::instance).max().orElse(-1) + 1;
     int from = cluster.resources.size();
-    Resource instance = read(content == null ? clone.xml : content, clone, next, true);
+    Resource instance = read(clone.definition.parts.getFirst(), clone, next, true);
     for (Resource added : cluster.resources.subList(from, cluster.resources.size())) {
       settle(added);
     }
@@ -199,7 +159,7 @@ final class ResourceReader {
             .attribute("provider", history.attribute("provider"))
             .attribute("type", history.attribute("type", ""))
             .build();
-    Resource resource = read(xml, null, -1, true);
+    Resource resource = read(definitions.read(xml, ImmutableMap.of()), null, -1, true);
     linkNode(resource);
     cluster.topLevel.add(resource);
     if (cluster.options.is(ClusterOption.STOP_REMOVED_RESOURCES)) {
@@ -212,57 +172,12 @@ final class ResourceReader {
   }
 
   private int cloneMax(Resource clone) {
-    return clone
-        .metaUsable(ResourceOption.CLONE_MAX)
-        .map(_ -> clone.metaNumber(ResourceOption.CLONE_MAX))
-        .orElse(Math.max(1, cluster.configuredNodes));
-  }
-
-  // --- what an element says -----------------------------------------------------------------
-
-  private ImmutableList<Operation> ops(Element xml) {
-    return cluster.references.operations(xml).stream()
-        .map(Operation::of)
-        .collect(ImmutableList.toImmutableList());
-  }
-
-  private Map<String, String> meta(Element xml, Resource.Kind kind, @Nullable Resource parent) {
-    Map<String, String> around = parent == null ? ImmutableMap.of() : parent.meta;
-    Map<String, String> meta = options.options(xml, around, cluster.ruleInput());
-    if (kind == Resource.Kind.CLONE) {
-      meta.putIfAbsent("resource-stickiness", "1");
-      forbidUniqueServices(xml, meta);
+    if (clone.metaUsable(ResourceOption.CLONE_MAX).isEmpty()) {
+      return Math.max(1, cluster.configuredNodes);
     }
-    return meta;
-  }
-
-  /** Services have no parameters, so that two of them on one node would be the same one. */
-  private void forbidUniqueServices(Element xml, Map<String, String> meta) {
-    boolean service =
-        xml.descendants()
-            .filter(e -> e.is("primitive"))
-            .map(cluster.references::withTemplate)
-            .anyMatch(ResourceReader::isService);
-    if (!service) {
-      return;
-    }
-    boolean several = Values.integer(Optional.ofNullable(meta.get("clone-node-max")), 1) > 1;
-    if (Values.bool(Optional.ofNullable(meta.get("globally-unique")), several)) {
-      // One a node is left of what was to be several, so more than nodes there cannot be.
-      meta.computeIfPresent(
-          "clone-max",
-          (name, max) ->
-              Integer.toString(
-                  Math.min(Values.integer(Optional.of(max), 0), cluster.configuredNodes)));
-      madeAnonymous.add(xml.id());
-    }
-    meta.put("globally-unique", "false");
-    meta.put("clone-node-max", "1");
-  }
-
-  private static boolean isService(Element primitive) {
-    String standard = primitive.attribute("class", "");
-    return standard.equals("lsb") || standard.equals("systemd") || standard.equals("service");
+    int max = clone.metaNumber(ResourceOption.CLONE_MAX);
+    // One per node is left of what was to be several, so more than nodes there cannot be.
+    return clone.definition.madeAnonymous ? Math.min(max, cluster.configuredNodes) : max;
   }
 
   // --- what follows when all is read ----------------------------------------------------------

@@ -1,8 +1,10 @@
 package io.systole.scheduler.state;
 
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableSet;
 import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -27,9 +29,6 @@ public final class ResourceStatus {
   /** Whether it is to be stopped wherever it turns out to be. */
   boolean mustStop;
 
-  /** Whether one more absence would change nothing; see {@link Absences}. */
-  boolean absent;
-
   String historyName = "";
   String pendingTask = "";
   @Nullable Node pendingNode;
@@ -37,18 +36,18 @@ public final class ResourceStatus {
   long lockTime;
   @Nullable Node partialMigrationTarget;
   @Nullable Node partialMigrationSource;
-  final List<Node> running = new ArrayList<>();
-  final List<Node> danglingMigrations = new ArrayList<>();
+  List<Node> running = new ArrayList<>();
+  List<Node> danglingMigrations = new ArrayList<>();
 
   /** By the node's index. */
   final BitSet known = new BitSet();
 
-  final Map<Node, Unusable> unusableOn = new LinkedHashMap<>();
-  final Set<Node> mustStopOn = new LinkedHashSet<>();
-  final Set<Node> mayStopOn = new LinkedHashSet<>();
-  final Set<Node> mustDemoteOn = new LinkedHashSet<>();
-  final Set<String> expiredMonitors = new LinkedHashSet<>();
-  final Map<Node, History> histories = new LinkedHashMap<>();
+  Map<Node, Unusable> unusableOn = new LinkedHashMap<>();
+  Set<Node> mustStopOn = new LinkedHashSet<>();
+  Set<Node> mayStopOn = new LinkedHashSet<>();
+  Set<Node> mustDemoteOn = new LinkedHashSet<>();
+  Set<String> expiredMonitors = new LinkedHashSet<>();
+  Map<Node, History> histories = new LinkedHashMap<>();
 
   /**
    * What one node remembers.
@@ -69,6 +68,18 @@ public final class ResourceStatus {
   }
 
   ResourceStatus() {}
+
+  /** All has been read. */
+  void freeze() {
+    running = ImmutableList.copyOf(running);
+    danglingMigrations = ImmutableList.copyOf(danglingMigrations);
+    unusableOn = ImmutableMap.copyOf(unusableOn);
+    mustStopOn = ImmutableSet.copyOf(mustStopOn);
+    mayStopOn = ImmutableSet.copyOf(mayStopOn);
+    mustDemoteOn = ImmutableSet.copyOf(mustDemoteOn);
+    expiredMonitors = ImmutableSet.copyOf(expiredMonitors);
+    histories = ImmutableMap.copyOf(histories);
+  }
 
   public Role role() {
     return role;
@@ -142,16 +153,21 @@ public final class ResourceStatus {
 
   /** The nodes on which it is, or must be assumed to be, active. */
   public List<Node> running() {
-    return Collections.unmodifiableList(running);
+    return running;
   }
 
   public List<Node> danglingMigrations() {
-    return Collections.unmodifiableList(danglingMigrations);
+    return danglingMigrations;
   }
 
   /** Whether the node's history tells whether it is active there. */
   public boolean knownOn(Node node) {
     return known.get(node.index);
+  }
+
+  /** On how many nodes it is {@linkplain #knownOn known}. */
+  public int knownCount() {
+    return known.cardinality();
   }
 
   public boolean knownAnywhere() {
@@ -166,7 +182,7 @@ public final class ResourceStatus {
 
   /** The nodes on which a probe found that the resource cannot run there. */
   public Map<Node, Unusable> unusableOn() {
-    return Collections.unmodifiableMap(unusableOn);
+    return unusableOn;
   }
 
   public boolean lacksAgentOn(Node node) {
@@ -174,21 +190,21 @@ public final class ResourceStatus {
   }
 
   public Set<Node> mustStopOn() {
-    return Collections.unmodifiableSet(mustStopOn);
+    return mustStopOn;
   }
 
   /** The nodes on which it was to be stopped until they said that it is: a restart still does. */
   public Set<Node> mayStopOn() {
-    return Collections.unmodifiableSet(mayStopOn);
+    return mayStopOn;
   }
 
   public Set<Node> mustDemoteOn() {
-    return Collections.unmodifiableSet(mustDemoteOn);
+    return mustDemoteOn;
   }
 
   /** The ids of the history's entries of recurring operations whose failure has expired. */
   public Set<String> expiredMonitors() {
-    return Collections.unmodifiableSet(expiredMonitors);
+    return expiredMonitors;
   }
 
   /** Whether a failed migration forbids another. */
@@ -198,7 +214,7 @@ public final class ResourceStatus {
 
   /** What the nodes remember. Of those that only did not find it, most are left out. */
   public Map<Node, History> histories() {
-    return Collections.unmodifiableMap(histories);
+    return histories;
   }
 
   public @Nullable Node onlyRunning() {

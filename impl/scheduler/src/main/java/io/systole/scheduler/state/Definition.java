@@ -1,0 +1,93 @@
+package io.systole.scheduler.state;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
+import io.systole.cib.options.OptionValues;
+import io.systole.cib.options.ResourceOption;
+import io.systole.cib.rules.RuleInput;
+import io.systole.cib.values.Score;
+import io.systole.xml.Element;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the configuration says of a resource, whatever the status is. All instances of a clone share
+ * one, and so do successive plans ({@link Definitions}). What few plans need is read at its first
+ * use, and kept here. For one thread.
+ */
+final class Definition {
+
+  /** With its template applied. */
+  final Element xml;
+
+  final Resource.Kind kind;
+  final OptionValues options;
+  final ImmutableList<Operation> operations;
+  final RuleInput.Agent agent;
+  final int priority;
+  final int stickiness;
+  final long failureTimeoutSeconds;
+
+  /** The members of a group, or the content of a clone. */
+  ImmutableList<Definition> parts = ImmutableList.of();
+
+  /** Whether a clone's instances were to be told apart, and cannot be as there are services. */
+  boolean madeAnonymous;
+
+  /** The parameters, if no rule makes them differ from node to node. */
+  @Nullable ImmutableMap<String, String> fixedParameters;
+
+  private final List<Task> tasks = new ArrayList<>(0);
+
+  /** What is known of one task of the resource, which need not be among its operations. */
+  static final class Task {
+    private final String name;
+    private final long interval;
+
+    /** See {@link OperationMeta#of}. */
+    @Nullable ImmutableMap<String, String> options;
+
+    /** If it is the same for all instances on all nodes. */
+    Digests.@Nullable Expected expected;
+
+    private Task(String name, long interval) {
+      this.name = name;
+      this.interval = interval;
+    }
+  }
+
+  Definition(Element xml, OptionValues options, ImmutableList<Operation> operations) {
+    this.xml = xml;
+    this.kind = kind(xml);
+    this.options = options;
+    this.operations = operations;
+    this.agent = RuleInput.Agent.of(xml);
+    this.priority = score(ResourceOption.PRIORITY);
+    this.stickiness = score(ResourceOption.RESOURCE_STICKINESS);
+    this.failureTimeoutSeconds = options.duration(ResourceOption.FAILURE_TIMEOUT).toSeconds();
+  }
+
+  static Resource.Kind kind(Element xml) {
+    return switch (xml.name()) {
+      case "group" -> Resource.Kind.GROUP;
+      case "clone", "master" -> Resource.Kind.CLONE;
+      case "bundle" -> Resource.Kind.BUNDLE;
+      default -> Resource.Kind.PRIMITIVE;
+    };
+  }
+
+  int score(ResourceOption option) {
+    return Score.clamp(options.number(option));
+  }
+
+  Task task(String name, long interval) {
+    for (Task task : tasks) {
+      if (task.interval == interval && task.name.equals(name)) {
+        return task;
+      }
+    }
+    tasks.add(new Task(name, interval));
+    return tasks.getLast();
+  }
+}

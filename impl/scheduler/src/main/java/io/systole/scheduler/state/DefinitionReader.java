@@ -1,0 +1,116 @@
+package io.systole.scheduler.state;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
+import io.systole.cib.options.OptionValues;
+import io.systole.cib.resources.GuestConnections;
+import io.systole.cib.resources.References;
+import io.systole.cib.resources.ResolvedConfiguration;
+import io.systole.cib.resources.ResourceOptions;
+import io.systole.cib.rules.RuleInput;
+import io.systole.cib.values.Values;
+import io.systole.xml.Element;
+import java.util.Map;
+import java.util.Optional;
+
+/** Reads resources from the configuration at one moment. It does not look at the status. */
+final class DefinitionReader {
+
+  private final Element section;
+  private final References references;
+  private final ResourceOptions options;
+  private final RuleInput input;
+
+  DefinitionReader(ResolvedConfiguration configuration) {
+    this.section = configuration.element().child("resources").orElse(Element.of("resources"));
+    this.references = configuration.references();
+    this.options = configuration.resourceOptions();
+    this.input = configuration.input();
+  }
+
+  /** The outermost resources, and then the connections to guests that follow from them. */
+  ImmutableList<Definition> configured() {
+    ImmutableList.Builder<Definition> all = ImmutableList.builder();
+    for (Element child : section.children()) {
+      if (!child.is("template")) {
+        all.add(read(child, ImmutableMap.of()));
+      }
+    }
+    for (Element connection : GuestConnections.of(section)) {
+      all.add(read(connection, ImmutableMap.of()));
+    }
+    return all.build();
+  }
+
+  /**
+   * Reads one resource with its parts. Those of a bundle are made when it is laid out.
+   *
+   * @param around the options of the resource that contains it
+   */
+  Definition read(Element written, Map<String, String> around) {
+    Element xml = references.withTemplate(written);
+    Resource.Kind kind = Definition.kind(xml);
+    Map<String, String> meta = options.options(xml, around, input);
+    boolean madeAnonymous = false;
+    if (kind == Resource.Kind.CLONE) {
+      meta.putIfAbsent("resource-stickiness", "1");
+      madeAnonymous = forbidUniqueServices(xml, meta);
+    }
+    if (references.missingTemplate(written).isPresent()) {
+      // Its template is none, so there is no agent that could start or stop it.
+      meta.put("is-managed", "false");
+    }
+    Definition definition = new Definition(xml, OptionValues.of(meta), operations(xml));
+    definition.madeAnonymous = madeAnonymous;
+    ImmutableList.Builder<Definition> parts = ImmutableList.builder();
+    for (Element part : parts(xml, kind)) {
+      parts.add(read(part, meta));
+    }
+    definition.parts = parts.build();
+    return definition;
+  }
+
+  private ImmutableList<Operation> operations(Element xml) {
+    return references.operations(xml).stream()
+        .map(Operation::of)
+        .collect(ImmutableList.toImmutableList());
+  }
+
+  private static ImmutableList<Element> parts(Element xml, Resource.Kind kind) {
+    return switch (kind) {
+      case PRIMITIVE, BUNDLE -> ImmutableList.of();
+      case GROUP -> xml.children("primitive");
+      case CLONE ->
+          xml.children().stream()
+              .filter(child -> child.is("primitive") || child.is("group"))
+              .limit(1)
+              .collect(ImmutableList.toImmutableList());
+    };
+  }
+
+  /**
+   * Services have no parameters, so that two of them on one node would be the same one. Returns
+   * whether the clone asked for that.
+   */
+  private boolean forbidUniqueServices(Element clone, Map<String, String> meta) {
+    boolean service =
+        clone
+            .descendants()
+            .filter(e -> e.is("primitive"))
+            .map(references::withTemplate)
+            .anyMatch(DefinitionReader::isService);
+    if (!service) {
+      return false;
+    }
+    boolean several = Values.integer(Optional.ofNullable(meta.get("clone-node-max")), 1) > 1;
+    boolean unique = Values.bool(Optional.ofNullable(meta.get("globally-unique")), several);
+    meta.put("globally-unique", "false");
+    meta.put("clone-node-max", "1");
+    return unique;
+  }
+
+  static boolean isService(Element primitive) {
+    String standard = primitive.attribute("class", "");
+    return standard.equals("lsb") || standard.equals("systemd") || standard.equals("service");
+  }
+}
