@@ -6,6 +6,7 @@ import java.util.Optional;
  * What one workload took. All times are CPU seconds.
  *
  * @param parseSeconds ours for parsing, once and cold, apart from all else
+ * @param firstSeconds ours for the first run, in which the JVM compiles what is new to it
  * @param ours from the parsed CIB to the graph as XML, warm
  * @param heldMegabytes what is in use when all is parsed and nothing is under way
  * @param peakMegabytes the most that the heap held, garbage included
@@ -15,6 +16,7 @@ import java.util.Optional;
 record Measurement(
     Workload workload,
     double parseSeconds,
+    double firstSeconds,
     Samples ours,
     long heldMegabytes,
     long peakMegabytes,

@@ -1,10 +1,13 @@
 package io.systole.bench;
 
+import com.google.common.base.Stopwatch;
 import com.google.common.collect.ImmutableList;
 import io.systole.cib.CibException;
 import io.systole.xml.XmlException;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.lang.management.CompilationMXBean;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -22,8 +25,11 @@ import java.util.stream.Stream;
  */
 public final class SchedulerBench {
 
-  private static final Duration WARM = Duration.ofSeconds(4);
-  private static final int MOST_WARMING = 100;
+  /** The compiler is done when it works for less than this part of a period. */
+  private static final double COMPILING = 0.05;
+
+  private static final Duration WARMING_PERIOD = Duration.ofSeconds(2);
+  private static final Duration LONGEST_WARMING = Duration.ofSeconds(60);
 
   /** Both clocks of CPU time have 10 ms, so a measurement must take many of these. */
   private static final double SAMPLE_SECONDS = 0.5;
@@ -109,6 +115,7 @@ public final class SchedulerBench {
     long before = OurRun.usedMegabytes();
     OurRun ours = OurRun.parse(workload);
     long held = OurRun.usedMegabytes() - before;
+    double first = ours.schedule(1);
     int repeat = repeat(warm(ours));
     List<Double> seconds = new ArrayList<>();
     PeerSamples peers = new PeerSamples(workload);
@@ -119,6 +126,7 @@ public final class SchedulerBench {
     return new Measurement(
         workload,
         ours.parseSeconds(),
+        first,
         Samples.of(seconds),
         held,
         OurRun.peakMegabytes(),
@@ -128,15 +136,21 @@ public final class SchedulerBench {
 
   /** Schedules until the compiler has done its work; returns what it took at last. */
   private static double warm(OurRun ours) {
-    long start = System.nanoTime();
-    double last = ours.schedule(1);
-    for (int i = 1; i < MOST_WARMING; i++) {
-      last = ours.schedule(1);
-      if (System.nanoTime() - start > WARM.toNanos()) {
+    CompilationMXBean compiler = ManagementFactory.getCompilationMXBean();
+    Stopwatch warming = Stopwatch.createStarted();
+    while (true) {
+      long compiled = compiler.getTotalCompilationTime();
+      Stopwatch period = Stopwatch.createStarted();
+      double last;
+      do {
+        last = ours.schedule(1);
+      } while (period.elapsed().compareTo(WARMING_PERIOD) < 0);
+      long compiling = compiler.getTotalCompilationTime() - compiled;
+      if (compiling < COMPILING * period.elapsed().toMillis()
+          || warming.elapsed().compareTo(LONGEST_WARMING) > 0) {
         return last;
       }
     }
-    return last;
   }
 
   private static int repeat(double once) {

@@ -82,6 +82,7 @@ class SchedulerBenchTest {
     return new Measurement(
         new Workload(name, "cold", size, Path.of("."), ImmutableList.of(Path.of("x.xml"))),
         0.01,
+        1,
         Samples.of(ImmutableList.of(seconds)),
         1,
         2,
