@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,7 +35,8 @@ import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 
 /**
  * Plants each mistake of {@code mistakes.txt} in today's code, and sees a test find it. {@code
- * -Dsystole.mistake=TEXT} plants only those whose description has that text.
+ * -Dsystole.mistake=TEXT} plants only those whose description has that text, and {@code
+ * -Dsystole.mistakes.third=0}, 1 or 2 every third.
  */
 class PlantedMistakesTest {
 
@@ -61,8 +63,23 @@ class PlantedMistakesTest {
             mistake -> mistake.description().contains(System.getProperty("systole.mistake", "")));
   }
 
+  static Stream<Mistake> sample() throws IOException {
+    List<Mistake> all = mistakes().toList();
+    Integer third = Integer.getInteger("systole.mistakes.third");
+    return IntStream.range(0, all.size())
+        .filter(i -> third == null || i % 3 == third)
+        .mapToObj(all::get);
+  }
+
+  /** Also those outside the sample, so that the change that outdates one is the one that fails. */
   @ParameterizedTest
   @MethodSource("mistakes")
+  void fitsTheCode(Mistake mistake, @TempDir Path planted) throws IOException {
+    assertTrue(Files.readString(plant(mistake, planted)).contains(mistake.wrong()));
+  }
+
+  @ParameterizedTest
+  @MethodSource("sample")
   void isFound(Mistake mistake, @TempDir Path planted) throws Exception {
     compile(mistake, planted);
     Thread thread = Thread.currentThread();
@@ -106,8 +123,8 @@ class PlantedMistakesTest {
         .findFirst();
   }
 
-  /** White space in the text to be replaced matches any. */
-  private static void compile(Mistake mistake, Path planted) throws IOException {
+  /** Writes the changed source. White space in the text to be replaced matches any. */
+  private static Path plant(Mistake mistake, Path planted) throws IOException {
     List<String> place = Splitter.on(' ').splitToList(mistake.file());
     Path source =
         MODULES.resolve(
@@ -126,6 +143,11 @@ class PlantedMistakesTest {
     Path changed = planted.resolve(String.valueOf(source.getFileName()));
     Files.writeString(
         changed, right.matcher(text).replaceFirst(Matcher.quoteReplacement(mistake.wrong())));
+    return changed;
+  }
+
+  private static void compile(Mistake mistake, Path planted) throws IOException {
+    Path changed = plant(mistake, planted);
     ByteArrayOutputStream errors = new ByteArrayOutputStream();
     int status =
         ToolProvider.getSystemJavaCompiler()
