@@ -6,9 +6,12 @@ import static io.systole.scheduler.TinyCib.watched;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 
+import com.google.common.collect.ImmutableMap;
+import io.systole.cib.resources.BundleElements;
 import io.systole.scheduler.GraphWords;
 import io.systole.scheduler.Planner;
 import io.systole.scheduler.TinyCib;
+import io.systole.xml.Element;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
@@ -99,5 +102,26 @@ class DefinitionsTest {
             .ran("n", "a", "start=0")
             .ran("o", "a", "start=0");
     assertEquals(List.of("a_start_0 n", "a_stop_0 n"), plan(cib, 0).work());
+  }
+
+  @Test
+  void anAddressThatIsTheHostsNameFollowsTheContainer() {
+    String address =
+        "<instance_attributes id='i'><nvpair id='p' name='addr' value='%s'/></instance_attributes>"
+            .formatted(BundleElements.HOST);
+    TinyCib cib =
+        TinyCib.nodes("m", "n")
+            .resources(primitive("box"), with(address, primitive("a", "container=box")));
+    ClusterState cluster = ClusterState.read(cib.build(), 0);
+    Resource resource = Objects.requireNonNull(cluster.resource("a"));
+    String onM = Digests.digest(ImmutableMap.of("addr", "m"));
+    HistoryEntry start =
+        HistoryEntry.of(Element.of("lrm_rsc_op", "operation", "start", "op-digest", onM));
+
+    assertEquals(
+        List.of(Digests.Change.SAME, Digests.Change.RESTART),
+        cluster.nodes().stream()
+            .map(host -> new Digests(cluster, _ -> host).compare(resource, host, start))
+            .toList());
   }
 }
