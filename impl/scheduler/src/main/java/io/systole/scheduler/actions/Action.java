@@ -32,7 +32,6 @@ public final class Action {
   int neededBefore;
   int priority;
   Resource.Requires needs = Resource.Requires.NOTHING;
-  String cancelledTask = "";
   String reason = "";
   String configuredTask = "";
   private ImmutableMap<String, String> meta = ImmutableMap.of();
@@ -185,11 +184,6 @@ public final class Action {
 
   public Resource.Requires needs() {
     return needs;
-  }
-
-  /** For a cancellation: what is cancelled. */
-  public String cancelledTask() {
-    return cancelledTask;
   }
 
   /** Why it is done, in plain words, or the empty string. */

@@ -19,7 +19,6 @@ final class Cancellation {
       // It takes the place of what it cancels.
       cancel.place = cancelled.place;
     }
-    cancel.cancelledTask = task;
     cancel.configuredTask = task;
     cancel.tell("operation", task);
     return cancel;

@@ -13,6 +13,7 @@ import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.state.Role;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Looks for resources where it is not known whether they run. */
 final class Probes {
@@ -25,6 +26,7 @@ final class Probes {
   private final Unfencing unfencing;
   private final GuestProbes guests;
   private final BundleProbes bundles;
+  private final Order.@Nullable End[] starts;
 
   Probes(ActionsBuilder actions) {
     this.actions = actions;
@@ -32,6 +34,7 @@ final class Probes {
     this.unfencing = new Unfencing(actions);
     this.guests = new GuestProbes(actions);
     this.bundles = new BundleProbes(actions, this);
+    this.starts = new Order.End[actions.cluster.resources().size()];
   }
 
   void add() {
@@ -151,12 +154,21 @@ final class Probes {
     if (!probe.runnable && top.status().running().isEmpty()) {
       flags |= Order.bits(UNRUNNABLE_FIRST_BLOCKS);
     }
-    actions.orders.add(
-        new Order(Order.End.of(probe), Order.End.of(top, "start", 0), flags, "probe"));
+    actions.orders.add(new Order(Order.End.of(probe), start(top), flags, "probe"));
     for (Action reload : actions.table.of(resource, "reload-agent", 0)) {
       actions.order(Order.End.of(probe), Order.End.of(reload), "probe", ORDERED);
     }
     return true;
+  }
+
+  /** The probes on all nodes share it. */
+  private Order.End start(Resource resource) {
+    Order.End known = starts[resource.index()];
+    if (known == null) {
+      known = Order.End.of(resource, "start", 0);
+      starts[resource.index()] = known;
+    }
+    return known;
   }
 
   /** Of an anonymous clone it is enough to know one instance's state, whichever it is. */

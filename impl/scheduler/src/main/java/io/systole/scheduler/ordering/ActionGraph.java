@@ -167,14 +167,16 @@ final class ActionGraph {
     return false;
   }
 
-  /** Many actions have no link on one side, so that a list is made only for the first. */
+  /**
+   * Most actions have at most one link on a side, so a list that can grow comes with the second.
+   */
   private static void add(List<List<Link>> lists, Action action, Link link) {
     List<Link> links = lists.get(action.index());
-    if (links.isEmpty()) {
-      links = new ArrayList<>(2);
-      lists.set(action.index(), links);
+    switch (links.size()) {
+      case 0 -> lists.set(action.index(), ImmutableList.of(link));
+      case 1 -> lists.set(action.index(), new ArrayList<>(List.of(links.getFirst(), link)));
+      default -> links.add(link);
     }
-    links.add(link);
   }
 
   /** The role that a primitive has now, or the greatest among the parts of a collective. */
