@@ -83,11 +83,7 @@ final class RemoteOrders {
 
   private void addGuest(Action action, Resource connection, Resource container) {
     switch (action.task) {
-      case "start", "promote" -> {
-        after(connection, action);
-        // What was there is gone with the container.
-        after(container, action, FIRST_IMPLIES_THEN);
-      }
+      case "start", "promote" -> afterGuest(action, connection, container);
       case "stop", "demote", "migrate_to" -> {
         // A container that failed takes with it what ran there.
         if (!container.status().failed()) {
@@ -98,6 +94,21 @@ final class RemoteOrders {
         // What is ended with its watcher need not be ended beside.
       }
       default -> afterConnection(action, connection);
+    }
+  }
+
+  /**
+   * What was on a guest is gone with its container. The last link gives the reason if both block: a
+   * connection without a node is a cause, one with a node only passes on that of its container.
+   */
+  private void afterGuest(Action action, Resource connection, Resource container) {
+    boolean placed = actions.assignment.node(connection) != null;
+    if (placed) {
+      after(connection, action);
+    }
+    after(container, action, FIRST_IMPLIES_THEN);
+    if (!placed) {
+      after(connection, action);
     }
   }
 

@@ -29,6 +29,7 @@ public final class Assignment {
   private final ImmutableList<ImmutableList<Resource>> children;
   private final ImmutableList<Resource> order;
   private final Capacity capacity;
+  private final int[] resourcesOn;
   private final NodeConditions conditions;
   private final ImmutableList<Contribution> contributions;
 
@@ -82,6 +83,7 @@ public final class Assignment {
     this.children = all.build();
     this.order = ImmutableList.copyOf(order);
     this.capacity = assignment.capacity;
+    this.resourcesOn = assignment.resourcesOn.clone();
     this.conditions = assignment.conditions;
     this.contributions =
         assignment.trace == null
@@ -152,6 +154,11 @@ public final class Assignment {
   /** How the nodes will be: a remote node is there if its connection has been given a node. */
   public NodeConditions conditions() {
     return conditions;
+  }
+
+  /** How many primitives a node gets. */
+  public int resourcesOn(Node node) {
+    return resourcesOn[node.index()];
   }
 
   /** What a node has left of each thing that resources take up. */

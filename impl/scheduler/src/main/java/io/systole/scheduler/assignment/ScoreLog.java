@@ -5,6 +5,7 @@ import io.systole.scheduler.preferences.Scores;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -13,6 +14,8 @@ import java.util.stream.Stream;
 final class ScoreLog {
   private final List<Node> nodes;
   private final List<Supplier<Stream<ScoreLine>>> entries = new ArrayList<>();
+
+  private final BitSet closed = new BitSet();
 
   ScoreLog(List<Node> nodes) {
     this.nodes = nodes;
@@ -23,11 +26,19 @@ final class ScoreLog {
   }
 
   void add(Assignment.Step step, Resource resource, Scores scores) {
+    if (step == Assignment.Step.PRIMITIVE && closed.get(resource.index())) {
+      return;
+    }
     Scores kept = scores.copy();
     entries.add(() ->
         nodes.stream()
             .filter(node -> kept.has(node.index()))
             .map(node -> new ScoreLine(step, resource.id(), node.name(), kept.get(node.index()))));
+  }
+
+  /** A member of a cloned group has found no node, so a second attempt shows nothing new. */
+  void close(Resource member) {
+    closed.set(member.index());
   }
 
   List<ScoreLine> lines() {

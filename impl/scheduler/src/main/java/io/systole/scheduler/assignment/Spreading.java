@@ -106,6 +106,7 @@ final class Spreading {
         assignment.scores(parts.get(i), before.get(i).copy());
       }
       if (chosen == null) {
+        instance.children().forEach(assignment.log::close);
         break;
       }
       reserved.add(chosen);

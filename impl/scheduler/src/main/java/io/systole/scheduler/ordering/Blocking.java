@@ -77,8 +77,9 @@ final class Blocking {
         propagation.enqueueAround(action);
       }
     }
-    // What is in a container follows from that.
-    (task.equals("start") ? resource.located() : resource.children())
+    // What is in a container follows from that, unless no container has a node to be blocked on.
+    boolean follows = task.equals("start") && graph.actions.assignment().location(resource) != null;
+    (follows ? resource.located() : resource.children())
         .forEach(child -> block(child, task, primary));
   }
 

@@ -1,11 +1,13 @@
 package io.systole.scheduler.ordering;
 
+import com.google.common.collect.ImmutableList;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.assignment.Assignment;
 import io.systole.scheduler.preferences.Relation;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Replica;
 import io.systole.scheduler.state.Resource;
+import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -15,9 +17,16 @@ final class Interleaving {
   private final ActionGraph graph;
   private final Propagation propagation;
 
+  /** Where an instance without a node looks for its partner. */
+  private final List<Node> emptiestFirst;
+
   Interleaving(ActionGraph graph, Propagation propagation) {
     this.graph = graph;
     this.propagation = propagation;
+    this.emptiestFirst =
+        ImmutableList.sortedCopyOf(
+            Comparator.comparingInt(graph.actions.assignment()::resourcesOn),
+            graph.actions.cluster().nodes());
   }
 
   boolean applies(Action first, Action then) {
@@ -110,7 +119,7 @@ final class Interleaving {
     if (node != null) {
       return on(node, clone, now);
     }
-    for (Node each : graph.actions.cluster().nodes()) {
+    for (Node each : emptiestFirst) {
       if (assignment.scores(instance).has(each.index())) {
         Resource found = on(each, clone, now);
         if (found != null) {

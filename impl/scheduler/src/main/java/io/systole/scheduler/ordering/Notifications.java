@@ -170,6 +170,10 @@ final class Notifications {
       } else {
         flags.clear(told, Flags.OPTIONAL);
       }
+      if (node.isGuest() && !graph.actions.cluster().canFence(node)) {
+        // Its host may have to be fenced, and cannot be.
+        flags.clear(told, Flags.RUNNABLE);
+      }
       graph.link(op, told, ORDERED, "notification");
       graph.link(told, known, ORDERED, "notification");
     }
@@ -183,14 +187,9 @@ final class Notifications {
     }
   }
 
-  /**
-   * Whether it can be told: a member must have joined, and a guest must not be on a host that may
-   * have to be fenced and cannot.
-   */
+  /** Whether it can be told: a member must have joined. */
   private boolean reachable(Node node) {
-    return graph.actions.conditions().online(node)
-        && !node.pending()
-        && (!node.isGuest() || graph.actions.cluster().canFence(node));
+    return graph.actions.conditions().online(node) && !node.pending();
   }
 
   private Action action(Resource resource, Node node, Round round, boolean before) {

@@ -8,6 +8,7 @@ import io.systole.scheduler.ordering.OrderedActions;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 import java.util.BitSet;
+import org.jspecify.annotations.Nullable;
 
 /** A graph in the language of Graphviz, with what was considered and is not done. */
 final class Dot {
@@ -37,9 +38,18 @@ final class Dot {
   }
 
   private String name(Action action) {
-    Node node = action.node();
+    Node node = place(action);
     String host = ordered.pseudo(action) ? "" : "<none>";
     return '"' + what(action) + (node == null ? suffix(host) : suffix(node.name())) + '"';
+  }
+
+  /** A change of role that exists only to be ordered is drawn where its resource will be. */
+  private @Nullable Node place(Action action) {
+    Resource resource = action.resource();
+    boolean changesRole = action.is("promote") || action.is("demote");
+    return action.node() == null && changesRole && resource != null && resource.isPrimitive()
+        ? ordered.actions().assignment().node(resource)
+        : action.node();
   }
 
   private static String suffix(String host) {
