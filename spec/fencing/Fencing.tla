@@ -130,13 +130,14 @@ MessageDelivered(n, kind, o) ==
 
 EpochOf(number) == IF number = 0 THEN N!NoEpoch ELSE <<number, 1>>
 
-(* The client's handle is its place among all clients. *)
+(* The client's handle is its place among all clients. A coordinator's requests are early. *)
 FenceRequested(n, o) ==
   /\ Up(n)
   /\ Len(clients) < Len(Wishes)
   /\ LET handle == Len(clients) + 1
          wish == Wishes[handle]
-         step == N!FenceRequested(n, fencer[n], handle, wish.aim, EpochOf(wish.epoch))
+         step == N!FenceRequested(n, fencer[n], handle, wish.aim, EpochOf(wish.epoch),
+                                  wish.epoch # 0)
          client == [node |-> n, op |-> <<fencer[n].counter + 1, n, fencer[n].inc>>,
                     aim |-> wish.aim, result |-> Open, since |-> {},
                     dark |-> ~HasPower(wish.aim[1], world.off)]
@@ -410,6 +411,16 @@ FencedIsHarmless ==
 (* For models with reboots alone and equipment that works: nothing stays switched off. *)
 RebootEndsWithPower ==
   (\A h \in DOMAIN clients : clients[h].result # Open) => world.off = {}
+
+(* For models without faults and timers: a fencer whose own attempt has failed gives up only after *)
+(* another node was ordered, too. That shows until somebody has heard of a decision.              *)
+OwnAttemptIsNotTheLast ==
+  \A n \in Fencers : \A id \in DOMAIN fencer[n].rounds :
+    LET phase == fencer[n].rounds[id].phase IN
+    (fencer[n].rounds[id].own # {} /\ phase.is = "Concluding") =>
+      \/ phase.record.conclusion.status = "SUCCEEDED"
+      \/ \E m \in Fencers \ {n} : \E c \in DOMAIN fencer[m].calls : N!OperationOf(c) = id
+      \/ \E m \in Fencers : \E o \in DOMAIN fencer[m].history : N!IsDecided(fencer[m].history, o)
 
 ClientsAreToldOnce == \A h \in DOMAIN clients : clients[h].result # "told twice"
 

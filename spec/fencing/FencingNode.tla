@@ -8,7 +8,8 @@
 (*   devices    by id, of this node                                        *)
 (*   topology   the levels of each target that has some                    *)
 (*   counter    the greatest of any operation that was seen                *)
-(*   rounds     of this node's clients, by operation                       *)
+(*   rounds     of this node's clients, by operation; own has the attempt  *)
+(*              that a round made before it asked the peers, if it did     *)
 (*   calls      that this node was ordered to execute                      *)
 (*   inquiries  queries whose reply waits for agents                       *)
 (*   leading    for each aim the pending operation that came first         *)
@@ -226,6 +227,38 @@ Succeed(s, id, progress) ==
            IF progress.covered = NoCover THEN {} ELSE progress.covered[1])
 
 -----------------------------------------------------------------------------
+(* How a fencer runs an order that it has accepted. *)
+
+Running(s, d) == {c \in DOMAIN s.calls : s.calls[c].device = d /\ s.calls[c].status.is = "Running"}
+Queued(s, d) == {c \in DOMAIN s.calls : s.calls[c].device = d /\ s.calls[c].status.is = "Queued"}
+
+Run(s, call) ==
+  RunAgent(call, s.calls[call].device, s.calls[call].aim)
+
+(* Runs what waits, as far as the device stands it. *)
+RECURSIVE Dispatch(_, _)
+Dispatch(s, d) ==
+  IF Queued(s, d) = {} THEN Part(s)
+  ELSE LET next == CHOOSE c \in Queued(s, d) : \A o \in Queued(s, d) \ {c} : TupleBefore(c, o)
+           limit == s.calls[next].limit
+           begun == [s EXCEPT !.calls[next].status = [is |-> "Running"]]
+           Further(t) == Dispatch(t, d)
+       IN IF limit = 0 \/ Cardinality(Running(s, d)) < limit
+          THEN Then(Do(begun, <<Run(begun, next)>>), Further)
+          ELSE Part(s)
+
+Accept(s, m) ==
+  LET device == s.devices[m.device]
+      delayed == m.aim[2] # "ON" /\ device.delay # "none"
+      call == [device |-> m.device, aim |-> m.aim, left |-> device.terms[m.aim[2]],
+               limit |-> device.limit,
+               status |-> [is |-> IF delayed THEN "Delayed" ELSE "Queued"]]
+      accepted == [Aware(s, m.epoch) EXCEPT !.calls = With(@, m.call, call)]
+  IN IF ~delayed THEN Dispatch(accepted, m.device)
+     ELSE IF device.delay = "drawn" THEN Do(accepted, <<DrawDelay(m.call)>>)
+     ELSE Do(accepted, <<StartTimer(DelayTimer(m.call))>>)
+
+-----------------------------------------------------------------------------
 (* How devices are used, one after another, until a level has succeeded. *)
 
 (* In whose name the next order is given. A reboot is one act, also if it takes several orders:  *)
@@ -239,15 +272,19 @@ ExecuteOf(s, id) ==
   Execute(Append(id, round.phase.number), attempt[1], attempt[2],
           <<round.aim[1], attempt[3]>>, Authority(round, round.phase.progress))
 
+(* The first call of a round that began with a device of its originator. *)
+IsInOwnAttempt(round) == round.own # {} /\ round.phase.number = 1
+
 Order(s, id, progress) ==
   LET best == Best(s, s.rounds[id].aim[1], progress)
       called == [progress EXCEPT !.calls = @ + 1]
       next == InPhase(s, id,
                 [is |-> "Executing", progress |-> called, number |-> called.calls,
                  attempt |-> <<best.peer, best.offer.device, best.action>>])
-  IN Do(next, LeavePhase(s, id).does
-              \o <<StartTimer(ExecuteTimer(Append(id, called.calls))),
-                   Multicast(ExecuteOf(next, id))>>)
+      Give(t) == IF IsInOwnAttempt(t.rounds[id]) THEN Accept(t, ExecuteOf(t, id))
+                 ELSE Do(t, <<Multicast(ExecuteOf(t, id))>>)
+  IN Then(Do(next, LeavePhase(s, id).does
+                   \o <<StartTimer(ExecuteTimer(Append(id, called.calls)))>>), Give)
 
 (* Gives the next order, or decides. *)
 RECURSIVE NextOrder(_, _, _)
@@ -270,22 +307,10 @@ StepDone(s, id, progress) ==
 (* From now on the operation has the time of its devices. *)
 Begin(s, id, offers) ==
   LET aim == s.rounds[id].aim
-      First(t) == NextOrder(t, id, Progress(aim[2], Levels(t, aim[1]), offers, 0))
+      own == s.rounds[id].own
+      start == Progress(aim[2], Levels(s, aim[1]), offers, Cardinality(own))
+      First(t) == NextOrder(t, id, [start EXCEPT !.tried = own])
   IN Then(Do(s, <<StartTimer(RoundTimer(id))>>), First)
-
-TriedInVain(s, id) ==
-  LET phase == s.rounds[id].phase IN
-  NextOrder(s, id, [phase.progress EXCEPT !.tried = @ \cup {phase.attempt}])
-
-(* Goes on in a new view: repeats the order, or does without an executor that is gone. *)
-ResumeOrder(s, id, phase) ==
-  IF ~Has(s.rounds, id) THEN Part(s)
-  ELSE IF s.rounds[id].phase # phase THEN Part(s)
-  ELSE IF IsMember(s, phase.attempt[1]) THEN Do(s, <<Multicast(ExecuteOf(s, id))>>)
-  ELSE TriedInVain(s, id)
-
------------------------------------------------------------------------------
-(* How a round is opened, and goes on when another one has ended. *)
 
 (* Asks all who may be able; the query comes back in agreed order and then counts. *)
 Announce(s, id) ==
@@ -295,6 +320,26 @@ Announce(s, id) ==
       next == IF round.phase.is = "Executing" THEN s
               ELSE InPhase(s, id, [is |-> "Announced"])
   IN Do(next, <<Multicast(Query(id, Pending(round), expected, round.epoch))>>)
+
+(* The originator's own attempt has failed. *)
+AskPeers(s, id) ==
+  LET Ask(t) == Announce(InPhase(t, id, [is |-> "Announced"]), id)
+  IN Then(And(LeavePhase(s, id), StartTimer(RoundTimer(id))), Ask)
+
+TriedInVain(s, id) ==
+  LET phase == s.rounds[id].phase IN
+  IF IsInOwnAttempt(s.rounds[id]) THEN AskPeers(s, id)
+  ELSE NextOrder(s, id, [phase.progress EXCEPT !.tried = @ \cup {phase.attempt}])
+
+(* Goes on in a new view: repeats the order, or does without an executor that is gone. *)
+ResumeOrder(s, id, phase) ==
+  IF ~Has(s.rounds, id) THEN Part(s)
+  ELSE IF s.rounds[id].phase # phase THEN Part(s)
+  ELSE IF IsMember(s, phase.attempt[1]) THEN Do(s, <<Multicast(ExecuteOf(s, id))>>)
+  ELSE TriedInVain(s, id)
+
+-----------------------------------------------------------------------------
+(* How a round goes on when another one has ended, or in a new view. *)
 
 (* A round that followed one which has ended with a result. *)
 FollowLeader(s, id, result) ==
@@ -362,16 +407,43 @@ FenceRequestedOutcome(self, s, epoch) ==
   ELSE IF ~IsMember(s, self) THEN "NOT_IN_VIEW"
   ELSE "Taken"
 
-FenceRequested(self, s, handle, aim, epoch) ==
+Able(s, action) == {d \in DOMAIN s.devices : CanTerms(DOMAIN s.devices[d].terms, action)}
+
+(* The device, if any, with which a round begins at once: it runs on this node and has a higher   *)
+(* priority than all others here. A request is early if the coordinator makes it as it opens its  *)
+(* epoch. Any other may come from a node that is cut off and does not know it yet, or meet the    *)
+(* same request of another node; its query shows both.                                            *)
+OwnChoice(s, aim, early) ==
+  LET rivals == {d \in Able(s, aim[2]) : s.devices[d].asks \/ aim[1] \in s.devices[d].hosts}
+  IN {d \in rivals :
+        /\ early /\ aim[2] # "ON" /\ ~IsMember(s, aim[1])
+        /\ ~Has(s.topology, aim[1])
+        /\ \A other \in PendingIn(s.history) : s.history[other].aim[1] # aim[1]
+        /\ s.devices[d].verified /\ ~s.devices[d].asks
+        /\ \A other \in rivals \ {d} : s.devices[other].priority < s.devices[d].priority}
+
+(* Runs the device and tells the peers, who need not reply. *)
+TryOwn(self, s, id, d) ==
+  LET round == s.rounds[id]
+      offer == OfferOf(self, s, d, round.aim)
+      known == [s EXCEPT !.history = Plus(@, id, Pending(round)),
+                         !.rounds[id].own = {<<self, d, Mapped(offer, round.aim[2])>>}]
+      First(t) == Order(t, id, Progress(round.aim[2], << <<>> >>, [p \in {self} |-> <<offer>>], 0))
+  IN And(Then(Do(known, <<StartTimer(RoundTimer(id))>>), First),
+         Multicast(Query(id, Pending(round), {}, round.epoch)))
+
+FenceRequested(self, s, handle, aim, epoch, early) ==
   LET id == <<s.counter + 1, self, s.inc>>
       round == [handle |-> handle, aim |-> aim, epoch |-> epoch,
                 asOf |-> IF epoch # NoEpoch THEN epoch ELSE s.epoch,
-                phase |-> [is |-> "Announced"]]
+                phase |-> [is |-> "Announced"], own |-> {}]
       asked == [Aware(s, epoch) EXCEPT !.counter = s.counter + 1,
                                        !.rounds = With(@, id, round)]
-      AnnounceIt(t) == Announce(t, id)
+      choice == OwnChoice(s, aim, early)
+      Open(t) == IF choice = {} THEN Announce(t, id)
+                 ELSE TryOwn(self, t, id, CHOOSE d \in choice : TRUE)
   IN Guarded(FenceRequestedOutcome(self, s, epoch), s,
-       Stepped(Then(Do(asked, <<StartTimer(RoundTimer(id))>>), AnnounceIt)))
+       Stepped(Then(Do(asked, <<StartTimer(RoundTimer(id))>>), Open)))
 
 -----------------------------------------------------------------------------
 (* Delivered Query: an operation is pending; who is expected says what it could do for it. *)
@@ -388,6 +460,8 @@ QueryDelivered(s, m) ==
        \* What is older follows nobody that is newer, or two could wait for each other.
        IF TupleBefore(leader, m.id)
        THEN Part(InPhase(s, m.id, [is |-> "Following", leader |-> leader]))
+       \* After a failed own attempt, the query that asks the peers is still on its way.
+       ELSE IF m.expected = {} /\ s.rounds[m.id].own # {} THEN Part(s)
        ELSE IF m.expected = {} THEN Begin(s, m.id, <<>>)
        ELSE Do(InPhase(s, m.id, [is |-> "Querying", awaited |-> m.expected, offers |-> <<>>]),
                <<StartTimer(QueryTimer(m.id))>>)
@@ -395,8 +469,6 @@ QueryDelivered(s, m) ==
 Offers(self, s, devices, aim) ==
   LET there == InOrder(devices \cap DOMAIN s.devices)
   IN [i \in DOMAIN there |-> OfferOf(self, s, there[i], aim)]
-
-Able(s, action) == {d \in DOMAIN s.devices : CanTerms(DOMAIN s.devices[d].terms, action)}
 
 Reply(self, s, id, aim) ==
   LET able == Able(s, aim[2])
@@ -494,35 +566,6 @@ Objects(self, s, m) ==
   \/ m.aim[1] = self /\ ~ByTargetItself(m.aim[2])
   \/ ~Has(s.devices, m.device)
   \/ ~Has(At(s.devices, m.device, [terms |-> <<>>]).terms, m.aim[2])
-
-Running(s, d) == {c \in DOMAIN s.calls : s.calls[c].device = d /\ s.calls[c].status.is = "Running"}
-Queued(s, d) == {c \in DOMAIN s.calls : s.calls[c].device = d /\ s.calls[c].status.is = "Queued"}
-
-Run(s, call) ==
-  RunAgent(call, s.calls[call].device, s.calls[call].aim)
-
-(* Runs what waits, as far as the device stands it. *)
-RECURSIVE Dispatch(_, _)
-Dispatch(s, d) ==
-  IF Queued(s, d) = {} THEN Part(s)
-  ELSE LET next == CHOOSE c \in Queued(s, d) : \A o \in Queued(s, d) \ {c} : TupleBefore(c, o)
-           limit == s.calls[next].limit
-           begun == [s EXCEPT !.calls[next].status = [is |-> "Running"]]
-           Further(t) == Dispatch(t, d)
-       IN IF limit = 0 \/ Cardinality(Running(s, d)) < limit
-          THEN Then(Do(begun, <<Run(begun, next)>>), Further)
-          ELSE Part(s)
-
-Accept(s, m) ==
-  LET device == s.devices[m.device]
-      delayed == m.aim[2] # "ON" /\ device.delay # "none"
-      call == [device |-> m.device, aim |-> m.aim, left |-> device.terms[m.aim[2]],
-               limit |-> device.limit,
-               status |-> [is |-> IF delayed THEN "Delayed" ELSE "Queued"]]
-      accepted == [Aware(s, m.epoch) EXCEPT !.calls = With(@, m.call, call)]
-  IN IF ~delayed THEN Dispatch(accepted, m.device)
-     ELSE IF device.delay = "drawn" THEN Do(accepted, <<DrawDelay(m.call)>>)
-     ELSE Do(accepted, <<StartTimer(DelayTimer(m.call))>>)
 
 OnExecute(self, s, from, m) ==
   Guarded(ExecuteOutcome(self, s, from, m), s,
@@ -743,7 +786,7 @@ Step(self, s, event) ==
     [] event.type = "ViewChanged" -> ViewChanged(self, s, event.view)
     [] event.type = "EpochSeen" -> EpochSeen(self, s, event.epoch)
     [] event.type = "FenceRequested" ->
-         FenceRequested(self, s, event.handle, event.aim, event.epoch)
+         FenceRequested(self, s, event.handle, event.aim, event.epoch, event.early)
     [] event.type = "MessageDelivered" -> MessageDelivered(self, s, event.sender, event.message)
     [] event.type = "TimerFired" -> TimerFired(self, s, event.timer)
     [] event.type = "AgentFinished" -> AgentFinished(self, s, event.call, event.outcome)

@@ -92,6 +92,17 @@ OnWishes == <<Wish({1}, 1, "ON")>>
 (* A coordinator's wish, and another coordinator. *)
 EpochWishes == <<[at |-> {1}, aim |-> <<3, "OFF">>, epoch |-> 1]>>
 
-(* The coordinator is replaced while two supplies are switched off and on. *)
+(* Own: the coordinator's fencer has the best device and begins with it. A lesser one is left. *)
+OwnDevices ==
+  [n \in {1, 2} |->
+    IF n = 1 THEN (1 :> [Plain EXCEPT !.verified = TRUE, !.priority = 1]) ELSE (2 :> Plain)]
+
+(* An administrator asks for the same on the other node. *)
+OwnRivalWishes == <<Wish({2}, 3, "OFF"), EpochWishes[1]>>
+
+(* The coordinator is replaced while two supplies are switched off and on. One of the switches *)
+(* runs on its node, and is not enough.                                                        *)
+ReplacedDevices ==
+  [LevelDevices EXCEPT ![1][1].verified = TRUE, ![1][1].priority = 1]
 ReplacedWishes == <<[at |-> {1}, aim |-> <<3, "REBOOT">>, epoch |-> 1]>>
 =============================================================================

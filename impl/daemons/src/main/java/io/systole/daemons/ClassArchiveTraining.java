@@ -1,6 +1,7 @@
 package io.systole.daemons;
 
 import com.google.common.collect.ImmutableSet;
+import io.systole.cib.CibException;
 import io.systole.cluster.corosync.CorosyncEngine;
 import io.systole.cluster.ring.RingTraining;
 import io.systole.daemons.executor.ExecutorRole;
@@ -8,6 +9,7 @@ import io.systole.daemons.messaging.EngineTraining;
 import io.systole.daemons.runtime.ConfigurationException;
 import io.systole.daemons.runtime.NodeConfiguration;
 import io.systole.daemons.supervisor.ProcessLayout;
+import io.systole.protocol.controller.LossTraining;
 import io.systole.protocol.fencing.FencingRefusal;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
@@ -22,7 +24,8 @@ public final class ClassArchiveTraining {
 
   private ClassArchiveTraining() {}
 
-  public static void main(String[] arguments) throws ConfigurationException, XmlException {
+  public static void main(String[] arguments)
+      throws CibException, ConfigurationException, XmlException {
     var _ = NodeConfiguration.read(Path.of(System.getProperty("systole.training.corosync")));
     if (ImmutableSet.of(ProcessLayout.CORE, ExecutorRole.NAME).contains(arguments[0])) {
       CorosyncEngine.load();
@@ -33,6 +36,7 @@ public final class ClassArchiveTraining {
       // What a node needs that has a stored CIB and joins a running cluster.
       var _ = Xml.parse(Xml.writeIndented(Element.of("cib")));
       var _ = FencingRefusal.values();
+      var _ = LossTraining.run();
     }
     Systoled.main(arguments);
   }

@@ -143,7 +143,8 @@ final class FencerMoves {
     Optional<Epoch> epoch = wish.epoch() == 0 ? Optional.empty() : Optional.of(epoch(wish.epoch()));
     FencingEvent event =
         new FencingEvent.FenceRequested(
-            new FenceRequest(handle, "client", wish.aim(), PATIENCE, epoch));
+            new FenceRequest(
+                handle, "client", wish.aim(), PATIENCE, epoch, false, epoch.isPresent()));
     OperationId id =
         new OperationId(self.state().counter() + 1, self.name(), self.state().incarnation());
     boolean dark = !model.hasPower(wish.aim().target(), world.off());

@@ -11,6 +11,7 @@ import io.systole.protocol.fencing.FencingHistory;
 import io.systole.protocol.fencing.FencingMessage;
 import io.systole.protocol.fencing.FencingRecord;
 import io.systole.protocol.fencing.FencingState;
+import io.systole.protocol.fencing.OwnAttempt;
 import io.systole.protocol.fencing.Progress;
 import io.systole.protocol.fencing.Round;
 import io.systole.protocol.fencing.RoundPhase;
@@ -51,7 +52,11 @@ final class FencingTexts {
           case RoundPhase.Announced _, RoundPhase.Following _, RoundPhase.Querying _ ->
               round.phase();
         };
-    return new Round(round.operation(), round.request(), phase);
+    return new Round(
+        round.operation(),
+        round.request(),
+        phase,
+        round.own().map(own -> new OwnAttempt(own.attempt(), "")));
   }
 
   private static Progress progress(Progress progress) {

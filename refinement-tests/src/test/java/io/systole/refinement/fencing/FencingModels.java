@@ -37,6 +37,9 @@ final class FencingModels {
       new FencingBinding(new FencingValues(NAMES, ImmutableList.of("1", "2", "3", "4", "5")));
   private static final FenceDevice PLAIN = device(attempts(1, OFF, ON, REBOOT), 3);
 
+  private static final FencingModel.Wish COORDINATORS =
+      new FencingModel.Wish(nodes(1), new Aim(node(3), OFF), 1);
+
   private FencingModels() {}
 
   static FencingModel of(String name) {
@@ -47,8 +50,8 @@ final class FencingModels {
     return switch (name) {
       case "MCFencing" -> joined();
       case "MCFencingChoice" -> chosen();
-      case "MCFencingLevels" -> levels().wishes(wish(1, 3, REBOOT)).timers("Round");
-      case "MCFencingRivals" -> rivals();
+      case "MCFencingLevels" -> levels(PLAIN).wishes(wish(1, 3, REBOOT)).timers("Round");
+      case "MCFencingRivals" -> rivals(PLAIN);
       case "MCFencingStorage" -> storage();
       case "MCFencingGates" -> gates();
       case "MCFencingMapped" -> mapped();
@@ -57,6 +60,8 @@ final class FencingModels {
       case "MCFencingViews" -> viewsAndCrashes();
       case "MCFencingEpochs" -> epochs();
       case "MCFencingReplaced" -> replaced();
+      case "MCFencingOwnViews" -> own().wishes(COORDINATORS).faults(2, 0);
+      case "MCFencingOwn" -> own().wishes(wish(2, 3, OFF), COORDINATORS);
       default -> throw new IllegalArgumentException("no devices are known of the model " + name);
     };
   }
@@ -79,23 +84,30 @@ final class FencingModels {
         .timers("Query");
   }
 
-  private static Model levels() {
+  private static Model own() {
     return new Model(
-            devices(one("1", PLAIN), one("3", device(attempts(1, REBOOT), 3))),
+        devices(one("1", priority(PLAIN.verified(true), 1))), devices(one("2", PLAIN)));
+  }
+
+  private static Model levels(FenceDevice first) {
+    return new Model(
+            devices(one("1", first), one("3", device(attempts(1, REBOOT), 3))),
             devices(one("1", PLAIN.verified(true)), one("2", PLAIN)))
         .supplies(3, ImmutableSet.of("1", "3"), ImmutableSet.of("2", "3"))
         .levels(3, ImmutableList.of("1", "2"), ImmutableList.of("3"));
   }
 
-  private static Model rivals() {
-    return levels()
+  private static Model rivals(FenceDevice first) {
+    return levels(first)
         .levels(3, ImmutableList.of("1", "2"))
         .wishes(wish(1, 3, REBOOT), wish(2, 3, OFF))
         .outcomes(SUCCEEDED);
   }
 
   private static Model replaced() {
-    return rivals().wishes(new FencingModel.Wish(nodes(1), new Aim(node(3), REBOOT), 1)).epochs(2L);
+    return rivals(priority(PLAIN.verified(true), 1))
+        .wishes(new FencingModel.Wish(nodes(1), new Aim(node(3), REBOOT), 1))
+        .epochs(2L);
   }
 
   private static Model storage() {
@@ -162,7 +174,7 @@ final class FencingModels {
 
   private static Model epochs() {
     return new Model(devices(one("1", PLAIN)), devices(one("1", PLAIN)))
-        .wishes(new FencingModel.Wish(nodes(1), new Aim(node(3), OFF), 1))
+        .wishes(COORDINATORS)
         .epochs(1L, 2L);
   }
 

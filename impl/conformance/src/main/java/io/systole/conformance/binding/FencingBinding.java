@@ -124,7 +124,8 @@ public record FencingBinding(FencingValues values)
         "aim", values.aim(round.aim()),
         "epoch", values.epoch(round.request().epoch()),
         "asOf", values.epoch(round.operation().asOf()),
-        "phase", phase(round.phase()));
+        "phase", phase(round.phase()),
+        "own", Tla.set(round.own().map(own -> attempt(own.attempt())).stream().toList()));
   }
 
   private Tla phase(RoundPhase phase) {
@@ -224,7 +225,8 @@ public record FencingBinding(FencingValues values)
               "type", type,
               "handle", Tla.of(asked.request().handle()),
               "aim", values.aim(asked.request().aim()),
-              "epoch", values.epoch(asked.request().epoch()));
+              "epoch", values.epoch(asked.request().epoch()),
+              "early", Tla.of(asked.request().isEarly()));
       case FencingEvent.MessageDelivered said ->
           Tla.record(
               "type", type,

@@ -2,7 +2,6 @@ package io.systole.daemons.fencer;
 
 import com.google.common.collect.ImmutableMap;
 import io.systole.cib.EpochCodec;
-import io.systole.cib.values.Values;
 import io.systole.cluster.EngineListener;
 import io.systole.daemons.runtime.EngineLink;
 import io.systole.daemons.runtime.EpochGroup;
@@ -188,7 +187,7 @@ final class Fencer {
   }
 
   private void admit(IpcRequest request, FenceRequest wish, Duration delay) {
-    if (Values.isTrue(request.body().attribute("early", "")) && isExplained(wish)) {
+    if (wish.isEarly() && isExplained(wish)) {
       request.fail(FencerMessages.OTHER_FENCING);
     } else if (delay.isZero()) {
       fence(request, wish);

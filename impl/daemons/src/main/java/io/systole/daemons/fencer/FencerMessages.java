@@ -2,6 +2,7 @@ package io.systole.daemons.fencer;
 
 import com.google.common.primitives.Longs;
 import io.systole.cib.EpochCodec;
+import io.systole.cib.values.Values;
 import io.systole.ipc.IpcError;
 import io.systole.ipc.IpcRequest;
 import io.systole.kernel.Epoch;
@@ -59,7 +60,8 @@ final class FencerMessages {
         new Aim(new NodeName(body.attribute("target", "")), action),
         timeout(body),
         epoch(body),
-        body.attribute("confirmed", "false").equals("true"));
+        body.attribute("confirmed", "false").equals("true"),
+        Values.isTrue(body.attribute("early", "")));
   }
 
   /** Who asks. Behind an administrator's command stands the user, as the kernel knows it. */

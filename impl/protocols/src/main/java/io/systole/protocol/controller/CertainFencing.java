@@ -49,7 +49,7 @@ final class CertainFencing {
     return state.presence().lastMember().getOrDefault(node, -1L) == round.number() - 1;
   }
 
-  private static Optional<NodeName> lostNode(Cib cib, View view) {
+  static Optional<NodeName> lostNode(Cib cib, View view) {
     List<NodeState> lost =
         cib.status().children("node_state").stream()
             .map(NodeState::new)
@@ -69,7 +69,7 @@ final class CertainFencing {
             .noneMatch(pair -> pair.attribute("name", "").equals("shutdown"));
   }
 
-  private static Optional<ControllerEffect.Fence> request(
+  static Optional<ControllerEffect.Fence> request(
       LocalDaemons daemons, NodeName node, Epoch round) {
     OptionValues options = daemons.options();
     Element configuration = daemons.cib().configuration();

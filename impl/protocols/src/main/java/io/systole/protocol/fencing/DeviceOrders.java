@@ -29,7 +29,20 @@ final class DeviceOrders {
   static PartialStep begin(
       FencingState state, Round round, ImmutableSortedMap<NodeName, ImmutableList<Offer>> offers) {
     ImmutableList<FencingLevel> levels = state.configuration().levels(round.aim().target());
-    return next(state, round, Progress.start(round.aim(), levels, offers));
+    Progress start = Progress.start(round.aim(), levels, offers);
+    return next(state, round, round.own().map(start::after).orElse(start));
+  }
+
+  /** Begins with a device of this node. */
+  static PartialStep tryOwn(FencingState state, Round round, Offer offer) {
+    Attempt attempt = new Attempt(state.self(), offer.device(), offer.mapped(round.aim().action()));
+    return next(
+        state,
+        round.with(new OwnAttempt(attempt, "")),
+        Progress.start(
+            round.aim(),
+            ImmutableList.of(FencingLevel.ANY_DEVICE),
+            ImmutableSortedMap.of(state.self(), ImmutableList.of(offer))));
   }
 
   /** Gives the next order, or decides. Spec: {@code Fencing!SendExecute}. */
@@ -63,9 +76,11 @@ final class DeviceOrders {
     Round ordered = round.in(executing);
     return FencingOriginator.leavePhase(state, round)
         .change(s -> s.with(ordered))
-        .and(
-            new StartTimer(new ExecuteTimer(executing.call()), best.budget().plus(GRACE)),
-            new Multicast(execute(ordered, executing)));
+        .and(new StartTimer(new ExecuteTimer(executing.call()), best.budget().plus(GRACE)))
+        .then(s ->
+            ordered.isInOwnAttempt()
+                ? FencingExecutor.accept(s, execute(ordered, executing))
+                : PartialStep.to(s, new Multicast(execute(ordered, executing))));
   }
 
   /** No device is left for the present step. */
@@ -160,8 +175,9 @@ final class DeviceOrders {
 
   private static PartialStep failed(
       FencingState state, Round round, Executing executing, String reason) {
-    Progress tried = executing.progress().failed(executing.attempt(), reason);
-    return next(state, round, tried);
+    return round.isInOwnAttempt()
+        ? FencingOriginator.askPeers(state, round.with(new OwnAttempt(executing.attempt(), reason)))
+        : next(state, round, executing.progress().failed(executing.attempt(), reason));
   }
 
   /** Goes on in a new view: repeats the order, or does without an executor that is gone. */

@@ -13,6 +13,8 @@ import java.util.Optional;
  * @param epoch the coordinator's, if it is a coordinator that asks
  * @param isConfirmed whether an administrator has seen to it that the target is off, so that no
  *     device has to do anything
+ * @param isEarly whether the coordinator asks as it opens its epoch. It has just received the votes
+ *     of all members, so its view is not an old one
  */
 public record FenceRequest(
     long handle,
@@ -20,11 +22,12 @@ public record FenceRequest(
     Aim aim,
     Duration timeout,
     Optional<Epoch> epoch,
-    boolean isConfirmed) {
+    boolean isConfirmed,
+    boolean isEarly) {
 
   /** A wish that devices have to fulfil. */
   public FenceRequest(
       long handle, String client, Aim aim, Duration timeout, Optional<Epoch> epoch) {
-    this(handle, client, aim, timeout, epoch, false);
+    this(handle, client, aim, timeout, epoch, false, false);
   }
 }

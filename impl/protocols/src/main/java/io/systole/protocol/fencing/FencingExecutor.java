@@ -71,7 +71,8 @@ final class FencingExecutor {
     return new Executed(order.call(), AgentOutcome.FAILED, reason, ImmutableSortedSet.of());
   }
 
-  private static PartialStep accept(FencingState state, Execute order) {
+  /** Obeys an order that is new and to which there is no objection. */
+  static PartialStep accept(FencingState state, Execute order) {
     FenceDevice device = device(state, order);
     DelayRange delay = device.delay().of(order.aim().target());
     ActionTerms terms = terms(state, device, order);

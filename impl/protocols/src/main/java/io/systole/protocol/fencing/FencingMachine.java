@@ -36,6 +36,9 @@ import io.systole.protocol.fencing.FencingTimer.RoundTimer;
  *       hears of a success before that.
  * </ol>
  *
+ * <p>If a node is lost and the coordinator's own fencer has the best device, that is tried first,
+ * without steps 2 and 3 ({@link OwnAttempt}).
+ *
  * <p>Promised (spec: {@code Fencing}): a success means that an agent said so after the request was
  * made; every round ends; each client is answered once; a decision never changes.
  *

@@ -59,14 +59,28 @@ final class FencingOriginator {
             Optional.of(request.timeout()),
             Optional.empty());
     FencingState aware = request.epoch().map(state::withEpoch).orElse(state);
-    Round round = new Round(operation, request, new Announced());
+    Round round = new Round(operation, request, new Announced(), Optional.empty());
     if (request.isConfirmed()) {
       return conclude(aware.withCounter(id.counter()), round, confirmed(aware, request)).step();
     }
     return PartialStep.to(
             aware.withCounter(id.counter()), new StartTimer(new RoundTimer(id), request.timeout()))
-        .then(s -> announce(s, round))
+        .then(s ->
+            OwnAttempt.choice(s, request)
+                .map(device -> beginAlone(s, round, device))
+                .orElseGet(() -> announce(s, round)))
         .step();
+  }
+
+  /** Runs the device and tells the peers, who need not reply. Spec: {@code FencingNode!TryOwn}. */
+  private static PartialStep beginAlone(FencingState state, Round round, FenceDevice device) {
+    FencingRecord operation = round.operation();
+    Offer offer = Offer.of(device, operation, state.self());
+    ImmutableSortedMap<NodeName, ImmutableList<Offer>> offers =
+        ImmutableSortedMap.of(state.self(), ImmutableList.of(offer));
+    return giveTime(state.with(state.history().plus(operation)), round, offers)
+        .then(s -> DeviceOrders.tryOwn(s, round, offer))
+        .and(new Multicast(new Query(operation, ImmutableSortedSet.of(), round.request().epoch())));
   }
 
   /** A node that is off is what all wait for that want it off or rebooted. */
@@ -105,15 +119,26 @@ final class FencingOriginator {
 
   /** Asks all who may be able; the query comes back in agreed order and then counts. */
   static PartialStep announce(FencingState state, Round round) {
-    ImmutableSortedSet<NodeName> members =
-        state.surroundings().view().map(View::members).orElse(ImmutableSortedSet.of());
-    Aim aim = round.aim();
-    ImmutableSortedSet<NodeName> expected =
-        aim.action().byTargetItself() ? members : SortedCollections.without(members, aim.target());
+    ImmutableSortedSet<NodeName> expected = peers(state, round.aim());
     RoundPhase phase = round.phase() instanceof Executing ? round.phase() : new Announced();
     return PartialStep.to(
         state.with(round.in(phase)),
         new Multicast(new Query(round.operation(), expected, round.request().epoch())));
+  }
+
+  private static ImmutableSortedSet<NodeName> peers(FencingState state, Aim aim) {
+    ImmutableSortedSet<NodeName> members =
+        state.surroundings().view().map(View::members).orElse(ImmutableSortedSet.of());
+    return aim.action().byTargetItself()
+        ? members
+        : SortedCollections.without(members, aim.target());
+  }
+
+  /** The originator's own attempt has failed. Spec: {@code FencingNode!AskPeers}. */
+  static PartialStep askPeers(FencingState state, Round round) {
+    return leavePhase(state, round)
+        .and(new StartTimer(new RoundTimer(round.id()), round.request().timeout()))
+        .then(s -> announce(s, round.in(new Announced())));
   }
 
   /** One's own query has come back. */
@@ -131,7 +156,10 @@ final class FencingOriginator {
       return PartialStep.to(state.with(round.in(new Following(leader))));
     }
     if (query.expected().isEmpty()) {
-      return begin(state, round, ImmutableSortedMap.of());
+      // After a failed own attempt, the query that asks the peers is still on its way.
+      return round.own().isPresent()
+          ? PartialStep.to(state)
+          : begin(state, round, ImmutableSortedMap.of());
     }
     return PartialStep.to(
         state.with(round.in(new Querying(query.expected(), ImmutableSortedMap.of()))),
@@ -169,12 +197,16 @@ final class FencingOriginator {
     return begin(state, known.get(), querying.offers()).step();
   }
 
-  /** From now on the operation has the time of its devices. */
   private static PartialStep begin(
       FencingState state, Round round, ImmutableSortedMap<NodeName, ImmutableList<Offer>> offers) {
+    return giveTime(state, round, offers).then(s -> DeviceOrders.begin(s, round, offers));
+  }
+
+  /** From now on the operation has the time of its devices. */
+  private static PartialStep giveTime(
+      FencingState state, Round round, ImmutableSortedMap<NodeName, ImmutableList<Offer>> offers) {
     Duration time = OperationTime.of(round.request(), offers);
-    return PartialStep.to(state, new StartTimer(new RoundTimer(round.id()), time))
-        .then(s -> DeviceOrders.begin(s, round, offers));
+    return PartialStep.to(state, new StartTimer(new RoundTimer(round.id()), time));
   }
 
   /** Spec: {@code Fencing!RoundTimeout}. */

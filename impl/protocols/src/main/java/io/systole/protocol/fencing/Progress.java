@@ -97,6 +97,11 @@ public record Progress(
     return new Progress(offers, levels, steps, tried, calls, Optional.of(all), trouble);
   }
 
+  /** The originator's own attempt was the first call, and has failed. */
+  Progress after(OwnAttempt own) {
+    return called().failed(own.attempt(), own.trouble());
+  }
+
   /** An attempt came to nothing. */
   Progress failed(Attempt attempt, String reason) {
     return new Progress(

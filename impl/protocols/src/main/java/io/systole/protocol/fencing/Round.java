@@ -1,11 +1,15 @@
 package io.systole.protocol.fencing;
 
+import java.util.Optional;
+
 /**
  * A round as its originator sees it: the service of one request.
  *
  * @param operation the pending record that the query carries
+ * @param own what the originator tried before it asked its peers
  */
-public record Round(FencingRecord operation, FenceRequest request, RoundPhase phase) {
+public record Round(
+    FencingRecord operation, FenceRequest request, RoundPhase phase, Optional<OwnAttempt> own) {
 
   public OperationId id() {
     return operation.id();
@@ -28,7 +32,18 @@ public record Round(FencingRecord operation, FenceRequest request, RoundPhase ph
         && !request.isConfirmed();
   }
 
+  /** Spec: {@code FencingNode!IsInOwnAttempt}. */
+  boolean isInOwnAttempt() {
+    return own.isPresent()
+        && phase instanceof RoundPhase.Executing executing
+        && executing.call().number() == 1;
+  }
+
   Round in(RoundPhase newPhase) {
-    return new Round(operation, request, newPhase);
+    return new Round(operation, request, newPhase, own);
+  }
+
+  Round with(OwnAttempt attempt) {
+    return new Round(operation, request, phase, Optional.of(attempt));
   }
 }

@@ -11,6 +11,7 @@ import io.systole.kernel.NodeName;
  * <pre>
  * from        event                                            to
  * (none)      FenceRequested                                   Announced
+ * (none)      the same, and this node has the best device      Executing its own attempt
  * Announced   own Query, no older round leads its aim          Querying
  * Announced   own Query, an older round leads its aim          Following
  * Following   the leader's success covers it, or it failed     Concluding
@@ -19,6 +20,7 @@ import io.systole.kernel.NodeName;
  *                                                              device
  * Executing   Executed: success of the last step               Concluding
  * Executing   Executed: failure; executor lost; time is over   Executing the next, or Concluding
+ * Executing   its own attempt has failed                       Announced
  * any         ViewChanged, unless Executing or Concluding      Announced
  * any         the round's time is over                         Concluding
  * Concluding  own Result                                       (none)

@@ -61,6 +61,6 @@ class FencingConfirmationTest {
   }
 
   private static FenceRequest request(Aim aim) {
-    return new FenceRequest(6, "root", aim, MINUTE, Optional.empty(), true);
+    return new FenceRequest(6, "root", aim, MINUTE, Optional.empty(), true, false);
   }
 }

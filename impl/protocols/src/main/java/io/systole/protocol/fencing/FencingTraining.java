@@ -1,0 +1,35 @@
+package io.systole.protocol.fencing;
+
+import com.google.common.collect.ImmutableList;
+import io.systole.kernel.Epoch;
+import io.systole.kernel.NodeName;
+import io.systole.kernel.View;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * Begins the fencing of a lost node in memory, for a class archive: the node that makes the archive
+ * loses no peer. Without it, the first fencing of a process waits for its code to be linked.
+ */
+public final class FencingTraining {
+  private FencingTraining() {}
+
+  /** Whether the fencing has begun in {@code view}, which {@code lost} is not in. */
+  public static boolean begins(View view, NodeName lost) {
+    NodeName self = view.members().first();
+    Epoch epoch = new Epoch(1, self);
+    Aim aim = new Aim(lost, FencingAction.REBOOT);
+    FenceDevice device = FenceDevice.simple("device", lost).verified(true);
+    FencingState state = FencingState.initial(self, 1);
+    for (FencingEvent event :
+        ImmutableList.of(
+            new FencingEvent.ViewChanged(view),
+            new FencingEvent.DevicesConfigured(epoch, FencingConfiguration.of(device)),
+            new FencingEvent.FenceRequested(
+                new FenceRequest(
+                    1, "training", aim, Duration.ofMinutes(1), Optional.of(epoch), false, true)))) {
+      state = new FencingMachine().step(state, event).state();
+    }
+    return state.history().explainsLoss(lost, epoch) && !state.calls().isEmpty();
+  }
+}
