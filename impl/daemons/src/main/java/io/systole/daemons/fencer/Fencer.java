@@ -212,12 +212,11 @@ final class Fencer {
     long handle = wish.handle();
     tellTime();
     waiting.put(handle, request);
+    log(wish.aim() + " is asked for by " + wish.client());
     Step<FencingState, FencingEffect> step = local(new FencingEvent.FenceRequested(wish), "client");
     if (step.refusal().isPresent()) {
       waiting.remove(handle);
       request.fail(FencerMessages.error(step.refusal().get(), state()));
-    } else {
-      log(wish.aim() + " is asked for by " + wish.client());
     }
   }
 

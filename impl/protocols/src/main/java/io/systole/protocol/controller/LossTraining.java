@@ -29,7 +29,8 @@ public final class LossTraining {
           <constraints/>
         </configuration>
         <status>
-          <node_state id="2" uname="lost" in_ccm="true" crmd="online" join="member" expected="member">
+          <node_state id="2" uname="lost" in_ccm="true" crmd="online" join="member"
+              expected="member">
             <transient_attributes id="2"/>
           </node_state>
         </status>
