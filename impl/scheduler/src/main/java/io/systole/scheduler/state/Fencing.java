@@ -1,5 +1,9 @@
 package io.systole.scheduler.state;
 
+import com.google.common.collect.Sets;
+import java.util.Set;
+import java.util.function.Predicate;
+
 /** When a node can be fenced at all. */
 final class Fencing {
 
@@ -7,16 +11,28 @@ final class Fencing {
 
   static boolean possible(
       Node node, boolean devices, boolean quorate, Options.NoQuorumPolicy policy) {
-    if (node.isGuest()) {
-      Resource connection = node.connection;
-      Resource container = connection == null ? null : connection.container;
-      return container == null
-          || container.status.running.stream()
-              .allMatch(host -> host.online || possible(host, devices, quorate, policy));
+    Predicate<Node> byDevice =
+        each -> devices && (quorate || policy == Options.NoQuorumPolicy.IGNORE || each.online);
+    return possible(node, byDevice, Set.of());
+  }
+
+  /**
+   * A guest is fenced through its hosts. One that a history has inside itself has no such host.
+   *
+   * @param inside the guests that are on the node
+   */
+  private static boolean possible(Node node, Predicate<Node> byDevice, Set<Node> inside) {
+    if (!node.isGuest()) {
+      return byDevice.test(node);
     }
-    if (!devices) {
+    if (inside.contains(node)) {
       return false;
     }
-    return quorate || policy == Options.NoQuorumPolicy.IGNORE || node.online;
+    Resource connection = node.connection;
+    Resource container = connection == null ? null : connection.container;
+    return container == null
+        || container.status.running.stream()
+            .allMatch(
+                host -> host.online || possible(host, byDevice, Sets.union(inside, Set.of(node))));
   }
 }
