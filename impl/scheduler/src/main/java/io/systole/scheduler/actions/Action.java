@@ -182,10 +182,6 @@ public final class Action {
     return priority;
   }
 
-  public Resource.Requires needs() {
-    return needs;
-  }
-
   /** Why it is done, in plain words, or the empty string. */
   public String reason() {
     return reason;

@@ -28,7 +28,6 @@ import org.jspecify.annotations.Nullable;
 /** The orderings that follow from what resources are and how they are nested. */
 final class BuiltInOrders {
 
-  private static final int NONE = 0;
   private static final int ORDER = Order.bits(ORDERED);
   private static final int BLOCKS = Order.bits(UNRUNNABLE_FIRST_BLOCKS);
   private static final int SHOWS_FIRST = Order.bits(THEN_IMPLIES_FIRST_GRAPHED);
@@ -237,12 +236,7 @@ final class BuiltInOrders {
       if (traits.promotable) {
         actions.order(group, "promote", member, "promote", flags);
       }
-    } else if (previous == null) {
-      actions.order(group, "start", member, "start", NONE);
-      if (traits.promotable) {
-        actions.order(group, "promote", member, "promote", NONE);
-      }
-    } else {
+    } else if (previous != null) {
       follow(previous, member, traits.promotable);
     }
   }

@@ -19,30 +19,24 @@ final class BundleProbes {
     this.probes = probes;
   }
 
-  boolean add(Resource bundle, Node node) {
-    boolean any = false;
-    for (Replica replica : bundle.replicas()) {
-      any |= add(bundle, replica, node);
-    }
-    return any;
+  void add(Resource bundle, Node node) {
+    bundle.replicas().forEach(replica -> add(bundle, replica, node));
   }
 
-  private boolean add(Resource bundle, Replica replica, Node node) {
+  private void add(Resource bundle, Replica replica, Node node) {
     Resource address = replica.address();
-    boolean any = address != null && probes.add(address, node);
+    if (address != null) {
+      probes.addPrimitive(address, node);
+    }
     Resource instance = replica.instance();
     Resource connection = replica.connection();
     if (instance != null && connection == node.connection() && connection != null) {
-      any |= probes.add(instance, node);
+      probes.addPrimitive(instance, node);
     }
-    if (probes.add(replica.container(), node)) {
-      any = true;
-      if (bundle.replicasPerHost() == 1) {
-        oneAtMost(bundle, replica);
-      }
+    if (probes.addPrimitive(replica.container(), node) && bundle.replicasPerHost() == 1) {
+      oneAtMost(bundle, replica);
     }
-    if (connection != null && probes.add(connection, node)) {
-      any = true;
+    if (connection != null && probes.addPrimitive(connection, node)) {
       Action probe = actions.table.first(connection, "monitor", 0, node);
       if (probe != null) {
         // Where the container is only its start will tell.
@@ -53,7 +47,6 @@ final class BundleProbes {
             NESTED_REMOTE_PROBE);
       }
     }
-    return any;
   }
 
   /** No replica is started where it is not known yet whether another one runs. */

@@ -84,36 +84,27 @@ final class Probes {
         && RemoteReach.of(actions, node, connection) == RemoteReach.BROKEN;
   }
 
-  boolean add(Resource resource, Node node) {
-    return switch (resource.kind()) {
+  private void add(Resource resource, Node node) {
+    switch (resource.kind()) {
       case PRIMITIVE -> addPrimitive(resource, node);
-      case GROUP -> addAll(resource.children(), node);
+      case GROUP -> resource.children().forEach(member -> add(member, node));
       case CLONE -> addClone(resource, node);
       case BUNDLE -> bundles.add(resource, node);
-    };
-  }
-
-  private boolean addAll(List<Resource> resources, Node node) {
-    boolean any = false;
-    for (Resource resource : resources) {
-      any |= add(resource, node);
     }
-    return any;
   }
 
-  private boolean addClone(Resource clone, Node node) {
+  private void addClone(Resource clone, Node node) {
     if (discovery.isExclusive(clone) && discovery.mode(clone, node) != Discovery.EXCLUSIVE) {
       actions.neverOn.put(clone, node);
-      return false;
+      return;
     }
     List<Resource> instances = actions.numbered(clone);
     if (clone.unique()) {
-      return addAll(instances, node);
+      instances.forEach(instance -> add(instance, node));
+    } else if (!instances.isEmpty()
+        && !(instances.getFirst().isPrimitive() && isSeen(clone, node))) {
+      add(representative(clone, instances, node), node);
     }
-    if (instances.isEmpty() || (instances.getFirst().isPrimitive() && isSeen(clone, node))) {
-      return false;
-    }
-    return add(representative(clone, instances, node), node);
   }
 
   /** Whether the node knows of any part of any instance of an anonymous clone. */
@@ -136,7 +127,8 @@ final class Probes {
     return instances.getFirst();
   }
 
-  private boolean addPrimitive(Resource resource, Node node) {
+  /** False if the resource need not, or cannot, be looked for there. */
+  boolean addPrimitive(Resource resource, Node node) {
     if (!wanted(resource, node)) {
       return false;
     }

@@ -188,9 +188,7 @@ final class ColocationEffect {
   /** A bundle's containers count only where what runs in them has the role. */
   private boolean hasRole(Colocation colocation, Resource instance) {
     Resource bearer = assignment.roleBearer(instance);
-    return bearer == instance
-        || agrees(colocation.primaryRole(), assignment.state(bearer, false))
-        || colocation.primaryRole() == Role.UNKNOWN;
+    return bearer == instance || agrees(colocation.primaryRole(), assignment.state(bearer, false));
   }
 
   private void interleaved(Colocation colocation, Resource dependent, Resource clone) {
@@ -199,7 +197,7 @@ final class ColocationEffect {
       assignment.children(clone).forEach(instance -> apply(colocation, dependent, instance));
       return;
     }
-    Resource match = instances.compatible(dependent, clone, Role.UNKNOWN, false);
+    Resource match = instances.compatible(dependent, clone);
     if (match != null) {
       apply(colocation, dependent, match);
     } else if (colocation.score() >= Score.INFINITY) {

@@ -3,7 +3,6 @@ package io.systole.scheduler.assignment;
 import io.systole.cib.values.Score;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
-import io.systole.scheduler.state.Role;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the instance of one clone that goes with an instance of another. */
@@ -17,13 +16,13 @@ final class Instances {
     this.order = order;
   }
 
-  @Nullable Resource compatible(Resource match, Resource clone, Role role, boolean now) {
-    Node node = now ? AssignmentBuilder.current(match) : assignment.location(match);
+  @Nullable Resource compatible(Resource match, Resource clone) {
+    Node node = assignment.location(match);
     if (node != null) {
-      return on(node, clone, role, now);
+      return on(node, clone);
     }
     for (Node candidate : order.sorted(assignment.scores(match), null)) {
-      Resource found = on(candidate, clone, role, now);
+      Resource found = on(candidate, clone);
       if (found != null) {
         return found;
       }
@@ -31,12 +30,10 @@ final class Instances {
     return null;
   }
 
-  private @Nullable Resource on(Node there, Resource clone, Role role, boolean now) {
+  private @Nullable Resource on(Node there, Resource clone) {
     Node node = clone.isBundle() ? assignment.physicalNode(there) : there;
     for (Resource instance : assignment.children(clone)) {
-      Node at = now ? AssignmentBuilder.current(instance) : assignment.location(instance);
-      boolean fits = role == Role.UNKNOWN || assignment.state(instance, now) == role;
-      if (at != null && at == node && fits && !blocked(instance)) {
+      if (node != null && assignment.location(instance) == node && !blocked(instance)) {
         return instance;
       }
     }

@@ -139,7 +139,7 @@ final class PromotionRule {
       if (assignment.state(instance, true) == Role.STARTED) {
         markUnpromoted(instance);
       }
-      rate(clone, instance);
+      rate(instance);
     }
     sort(clone);
     int promoted = 0;
@@ -211,7 +211,7 @@ final class PromotionRule {
     resource.children().forEach(this::markUnpromoted);
   }
 
-  private void rate(Resource clone, Resource instance) {
+  private void rate(Resource instance) {
     int index = instance.index();
     Node node = assignment.location(instance);
     if (node == null) {
@@ -226,8 +226,7 @@ final class PromotionRule {
         // It is to stay what it is.
       }
     }
-    addLocations(instance, instance, node);
-    addLocations(instance, clone, node);
+    addLocations(instance, node);
     for (Colocation colocation : colocations.thisInRole(instance)) {
       effect.apply(colocation, instance, colocation.primary());
       if (instance.isGroup() && !instance.children().isEmpty()) {
@@ -238,11 +237,8 @@ final class PromotionRule {
         next == Role.PROMOTED ? Score.INFINITY : assignment.priority[index];
   }
 
-  private void addLocations(Resource instance, Resource from, Node node) {
-    if (instance != from && instance.parent() == from && from.isClone()) {
-      return;
-    }
-    for (Preferences.LocationForRole location : assignment.preferences.locationsForRole(from)) {
+  private void addLocations(Resource instance, Node node) {
+    for (Preferences.LocationForRole location : assignment.preferences.locationsForRole(instance)) {
       if (location.role() == Role.PROMOTED && location.scores().has(node.index())) {
         int index = instance.index();
         assignment.priority[index] =
