@@ -1,15 +1,18 @@
 package io.systole.scheduler;
 
 import com.google.common.base.Splitter;
-import com.google.common.collect.ImmutableMap;
-import io.systole.scheduler.state.Digests;
+import io.systole.scheduler.simulate.Request;
+import io.systole.scheduler.simulate.Simulation;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import io.systole.xml.XmlException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 
 /**
  * A CIB in few words, for tests: a quorate cluster without fencing whose nodes are all up. XML is
@@ -17,19 +20,19 @@ import java.util.Map;
  */
 public final class TinyCib {
 
-  private static final String DIGEST = Digests.digest(ImmutableMap.of());
-
   private final List<String> nodes;
   private final Map<String, String> options = new LinkedHashMap<>();
   private final Map<String, String> states = new LinkedHashMap<>();
   private final Map<String, String> attributes = new LinkedHashMap<>();
   private final Map<String, String> sets = new LinkedHashMap<>();
   private final Map<String, String> permanent = new LinkedHashMap<>();
-  private final Map<String, String> histories = new LinkedHashMap<>();
+  private final Map<String, String> room = new LinkedHashMap<>();
+  private final TinyHistory history = new TinyHistory();
   private final List<String> resources = new ArrayList<>();
   private final List<String> constraints = new ArrayList<>();
-  private final List<String> remotes = new ArrayList<>();
+  private final Set<String> remotes = new LinkedHashSet<>();
   private String rest = "";
+  private boolean quorate = true;
 
   private TinyCib(List<String> nodes) {
     this.nodes = nodes;
@@ -57,24 +60,54 @@ public final class TinyCib {
 
   /** A connection to a remote node of that name. */
   public static String connection(String id) {
-    return "<primitive id='%s' class='ocf' provider='pacemaker' type='remote'/>".formatted(id);
+    return "<primitive id='%s' class='ocf' provider='pacemaker' type='remote'>%s</primitive>"
+        .formatted(id, meta(id));
   }
 
   public static String group(String id, String... members) {
-    return "<group id='%s'>%s</group>".formatted(id, String.join("", members));
+    return "<group id='%s'>%s%s</group>".formatted(id, meta(id), String.join("", members));
   }
 
   public static String cloned(String id, String content, String... meta) {
     return "<clone id='%s'>%s%s</clone>".formatted(id, meta(id, meta), content);
   }
 
+  /** A bundle, with the attributes of its engine as {@code name=value}. */
+  public static String bundle(String id, String content, String... engine) {
+    return "<bundle id='%s'>%s<podman image='i'%s/><network control-port='9'/>%s</bundle>"
+        .formatted(id, meta(id), Constraints.attributes(engine), content);
+  }
+
+  /** The primitive with what it takes up of a node, as {@code name=amount}. */
+  public static String needing(String primitive, String... amounts) {
+    String id = "u" + primitive.hashCode();
+    return primitive.replace(
+        "</primitive>", set("utilization", id, pairs(id, amounts)) + "</primitive>");
+  }
+
+  /** The primitive with a further monitor, whose attributes are given as {@code name=value}. */
+  public static String monitored(String primitive, String... attributes) {
+    String open =
+        primitive.contains("</operations>")
+            ? primitive
+            : primitive.replace("</primitive>", "<operations></operations></primitive>");
+    return open.replace(
+        "</operations>",
+        "<op id='o%s' name='monitor'%s/></operations>"
+            .formatted(primitive.hashCode(), Constraints.attributes(attributes)));
+  }
+
   private static String meta(String id, String... pairs) {
-    StringBuilder text = new StringBuilder("<meta_attributes id='" + id + "-meta'>");
+    return set("meta_attributes", id + "-meta", pairs(id, pairs));
+  }
+
+  private static String pairs(String owner, String... pairs) {
+    StringBuilder text = new StringBuilder();
     for (String pair : pairs) {
       List<String> parts = Splitter.on('=').limit(2).splitToList(pair);
-      text.append(pair(id, parts.get(0), parts.get(1)));
+      text.append(pair(owner, parts.get(0), parts.get(1)));
     }
-    return text.append("</meta_attributes>").toString();
+    return text.toString();
   }
 
   private static String pair(String owner, String name, String value) {
@@ -89,11 +122,34 @@ public final class TinyCib {
   /** Has nodes fenced, by a device that is not started anywhere. */
   public TinyCib fencing() {
     options.put("fencing-enabled", "true");
-    return resources("<primitive id='dev' class='stonith' type='fence_t'/>");
+    return resources(
+        "<primitive id='dev' class='stonith' type='fence_t'>%s</primitive>".formatted(meta("dev")));
   }
 
   public TinyCib resources(String... xml) {
     resources.addAll(List.of(xml));
+    return this;
+  }
+
+  /** Gives a resource further meta-attributes. */
+  public TinyCib set(String resource, String... meta) {
+    String open = "<meta_attributes id='" + resource + "-meta'>";
+    return change(open, open + pairs(resource, meta));
+  }
+
+  /** Gives a primitive a parameter, which is a change if it has run. */
+  public TinyCib parameter(String resource, String pair) {
+    String meta = "<meta_attributes id='" + resource + "-meta'>";
+    String id = resource + "-" + pair.hashCode();
+    return change(meta, set("instance_attributes", id, pairs(id, pair)) + meta);
+  }
+
+  /** Replaces text in the XML of the resources. */
+  public TinyCib change(String text, String replacement) {
+    if (resources.stream().noneMatch(xml -> xml.contains(text))) {
+      throw new IllegalArgumentException("no resource has " + text);
+    }
+    resources.replaceAll(xml -> xml.replace(text, replacement));
     return this;
   }
 
@@ -111,6 +167,12 @@ public final class TinyCib {
   /** An attribute of a node that lasts. */
   public TinyCib attribute(String node, String name, String value) {
     permanent.merge(node, pair(node, name, value), String::concat);
+    return this;
+  }
+
+  /** What a node has room for, as {@code name=amount}. */
+  public TinyCib room(String node, String... amounts) {
+    room.merge(node, pairs(node + "-u", amounts), String::concat);
     return this;
   }
 
@@ -134,70 +196,58 @@ public final class TinyCib {
     return this;
   }
 
+  /** Takes the quorum away, with that {@code no-quorum-policy}. */
+  public TinyCib withoutQuorum(String policy) {
+    quorate = false;
+    return option("no-quorum-policy", policy);
+  }
+
   public TinyCib lost(String node) {
     return state(node, "in_ccm='false' crmd='offline' join='down' expected='member'");
   }
 
   /**
-   * What a node remembers of a resource, oldest first, as {@code task[/interval]=rc[@seconds]}, for
-   * example {@code start=0 monitor/10000=7}.
+   * What a node remembers of a resource, oldest first, as {@code
+   * task[/interval][:source>target]=rc[@seconds][~][!]}, for example {@code start=0
+   * monitor/10000=7}. With {@code ~} all parameters can be reloaded; with {@code !} it is kept as
+   * the last failure.
    */
   public TinyCib ran(String node, String resource, String entries) {
-    StringBuilder xml = new StringBuilder();
-    int call = 1;
-    for (String entry : Splitter.on(' ').split(entries)) {
-      xml.append(entry(resource, entry, call++));
-    }
-    histories.merge(
-        node,
-        "<lrm_resource id='%s' class='ocf' provider='t' type='D'>%s</lrm_resource>"
-            .formatted(resource, xml),
-        String::concat);
+    history.add(node, resource, entries);
     return this;
   }
 
   /** As above, of the connection to a remote or guest node, which has a state of its own then. */
   public TinyCib connected(String node, String remote, String entries) {
-    ran(node, remote, entries);
-    String other = "<lrm_resource id='%s' class='ocf' provider='t' type='D'".formatted(remote);
-    histories.computeIfPresent(
-        node,
-        (n, xml) ->
-            xml.replace(
-                other,
-                other.replace("provider='t' type='D'", "provider='pacemaker' type='remote'")));
+    history.add(node, remote, entries);
+    history.set(node, remote, "provider", "pacemaker");
+    history.set(node, remote, "type", "remote");
     remotes.add(remote);
     return this;
   }
 
   /** As above, of a resource that is kept for the node since it was shut down. */
   public TinyCib locked(String node, String resource, String since, String entries) {
-    ran(node, resource, entries);
-    String marked = "<lrm_resource shutdown-lock='%s' id='%s'".formatted(since, resource);
-    histories.computeIfPresent(
-        node, (n, xml) -> xml.replace("<lrm_resource id='" + resource + "'", marked));
+    history.add(node, resource, entries);
+    history.set(node, resource, "shutdown-lock", since);
     return this;
   }
 
-  private static String entry(String resource, String entry, int call) {
-    List<String> sides = Splitter.on('=').splitToList(entry);
-    List<String> task = Splitter.on('/').splitToList(sides.get(0));
-    List<String> result = Splitter.on('@').splitToList(sides.get(1));
-    String interval = task.size() > 1 ? task.get(1) : "0";
-    boolean probe = task.get(0).equals("monitor") && interval.equals("0");
-    String digest =
-        interval.equals("0")
-            ? DIGEST
-            : Digests.digest(ImmutableMap.of("CRM_meta_timeout", "20000"));
-    String time = result.size() > 1 ? " last-rc-change='" + result.get(1) + "'" : "";
-    return "<lrm_rsc_op id='%s_%s_%s' operation='%s' interval='%s' call-id='%d' rc-code='%s'"
-            .formatted(resource, task.get(0), interval, task.get(0), interval, call, result.get(0))
-        + " op-status='0' op-digest='%s' transition-key='1:1:%d:x'%s/>"
-            .formatted(digest, probe ? 7 : 0, time);
+  /** Does what is to be done now. What is added afterwards is a change to a running cluster. */
+  public TinyCib running() {
+    Element after = Objects.requireNonNull(Simulation.run(build(), Request.execution(0)).output());
+    for (Element state : after.child("status").orElseThrow().children()) {
+      history.read(state);
+      if (!nodes.contains(state.attribute("uname", ""))) {
+        remotes.add(state.id());
+      }
+    }
+    return this;
   }
 
   public Element build() {
-    StringBuilder text = new StringBuilder("<cib have-quorum='1' dc-uuid='1'><configuration>");
+    StringBuilder text = new StringBuilder();
+    text.append("<cib have-quorum='%s' dc-uuid='1'><configuration>".formatted(quorate ? 1 : 0));
     text.append("<crm_config><cluster_property_set id='o'>");
     options.forEach((name, value) -> text.append(pair("o", name, value)));
     text.append("</cluster_property_set></crm_config><nodes>");
@@ -205,6 +255,7 @@ public final class TinyCib {
       String name = nodes.get(i);
       text.append("<node id='%d' uname='%s'>".formatted(i + 1, name))
           .append(set("instance_attributes", name + "-p", permanent.getOrDefault(name, "")))
+          .append(set("utilization", name + "-u", room.getOrDefault(name, "")))
           .append("</node>");
     }
     text.append("</nodes><resources>").append(String.join("", resources));
@@ -215,9 +266,8 @@ public final class TinyCib {
     }
     for (String remote : remotes) {
       text.append(
-          "<node_state id='%s' uname='%s' remote_node='true'><lrm id='%s'><lrm_resources>%s"
-              .formatted(remote, remote, remote, histories.getOrDefault(remote, "")));
-      text.append("</lrm_resources></lrm></node_state>");
+          "<node_state id='%s' uname='%s' remote_node='true' %s>%s</node_state>"
+              .formatted(remote, remote, states.getOrDefault(remote, ""), content(remote)));
     }
     try {
       return Xml.parse(text.append("</status></cib>").toString());
@@ -232,14 +282,21 @@ public final class TinyCib {
 
   private void appendState(StringBuilder text, int id, String name) {
     String up = "in_ccm='true' crmd='online' join='member' expected='member'";
-    text.append("<node_state id='%d' uname='%s' ".formatted(id, name))
-        .append(states.getOrDefault(name, up))
-        .append("><transient_attributes id='%d'>".formatted(id))
-        .append(set("instance_attributes", name + "-t", attributes.getOrDefault(name, "")))
-        .append(sets.getOrDefault(name, ""))
-        .append("</transient_attributes><lrm id='%d'><lrm_resources>".formatted(id))
-        .append(histories.getOrDefault(name, ""))
-        .append("</lrm_resources></lrm></node_state>");
+    text.append(
+        "<node_state id='%d' uname='%s' %s>%s</node_state>"
+            .formatted(id, name, states.getOrDefault(name, up), content(name)));
+  }
+
+  private String content(String node) {
+    String attributeSet =
+        set("instance_attributes", node + "-t", attributes.getOrDefault(node, ""));
+    return set("transient_attributes", node, attributeSet + sets.getOrDefault(node, ""))
+        + history.xml(node);
+  }
+
+  /** The plan with all its phases and reasons. */
+  public Plan explained() {
+    return Plan.explained(build(), 0, Origin.LIVE);
   }
 
   /** What is to be done at the epoch. */

@@ -195,14 +195,12 @@ class ActionsTest {
   void withoutQuorumAPromotedInstanceStepsDownAndTheRestStops() {
     TinyCib cib =
         TinyCib.nodes("n")
-            .option("no-quorum-policy", "demote")
             .resources(cloned("c", primitive("a"), "promotable=true"), primitive("b"))
             .status("n", "master-a", "5")
             .ran("n", "a", "start=0 promote=0")
             .ran("n", "b", "start=0");
     assertEquals(List.of(), cib.plan().work());
-    assertEquals(
-        List.of("a_demote_0 n", "b_stop_0 n"), new GraphWords(Quorum.without(cib.build())).work());
+    assertEquals(List.of("a_demote_0 n", "b_stop_0 n"), cib.withoutQuorum("demote").plan().work());
   }
 
   @Test
@@ -250,11 +248,10 @@ class ActionsTest {
   void whatRequiresNothingStaysPromotedWithoutQuorum() {
     TinyCib cib =
         TinyCib.nodes("n")
-            .option("no-quorum-policy", "demote")
             .resources(cloned("c", primitive("a", "requires=nothing"), "promotable=true"))
             .status("n", "master-a", "5")
             .ran("n", "a", "start=0 promote=0");
-    assertEquals(List.of(), new GraphWords(Quorum.without(cib.build())).work());
+    assertEquals(List.of(), cib.withoutQuorum("demote").plan().work());
   }
 
   @Test

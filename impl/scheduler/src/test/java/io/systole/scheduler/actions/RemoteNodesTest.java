@@ -1,5 +1,6 @@
 package io.systole.scheduler.actions;
 
+import static io.systole.scheduler.Constraints.at;
 import static io.systole.scheduler.TinyCib.cloned;
 import static io.systole.scheduler.TinyCib.connection;
 import static io.systole.scheduler.TinyCib.primitive;
@@ -15,11 +16,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class RemoteNodesTest {
-
-  private static String at(String resource, String node) {
-    return "<rsc_location id='l-%s' rsc='%s' node='%s' score='INFINITY'/>"
-        .formatted(resource, resource, node);
-  }
 
   // Remote nodes
 
@@ -74,11 +70,8 @@ class RemoteNodesTest {
   void aConnectionThatIsNotWantedTakesItsNodeDownWhenAllIsStopped() {
     GraphWords plan =
         TinyCib.nodes("n")
-            .resources(
-                connection("r").replace("/>", ">")
-                    + "<meta_attributes id='m'><nvpair id='t' name='target-role' value='Stopped'/>"
-                    + "</meta_attributes></primitive>",
-                primitive("a"))
+            .resources(connection("r"), primitive("a"))
+            .set("r", "target-role=Stopped")
             .constraints(at("a", "r"))
             .connected("n", "r", "start=0")
             .ran("n", "a", "monitor=7")

@@ -1,16 +1,15 @@
 package io.systole.scheduler.assignment;
 
+import static io.systole.scheduler.Constraints.at;
 import static io.systole.scheduler.TinyCib.cloned;
 import static io.systole.scheduler.TinyCib.group;
 import static io.systole.scheduler.TinyCib.primitive;
+import static io.systole.scheduler.assignment.Places.places;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.systole.scheduler.TinyCib;
 import io.systole.scheduler.preferences.Preferences;
 import io.systole.scheduler.state.ClusterState;
-import io.systole.scheduler.state.Node;
-import io.systole.scheduler.state.Resource;
-import io.systole.scheduler.state.Role;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -22,29 +21,8 @@ class PlacementTest {
     return Assignment.of(cluster, Preferences.of(cluster));
   }
 
-  /** Where all primitives go, as {@code a=n b=- c=m!}, with a mark for those that are promoted. */
-  private static String places(TinyCib cib) {
-    ClusterState cluster = ClusterState.read(cib.build(), 0);
-    Assignment assignment = Assignment.of(cluster, Preferences.of(cluster));
-    StringBuilder text = new StringBuilder();
-    for (Resource resource : cluster.resources()) {
-      if (resource.isPrimitive() && !resource.isFenceDevice()) {
-        Node node = assignment.node(resource);
-        boolean promoted = assignment.nextRole(resource) == Role.PROMOTED;
-        text.append(resource.id()).append('=').append(node == null ? "-" : node.name());
-        text.append(promoted ? "! " : " ");
-      }
-    }
-    return text.toString().strip();
-  }
-
   private static TinyCib two() {
     return TinyCib.nodes("n", "m").resources(primitive("a"), primitive("b"));
-  }
-
-  private static String location(String resource, String node, String score) {
-    return "<rsc_location id='l-%s-%s' rsc='%s' node='%s' score='%s'/>"
-        .formatted(resource, node, resource, node, score);
   }
 
   @Test
@@ -66,7 +44,7 @@ class PlacementTest {
     TinyCib cib =
         two()
             .constraints(
-                location("a", "n", "100"),
+                at("a", "n", "100"),
                 "<rsc_colocation id='c' rsc='b' with-rsc='a' " + attributes + "/>");
     assertEquals(places, places(cib));
   }
@@ -76,9 +54,9 @@ class PlacementTest {
     TinyCib cib =
         two()
             .constraints(
-                location("a", "n", "INFINITY"),
-                location("b", "n", "-INFINITY"),
-                location("a", "m", "-INFINITY"),
+                at("a", "n", "INFINITY"),
+                at("b", "n", "-INFINITY"),
+                at("a", "m", "-INFINITY"),
                 "<rsc_colocation id='c' rsc='b' with-rsc='a' score='INFINITY'/>");
     assertEquals("a=n b=-", places(cib));
   }
@@ -88,7 +66,7 @@ class PlacementTest {
     TinyCib cib =
         two()
             .constraints(
-                location("b", "n", "50"),
+                at("b", "n", "50"),
                 "<rsc_colocation id='c' rsc='b' with-rsc='a' score='INFINITY'/>");
     assertEquals("a=n b=n", places(cib));
   }
@@ -101,7 +79,7 @@ class PlacementTest {
             .ran("n", "a", "start=0")
             .ran("m", "a", "monitor=7")
             .constraints(
-                location("b", "m", "50"),
+                at("b", "m", "50"),
                 "<rsc_colocation id='c' rsc='b' with-rsc='a' score='INFINITY' influence='"
                     + influence
                     + "'/>");
@@ -117,8 +95,8 @@ class PlacementTest {
             .attribute("o", "site", "east")
             .resources(primitive("a"), primitive("b"))
             .constraints(
-                location("a", "n", "100"),
-                location("b", "n", "-INFINITY"),
+                at("a", "n", "100"),
+                at("b", "n", "-INFINITY"),
                 "<rsc_colocation id='c' rsc='b' with-rsc='a' score='INFINITY'"
                     + " node-attribute='site'/>");
     assertEquals("a=n b=o", places(cib));
@@ -132,7 +110,7 @@ class PlacementTest {
             .resources(primitive("a", "resource-stickiness=" + stickiness), primitive("b"))
             .ran("n", "a", "start=0")
             .ran("m", "a", "monitor=7")
-            .constraints(location("a", "m", "50"));
+            .constraints(at("a", "m", "50"));
     assertEquals(places, places(cib));
   }
 
@@ -141,12 +119,12 @@ class PlacementTest {
     TinyCib cib =
         TinyCib.nodes("n", "m")
             .resources(group("g", primitive("a"), primitive("b"), primitive("c")))
-            .constraints(location("g", "n", "10"), location("b", "m", "-INFINITY"));
+            .constraints(at("g", "n", "10"), at("b", "m", "-INFINITY"));
     assertEquals("a=n b=n c=n", places(cib));
     TinyCib divided =
         TinyCib.nodes("n", "m")
             .resources(group("g", primitive("a"), primitive("b"), primitive("c")))
-            .constraints(location("a", "m", "-INFINITY"), location("b", "n", "-INFINITY"));
+            .constraints(at("a", "m", "-INFINITY"), at("b", "n", "-INFINITY"));
     assertEquals("a=n b=- c=-", places(divided));
   }
 
@@ -156,7 +134,7 @@ class PlacementTest {
         TinyCib.nodes("n", "m")
             .resources(primitive("x"), group("g", primitive("a"), primitive("b")))
             .constraints(
-                location("g", "m", "-INFINITY"),
+                at("g", "m", "-INFINITY"),
                 "<rsc_colocation id='c' rsc='b' with-rsc='x' score='INFINITY'/>");
     assertEquals("x=n a=n b=n", places(cib));
   }
@@ -244,10 +222,10 @@ class PlacementTest {
 
   @Test
   void everyScoreKeepsItsReason() {
-    ClusterState cluster = ClusterState.read(two().constraints(location("a", "n", "7")).build(), 0);
+    ClusterState cluster = ClusterState.read(two().constraints(at("a", "n", "7")).build(), 0);
     Preferences preferences = Preferences.of(cluster);
     assertEquals(
-        "a n 7 l-a-n",
+        "a n 7 a-at-n",
         preferences.contributions().stream()
             .map(c -> c.resource() + " " + c.node() + " " + c.score() + " " + c.element())
             .findFirst()

@@ -1,5 +1,7 @@
 package io.systole.scheduler.graph;
 
+import static io.systole.scheduler.Constraints.at;
+import static io.systole.scheduler.Constraints.order;
 import static io.systole.scheduler.TinyCib.cloned;
 import static io.systole.scheduler.TinyCib.connection;
 import static io.systole.scheduler.TinyCib.primitive;
@@ -12,15 +14,6 @@ import org.junit.jupiter.api.Test;
 
 /** What a connection or an unfencing waits for does not wait for it in turn. */
 class AccessCyclesTest {
-
-  private static String at(String resource, String node) {
-    return "<rsc_location id='l-%s' rsc='%s' node='%s' score='INFINITY'/>"
-        .formatted(resource, resource, node);
-  }
-
-  private static String order(String first, String then) {
-    return "<rsc_order id='o-%s' first='%s' then='%s'/>".formatted(then, first, then);
-  }
 
   private static void assertNoCycle(GraphWords plan) {
     plan.actions().forEach(action -> assertFalse(plan.waits(action, action), action));

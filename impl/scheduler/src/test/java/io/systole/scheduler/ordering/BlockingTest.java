@@ -1,11 +1,11 @@
 package io.systole.scheduler.ordering;
 
+import static io.systole.scheduler.Constraints.with;
 import static io.systole.scheduler.TinyCib.cloned;
 import static io.systole.scheduler.TinyCib.primitive;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.systole.scheduler.GraphWords;
-import io.systole.scheduler.Scheduler;
 import io.systole.scheduler.TinyCib;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -17,11 +17,6 @@ class BlockingTest {
 
   private static final String OFF = primitive("off", "target-role=Stopped");
 
-  private static String with(String dependent, String primary, String more) {
-    return "<rsc_colocation id='c-%s' rsc='%s' with-rsc='%s' score='INFINITY' %s/>"
-        .formatted(dependent, dependent, primary, more);
-  }
-
   @Test
   void whatNeedsNoQuorumWaitsForCompanyThatDoes() {
     TinyCib cib =
@@ -30,10 +25,9 @@ class BlockingTest {
                 primitive("a"),
                 primitive("b", "requires=nothing"),
                 primitive("alone", "requires=nothing"))
-            .constraints(with("b", "a", ""));
-    GraphWords plan =
-        new GraphWords(Scheduler.schedule(cib.build().with("have-quorum", "0"), 0).graph());
-    assertEquals(List.of("alone_start_0 n"), plan.work());
+            .constraints(with("b", "a"));
+
+    assertEquals(List.of("alone_start_0 n"), cib.withoutQuorum("stop").plan().work());
   }
 
   @ParameterizedTest
@@ -45,7 +39,7 @@ class BlockingTest {
             .status("n", "master-a", "10")
             .constraints(
                 "<rsc_order id='o' first='off' then='p' then-action='promote'/>",
-                with("z", "p", "with-rsc-role='" + role + "'"))
+                with("z", "p", "INFINITY", "with-rsc-role=" + role))
             .ran("n", "a", "start=0")
             .plan();
     assertEquals(starts ? List.of("z_start_0 n") : List.of(), plan.work());
@@ -63,7 +57,7 @@ class BlockingTest {
             .constraints(
                 "<rsc_order id='o1' first='off' then='p'/>",
                 "<rsc_order id='o2' first='p' then='q'/>",
-                with("z", "q", ""))
+                with("z", "q"))
             .plan();
     assertEquals(List.of(), plan.work());
   }
@@ -73,7 +67,7 @@ class BlockingTest {
   void aChainIsBlockedToItsEnd() {
     TinyCib cib = TinyCib.nodes("n").resources(OFF, primitive("alone"));
     for (int i = 250; i > 0; i--) {
-      cib.resources(primitive("r" + i)).constraints(with("r" + i, "r" + (i - 1), ""));
+      cib.resources(primitive("r" + i)).constraints(with("r" + i, "r" + (i - 1)));
     }
     cib.resources(primitive("r0")).constraints("<rsc_order id='o' first='off' then='r0'/>");
     assertEquals(List.of("alone_start_0 n"), cib.plan().work());

@@ -1,5 +1,7 @@
 package io.systole.scheduler.simulate;
 
+import static io.systole.scheduler.Constraints.order;
+import static io.systole.scheduler.Constraints.with;
 import static io.systole.scheduler.TinyCib.cloned;
 import static io.systole.scheduler.TinyCib.group;
 import static io.systole.scheduler.TinyCib.primitive;
@@ -22,15 +24,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ReasonsTest {
 
   private static final String OFF = "target-role=Stopped";
-
-  private static String order(String first, String then) {
-    return "<rsc_order id='o-%s' first='%s' then='%s'/>".formatted(then, first, then);
-  }
-
-  private static String together(String dependent, String primary) {
-    return "<rsc_colocation id='c-%s' rsc='%s' with-rsc='%s' score='INFINITY'/>"
-        .formatted(dependent, dependent, primary);
-  }
 
   private static List<String> reasons(TinyCib cib) {
     List<String> reasons = new ArrayList<>();
@@ -62,8 +55,8 @@ class ReasonsTest {
     String first = plain ? primitive("a", OFF) : cloned("A", primitive("a", OFF));
     TinyCib cib =
         chain(first)
-            .constraints(order(plain ? "a" : "A", "b"), order("b", "c"), together("c", "b"))
-            .constraints(order("c", "d"), together("d", "c"));
+            .constraints(order(plain ? "a" : "A", "b"), order("b", "c"), with("c", "b"))
+            .constraints(order("c", "d"), with("d", "c"));
     List<String> told = reasons(cib);
     assertEquals(expected, String.join(", ", told.subList(1, told.size())));
   }
@@ -72,7 +65,7 @@ class ReasonsTest {
   void withoutAnOrderTheCompanyIsTheReason() {
     TinyCib cib =
         chain(cloned("A", primitive("a", OFF)))
-            .constraints(order("A", "b"), together("c", "b"), together("d", "c"));
+            .constraints(order("A", "b"), with("c", "b"), with("d", "c"));
     List<String> told = reasons(cib);
     assertEquals(
         "Stop b: unrunnable A running, Stop c: colocation with b, Stop d: colocation with c",

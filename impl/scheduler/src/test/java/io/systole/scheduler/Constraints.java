@@ -1,0 +1,46 @@
+package io.systole.scheduler;
+
+import java.util.Arrays;
+import java.util.stream.Collectors;
+
+/** Constraints in few words, for tests. Further attributes are given as {@code name=value}. */
+public final class Constraints {
+
+  private Constraints() {}
+
+  /** A location that is preferred to all others. */
+  public static String at(String resource, String node) {
+    return at(resource, node, "INFINITY");
+  }
+
+  public static String at(String resource, String node, String score, String... more) {
+    return "<rsc_location id='%s-at-%s' rsc='%s' node='%s' score='%s'%s/>"
+        .formatted(resource, node, resource, node, score, attributes(more));
+  }
+
+  public static String ban(String resource, String node) {
+    return at(resource, node, "-INFINITY");
+  }
+
+  /** A mandatory colocation. */
+  public static String with(String dependent, String primary) {
+    return with(dependent, primary, "INFINITY");
+  }
+
+  public static String with(String dependent, String primary, String score, String... more) {
+    return "<rsc_colocation id='%s-with-%s' rsc='%s' with-rsc='%s' score='%s'%s/>"
+        .formatted(dependent, primary, dependent, primary, score, attributes(more));
+  }
+
+  public static String order(String first, String then, String... more) {
+    return "<rsc_order id='%s-then-%s' first='%s' then='%s'%s/>"
+        .formatted(first, then, first, then, attributes(more));
+  }
+
+  /** Pairs as the attributes of an element, each after a space. */
+  static String attributes(String... pairs) {
+    return Arrays.stream(pairs)
+        .map(pair -> " " + pair.replaceFirst("=", "='") + "'")
+        .collect(Collectors.joining());
+  }
+}

@@ -1,0 +1,77 @@
+package io.systole.scheduler.actions;
+
+import static io.systole.scheduler.Constraints.at;
+import static io.systole.scheduler.Constraints.ban;
+import static io.systole.scheduler.Constraints.order;
+import static io.systole.scheduler.TinyCib.cloned;
+import static io.systole.scheduler.TinyCib.nodes;
+import static io.systole.scheduler.TinyCib.primitive;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.systole.scheduler.GraphWords;
+import io.systole.scheduler.TinyCib;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What a live migration waits for, also one that has begun. */
+class MigrationsTest {
+  private static final String VM = primitive("vm", "allow-migrate=true");
+
+  /** The machine is to move from m to n, or is halfway there. */
+  private static TinyCib moving(TinyCib cib, boolean begun) {
+    cib.constraints(at("vm", "n"));
+    return begun ? cib.ran("m", "vm", "migrate_to:m>n=0") : cib;
+  }
+
+  private static TinyCib running(String other, String order) {
+    return nodes("m", "n").resources(VM, other).constraints(at("vm", "m", "1"), order);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, vm_migrate_to_0 m", "true, vm_migrate_from_0 n"})
+  void itsNextStepWaitsForAStopThatItsStopWouldWaitFor(boolean begun, String step) {
+    TinyCib cib =
+        running(primitive("a"), order("vm", "a"))
+            .constraints(at("a", "m"))
+            .running()
+            .set("a", "target-role=Stopped");
+
+    assertTrue(moving(cib, begun).plan().waits(step, "a_stop_0 m"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, vm_migrate_to_0 m", "true, vm_migrate_from_0 n"})
+  void itsNextStepWaitsForADemotionThatItsStopWouldWaitFor(boolean begun, String step) {
+    TinyCib cib =
+        running(
+                cloned("k", primitive("a"), "promotable=true"),
+                order("vm", "k", "then-action=promote"))
+            .status("m", "master-a", "10")
+            .running()
+            .set("k", "target-role=Unpromoted");
+
+    assertTrue(moving(cib, begun).plan().waits(step, "a_demote_0 m"));
+  }
+
+  @Test
+  void itGoesOnWhenAllNodesHaveBeenAsked() {
+    TinyCib cib =
+        nodes("m", "n", "o").resources(VM).ran("m", "vm", "start=0").ran("n", "vm", "monitor=7");
+
+    assertTrue(moving(cib, true).plan().waits("vm_migrate_from_0 n", "vm_monitor_0 o"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, vm_migrate_to_0 m", "true, vm_start_0 n"})
+  void anInstanceMigratesUnlessItsCloneIsOrdered(String ordered, String action) {
+    GraphWords plan =
+        nodes("m", "n")
+            .resources(cloned("k", VM, "clone-max=1", "ordered=" + ordered))
+            .running()
+            .constraints(ban("k", "m"))
+            .plan();
+
+    assertTrue(plan.work().contains(action), plan.work()::toString);
+  }
+}

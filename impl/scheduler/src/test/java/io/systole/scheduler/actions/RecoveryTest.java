@@ -1,0 +1,119 @@
+package io.systole.scheduler.actions;
+
+import static io.systole.scheduler.Constraints.ban;
+import static io.systole.scheduler.TinyCib.cloned;
+import static io.systole.scheduler.TinyCib.group;
+import static io.systole.scheduler.TinyCib.monitored;
+import static io.systole.scheduler.TinyCib.nodes;
+import static io.systole.scheduler.TinyCib.primitive;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.systole.scheduler.GraphWords;
+import io.systole.scheduler.TinyCib;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What is done, and what is left alone, when something is not as it should be. */
+class RecoveryTest {
+
+  @Test
+  void aNodeIsNotFencedWhileNothingIsManaged() {
+    TinyCib cib = nodes("n").fencing().resources(primitive("a")).running().ran("n", "a", "stop=1");
+
+    assertEquals(List.of(), cib.attribute("n", "maintenance", "true").plan().work());
+  }
+
+  @Test
+  void amongNodesOfEqualPriorityNoFencingIsDelayed() {
+    GraphWords plan =
+        nodes("m", "n").fencing().option("priority-fencing-delay", "10s").lost("n").plan();
+
+    assertEquals("0", plan.attribute("stonith-n-reboot n", "CRM_meta_priority_fencing_delay"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, true", "false, false"})
+  void whatCannotStopHoldsUpAShutdownUnlessTheNodeIsMaintained(String maintenance, boolean leaves) {
+    GraphWords plan =
+        nodes("m", "n")
+            .resources(primitive("a"))
+            .ran("n", "a", "start=0 stop=1")
+            .attribute("n", "maintenance", maintenance)
+            .status("n", "shutdown", "1")
+            .plan();
+
+    assertEquals(leaves, plan.work().contains("do_shutdown-n n"));
+  }
+
+  @Test
+  void nothingIsAskedOfANodeThatWillBeFenced() {
+    GraphWords plan =
+        nodes("m", "n")
+            .fencing()
+            .resources(primitive("a"))
+            .ran("n", "a", "start=0 stop=1")
+            .ran("n", "removed", "start=1 stop=0")
+            .status("n", "fail-count-removed#start_0", "1")
+            .plan();
+
+    assertEquals(
+        List.of("stonith-n-reboot n"),
+        plan.work().stream().filter(action -> action.endsWith(" n")).toList());
+  }
+
+  @Test
+  void onlyAStopThatHappensRemovesTheHistory() {
+    TinyCib cib =
+        nodes("n").option("remove-after-stop", "true").resources(primitive("a")).running();
+
+    assertEquals(List.of(), cib.plan().work());
+    assertEquals(
+        List.of("a_delete_0 n", "a_start_0 n", "a_stop_0 n"),
+        cib.parameter("a", "p=1").plan().work());
+  }
+
+  @Test
+  void aMemberThatIsOnlyStartedIsPromotedWithoutARestart() {
+    GraphWords plan =
+        nodes("n")
+            .resources(cloned("k", group("g", primitive("a"), primitive("b")), "promotable=true"))
+            .status("n", "master-a", "10")
+            .ran("n", "a", "start=0")
+            .ran("n", "b", "start=0 promote=0")
+            .plan();
+
+    assertEquals(List.of("a_promote_0 n", "b_promote_0 n"), plan.work());
+  }
+
+  @Test
+  void aPromotedInstanceGoesOnWhileItsUnexpectedTwinStops() {
+    String instance = primitive("a", "multiple-active=stop_unexpected");
+    GraphWords plan =
+        nodes("m", "n")
+            .resources(
+                cloned("k", instance, "promotable=true", "globally-unique=true", "clone-max=1"))
+            .status("m", "master-a:0", "10")
+            .ran("m", "a:0", "start=0 promote=0")
+            .ran("n", "a:0", "start=0")
+            .plan();
+
+    assertEquals(List.of("a:0_demote_0 n", "a:0_stop_0 n"), plan.work());
+  }
+
+  @Test
+  void aMonitorForTheStoppedRoleEndsBeforeAnInstanceStartsThere() {
+    String instance = monitored(primitive("a"), "interval=7s", "role=Stopped");
+    GraphWords plan =
+        nodes("m", "n")
+            .resources(
+                cloned("k", instance, "promotable=true", "globally-unique=true", "clone-max=1"))
+            .running()
+            .constraints(ban("k", "m"))
+            .plan();
+
+    assertTrue(plan.waits("a:0_start_0 n", "cancel a:0_monitor_7000 n"));
+  }
+}

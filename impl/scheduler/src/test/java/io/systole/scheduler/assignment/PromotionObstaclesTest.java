@@ -1,0 +1,122 @@
+package io.systole.scheduler.assignment;
+
+import static io.systole.scheduler.Constraints.at;
+import static io.systole.scheduler.Constraints.ban;
+import static io.systole.scheduler.TinyCib.bundle;
+import static io.systole.scheduler.TinyCib.cloned;
+import static io.systole.scheduler.TinyCib.group;
+import static io.systole.scheduler.TinyCib.nodes;
+import static io.systole.scheduler.TinyCib.primitive;
+import static io.systole.scheduler.assignment.Places.places;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import io.systole.scheduler.Plan;
+import io.systole.scheduler.TinyCib;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What keeps an instance from being promoted, and what does not. */
+class PromotionObstaclesTest {
+
+  private static TinyCib promotable(String... meta) {
+    return nodes("n", "m").resources(cloned("k", primitive("a"), "promotable=true")).set("k", meta);
+  }
+
+  /** By the instances' numbers. */
+  private static String causes(TinyCib cib) {
+    Plan plan = cib.explained();
+    return plan.cluster().resources().stream()
+        .flatMap(resource -> plan.assignment().promotion(resource).stream())
+        .map(promotion -> promotion.cause().name())
+        .collect(Collectors.joining(" "));
+  }
+
+  @Test
+  void aScoreOfZeroIsAClaim() {
+    TinyCib cib = promotable().status("n", "master-a", "10").status("m", "master-a", "0");
+
+    assertEquals("PROMOTED ENOUGH", causes(cib));
+    assertEquals("a:0=m! a:1=n", places(cib.constraints(at("k", "m"))));
+  }
+
+  @Test
+  void aNodeTakesOnlyItsShareOfPromotions() {
+    TinyCib cib =
+        promotable("globally-unique=true", "clone-node-max=2", "promoted-max=2")
+            .constraints(ban("k", "m"))
+            .status("n", "master-a:0", "10")
+            .status("n", "master-a:1", "5");
+
+    assertEquals("PROMOTED NODE", causes(cib));
+  }
+
+  @Test
+  void aFrozenClusterKeepsItsPromotionAndAddsNone() {
+    TinyCib cib =
+        promotable("promoted-max=2")
+            .status("n", "master-a", "10")
+            .running()
+            .status("m", "master-a", "10")
+            .withoutQuorum("freeze");
+
+    assertEquals("PROMOTED FROZEN", causes(cib));
+    assertEquals(List.of(), cib.plan().work());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"ignore, LIMITED LIMITED", "freeze, FROZEN FROZEN"})
+  void aFrozenClusterDoesNotRaiseARoleToTheTargetRole(String policy, String causes) {
+    TinyCib cib =
+        promotable()
+            .running()
+            .set("k", "target-role=Unpromoted")
+            .status("n", "master-a", "10")
+            .status("m", "master-a", "10")
+            .withoutQuorum(policy);
+
+    assertEquals(causes, causes(cib));
+  }
+
+  @Test
+  void anUnmanagedInstanceIsNotPromoted() {
+    TinyCib cib = promotable().running().set("k", "is-managed=false").status("n", "master-a", "10");
+
+    assertFalse(causes(cib).contains("PROMOTED"), causes(cib));
+  }
+
+  @Test
+  void aScoreIsNotForAnInstanceThatIsKnownElsewhereAlone() {
+    TinyCib cib = promotable().status("n", "master-a", "10").ran("m", "a", "stop=0");
+
+    assertEquals("a:0=m a:1=n!", places(cib));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"host, true", "container, false"})
+  void aReplicaHasItsHostsScoreOnlyIfThatIsItsTarget(String target, boolean promoted) {
+    TinyCib cib =
+        nodes("n")
+            .resources(bundle("b", primitive("a"), "promoted-max=1"))
+            .set("b", "container-attribute-target=" + target)
+            .status("n", "master-a", "10");
+
+    assertEquals(promoted, cib.plan().work().contains("a:0_promote_0 b-0"));
+  }
+
+  @Test
+  void aMemberWhoseRoleIsLimitedStaysBehindItsPromotedGroup() {
+    TinyCib cib =
+        nodes("n")
+            .resources(cloned("k", group("g", primitive("a"), primitive("b")), "promotable=true"))
+            .status("n", "master-b", "10")
+            .running()
+            .set("a", "is-managed=false")
+            .set("b", "target-role=Unpromoted");
+
+    assertEquals(List.of("b_demote_0 n"), cib.plan().work());
+  }
+}

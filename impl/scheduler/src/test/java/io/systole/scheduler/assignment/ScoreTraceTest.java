@@ -1,0 +1,88 @@
+package io.systole.scheduler.assignment;
+
+import static io.systole.scheduler.Constraints.at;
+import static io.systole.scheduler.Constraints.with;
+import static io.systole.scheduler.TinyCib.cloned;
+import static io.systole.scheduler.TinyCib.needing;
+import static io.systole.scheduler.TinyCib.nodes;
+import static io.systole.scheduler.TinyCib.primitive;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.systole.scheduler.Plan;
+import io.systole.scheduler.TinyCib;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Each change that the assignment makes to a score is kept with its reason. */
+class ScoreTraceTest {
+
+  private static List<String> changes(TinyCib cib, String resource) {
+    return cib.explained().assignment().contributions().stream()
+        .filter(change -> change.resource().id().equals(resource))
+        .map(change -> change.node().name() + " " + change.score() + ": " + change.reason())
+        .toList();
+  }
+
+  private static TinyCib pair(String score) {
+    return nodes("n", "m")
+        .resources(primitive("a"), primitive("b"))
+        .constraints(at("a", "n", "100"), at("b", "n", "30"), with("b", "a", score));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "10|n 10: together with a, which is on n",
+        "-10|n -10: away from a, which is on n",
+        "INFINITY|m -1000000: together with a, which is on n",
+        "-INFINITY|n -1000000: away from a, which is on n"
+      })
+  void aDependentIsToldWhereItsPrimaryIs(String score, String change) {
+    assertEquals(List.of(change), changes(pair(score), "b"));
+  }
+
+  @Test
+  void aPrimaryIsToldWhoseWishesItHears() {
+    assertEquals(List.of("n 15: wishes of b"), changes(pair("500000"), "a"));
+  }
+
+  @Test
+  void whatShallBeStoppedIsBannedForThat() {
+    TinyCib cib = nodes("n").resources(primitive("a", "target-role=Stopped"));
+
+    assertEquals(List.of("n -1000000: it shall be stopped"), changes(cib, "a"));
+  }
+
+  @Test
+  void whatIsTooBigIsBannedForThat() {
+    TinyCib cib =
+        nodes("n")
+            .option("placement-strategy", "utilization")
+            .resources(needing(primitive("a"), "cpu=1"));
+
+    assertEquals(List.of("n -1000000: too little room left there"), changes(cib, "a"));
+  }
+
+  /** The second instance tries to stay on m, is drawn to o, and is assigned anew. */
+  @Test
+  void anAttemptThatIsTakenBackLeavesNoTrace() {
+    TinyCib cib =
+        nodes("n", "m", "o")
+            .resources(cloned("k", primitive("a"), "clone-max=2", "resource-stickiness=0"))
+            .running()
+            .constraints(at("k", "n", "20"), at("k", "o", "10"));
+    String full = " -1000000: no place for this instance of the clone there";
+
+    assertEquals(List.of("n" + full), changes(cib, "a:1"));
+  }
+
+  @Test
+  void onlyAnExplainedAssignmentKeepsChanges() {
+    Plan plan = Plan.of(pair("10").explained().cluster());
+
+    assertEquals(List.of(), plan.assignment().contributions());
+  }
+}
