@@ -116,4 +116,48 @@ class RecoveryTest {
 
     assertTrue(plan.waits("a:0_start_0 n", "cancel a:0_monitor_7000 n"));
   }
+
+  @Test
+  void aMonitorForTheUnpromotedRoleEndsBeforeTheStop() {
+    GraphWords plan =
+        nodes("n")
+            .resources(
+                cloned(
+                    "p",
+                    monitored(primitive("a"), "interval=10s", "role=Unpromoted"),
+                    "promotable=true"))
+            .running()
+            .set("p", "target-role=Stopped")
+            .plan();
+
+    assertEquals(List.of("a_stop_0 n"), plan.work());
+  }
+
+  @Test
+  void aFailedPromotionIsRepeatedAfterADemotionAlone() {
+    GraphWords plan =
+        nodes("n")
+            .resources(
+                cloned(
+                    "p",
+                    monitored(primitive("a"), "interval=10s", "role=Promoted", "on-fail=demote"),
+                    "promotable=true"))
+            .status("n", "master-a", "10")
+            .ran("n", "a", "start=0 promote=0 monitor/10000=1")
+            .plan();
+
+    assertEquals(List.of("a_demote_0 n", "a_promote_0 n"), plan.work());
+  }
+
+  @Test
+  void aMonitorForTheStoppedRoleWaitsForAStopThatCannotBe() {
+    GraphWords plan =
+        nodes("n", "m")
+            .resources(monitored(primitive("a"), "interval=10s", "role=Stopped"))
+            .constraints(ban("a", "n"))
+            .ran("n", "a", "start=0")
+            .plan();
+
+    assertTrue(plan.waits("a_monitor_10000 n", "a_stop_0 n"));
+  }
 }

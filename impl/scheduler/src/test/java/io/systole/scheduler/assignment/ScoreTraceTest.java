@@ -1,8 +1,10 @@
 package io.systole.scheduler.assignment;
 
 import static io.systole.scheduler.Constraints.at;
+import static io.systole.scheduler.Constraints.ban;
 import static io.systole.scheduler.Constraints.with;
 import static io.systole.scheduler.TinyCib.cloned;
+import static io.systole.scheduler.TinyCib.group;
 import static io.systole.scheduler.TinyCib.needing;
 import static io.systole.scheduler.TinyCib.nodes;
 import static io.systole.scheduler.TinyCib.primitive;
@@ -84,5 +86,67 @@ class ScoreTraceTest {
     Plan plan = Plan.of(pair("10").explained().cluster());
 
     assertEquals(List.of(), plan.assignment().contributions());
+  }
+
+  @Test
+  void aBanIsToldInFullWhateverTheScoreWas() {
+    TinyCib cib =
+        nodes("n")
+            .resources(primitive("a", "target-role=Stopped"))
+            .constraints(at("a", "n", "-10"));
+
+    assertEquals(List.of("n -1000000: it shall be stopped"), changes(cib, "a"));
+  }
+
+  @Test
+  void whatCameBeforeAnAttemptIsKept() {
+    TinyCib cib =
+        pair("10")
+            .set("a", "priority=2")
+            .set("b", "priority=1")
+            .resources(cloned("k", primitive("c")))
+            .running()
+            .constraints(ban("k", "m"), at("k", "n", "5"))
+            .set("c", "target-role=Stopped");
+
+    assertEquals(List.of("n 10: together with a, which is on n"), changes(cib, "b"));
+  }
+
+  @Test
+  void anInstanceBeyondTheLimitIsNotTried() {
+    TinyCib cib = nodes("n", "m").resources(cloned("k", primitive("a"), "clone-max=1")).running();
+
+    assertEquals(List.of(), changes(cib, "a:1"));
+  }
+
+  @Test
+  void aMemberDoesNotHearItselfThroughItsGroup() {
+    TinyCib cib =
+        nodes("n")
+            .resources(group("g", primitive("a")))
+            .constraints(at("a", "n", "100"), with("g", "a"));
+
+    assertEquals(List.of("n 100: wishes of g"), changes(cib, "a"));
+  }
+
+  @Test
+  void aPrimaryIsDrawnAwayFromTheOnlyNodeOfWhatAvoidsIt() {
+    TinyCib cib =
+        nodes("m", "n")
+            .resources(primitive("a"), primitive("b"))
+            .constraints(ban("b", "n"), with("b", "a", "-10"));
+
+    assertEquals(List.of("n 10: wishes of b"), changes(cib, "a"));
+  }
+
+  @Test
+  void anUnmanagedMemberFollowsTheOneBeforeIt() {
+    TinyCib cib =
+        nodes("n", "m")
+            .resources(
+                primitive("a"), group("g", primitive("b"), primitive("c", "is-managed=false")))
+            .constraints(with("g", "a"));
+
+    assertEquals(List.of("n -1000000: together with b, which is on m"), changes(cib, "c"));
   }
 }

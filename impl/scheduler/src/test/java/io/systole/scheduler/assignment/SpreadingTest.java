@@ -10,6 +10,7 @@ import static io.systole.scheduler.TinyCib.primitive;
 import static io.systole.scheduler.TinyCib.watched;
 import static io.systole.scheduler.assignment.Places.places;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.scheduler.Plan;
 import io.systole.scheduler.TinyCib;
@@ -18,6 +19,8 @@ import io.systole.scheduler.state.Resource;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Which instance of a clone or bundle goes where. */
 class SpreadingTest {
@@ -67,5 +70,66 @@ class SpreadingTest {
     TinyCib cib = nodes("n").resources(bundle("b", primitive("a", "target-role=Stopped")));
 
     assertEquals(List.of("b-0_start_0 n", "b-podman-0_start_0 n"), cib.plan().work());
+  }
+
+  @Test
+  void aPromotableInstanceThatShallBeStoppedDoesNotStartInItsContainer() {
+    TinyCib cib =
+        nodes("n")
+            .resources(bundle("k", primitive("a"), "promoted-max=1"))
+            .set("k", "container-attribute-target=host")
+            .set("a", "target-role=Stopped");
+
+    assertEquals(List.of("k-0_start_0 n", "k-podman-0_start_0 n"), cib.plan().work());
+  }
+
+  @Test
+  void anInstanceInMaintenanceCountsForTheLimit() {
+    TinyCib cib =
+        nodes("n", "m", "o")
+            .resources(cloned("k", primitive("a"), "clone-max=1"))
+            .ran("n", "a", "start=0")
+            .attribute("n", "maintenance", "true");
+
+    assertEquals(List.of(), cib.plan().work());
+  }
+
+  @Test
+  void anInstanceThatIsTakenOffItsNodeHasNoneAnyMore() {
+    TinyCib cib =
+        nodes("n", "o")
+            .resources(
+                cloned("p", group("g", primitive("a"), primitive("b")), "promotable=true"),
+                bundle("k", primitive("c")))
+            .constraints(with("p", "k", "INFINITY", "rsc-role=Promoted"));
+
+    assertEquals("a:0=- b:0=- a:1=n! b:1=n! c:0=k-0 k-podman-0=n k-0=n", places(cib));
+  }
+
+  @Test
+  void ofTooManyInstancesThoseOnTheFullerNodeGiveWay() {
+    TinyCib cib =
+        nodes("n", "m")
+            .resources(
+                cloned(
+                    "k", primitive("a"), "globally-unique=true", "clone-max=3", "clone-node-max=3"))
+            .ran("n", "a:0", "start=0")
+            .ran("n", "a:1", "start=0")
+            .ran("m", "a:2", "start=0");
+
+    assertEquals("a:0=n a:1=n a:2=m", places(cib));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"n", "m"})
+  void whatMustBeWithThePromotedReplicaGoesToItsHost(String host) {
+    TinyCib cib =
+        nodes("n", "m")
+            .resources(bundle("k", primitive("a"), "replicas=2", "promoted-max=1"), primitive("z"))
+            .set("k", "container-attribute-target=host")
+            .status(host, "master-a", "10")
+            .constraints(with("z", "k", "INFINITY", "with-rsc-role=Promoted"));
+
+    assertTrue(places(cib).endsWith("z=" + host), places(cib));
   }
 }

@@ -2,6 +2,8 @@ package io.systole.scheduler.ordering;
 
 import static io.systole.scheduler.Constraints.with;
 import static io.systole.scheduler.TinyCib.cloned;
+import static io.systole.scheduler.TinyCib.group;
+import static io.systole.scheduler.TinyCib.nodes;
 import static io.systole.scheduler.TinyCib.primitive;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -71,5 +73,17 @@ class BlockingTest {
     }
     cib.resources(primitive("r0")).constraints("<rsc_order id='o' first='off' then='r0'/>");
     assertEquals(List.of("alone_start_0 n"), cib.plan().work());
+  }
+
+  @Test
+  void aMemberInMaintenanceKeepsThoseBeforeItFromStopping() {
+    TinyCib cib =
+        nodes("n")
+            .resources(cloned("p", group("g", primitive("a"), primitive("b"))))
+            .running()
+            .status("n", "shutdown", "1")
+            .set("b", "maintenance=true");
+
+    assertEquals(List.of(), cib.plan().work());
   }
 }

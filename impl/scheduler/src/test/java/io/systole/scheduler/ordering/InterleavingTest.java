@@ -70,4 +70,17 @@ class InterleavingTest {
         List.of("b_monitor_10000 m", "b_stop_0 n", "q_stop_0", "q_stopped_0"),
         plan.actions().stream().filter(action -> !action.matches("q_(start|running)_0")).toList());
   }
+
+  @Test
+  void aPromotedInstanceWithoutItsPartnerIsDemotedBeforeItStops() {
+    GraphWords plan =
+        cluster(primitive("b"))
+            .set("q", "promotable=true")
+            .ran("m", "a", "start=0")
+            .ran("m", "b", "start=0")
+            .ran("n", "b", "start=0 promote=0")
+            .plan();
+
+    assertEquals(List.of("b_demote_0 n", "b_stop_0 n"), plan.work());
+  }
 }

@@ -1,6 +1,9 @@
 package io.systole.scheduler.ordering;
 
+import static io.systole.scheduler.Constraints.order;
+import static io.systole.scheduler.TinyCib.cloned;
 import static io.systole.scheduler.TinyCib.group;
+import static io.systole.scheduler.TinyCib.nodes;
 import static io.systole.scheduler.TinyCib.primitive;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -41,5 +44,27 @@ class OneWayOrderTest {
   void aGroupThatIsStoppedLetsOthersFollow() {
     GraphWords plan = groupAfterWhatCannotStart("stop", "target-role=Stopped").plan();
     assertEquals(List.of("z_start_0 n"), plan.work());
+  }
+
+  @Test
+  void whatIsStoppedAlreadyStartsThoughItsStopWouldHaveToWait() {
+    TinyCib cib =
+        nodes("n")
+            .resources(primitive("off", "target-role=Stopped"), primitive("a"))
+            .constraints(order("off", "a", "then-action=stop", "symmetrical=false"));
+
+    assertEquals(List.of("a_start_0 n"), cib.plan().work());
+  }
+
+  @Test
+  void theStopOfOneMemberIsAStopOfItsClone() {
+    TinyCib cib =
+        nodes("n")
+            .resources(cloned("p", group("g", primitive("a"), primitive("b"))), primitive("z"))
+            .constraints(order("p", "z", "first-action=stop"))
+            .running()
+            .set("b", "target-role=Stopped");
+
+    assertEquals(List.of("b_stop_0 n", "z_start_0 n", "z_stop_0 n"), cib.plan().work());
   }
 }

@@ -1,0 +1,24 @@
+package io.systole.scheduler.ordering;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import org.junit.jupiter.api.Test;
+
+/** A tally says of many actions what would else be asked of each. */
+class TallyTest {
+
+  @Test
+  void aCopyGoesOnFromTheSameCountsAndLeavesTheOriginalAlone() {
+    Tally original = new Tally();
+    original.add(Flags.RUNNABLE);
+
+    Tally copy = original.copy();
+    copy.add(Flags.OPTIONAL);
+
+    assertEquals(2, copy.size());
+    assertTrue(copy.anyNeeded());
+    assertFalse(original.anyImpossible());
+  }
+}
