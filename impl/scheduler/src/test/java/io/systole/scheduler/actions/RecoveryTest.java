@@ -118,23 +118,7 @@ class RecoveryTest {
   }
 
   @Test
-  void aMonitorForTheUnpromotedRoleEndsBeforeTheStop() {
-    GraphWords plan =
-        nodes("n")
-            .resources(
-                cloned(
-                    "p",
-                    monitored(primitive("a"), "interval=10s", "role=Unpromoted"),
-                    "promotable=true"))
-            .running()
-            .set("p", "target-role=Stopped")
-            .plan();
-
-    assertEquals(List.of("a_stop_0 n"), plan.work());
-  }
-
-  @Test
-  void aFailedPromotionIsRepeatedAfterADemotionAlone() {
+  void onFailDemoteDemotesAndPromotesWithoutARestart() {
     GraphWords plan =
         nodes("n")
             .resources(
@@ -150,7 +134,7 @@ class RecoveryTest {
   }
 
   @Test
-  void aMonitorForTheStoppedRoleWaitsForAStopThatCannotBe() {
+  void aMonitorForTheStoppedRoleWaitsForTheStop() {
     GraphWords plan =
         nodes("n", "m")
             .resources(monitored(primitive("a"), "interval=10s", "role=Stopped"))

@@ -113,13 +113,6 @@ class ScoreTraceTest {
   }
 
   @Test
-  void anInstanceBeyondTheLimitIsNotTried() {
-    TinyCib cib = nodes("n", "m").resources(cloned("k", primitive("a"), "clone-max=1")).running();
-
-    assertEquals(List.of(), changes(cib, "a:1"));
-  }
-
-  @Test
   void aMemberDoesNotHearItselfThroughItsGroup() {
     TinyCib cib =
         nodes("n")

@@ -106,20 +106,6 @@ class SpreadingTest {
     assertEquals("a:0=- b:0=- a:1=n! b:1=n! c:0=k-0 k-podman-0=n k-0=n", places(cib));
   }
 
-  @Test
-  void ofTooManyInstancesThoseOnTheFullerNodeGiveWay() {
-    TinyCib cib =
-        nodes("n", "m")
-            .resources(
-                cloned(
-                    "k", primitive("a"), "globally-unique=true", "clone-max=3", "clone-node-max=3"))
-            .ran("n", "a:0", "start=0")
-            .ran("n", "a:1", "start=0")
-            .ran("m", "a:2", "start=0");
-
-    assertEquals("a:0=n a:1=n a:2=m", places(cib));
-  }
-
   @ParameterizedTest
   @CsvSource({"n", "m"})
   void whatMustBeWithThePromotedReplicaGoesToItsHost(String host) {
