@@ -1,5 +1,6 @@
 package io.systole.scheduler.state;
 
+import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Sets;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -13,7 +14,7 @@ final class Fencing {
       Node node, boolean devices, boolean quorate, Options.NoQuorumPolicy policy) {
     Predicate<Node> byDevice =
         each -> devices && (quorate || policy == Options.NoQuorumPolicy.IGNORE || each.online);
-    return possible(node, byDevice, Set.of());
+    return possible(node, byDevice, ImmutableSet.of());
   }
 
   /**
@@ -32,7 +33,7 @@ final class Fencing {
     Resource container = connection == null ? null : connection.container;
     return container == null
         || container.status.running.stream()
-            .allMatch(
-                host -> host.online || possible(host, byDevice, Sets.union(inside, Set.of(node))));
+            .allMatch(host ->
+                host.online || possible(host, byDevice, Sets.union(inside, ImmutableSet.of(node))));
   }
 }
