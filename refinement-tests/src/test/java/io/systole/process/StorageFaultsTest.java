@@ -94,14 +94,15 @@ final class StorageFaultsTest {
       throws IOException, InterruptedException, ToolException {
     Assumptions.assumeTrue(mounted, "SKIPPED: a small file system can be mounted by root alone");
     Path ballast = state.resolve("ballast");
-    fillUntilTold(ballast);
-
-    cluster.setProperty(other, "while-full", "kept");
-    assertFalse(cluster.status(other).nodes().isEmpty());
-    cluster.awaitLog(node, "cib", "free space there");
-    int _ = run("sh", "-c", "cat /dev/zero >> '" + ballast + "' 2>/dev/null");
-    cluster.awaitLog(node, "supervisor", "health of disk is red: No space left");
-    Files.delete(ballast);
+    try {
+      fillUntilTold(ballast, "cib", "the CIB can't be saved");
+      cluster.setProperty(other, "while-full", "kept");
+      assertFalse(cluster.status(other).nodes().isEmpty());
+      cluster.awaitLog(node, "cib", "free space there");
+      fillUntilTold(ballast, "supervisor", "health of disk is red: No space left");
+    } finally {
+      Files.deleteIfExists(ballast);
+    }
 
     cluster.setProperty(other, "with-room", "kept");
     cluster.awaitStatus(node, status -> Placement.faults(status).isEmpty(), "everything running");
@@ -111,21 +112,18 @@ final class StorageFaultsTest {
   }
 
   /**
-   * Takes all space until the node has said that it can't save a change. A save that was under way
-   * when the disk got full removes an old CIB at its end, so there may be room once more.
+   * Takes all space again and again, until the role's log has the text. Once is not enough: a save
+   * that is under way gives room back, by removing an old CIB or its own unfinished file.
    */
-  private void fillUntilTold(Path ballast) throws IOException, InterruptedException, ToolException {
+  private void fillUntilTold(Path ballast, String role, String text)
+      throws IOException, InterruptedException, ToolException {
     long deadline = System.nanoTime() + RealCluster.PATIENCE.toNanos();
-    for (int round = 0; !told(); round++) {
-      assertTrue(System.nanoTime() < deadline, "the node does not say that its disk is full");
+    for (int round = 0; !RealCluster.logSays(node, role, text); round++) {
+      assertTrue(System.nanoTime() < deadline, () -> role + " does not say: " + text);
       int _ = run("sh", "-c", "cat /dev/zero >> '" + ballast + "' 2>/dev/null");
-      cluster.setProperty(other, "filling", Integer.toString(round));
-      cluster.awaitProperty(node, "filling", Integer.toString(round));
+      cluster.setProperty(other, "filling", role + round);
+      cluster.awaitProperty(node, "filling", role + round);
     }
-  }
-
-  private boolean told() throws IOException {
-    return RealCluster.logSays(node, "cib", "the CIB can't be saved");
   }
 
   private static boolean ended(ProcessHandle process) throws InterruptedException {
