@@ -5,6 +5,7 @@ import io.systole.daemons.executor.RemoteExecutorRole;
 import io.systole.daemons.executor.ResourceHalt;
 import io.systole.daemons.runtime.Builds;
 import io.systole.daemons.runtime.ConfigurationException;
+import io.systole.daemons.runtime.HeapKeeper;
 import io.systole.daemons.runtime.JournalHandler;
 import io.systole.daemons.runtime.Logs;
 import io.systole.daemons.runtime.NodeConfiguration;
@@ -234,6 +235,7 @@ public final class Systoled {
                   .map(RoleHost::loop)
                   .collect(ImmutableList.toImmutableList()));
       afterTheStart(Builds::holdFiles);
+      afterTheStart(HeapKeeper::start);
       return ended.get();
     } catch (RoleException e) {
       log().severe("can't start: " + e.getMessage());

@@ -1,9 +1,6 @@
 package io.systole.daemons.runtime;
 
 import java.time.Duration;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 
@@ -15,11 +12,6 @@ public final class LoopWatchdog implements AutoCloseable {
 
   /** An event that takes longer is worth the administrator's notice. */
   public static final Duration LIMIT = Duration.ofSeconds(5);
-
-  /** One thread looks at all loops of the process, so that it wakes up once for them all. */
-  private static final ScheduledExecutorService LOOKS =
-      Executors.newSingleThreadScheduledExecutor(
-          Thread.ofPlatform().daemon().name("loop-watchdog").factory());
 
   private final LoopThread loop;
   private final Logger log;
@@ -46,11 +38,7 @@ public final class LoopWatchdog implements AutoCloseable {
   }
 
   private void lookAtNextBeat() {
-    lookIn(limitNanos - Math.floorMod(System.nanoTime(), limitNanos));
-  }
-
-  private void lookIn(long nanos) {
-    var _ = LOOKS.schedule(this::look, nanos, TimeUnit.NANOSECONDS);
+    Beat.next(Duration.ofNanos(limitNanos), this::look);
   }
 
   private void look() {
@@ -61,7 +49,7 @@ public final class LoopWatchdog implements AutoCloseable {
     if (busy != null && busy.sinceNanos() != reported) {
       long taken = System.nanoTime() - busy.sinceNanos();
       if (taken < limitNanos) {
-        lookIn(limitNanos - taken);
+        Beat.in(Duration.ofNanos(limitNanos - taken), this::look);
         return;
       }
       reported = busy.sinceNanos();
