@@ -32,6 +32,7 @@ public final class Inputs {
     this.dropped = new LinkedHashSet<>();
     dropped.addAll(new LoadCycles(ordered, this).find());
     dropped.addAll(new AccessCycles(ordered, this).find());
+    dropped.addAll(new GuestCycles(ordered, this).find());
   }
 
   public boolean inGraph(Action action) {

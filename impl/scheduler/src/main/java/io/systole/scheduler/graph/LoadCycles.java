@@ -3,9 +3,6 @@ package io.systole.scheduler.graph;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.ordering.Link;
 import io.systole.scheduler.ordering.OrderedActions;
-import java.util.ArrayDeque;
-import java.util.BitSet;
-import java.util.Deque;
 import java.util.LinkedHashSet;
 import java.util.Set;
 
@@ -16,12 +13,12 @@ import java.util.Set;
 final class LoadCycles {
 
   private final OrderedActions ordered;
-  private final Inputs inputs;
+  private final Waits waits;
   private final Set<Link> dropped = new LinkedHashSet<>();
 
   LoadCycles(OrderedActions ordered, Inputs inputs) {
     this.ordered = ordered;
-    this.inputs = inputs;
+    this.waits = new Waits(ordered, link -> !dropped.contains(link) && inputs.awaited(link));
   }
 
   /** The links that are not to be waited for. */
@@ -31,37 +28,11 @@ final class LoadCycles {
         continue;
       }
       for (Link link : ordered.before(action)) {
-        if (Inputs.isForLoad(link) && waits(link) && leadsTo(link.first(), action)) {
+        if (Inputs.isForLoad(link) && waits.through(link, action)) {
           dropped.add(link);
         }
       }
     }
     return dropped;
-  }
-
-  private boolean waits(Link link) {
-    return !dropped.contains(link) && inputs.awaited(link);
-  }
-
-  private boolean leadsTo(Action from, Action goal) {
-    BitSet seen = new BitSet();
-    Deque<Action> open = new ArrayDeque<>();
-    open.push(from);
-    while (!open.isEmpty()) {
-      Action action = open.pop();
-      if (action == goal) {
-        return true;
-      }
-      if (seen.get(action.index())) {
-        continue;
-      }
-      seen.set(action.index());
-      for (Link link : ordered.before(action)) {
-        if (waits(link)) {
-          open.push(link.first());
-        }
-      }
-    }
-    return false;
   }
 }

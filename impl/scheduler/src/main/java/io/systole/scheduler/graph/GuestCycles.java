@@ -1,0 +1,43 @@
+package io.systole.scheduler.graph;
+
+import io.systole.scheduler.actions.Action;
+import io.systole.scheduler.ordering.Link;
+import io.systole.scheduler.ordering.OrderedActions;
+import io.systole.scheduler.state.Node;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Lets the stop of a machine begin that fences its guest. It does not wait for what needs that
+ * fencing, such as the stop of a clone with an instance in the guest.
+ */
+final class GuestCycles {
+
+  private final OrderedActions ordered;
+  private final Waits waits;
+
+  GuestCycles(OrderedActions ordered, Inputs inputs) {
+    this.ordered = ordered;
+    this.waits = new Waits(ordered, inputs::awaited);
+  }
+
+  /** The links that are not to be waited for. */
+  List<Link> find() {
+    List<Link> dropped = new ArrayList<>();
+    for (Action action : ordered.all()) {
+      Node node = action.node();
+      if (action.is("stonith") && node != null && node.isGuest()) {
+        for (Link link : ordered.before(action)) {
+          dropped.addAll(inTheWay(link.first(), action));
+        }
+      }
+    }
+    return dropped;
+  }
+
+  private List<Link> inTheWay(Action stop, Action fencing) {
+    return ordered.before(stop).stream()
+        .filter(link -> stop.is("stop") && waits.through(link, fencing))
+        .toList();
+  }
+}

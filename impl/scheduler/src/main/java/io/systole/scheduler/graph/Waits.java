@@ -1,0 +1,37 @@
+package io.systole.scheduler.graph;
+
+import io.systole.scheduler.actions.Action;
+import io.systole.scheduler.ordering.Link;
+import io.systole.scheduler.ordering.OrderedActions;
+import java.util.ArrayDeque;
+import java.util.BitSet;
+import java.util.Deque;
+import java.util.List;
+import java.util.function.Predicate;
+
+/**
+ * Who waits for whom, directly or through others.
+ *
+ * @param awaited whether a link is in the graph
+ */
+record Waits(OrderedActions ordered, Predicate<Link> awaited) {
+
+  /** Whether a link is in the graph, and its first action is {@code goal} or waits for that. */
+  boolean through(Link link, Action goal) {
+    BitSet seen = new BitSet();
+    Deque<Link> open = new ArrayDeque<>(List.of(link));
+    while (!open.isEmpty()) {
+      Link next = open.pop();
+      Action first = next.first();
+      if (seen.get(first.index()) || !awaited.test(next)) {
+        continue;
+      }
+      if (first == goal) {
+        return true;
+      }
+      seen.set(first.index());
+      open.addAll(ordered.before(first));
+    }
+    return false;
+  }
+}
