@@ -16,6 +16,9 @@ final class MigrationOrders {
   }
 
   void add() {
+    if (actions.cluster.resources().stream().noneMatch(MigrationOrders::migrates)) {
+      return;
+    }
     for (Order order : List.copyOf(actions.orders)) {
       Resource first = order.first().resource();
       Resource then = order.then().resource();

@@ -53,11 +53,8 @@ final class NotificationPoints {
   }
 
   private Points points(Resource clone, String task, String done) {
-    Action begin = actions.table.first(clone, task, 0, null);
-    Action end = actions.table.first(clone, done, 0, null);
-    if (begin == null || end == null) {
-      return new Points(null, null, null, null);
-    }
+    Action begin = actions.table.of(clone, task, 0).getFirst();
+    Action end = actions.table.of(clone, done, 0).getFirst();
     Action before = point(clone, begin, "notify", new Kind("pre", task));
     Action beforeKnown = point(clone, begin, "notified", new Kind("confirmed-pre", task));
     before.runnable = true;

@@ -176,6 +176,7 @@ public final class Assignment {
     return contributions;
   }
 
+  /** The scores at each step; empty unless it is explained. */
   public List<ScoreLine> lines() {
     return log.lines();
   }

@@ -51,7 +51,7 @@ final class AssignmentBuilder {
   AssignmentBuilder(ClusterState cluster, Preferences preferences, boolean traced) {
     this.cluster = cluster;
     this.preferences = preferences;
-    this.log = new ScoreLog(cluster.nodes());
+    this.log = new ScoreLog(cluster.nodes(), traced);
     this.trace = traced ? new ScoreTrace(cluster.nodes()) : null;
     int count = cluster.resources().size();
     scores = new Scores[count];

@@ -9,6 +9,7 @@ import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 
 /** What nodes have and resources need (Pacemaker Explained, "Utilization"). */
 final class Capacity {
@@ -53,7 +54,7 @@ final class Capacity {
   }
 
   private Map<String, Integer> free(Node node) {
-    return free.computeIfAbsent(node, n -> new LinkedHashMap<>());
+    return Objects.requireNonNull(free.get(node));
   }
 
   boolean suffices(Node node, Map<String, Integer> need) {

@@ -36,10 +36,15 @@ final class NodeOrder {
   /** The first of {@link #sorted}; null if the table is empty. */
   @Nullable Node best(Scores scores, @Nullable Node active) {
     Node best = null;
+    int greatest = Integer.MIN_VALUE;
     for (int i = 0; i < scores.size(); i++) {
-      if (scores.has(i)
-          && (best == null || compare(scores, active, assignment.node(i), best) < 0)) {
-        best = assignment.node(i);
+      // Most nodes lose by their score alone.
+      if (scores.has(i) && scores.get(i) >= greatest) {
+        Node node = assignment.node(i);
+        if (best == null || compare(scores, active, node, best) < 0) {
+          best = node;
+          greatest = effective(scores, node);
+        }
       }
     }
     return best;

@@ -13,20 +13,25 @@ import java.util.stream.Stream;
 /** The scores at each step. There is a line per resource and node, so lines are made on demand. */
 final class ScoreLog {
   private final List<Node> nodes;
+  private final boolean wanted;
   private final List<Supplier<Stream<ScoreLine>>> entries = new ArrayList<>();
 
   private final BitSet closed = new BitSet();
 
-  ScoreLog(List<Node> nodes) {
+  /** A log that is not wanted stays empty. */
+  ScoreLog(List<Node> nodes, boolean wanted) {
     this.nodes = nodes;
+    this.wanted = wanted;
   }
 
   void add(ScoreLine line) {
-    entries.add(() -> Stream.of(line));
+    if (wanted) {
+      entries.add(() -> Stream.of(line));
+    }
   }
 
   void add(Assignment.Step step, Resource resource, Scores scores) {
-    if (step == Assignment.Step.PRIMITIVE && closed.get(resource.index())) {
+    if (!wanted || (step == Assignment.Step.PRIMITIVE && closed.get(resource.index()))) {
       return;
     }
     Scores kept = scores.copy();

@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableList;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.actions.ActionTable;
 import io.systole.scheduler.actions.Actions;
+import io.systole.scheduler.actions.Order;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.state.Role;
@@ -22,6 +23,7 @@ final class ActionGraph {
   private static final int FEW = 8;
 
   final Actions actions;
+  final List<Order> orders;
   final Flags flags = new Flags();
   final ActionReasons reasons = new ActionReasons(flags);
   final Set<Resource> withdrawn = new LinkedHashSet<>();
@@ -37,8 +39,9 @@ final class ActionGraph {
   /** By the resource's index: actions that were made so that there is something to order. */
   private final List<List<Action>> placeholders;
 
-  ActionGraph(Actions actions) {
+  ActionGraph(Actions actions, List<Order> orders) {
     this.actions = actions;
+    this.orders = orders;
     this.table = actions.table();
     this.placeholders =
         new ArrayList<>(Collections.nCopies(actions.cluster().resources().size(), List.of()));
@@ -134,12 +137,12 @@ final class ActionGraph {
   }
 
   /** Links two actions; false if they are linked in the same way already. */
-  boolean link(Action first, Action then, int relations, String reason) {
+  boolean link(Action first, Action then, int relations) {
     if (relations == 0 || first == then || !isNew(first, then, relations)) {
       return false;
     }
     links++;
-    Link link = new Link(first, then, relations, reason);
+    Link link = new Link(first, then, relations);
     add(after, first, link);
     add(before, then, link);
     return true;

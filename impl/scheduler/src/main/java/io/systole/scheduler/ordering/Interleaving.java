@@ -32,10 +32,12 @@ final class Interleaving {
   boolean applies(Action first, Action then) {
     Resource a = first.resource();
     Resource b = then.resource();
-    if (a == null || b == null || a == b || !collective(a) || !collective(b)) {
-      return false;
-    }
-    return (goesDown(then) ? a : b).interleave();
+    return a != null && b != null && mayPair(a, b) && (goesDown(then) ? a : b).interleave();
+  }
+
+  /** Whether an ordering of the two, in one direction or the other, is one of their instances. */
+  static boolean mayPair(Resource a, Resource b) {
+    return a != b && collective(a) && collective(b) && (a.interleave() || b.interleave());
   }
 
   private static boolean collective(Resource resource) {
@@ -104,7 +106,7 @@ final class Interleaving {
       if (first == null || then == null) {
         continue;
       }
-      if (graph.link(first, then, pair.relations(), "interleaving")) {
+      if (graph.link(first, then, pair.relations())) {
         propagation.enqueue(then);
       }
       Propagation.Pair inner =

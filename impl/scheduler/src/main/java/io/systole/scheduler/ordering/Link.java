@@ -9,19 +9,17 @@ public final class Link {
 
   final Action first;
   final Action then;
-  final String reason;
 
   /** The flags that it was made with. */
   final int asked;
 
   int flags;
 
-  Link(Action first, Action then, int flags, String reason) {
+  Link(Action first, Action then, int flags) {
     this.first = first;
     this.then = then;
     this.asked = flags;
     this.flags = flags;
-    this.reason = reason;
   }
 
   public Action first() {
@@ -30,11 +28,6 @@ public final class Link {
 
   public Action then() {
     return then;
-  }
-
-  /** The id of the element or the words that say why. */
-  public String reason() {
-    return reason;
   }
 
   public int flags() {

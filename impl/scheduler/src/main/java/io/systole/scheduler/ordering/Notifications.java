@@ -174,15 +174,15 @@ final class Notifications {
         // Its host may have to be fenced, and cannot be.
         flags.clear(told, Flags.RUNNABLE);
       }
-      graph.link(op, told, ORDERED, "notification");
-      graph.link(told, known, ORDERED, "notification");
+      graph.link(op, told, ORDERED);
+      graph.link(told, known, ORDERED);
     }
     if (before) {
       return;
     }
     for (Action action : List.copyOf(graph.of(resource))) {
       if (action.interval() > 0 && !action.is("cancel")) {
-        graph.link(known, action, ORDERED, "notification");
+        graph.link(known, action, ORDERED);
       }
     }
   }

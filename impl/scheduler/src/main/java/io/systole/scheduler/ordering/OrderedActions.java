@@ -19,8 +19,17 @@ public final class OrderedActions {
     this.told = ImmutableMap.copyOf(told);
   }
 
+  /** Resources to which nothing happens may have no links. */
   public static OrderedActions of(Actions actions) {
-    ActionGraph graph = new ActionGraph(actions);
+    return of(new ActionGraph(actions, Calm.ordersThatMatter(actions)));
+  }
+
+  /** The same actions and flags, with the links that have no effect, too. */
+  public static OrderedActions withAllLinks(Actions actions) {
+    return of(new ActionGraph(actions, actions.orders()));
+  }
+
+  private static OrderedActions of(ActionGraph graph) {
     new Resolver(graph).resolve();
     new GuestLinks(graph).drop();
     new Propagation(graph).run();
@@ -43,10 +52,6 @@ public final class OrderedActions {
 
   public List<Link> before(Action action) {
     return Collections.unmodifiableList(graph.before(action));
-  }
-
-  public List<Link> after(Action action) {
-    return Collections.unmodifiableList(graph.after(action));
   }
 
   /** What an action is told of its clone's other instances. */

@@ -29,7 +29,7 @@ final class ProbeLinks {
     for (Resource resource : graph.actions.cluster().topLevel()) {
       addForStarts(resource);
     }
-    for (Order order : graph.actions.orders()) {
+    for (Order order : graph.orders) {
       addForStops(order);
     }
   }
@@ -75,10 +75,7 @@ final class ProbeLinks {
               && inner.then.is("start");
       if (idle) {
         graph.link(
-            probe,
-            inner.then,
-            Order.bits(Relation.ORDERED, Relation.UNRUNNABLE_FIRST_BLOCKS),
-            "probe");
+            probe, inner.then, Order.bits(Relation.ORDERED, Relation.UNRUNNABLE_FIRST_BLOCKS));
       }
     }
   }
@@ -124,7 +121,7 @@ final class ProbeLinks {
           // A node is looked at when it has been unfenced.
           continue;
         }
-        graph.link(probe, action, flags, order.reason());
+        graph.link(probe, action, flags);
       }
     }
   }

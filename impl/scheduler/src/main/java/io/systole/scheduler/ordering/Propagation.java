@@ -177,7 +177,7 @@ final class Propagation {
       first = collectives.awaited(first);
     }
     if (first != link.first) {
-      if (graph.link(first, then, link.flags, link.reason)) {
+      if (graph.link(first, then, link.flags)) {
         link.flags = 0;
         enqueue(then);
       }
@@ -322,7 +322,8 @@ final class Propagation {
       case CLONE, BUNDLE -> {
         if (interleaving.applies(pair.first, pair.then)) {
           interleaving.apply(relation, pair, node);
-        } else {
+        } else if (relation != Relation.ORDERED) {
+          // A mere order changes no instance, and each probe of a clone has one.
           applyOne(relation, pair);
           applyToInstances(relation, pair, node);
         }

@@ -19,12 +19,12 @@ final class Resolver {
   }
 
   void resolve() {
-    for (Order order : graph.actions.orders()) {
+    for (Order order : graph.orders) {
       if (known(order)) {
         resolve(order);
       }
     }
-    for (Order order : graph.actions.orders()) {
+    for (Order order : graph.orders) {
       if (!known(order)) {
         resolve(order);
       }
@@ -85,7 +85,7 @@ final class Resolver {
     int implied = clearsAway ? Order.bits(Relation.FIRST_IMPLIES_THEN) : 0;
     for (Action then : thens) {
       if (first != null) {
-        graph.link(first, then, order.flags() & ~implied, order.reason());
+        graph.link(first, then, order.flags() & ~implied);
       } else if (Order.has(order.flags(), Relation.FIRST_IMPLIES_THEN)) {
         graph.flags.clear(then, Flags.RUNNABLE);
       }

@@ -111,7 +111,7 @@ final class RestartsAfterProbes {
     probes.forEach((beginning, all) -> {
       List<Action> stops = stopsBehind(beginning);
       for (Action probe : all) {
-        stops.forEach(stop -> graph.link(probe, stop, ORDERED, "probe"));
+        stops.forEach(stop -> graph.link(probe, stop, ORDERED));
       }
     });
   }

@@ -37,11 +37,18 @@ final class PreferenceBuilder {
 
   Preferences build() {
     boolean symmetric = cluster.options().symmetric();
-    for (int i = 0; i < cluster.resources().size(); i++) {
-      Resource resource = cluster.resources().get(i);
-      Scores table = new Scores(cluster.nodes().size());
-      if (symmetric || goesWithContainer(resource)) {
-        cluster.nodes().forEach(node -> begin(table, resource, node));
+    Scores nowhere = new Scores(cluster.nodes().size());
+    Scores anywhere = nowhere.copy();
+    cluster.nodes().stream()
+        .filter(node -> !node.isReplica() && node.configured())
+        .forEach(node -> anywhere.set(node.index(), 0));
+    List<Node> replicas =
+        cluster.nodes().stream().filter(n -> n.isReplica() && n.listed()).toList();
+    for (Resource resource : cluster.resources()) {
+      boolean allowed = symmetric || goesWithContainer(resource);
+      Scores table = (allowed ? anywhere : nowhere).copy();
+      if (allowed) {
+        replicas.forEach(node -> begin(table, resource, node));
       }
       scores.add(table);
     }
@@ -68,16 +75,12 @@ final class PreferenceBuilder {
     return new Preferences(this);
   }
 
-  private static void begin(Scores table, Resource resource, Node node) {
-    if (!node.isReplica()) {
-      if (node.configured()) {
-        table.set(node.index(), 0);
-      }
-    } else if (node.listed() && precedes(resource, node)) {
+  private static void begin(Scores table, Resource resource, Node replica) {
+    if (precedes(resource, replica)) {
       // It was a node as others are before it turned out that it is in a container.
-      table.set(node.index(), -Score.INFINITY);
-    } else if (node.listed() && isMadeBefore(resource, node)) {
-      table.set(node.index(), 0);
+      table.set(replica.index(), -Score.INFINITY);
+    } else if (isMadeBefore(resource, replica)) {
+      table.set(replica.index(), 0);
     }
   }
 

@@ -20,7 +20,7 @@ final class Dot {
   private final BitSet drawn = new BitSet();
 
   private Dot(Plan plan, boolean all) {
-    this.ordered = plan.ordered();
+    this.ordered = all ? OrderedActions.withAllLinks(plan.ordered().actions()) : plan.ordered();
     this.inputs = new Inputs(ordered);
     this.all = all;
   }

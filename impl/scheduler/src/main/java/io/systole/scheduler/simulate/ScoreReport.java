@@ -33,7 +33,9 @@ final class ScoreReport {
       }
     }
     if (scores) {
-      plan.assignment().lines().forEach(line -> figures.add(score(line)));
+      Assignment.explained(plan.cluster(), plan.preferences())
+          .lines()
+          .forEach(line -> figures.add(score(line)));
     }
     if (utilization) {
       plan.assignment().order().forEach(resource -> addUse(plan, resource, figures));

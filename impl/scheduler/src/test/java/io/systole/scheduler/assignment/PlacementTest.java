@@ -8,8 +8,10 @@ import static io.systole.scheduler.assignment.Places.places;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.systole.scheduler.TinyCib;
+import io.systole.scheduler.assignment.Assignment.Step;
 import io.systole.scheduler.preferences.Preferences;
 import io.systole.scheduler.state.ClusterState;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -230,7 +232,16 @@ class PlacementTest {
             .map(c -> c.resource() + " " + c.node() + " " + c.score() + " " + c.element())
             .findFirst()
             .orElse("none"));
-    assertEquals(false, assign(two()).lines().isEmpty());
+  }
+
+  @Test
+  void onlyAnExplainedAssignmentKeepsTheScoresOfItsSteps() {
+    TinyCib cib = TinyCib.nodes("n").resources(cloned("c", primitive("a"), "promotable=true"));
+
+    assertEquals(
+        List.of(Step.CLONE, Step.CLONE, Step.PRIMITIVE, Step.PROMOTION),
+        cib.explained().assignment().lines().stream().map(Assignment.ScoreLine::step).toList());
+    assertEquals(List.of(), assign(cib).lines());
   }
 
   @Test

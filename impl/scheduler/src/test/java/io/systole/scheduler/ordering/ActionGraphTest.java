@@ -22,7 +22,7 @@ class ActionGraphTest {
     String[] resources =
         IntStream.range(0, 12).mapToObj(i -> primitive("r" + i)).toArray(String[]::new);
     Plan plan = Plan.of(TinyCib.nodes("n").resources(resources).build(), 0, Origin.LIVE);
-    ActionGraph graph = new ActionGraph(plan.ordered().actions());
+    ActionGraph graph = new ActionGraph(plan.ordered().actions(), List.of());
     Map<List<Action>, Integer> linked = new LinkedHashMap<>();
     Random random = new Random(1);
     for (int i = 0; i < 3000; i++) {
@@ -31,7 +31,7 @@ class ActionGraphTest {
       int relations = random.nextInt(8);
       int known = linked.getOrDefault(List.of(first, then), 0);
       boolean isNew = first != then && relations != 0 && (known & relations) == 0;
-      assertEquals(isNew, graph.link(first, then, relations, ""), "link " + i);
+      assertEquals(isNew, graph.link(first, then, relations), "link " + i);
       if (isNew) {
         linked.put(List.of(first, then), known | relations);
         // What has proved not to apply is not asked for again.

@@ -54,7 +54,8 @@ class EffortTest {
     ClusterState cluster = ClusterState.read(cib, 0);
     Preferences preferences = Preferences.of(cluster);
     Assignment assignment = Assignment.of(cluster, preferences);
-    Effort effort = OrderedActions.of(Actions.of(cluster, preferences, assignment)).effort();
+    Effort effort =
+        OrderedActions.withAllLinks(Actions.of(cluster, preferences, assignment)).effort();
     assertEquals(effort.links() + effort.followed() + effort.walked(), effort.steps());
     assertTrue(effort.links() > 0 && effort.followed() > 0, effort::toString);
     if (!running) {

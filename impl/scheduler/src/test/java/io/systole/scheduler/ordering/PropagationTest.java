@@ -40,8 +40,8 @@ class PropagationTest {
   private static ActionGraph linked(Element cib) {
     ClusterState cluster = ClusterState.read(cib, 0);
     Preferences preferences = Preferences.of(cluster);
-    ActionGraph graph =
-        new ActionGraph(Actions.of(cluster, preferences, Assignment.of(cluster, preferences)));
+    Actions actions = Actions.of(cluster, preferences, Assignment.of(cluster, preferences));
+    ActionGraph graph = new ActionGraph(actions, actions.orders());
     new Resolver(graph).resolve();
     return graph;
   }

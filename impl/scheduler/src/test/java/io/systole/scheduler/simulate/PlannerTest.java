@@ -11,6 +11,8 @@ import io.systole.cib.Patchset;
 import io.systole.scheduler.Origin;
 import io.systole.scheduler.Plan;
 import io.systole.scheduler.Planner;
+import io.systole.scheduler.graph.GraphBuilder;
+import io.systole.scheduler.ordering.OrderedActions;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.RecordedHistory;
 import io.systole.scheduler.state.Resource;
@@ -43,6 +45,23 @@ class PlannerTest {
       }
     }
     assertTrue(withActions > 900, withActions + " graphs have actions");
+  }
+
+  @Test
+  void orderingsThatAreLeftOutChangeNothing() {
+    int withFewer = 0;
+    for (int seed = 0; seed < 150; seed++) {
+      Random random = new Random(seed);
+      Element cib = executed(Plan.of(RandomCib.of(seed), NOW, Origin.LIVE));
+      for (int step = 0; step < 6; step++) {
+        Plan brief = Plan.of(cib, NOW, Origin.LIVE);
+        OrderedActions full = OrderedActions.withAllLinks(brief.ordered().actions());
+        assertEquals(GraphBuilder.build(full), brief.graph(), "seed " + seed + " step " + step);
+        withFewer += brief.ordered().effort().links() < full.effort().links() ? 1 : 0;
+        cib = changed(brief, random);
+      }
+    }
+    assertTrue(withFewer > 300, withFewer + " plans have fewer links");
   }
 
   /** A history with a lock, be it of the time 0, is read in full. */
