@@ -21,10 +21,7 @@ final class RecheckTime {
   RecheckTime(ClusterState cluster) {
     this.cluster = cluster;
     this.earliest = cluster.recheckBy();
-    this.dated =
-        cluster.cib().at("configuration").stream()
-            .flatMap(Element::descendants)
-            .anyMatch(e -> e.is("date_expression"));
+    this.dated = cluster.dated();
   }
 
   /** Notes when a rule will say otherwise. */

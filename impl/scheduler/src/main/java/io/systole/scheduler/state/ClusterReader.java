@@ -1,7 +1,5 @@
 package io.systole.scheduler.state;
 
-import com.google.common.collect.ImmutableList;
-import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.LinkedHashMultimap;
 import com.google.common.collect.ListMultimap;
 import com.google.common.collect.MultimapBuilder;
@@ -51,7 +49,6 @@ final class ClusterReader {
   final List<Resource> topLevel = new ArrayList<>();
   final Map<String, Resource> resourcesById = new LinkedHashMap<>();
   final Map<String, ClusterState.Ticket> tickets = new LinkedHashMap<>();
-  final ImmutableMap<String, ImmutableList<String>> tags;
   final List<Ban> bans = new ArrayList<>();
   final Map<String, ClusterState.FailCount> clearedFailCounts = new LinkedHashMap<>();
   final List<ClusterState.Whereabouts> clearedHistories = new ArrayList<>();
@@ -62,8 +59,8 @@ final class ClusterReader {
   final List<ClusterState.UnresolvedFailure> unresolvedFailures = new ArrayList<>();
   final List<ClusterState.FailedOperation> failedOperations = new ArrayList<>();
   private final SetMultimap<Node, String> notedFailures = LinkedHashMultimap.create();
-  Definitions definitions = new Definitions();
-  RecordedHistories histories = new RecordedHistories();
+  final Definitions.Known defined;
+  final RecordedHistories histories;
   long recheckBy;
   private boolean heedsTickets = true;
   boolean quorate;
@@ -71,6 +68,12 @@ final class ClusterReader {
   Options.NoQuorumPolicy noQuorumPolicy = Options.NoQuorumPolicy.STOP;
 
   ClusterReader(Element cib, long now, Origin origin) {
+    this(cib, now, origin, new Definitions(), new RecordedHistories());
+  }
+
+  /** A reader that takes over what is known from the CIB before. */
+  ClusterReader(
+      Element cib, long now, Origin origin, Definitions definitions, RecordedHistories histories) {
     this.origin = origin;
     this.cib = cib;
     this.now = now;
@@ -81,18 +84,13 @@ final class ClusterReader {
     this.sets = resolved.sets();
     this.nodeAttributes = resolved.nodeAttributes();
     this.options = new Options(resolved.options());
-    this.tags = resolved.tags();
+    this.defined = definitions.of(resolved);
+    this.histories = histories;
     this.status = cib.child("status").orElse(Element.of("status"));
   }
 
   ClusterReader withoutTickets() {
     heedsTickets = false;
-    return this;
-  }
-
-  ClusterReader with(Definitions defined, RecordedHistories recorded) {
-    definitions = defined;
-    histories = recorded;
     return this;
   }
 

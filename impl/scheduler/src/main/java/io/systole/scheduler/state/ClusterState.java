@@ -34,6 +34,7 @@ public final class ClusterState {
   final ImmutableList<UnresolvedFailure> unresolvedFailures;
   final ImmutableList<FailedOperation> failedOperations;
   final long recheckBy;
+  final boolean dated;
   final ImmutableSet<Resource> promotionForbidden;
   final ImmutableSet<String> unfencingDevices;
   final boolean quorate;
@@ -68,7 +69,8 @@ public final class ClusterState {
     this.topLevel = ImmutableList.copyOf(r.topLevel);
     this.resourcesById = ImmutableMap.copyOf(r.resourcesById);
     this.tickets = ImmutableMap.copyOf(r.tickets);
-    this.tags = r.tags;
+    this.tags = r.defined.tags();
+    this.dated = r.defined.dated();
     this.bans = ImmutableList.copyOf(r.bans);
     this.clearedFailCounts = ImmutableMap.copyOf(r.clearedFailCounts);
     this.clearedHistories = ImmutableList.copyOf(r.clearedHistories);
@@ -96,7 +98,7 @@ public final class ClusterState {
   /** Reads a live cluster's CIB, with what was read from the one before. */
   public static ClusterState read(
       Element cib, long nowEpochSeconds, Definitions definitions, RecordedHistories histories) {
-    return new ClusterReader(cib, nowEpochSeconds, Origin.LIVE).with(definitions, histories).read();
+    return new ClusterReader(cib, nowEpochSeconds, Origin.LIVE, definitions, histories).read();
   }
 
   public Origin origin() {
@@ -195,6 +197,11 @@ public final class ClusterState {
 
   public FailureHistory failCounts() {
     return failCounts;
+  }
+
+  /** Whether a rule of the configuration asks for the date. */
+  public boolean dated() {
+    return dated;
   }
 
   /** The next moment at which the status will mean something else; 0 if there is none. */

@@ -1,32 +1,52 @@
 package io.systole.scheduler.state;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
+import io.systole.cib.resources.NodeDefinition;
 import io.systole.cib.resources.ResolvedConfiguration;
 import io.systole.xml.Element;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The resources of the configuration that was read last. They are read again when it changes, and
- * each time if anything in it depends on the time. For one thread.
+ * What the configuration that was read last defines. It is read again when it changes, and each
+ * time if anything in it depends on the time. For one thread.
  */
 public final class Definitions {
 
-  private @Nullable Element from;
-  private ImmutableList<Definition> read = ImmutableList.of();
+  private @Nullable Known known;
 
-  /** Whether {@code from} was searched for what depends on the time, and has none of it. */
-  private boolean timeless;
+  /**
+   * What takes a walk through the whole configuration.
+   *
+   * @param dated whether it has a {@code date_expression}
+   * @param timed whether anything in it depends on the time
+   */
+  record Known(
+      Element from,
+      ImmutableList<Definition> resources,
+      ImmutableList<NodeDefinition> nodes,
+      ImmutableMap<String, ImmutableList<String>> tags,
+      boolean dated,
+      boolean timed) {}
 
-  /** See {@link DefinitionReader#configured}. */
-  ImmutableList<Definition> of(ResolvedConfiguration configuration) {
-    Element element = configuration.element();
-    boolean same = element.equals(from);
-    timeless = same && (timeless || element.descendants().noneMatch(Definitions::dependsOnTime));
-    if (!timeless) {
-      read = new DefinitionReader(configuration).configured();
-      from = element;
+  Known of(ResolvedConfiguration configuration) {
+    if (known == null || known.timed || !known.from.equals(configuration.element())) {
+      known = read(configuration);
     }
-    return read;
+    return known;
+  }
+
+  private static Known read(ResolvedConfiguration configuration) {
+    Element element = configuration.element();
+    List<Element> timed = element.descendants().filter(Definitions::dependsOnTime).toList();
+    return new Known(
+        element,
+        new DefinitionReader(configuration).configured(),
+        NodeDefinition.all(element),
+        configuration.tags(),
+        timed.stream().anyMatch(each -> each.is("date_expression")),
+        !timed.isEmpty());
   }
 
   private static boolean dependsOnTime(Element element) {

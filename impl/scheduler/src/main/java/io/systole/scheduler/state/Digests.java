@@ -74,12 +74,11 @@ public final class Digests {
    */
   public Change compare(Resource resource, Node node, HistoryEntry entry) {
     Expected expected = expected(resource, node, entry.task(), entry.intervalMillis());
-    String restart = entry.xml().attribute("op-restart-digest", "");
-    String digest = entry.xml().attribute("op-digest", "");
+    String restart = entry.restartDigest();
     if (!restart.isEmpty() && !digestOnce(strict(expected.parameters, entry)).equals(restart)) {
       return Change.RESTART;
     }
-    if (expected.digest.equals(digest)) {
+    if (expected.digest.equals(entry.digest())) {
       return Change.SAME;
     }
     if (entry.intervalMillis() > 0) {

@@ -17,7 +17,9 @@ public record HistoryEntry(
     int status,
     int targetRc,
     long changed,
-    boolean isLastFailure) {
+    boolean isLastFailure,
+    String digest,
+    String restartDigest) {
 
   public static final int PENDING = -1;
   public static final int DONE = 0;
@@ -50,7 +52,9 @@ public record HistoryEntry(
         Values.integer(xml.attribute("op-status", ""), -2),
         key(xml).map(TransitionKey::targetRc).orElse(-1),
         Values.leadingNumber(xml.attribute("last-rc-change", "")).orElse(-1),
-        xml.id().endsWith("_last_failure_0"));
+        xml.id().endsWith("_last_failure_0"),
+        xml.attribute("op-digest", ""),
+        xml.attribute("op-restart-digest", ""));
   }
 
   private static Optional<TransitionKey> key(Element xml) {
@@ -117,7 +121,9 @@ public record HistoryEntry(
         newStatus,
         targetRc,
         changed,
-        isLastFailure);
+        isLastFailure,
+        digest,
+        restartDigest);
   }
 
   HistoryEntry withRc(int newRc) {
@@ -132,7 +138,9 @@ public record HistoryEntry(
         status,
         targetRc,
         changed,
-        isLastFailure);
+        isLastFailure,
+        digest,
+        restartDigest);
   }
 
   /**

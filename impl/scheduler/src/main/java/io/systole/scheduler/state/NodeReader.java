@@ -22,7 +22,7 @@ final class NodeReader {
   }
 
   void readConfigured() {
-    for (NodeDefinition definition : NodeDefinition.all(cluster.configuration)) {
+    for (NodeDefinition definition : cluster.defined.nodes()) {
       boolean remote = definition.kind() != NodeKind.MEMBER;
       Node node = add(definition.id(), definition.name(), remote);
       node.kind = definition.kind();

@@ -28,7 +28,7 @@ final class ResourceReader {
   }
 
   void readConfigured() {
-    for (Definition definition : cluster.definitions.of(cluster.resolved)) {
+    for (Definition definition : cluster.defined.resources()) {
       cluster.topLevel.add(read(definition, null, -1, false));
     }
     for (Resource resource : cluster.resources) {

@@ -82,8 +82,8 @@ final class TicketReader {
     Resource one = resource(id);
     if (one != null) {
       found.add(one);
-    } else if (cluster.tags.containsKey(id)) {
-      cluster.tags.get(id).stream()
+    } else if (cluster.defined.tags().containsKey(id)) {
+      cluster.defined.tags().get(id).stream()
           .map(this::resource)
           .filter(java.util.Objects::nonNull)
           .forEach(found::add);
