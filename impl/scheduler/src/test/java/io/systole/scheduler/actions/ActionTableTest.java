@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
 
+import io.systole.scheduler.Plan;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
@@ -67,5 +68,23 @@ class ActionTableTest {
     assertEquals("own", start.sharedWith(own).key());
     assertEquals("r_start_0", own.sharedWith(start).key());
     assertSame(start, start.sharedWith(Action.Name.of(resource, "start", 0)));
+  }
+
+  @Test
+  void anActionIsFoundThatComesAfterOneWasPlaced() {
+    Plan plan = nodes("h", "i", "j", "k", "l", "m", "n").resources(primitive("a")).explained();
+    List<Node> all = plan.cluster().nodes();
+    Action.Name name = Action.Name.of(plan.cluster().resources().getFirst(), "stop", 0);
+    TaskActions stops = new TaskActions("stop", 0, all.size());
+    for (int i = 0; i < 5; i++) {
+      stops.add(new Action(i, name, all.get(i)));
+    }
+    stops.add(new Action(5, name, null));
+    var _ = stops.claim(all.get(5));
+    Action last = new Action(6, name, all.get(6));
+
+    stops.add(last);
+
+    assertSame(last, stops.first(all.get(6)));
   }
 }

@@ -1,6 +1,7 @@
 package io.systole.scheduler.actions;
 
 import static io.systole.scheduler.TinyCib.cloned;
+import static io.systole.scheduler.TinyCib.nodes;
 import static io.systole.scheduler.TinyCib.primitive;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -8,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.graph.GraphDocument.Synapse;
 import io.systole.scheduler.GraphWords;
+import io.systole.scheduler.Plan;
 import io.systole.scheduler.Scheduler;
 import io.systole.scheduler.TinyCib;
 import io.systole.scheduler.state.Digests;
@@ -153,5 +155,17 @@ class BundlesTest {
     assertEquals(bothStay ? List.of() : List.of("b-podman-1_stop_0 m"), plan.work());
     assertFalse(plan.actions().contains("b_start_0"), plan::toString);
     assertEquals(!bothStay, plan.actions().contains("b_stop_0"), plan::toString);
+  }
+
+  @Test
+  void whatCannotStartInAReplicaTellsOfItsConnection() {
+    Plan plan = nodes("n").resources(TinyCib.bundle("b", primitive("a"))).lost("n").explained();
+
+    assertEquals(
+        List.of("unrunnable b-0 start"),
+        plan.ordered().all().stream()
+            .filter(action -> action.key().equals("a:0_start_0"))
+            .map(plan.ordered()::reason)
+            .toList());
   }
 }

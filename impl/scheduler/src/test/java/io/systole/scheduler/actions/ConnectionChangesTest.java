@@ -10,6 +10,7 @@ import static io.systole.scheduler.TinyCib.nodes;
 import static io.systole.scheduler.TinyCib.primitive;
 import static io.systole.scheduler.TinyCib.watched;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.scheduler.GraphWords;
@@ -107,5 +108,20 @@ class ConnectionChangesTest {
             .plan();
 
     assertTrue(plan.work().contains("a_start_0 n"), plan.work()::toString);
+  }
+
+  @Test
+  void withoutAReconnectIntervalAFailureIsForgottenBesideTheFencing() {
+    GraphWords plan =
+        nodes("n")
+            .fencing()
+            .resources(connection("r"))
+            .connected("n", "r", "start=0 monitor/30000=1")
+            .status("n", "fail-count-r#monitor_30000", "1")
+            .status("n", "last-failure-r#monitor_30000", "1")
+            .parameter("r", "port=9")
+            .plan();
+
+    assertFalse(plan.waits("r_clear_failcount_0 n", "stonith-r-reboot r"));
   }
 }

@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.scheduler.GraphWords;
 import io.systole.scheduler.TinyCib;
+import io.systole.scheduler.preferences.Relation;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -78,5 +79,26 @@ class UnfencingTest {
         cluster(primitive("a")).constraints(ban("a", "n")).ran("m", "a", "promote=1").plan();
 
     assertTrue(plan.waits("a_start_0 m", "stonith-m-on m"));
+  }
+
+  @Test
+  void aStopIsTiedToTheUnfencingOfItsNodeOnlyIfItsResourceNeedsThat() {
+    Actions actions =
+        nodes("n")
+            .fencing()
+            .set("dev", "provides=unfencing")
+            .resources(primitive("a"), primitive("b", "requires=quorum"))
+            .running()
+            .explained()
+            .ordered()
+            .actions();
+
+    assertEquals(
+        List.of("a_stop_0 n"),
+        actions.orders().stream()
+            .filter(order -> order.then().task().equals("stonith"))
+            .filter(order -> Order.has(order.flags(), Relation.THEN_IMPLIES_FIRST))
+            .map(order -> String.valueOf(order.first().action()))
+            .toList());
   }
 }

@@ -4,6 +4,7 @@ import static io.systole.scheduler.Constraints.at;
 import static io.systole.scheduler.Constraints.with;
 import static io.systole.scheduler.TinyCib.bundle;
 import static io.systole.scheduler.TinyCib.cloned;
+import static io.systole.scheduler.TinyCib.connection;
 import static io.systole.scheduler.TinyCib.group;
 import static io.systole.scheduler.TinyCib.nodes;
 import static io.systole.scheduler.TinyCib.primitive;
@@ -117,5 +118,17 @@ class SpreadingTest {
             .constraints(with("z", "k", "INFINITY", "with-rsc-role=Promoted"));
 
     assertTrue(places(cib).endsWith("z=" + host), places(cib));
+  }
+
+  @Test
+  void anInstanceThatCannotBeTouchedCountsForTheLimit() {
+    TinyCib cib =
+        nodes("n", "m")
+            .resources(connection("r"), cloned("c", primitive("a"), "clone-max=2"))
+            .running()
+            .attribute("n", "maintenance", "true")
+            .connected("n", "r", "monitor/30000=1");
+
+    assertEquals(List.of(), cib.plan().work());
   }
 }

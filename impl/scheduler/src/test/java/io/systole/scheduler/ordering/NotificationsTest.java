@@ -1,6 +1,7 @@
 package io.systole.scheduler.ordering;
 
 import static io.systole.scheduler.TinyCib.cloned;
+import static io.systole.scheduler.TinyCib.nodes;
 import static io.systole.scheduler.TinyCib.primitive;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -8,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.systole.scheduler.GraphWords;
 import io.systole.scheduler.TinyCib;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -98,5 +100,19 @@ class NotificationsTest {
             .plan();
     assertTrue(plan.actions().contains("a_pre_notify_stop_0 l"), plan::toString);
     assertEquals(List.of(), plan.actions().stream().filter(a -> a.endsWith(" m")).toList());
+  }
+
+  @Test
+  void anInstanceThatStopsTwiceIsToldWithTheNodeWhoseIdIsFirstAsText() {
+    String[] names = IntStream.rangeClosed(1, 10).mapToObj(i -> "n" + i).toArray(String[]::new);
+    GraphWords plan =
+        nodes(names)
+            .resources(
+                cloned("c", primitive("a"), "notify=true", "globally-unique=true", "clone-max=1"))
+            .ran("n2", "a:0", "start=0")
+            .ran("n10", "a:0", "start=0")
+            .plan();
+
+    assertEquals("n10", plan.attribute("a:0_stop_0 n2", "CRM_meta_notify_stop_uname"));
   }
 }

@@ -1,7 +1,10 @@
 package io.systole.scheduler.ordering;
 
+import static io.systole.scheduler.Constraints.at;
+import static io.systole.scheduler.Constraints.order;
 import static io.systole.scheduler.TinyCib.cloned;
 import static io.systole.scheduler.TinyCib.group;
+import static io.systole.scheduler.TinyCib.nodes;
 import static io.systole.scheduler.TinyCib.primitive;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -9,6 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.scheduler.GraphWords;
 import io.systole.scheduler.TinyCib;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -69,5 +73,41 @@ class RestartsAfterProbesTest {
             .plan();
     assertTrue(plan.work().contains("b_stop_0 n"));
     assertFalse(plan.waits("b_stop_0 n", "a_monitor_0 n"));
+  }
+
+  @Test
+  void aRestartThatNoStartCausesDoesNotWaitForItsProbe() {
+    GraphWords plan =
+        nodes("n")
+            .resources(group("g", primitive("b")))
+            .running()
+            .resources(primitive("a"))
+            .constraints(order("a", "b", "kind=Optional"))
+            .parameter("b", "p=1")
+            .plan();
+
+    assertTrue(plan.waits("b_start_0 n", "a_monitor_0 n"));
+    assertFalse(plan.waits("b_stop_0 n", "a_monitor_0 n"));
+  }
+
+  @Test
+  void aStopThatDoesNotHappenGetsNoLinkFromAProbe() {
+    OrderedActions ordered =
+        nodes("m", "n")
+            .resources(primitive("a"), primitive("b"))
+            .constraints(order("a", "b"), at("a", "m"), at("b", "m"))
+            .ran("m", "a", "start=0")
+            .ran("m", "b", "start=0")
+            .ran("n", "b", "monitor=7")
+            .explained()
+            .ordered();
+    List<String> afterProbe =
+        ordered.all().stream()
+            .flatMap(action -> ordered.before(action).stream())
+            .filter(link -> link.first().toString().equals("a_monitor_0 n"))
+            .map(link -> link.then().toString())
+            .toList();
+
+    assertEquals(List.of("a_start_0 m"), afterProbe);
   }
 }

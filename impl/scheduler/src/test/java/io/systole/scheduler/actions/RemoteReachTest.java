@@ -1,0 +1,48 @@
+package io.systole.scheduler.actions;
+
+import static io.systole.scheduler.TinyCib.connection;
+import static io.systole.scheduler.TinyCib.nodes;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.systole.scheduler.Constraints;
+import io.systole.scheduler.Plan;
+import io.systole.scheduler.TinyCib;
+import java.util.Objects;
+import org.junit.jupiter.api.Test;
+
+/** A connection has failed and does not start again. */
+class RemoteReachTest {
+
+  private static RemoteReach reach(TinyCib cib) {
+    Plan plan = cib.explained();
+    return RemoteReach.of(
+        new ActionsBuilder(plan.cluster(), plan.preferences(), plan.assignment()),
+        Objects.requireNonNull(plan.cluster().node("r")),
+        Objects.requireNonNull(plan.cluster().resource("r")));
+  }
+
+  private static TinyCib failed(String afterwards) {
+    return nodes("n")
+        .fencing()
+        .resources(connection("r"))
+        .constraints(Constraints.ban("r", "n"))
+        .connected("n", "r", "start=0 monitor/30000=1!" + afterwards);
+  }
+
+  @Test
+  void aFencedNodeThatIsTriedAgainLaterIsNotGivenUp() {
+    assertEquals(
+        RemoteReach.UNSURE,
+        reach(
+            failed(" stop=0")
+                .parameter("r", "reconnect_interval=60s")
+                .state("r", "node_fenced='1'")));
+  }
+
+  @Test
+  void itIsGivenUpWithoutAnIntervalOrWithoutAFencing() {
+    assertEquals(RemoteReach.BROKEN, reach(failed("").state("r", "node_fenced='1'")));
+    assertEquals(
+        RemoteReach.BROKEN, reach(failed(" stop=0").parameter("r", "reconnect_interval=60s")));
+  }
+}

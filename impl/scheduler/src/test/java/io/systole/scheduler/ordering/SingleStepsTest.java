@@ -1,0 +1,159 @@
+package io.systole.scheduler.ordering;
+
+import static io.systole.scheduler.TinyCib.cloned;
+import static io.systole.scheduler.TinyCib.group;
+import static io.systole.scheduler.TinyCib.monitored;
+import static io.systole.scheduler.TinyCib.nodes;
+import static io.systole.scheduler.TinyCib.primitive;
+import static io.systole.scheduler.TinyCib.watched;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.systole.scheduler.actions.Action;
+import io.systole.scheduler.actions.Order;
+import io.systole.scheduler.preferences.Relation;
+import io.systole.scheduler.state.Node;
+import io.systole.scheduler.state.Role;
+import java.util.Map;
+import java.util.Objects;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What the parts of the phase promise by themselves. In a whole plan they often overlap. */
+class SingleStepsTest {
+
+  @Test
+  void aCollectiveHasTheGreatestRoleOfItsParts() {
+    Unlinked plan =
+        Unlinked.of(
+            nodes("m", "n")
+                .resources(cloned("c", primitive("a"), "promotable=true"))
+                .ran("m", "a", "start=0 promote=0")
+                .ran("n", "a", "start=0"));
+
+    assertEquals(Role.PROMOTED, plan.graph().greatestRole(plan.resource("c")));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"a_start_0 n, required a start", "b_start_0 n, ''"})
+  void aPointInTimeIsNeededForWhatIsNeeded(String first, String reason) {
+    Unlinked plan =
+        Unlinked.of(nodes("n").resources(primitive("a"), primitive("b")).ran("n", "b", "start=0"));
+    Action before = plan.action(first);
+    Node node = Objects.requireNonNull(before.node());
+    Action point = plan.graph().add(Action.Name.point("p", "p"), node, Map.of(), 0);
+    plan.graph().link(before, point, Order.bits(Relation.FIRST_IMPLIES_THEN));
+
+    new Propagation(plan.graph()).run();
+
+    assertEquals(!reason.isEmpty(), plan.needed("p n"));
+    assertEquals(reason, plan.graph().reasons.of(point));
+  }
+
+  @Test
+  void aLinkThatImpliesOnOneNodeKeepsItsOtherRelations() {
+    Unlinked plan = Unlinked.of(nodes("n").resources(primitive("a"), primitive("b")));
+    Action then = plan.action("b_start_0 n");
+    int asked = Order.bits(Relation.FIRST_IMPLIES_SAME_NODE_THEN, Relation.IF_ON_SAME_NODE);
+    plan.graph().link(plan.action("a_start_0 n"), then, asked);
+
+    new Propagation(plan.graph()).run();
+
+    assertEquals(
+        Order.bits(Relation.FIRST_IMPLIES_THEN, Relation.IF_ON_SAME_NODE),
+        plan.graph().before(then).getFirst().flags());
+  }
+
+  @Test
+  void whatIsWithdrawnIsWatchedOnlyWhereItIsStopped() {
+    String resource = monitored(watched("a"), "interval=7s", "role=Stopped");
+    Unlinked plan = Unlinked.of(nodes("m", "n").resources(resource).ran("m", "a", "start=0"));
+
+    new Propagation(plan.graph()).withdraw(plan.resource("a"));
+
+    assertTrue(plan.needed("a_stop_0 m"));
+    assertFalse(plan.possible("a_start_0 m"));
+    assertFalse(plan.possible("a_monitor_10000 m"));
+    assertTrue(plan.possible("a_monitor_7000 n"));
+  }
+
+  @Test
+  void aGroupWithoutMembersStandsInNobodysWay() {
+    Unlinked plan = Unlinked.of(nodes("n").resources(group("g")));
+
+    assertEquals(
+        Flags.OPTIONAL | Flags.RUNNABLE | Flags.PSEUDO,
+        new CollectiveActions(plan.graph()).flags(plan.action("g_running_0"), null));
+  }
+
+  @Test
+  void nothingCanAskForWhatWasCancelled() {
+    Unlinked plan = Unlinked.of(nodes("n").resources(primitive("a")));
+    Flags flags = plan.graph().flags;
+    Action probe = plan.action("a_monitor_0 n");
+    Action start = plan.action("a_start_0 n");
+    flags.cancel(probe);
+
+    assertFalse(flags.clear(probe, Flags.OPTIONAL));
+    new Effects(plan.graph())
+        .apply(Relation.FIRST_IMPLIES_THEN, start, probe, flags.of(start), flags.of(probe));
+
+    assertFalse(plan.needed("a_monitor_0 n"));
+    assertTrue(flags.clear(probe, Flags.RUNNABLE));
+  }
+
+  @Test
+  void aStopThatAnOrderAskedForIsAnnounced() {
+    Unlinked plan =
+        Unlinked.of(nodes("n").resources(cloned("c", primitive("a"), "notify=true")).running());
+    plan.graph().flags.clear(plan.action("a:0_stop_0 n"), Flags.OPTIONAL);
+
+    var _ = new Notifications(plan.graph()).add();
+
+    assertTrue(plan.needed("c_pre_notify_stop_0"));
+    assertFalse(plan.needed("c_pre_notify_start_0"));
+  }
+
+  /** Only its members know that a group runs on a lost node, if nobody manages it. */
+  @Test
+  void aGroupOnALostNodeHasItsPartnerThere() {
+    Unlinked plan =
+        Unlinked.of(
+            nodes("m", "n")
+                .fencing()
+                .resources(
+                    cloned("p", primitive("a")),
+                    cloned("q", group("g", primitive("b")), "is-managed=false"))
+                .ran("m", "a", "start=0")
+                .ran("n", "a", "start=0")
+                .ran("n", "b", "start=0")
+                .lost("n"));
+    Interleaving interleaving = new Interleaving(plan.graph(), new Propagation(plan.graph()));
+
+    assertSame(
+        plan.resource("a:1"),
+        interleaving.compatible(plan.resource("g:0"), plan.resource("p"), true));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"monitor=7, true", "start=0, false"})
+  void aOneWayOrderHoldsUpOnlyAStopThatIsNotDone(String history, boolean possible) {
+    Unlinked plan =
+        Unlinked.of(
+            nodes("n")
+                .resources(primitive("a"), group("g", primitive("b")))
+                .ran("n", "b", history));
+    Action first = plan.action("a_start_0 n");
+    Action stop = plan.action("g_stop_0");
+    Flags flags = plan.graph().flags;
+    flags.clear(first, Flags.RUNNABLE);
+
+    new Effects(plan.graph())
+        .apply(Relation.ASYMMETRIC, first, stop, flags.of(first), flags.of(stop));
+
+    assertEquals(possible, plan.possible("g_stop_0"));
+  }
+}

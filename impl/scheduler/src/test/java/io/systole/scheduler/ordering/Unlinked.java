@@ -1,0 +1,32 @@
+package io.systole.scheduler.ordering;
+
+import io.systole.scheduler.TinyCib;
+import io.systole.scheduler.actions.Action;
+import io.systole.scheduler.state.Resource;
+import java.util.List;
+import java.util.Objects;
+
+/** A cluster's actions without any link, so that a test sees what one step alone does. */
+record Unlinked(ActionGraph graph) {
+
+  static Unlinked of(TinyCib cib) {
+    return new Unlinked(new ActionGraph(cib.explained().ordered().actions(), List.of()));
+  }
+
+  Resource resource(String id) {
+    return Objects.requireNonNull(graph.actions.cluster().resource(id));
+  }
+
+  /** By its key and node, as in {@code a_start_0 n}. */
+  Action action(String name) {
+    return graph.all().stream().filter(a -> a.toString().equals(name)).findFirst().orElseThrow();
+  }
+
+  boolean needed(String name) {
+    return !graph.flags.has(action(name), Flags.OPTIONAL);
+  }
+
+  boolean possible(String name) {
+    return graph.flags.has(action(name), Flags.RUNNABLE);
+  }
+}
