@@ -1,6 +1,7 @@
 package io.systole.daemons.cib;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.util.concurrent.Uninterruptibles;
 import io.systole.daemons.runtime.NodeConfiguration;
 import io.systole.daemons.runtime.RoleException;
 import io.systole.daemons.runtime.RoleHost;
@@ -13,12 +14,17 @@ import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import io.systole.xml.XmlException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** A CIB manager with its socket, and a client of it. */
 public final class CibNode implements AutoCloseable {
+
+  private static final Set<CibNode> OPEN = ConcurrentHashMap.newKeySet();
 
   final List<Throwable> fatal = new ArrayList<>();
   final NodeName name;
@@ -36,6 +42,7 @@ public final class CibNode implements AutoCloseable {
                 configuration, (_, _, _) -> group.engine(name), "test", fatal::add));
     this.socket = configuration.socket("cib");
     this.client = connect(ClientListener.NONE);
+    OPEN.add(this);
   }
 
   static CibNode start(String name, CibRole role, LocalGroup group, Path folder)
@@ -95,6 +102,18 @@ public final class CibNode implements AutoCloseable {
   public void close() {
     client.close();
     host.close();
+    if (OPEN.remove(this) && OPEN.isEmpty()) {
+      awaitWriters();
+    }
+  }
+
+  /** A stopped role finishes the file that it is writing, in a folder that the test removes. */
+  private static void awaitWriters() {
+    for (Thread thread : Thread.getAllStackTraces().keySet()) {
+      if (thread.getName().equals("cib-history") || thread.getName().equals("cib-store")) {
+        Uninterruptibles.joinUninterruptibly(thread, Duration.ofSeconds(2));
+      }
+    }
   }
 
   static Element xml(String text) {
