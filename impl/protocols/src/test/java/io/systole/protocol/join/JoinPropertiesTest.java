@@ -1,5 +1,6 @@
 package io.systole.protocol.join;
 
+import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -22,6 +23,8 @@ import java.util.List;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
+import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 
@@ -55,6 +58,14 @@ class JoinPropertiesTest {
       move(random);
     }
     heal(random);
+  }
+
+  /**
+   * The DCs of two partitions share a view of replicas, and the one with the older epoch is late.
+   */
+  @Example
+  void aReplicaDoesNotGoBackToAnOlderEpoch() {
+    nobodyIsConfirmedWithoutTheChosenCibAndTheSequenceEnds(1_004_849);
   }
 
   private void move(Random random) {
@@ -140,9 +151,10 @@ class JoinPropertiesTest {
     View view = bus.view(members);
     NodeName dc = members.asList().get(random.nextInt(members.size()));
     Epoch greatest =
-        nodes.entrySet().stream()
-            .filter(entry -> members.contains(entry.getKey()))
-            .map(entry -> entry.getValue().state().seen())
+        members.stream()
+            .flatMap(member ->
+                Stream.of(
+                    requireNonNull(nodes.get(member)).state().seen(), synchronisedUnder(member)))
             .max(Comparator.naturalOrder())
             .orElseThrow();
     members.forEach(member -> event(member, new JoinEvent.ViewChanged(view)));
@@ -154,7 +166,6 @@ class JoinPropertiesTest {
     replicaViews++;
     for (NodeName member : ImmutableList.copyOf(members)) {
       replicas.put(member, new ViewId(replicaViews, NODES.get(0)));
-      synchronisedUnder.remove(member);
       answers.add(() -> event(member, new JoinEvent.CibTold(held(member))));
     }
   }
@@ -201,9 +212,8 @@ class JoinPropertiesTest {
           answers.add(() -> event(node, new JoinEvent.HistoryWritten(write.epoch())));
       case JoinEffect.CompleteJoin complete -> {
         for (NodeName member : complete.confirmed()) {
-          boolean moved = !synchronisedUnder.containsKey(member);
           assertTrue(
-              moved || synchronisedUnder(member).compareTo(complete.epoch()) >= 0,
+              synchronisedUnder(member).compareTo(complete.epoch()) >= 0,
               () -> member + " is confirmed in " + complete.epoch() + " with an older CIB");
         }
       }
@@ -218,18 +228,20 @@ class JoinPropertiesTest {
     return synchronisedUnder.getOrDefault(node, new Epoch(0, node));
   }
 
-  /** As a CIB manager does: it refuses an old epoch, and a choice of another view. */
+  /**
+   * As the CIB managers do: they refuse a choice of another view, and an epoch that is old to one
+   * of them. A replica keeps its epoch through views and crashes.
+   */
   private void synchronise(NodeName node, JoinEffect.Synchronise wanted) {
-    boolean stale = synchronisedUnder(node).compareTo(wanted.epoch()) >= 0;
-    if (stale || !wanted.replicas().equals(replicas.get(node))) {
+    List<NodeName> asked =
+        NODES.stream().filter(member -> wanted.replicas().equals(replicas.get(member))).toList();
+    boolean stale =
+        asked.stream().anyMatch(member -> synchronisedUnder(member).compareTo(wanted.epoch()) >= 0);
+    if (stale || !asked.contains(node)) {
       event(node, new JoinEvent.SynchroniseFailed(wanted.epoch()));
       return;
     }
-    replicas.forEach((member, view) -> {
-      if (view.equals(wanted.replicas())) {
-        synchronisedUnder.put(member, wanted.epoch());
-      }
-    });
+    asked.forEach(member -> synchronisedUnder.put(member, wanted.epoch()));
     event(node, new JoinEvent.Synchronised(wanted.epoch()));
   }
 }
