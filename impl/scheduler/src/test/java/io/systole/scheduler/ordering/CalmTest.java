@@ -58,6 +58,19 @@ class CalmTest {
   }
 
   @Test
+  void clonesWhoseInstancesArePairedAreNeverCalm() {
+    assertEquals(List.of("g", "p", "q"), ordered(atRest().set("q", "interleave=true")));
+  }
+
+  @Test
+  void onlyACollectiveHasAPointAtWhichItIsRunning() {
+    String[] actions = {"first-action=running", "then-action=start"};
+
+    assertEquals(List.of(), ordered(atRest().constraints(order("g", "b", actions))));
+    assertEquals(List.of("a", "b"), ordered(atRest().constraints(order("a", "b", actions))));
+  }
+
+  @Test
   void aColocationPassesOnThatAStartIsImpossible() {
     TinyCib cib =
         nodes("n")
