@@ -44,6 +44,11 @@ public record Order(End first, End then, int flags, String reason) {
     }
   }
 
+  /** The same ordering with one relation less. */
+  public Order without(Relation relation) {
+    return new Order(first, then, flags & ~relation.bit(), reason);
+  }
+
   /** Packs relations into bits. */
   public static int bits(Relation... relations) {
     int bits = 0;

@@ -40,6 +40,11 @@ final class Interleaving {
     return a != b && collective(a) && collective(b) && (a.interleave() || b.interleave());
   }
 
+  /** Whether each instance of {@code then} starts after its own instance of {@code first}. */
+  static boolean pairsStarts(Resource first, Resource then) {
+    return mayPair(first, then) && then.interleave();
+  }
+
   private static boolean collective(Resource resource) {
     return resource.isClone() || resource.isBundle();
   }

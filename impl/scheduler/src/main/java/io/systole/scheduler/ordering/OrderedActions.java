@@ -3,6 +3,7 @@ package io.systole.scheduler.ordering;
 import com.google.common.collect.ImmutableMap;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.actions.Actions;
+import io.systole.scheduler.actions.Order;
 import io.systole.scheduler.state.Resource;
 import java.util.Collections;
 import java.util.List;
@@ -10,6 +11,9 @@ import java.util.Map;
 
 /** The actions with what is needed, possible and in which order. The fifth phase's value. */
 public final class OrderedActions {
+
+  /** A chain takes a further pass for each clone in it that has {@link VainStarts}. */
+  private static final int MOST_PASSES = 5;
 
   private final ActionGraph graph;
   private final ImmutableMap<Action, Map<String, String>> told;
@@ -21,19 +25,34 @@ public final class OrderedActions {
 
   /** Resources to which nothing happens may have no links. */
   public static OrderedActions of(Actions actions) {
-    return of(new ActionGraph(actions, Calm.ordersThatMatter(actions)));
+    return of(actions, Calm.ordersThatMatter(actions));
   }
 
   /** The same actions and flags, with the links that have no effect, too. */
   public static OrderedActions withAllLinks(Actions actions) {
-    return of(new ActionGraph(actions, actions.orders()));
+    return of(actions, actions.orders());
   }
 
-  private static OrderedActions of(ActionGraph graph) {
+  private static OrderedActions of(Actions actions, List<Order> asked) {
+    List<Order> orders = asked;
+    ActionGraph graph = propagate(actions, orders);
+    for (int pass = 1; pass < MOST_PASSES; pass++) {
+      VainStarts vain = new VainStarts(graph);
+      if (!vain.restartBy(orders)) {
+        break;
+      }
+      orders = vain.weaken(orders);
+      graph = propagate(actions, orders);
+    }
+    return new OrderedActions(graph, new Notifications(graph).add());
+  }
+
+  private static ActionGraph propagate(Actions actions, List<Order> orders) {
+    ActionGraph graph = new ActionGraph(actions, orders);
     new Resolver(graph).resolve();
     new GuestLinks(graph).drop();
     new Propagation(graph).run();
-    return new OrderedActions(graph, new Notifications(graph).add());
+    return graph;
   }
 
   public Actions actions() {

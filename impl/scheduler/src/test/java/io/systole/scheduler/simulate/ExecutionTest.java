@@ -11,6 +11,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 
@@ -58,6 +59,11 @@ class ExecutionTest {
     assertEquals(List.of(), work(started.cib()), "after the first start");
     Execution.Result emptied = execute(withStandby(started.cib(), "n1"));
     assertEquals(List.of(), work(emptied.cib()), "after a node went to standby");
+  }
+
+  @Example
+  void aGroupAfterACloneWithInstancesThatCannotStartComesToRest() {
+    afterATransitionNothingIsLeftToDo(-5_794_441_529_784L);
   }
 
   @Property(tries = 50)
