@@ -65,7 +65,8 @@ final class AttributeManager {
             new MachineShell.Parts<>(
                 "Attributes",
                 new AttributesMachine(),
-                AttributesState.initial(context.node(), context.incarnation()),
+                AttributesState.initial(
+                    context.node(), context.incarnation(), context.platform().runId()),
                 AttributesInvariants.ALL),
             this::perform);
     this.published =

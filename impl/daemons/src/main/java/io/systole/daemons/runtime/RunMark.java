@@ -3,6 +3,7 @@ package io.systole.daemons.runtime;
 import io.systole.posix.PrivateFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.UUID;
@@ -11,7 +12,7 @@ import java.util.logging.Logger;
 
 /**
  * Names one run of this node, from when it gets power until it loses it. What an executor remembers
- * of another run is void, since nothing of what ran then runs now.
+ * of another run is void, since nothing of what ran then runs now. So are the node's attributes.
  */
 public final class RunMark {
 
@@ -32,9 +33,9 @@ public final class RunMark {
     } catch (IOException e) {
       log.log(
           Level.WARNING,
-          "can''t keep the id of this run in {0}, so a restart of the executor forgets the history"
-              + " of its resources and the cluster probes them; make room or correct the folder''s"
-              + " owner: {1}",
+          "can''t keep the id of this run in {0}, so a restart of the daemons forgets the node''s"
+              + " transient attributes and the history of its resources; make room or correct the"
+              + " folder''s owner: {1}",
           new Object[] {memory, e});
       return UUID.randomUUID().toString();
     }
@@ -44,8 +45,22 @@ public final class RunMark {
     NodeFolders.makePassable(memory);
     Path file = memory.resolve(FILE);
     if (Files.notExists(file)) {
-      PrivateFiles.write(file, UUID.randomUUID().toString());
+      make(file);
     }
     return Files.readString(file, StandardCharsets.US_ASCII).strip();
+  }
+
+  /** Roles start at the same time. A link is made whole, and by one of them alone. */
+  private static void make(Path file) throws IOException {
+    String id = UUID.randomUUID().toString();
+    Path draft = file.resolveSibling("." + id);
+    try {
+      PrivateFiles.write(draft, id);
+      Files.createLink(file, draft);
+    } catch (FileAlreadyExistsException anotherRoleWasFirst) {
+      // Its id holds for all.
+    } finally {
+      Files.deleteIfExists(draft);
+    }
   }
 }

@@ -10,6 +10,7 @@ import io.systole.daemons.runtime.RoleException;
 import io.systole.ipc.IpcException;
 import io.systole.kernel.NodeName;
 import io.systole.xml.Element;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -73,6 +74,17 @@ class AttributesRoleTest {
     assertEquals(
         Element.of("attribute", "node", "n9", "name", "a", "value", "1"),
         all.children().getFirst());
+  }
+
+  @Test
+  void ownValuesOutlastARestartAndNoReboot() throws Exception {
+    n1.ask(update("a", "1").with("node", "n1"));
+    n1.restart();
+    assertEquals(1, n1.ask(Element.of("subscribe")).children().size());
+    Files.delete(n1.socket("attributes").resolveSibling("agents/run-id"));
+    n1.restart();
+    assertEquals(List.of(), n1.ask(Element.of("subscribe")).children());
+    n2.askUntil(ALL, all -> all.children().isEmpty());
   }
 
   /** A DC would empty the CIB of the values that it lacks. */

@@ -3,6 +3,7 @@ package io.systole.protocol.attributes;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.Maps;
 import io.systole.kernel.NodeName;
+import io.systole.kernel.SortedCollections;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -14,16 +15,18 @@ import java.util.function.BinaryOperator;
  *
  * @param values those that were deleted included
  * @param marks for each node how many of its changes have been applied
+ * @param boots to which boot of a node its values belong; unknown for remote nodes
  */
 public record AttributeTable(
     ImmutableSortedMap<AttributeKey, AttributeValue> values,
-    ImmutableSortedMap<NodeName, ChangeMark> marks) {
+    ImmutableSortedMap<NodeName, ChangeMark> marks,
+    ImmutableSortedMap<NodeName, Boot> boots) {
 
   /** More attributes, deleted ones included, are not kept. */
   public static final int MAX_VALUES = 20_000;
 
   public static final AttributeTable EMPTY =
-      new AttributeTable(ImmutableSortedMap.of(), ImmutableSortedMap.of());
+      new AttributeTable(ImmutableSortedMap.of(), ImmutableSortedMap.of(), ImmutableSortedMap.of());
 
   private static final long INFINITY = AttributeEdit.AddToValue.MAX_AMOUNT;
 
@@ -54,16 +57,25 @@ public record AttributeTable(
     return marks.getOrDefault(node, ChangeMark.NONE);
   }
 
+  Optional<Boot> boot(NodeName node) {
+    return Optional.ofNullable(boots.get(node));
+  }
+
+  AttributeTable withBoot(NodeName node, Boot boot) {
+    return new AttributeTable(values, marks, SortedCollections.with(boots, node, boot));
+  }
+
   /** What both know together. Commutative, associative and idempotent. */
   public AttributeTable merge(AttributeTable other) {
     return new AttributeTable(
         merge(values, other.values, AttributeValue::merge),
-        merge(marks, other.marks, ChangeMark::merge));
+        merge(marks, other.marks, ChangeMark::merge),
+        merge(boots, other.boots, Boot::merge));
   }
 
   /** This table with a change counted as applied, whatever came of it. */
   AttributeTable marked(NodeName node, ChangeMark mark) {
-    return new AttributeTable(values, merge(marks, ImmutableSortedMap.of(node, mark), (a, b) -> b));
+    return new AttributeTable(values, SortedCollections.with(marks, node, mark), boots);
   }
 
   /** Whether {@code edit} would make more values than are kept. */
@@ -111,7 +123,8 @@ public record AttributeTable(
   }
 
   private AttributeTable purged(NodeName node, NodeName writer) {
-    AttributeTable table = this;
+    AttributeTable table =
+        boot(node).map(boot -> withBoot(node, new Boot(boot.id(), true))).orElse(this);
     for (AttributeKey key : Maps.filterKeys(values, k -> k.node().equals(node)).keySet()) {
       table = table.without(key, writer, Publication.UNSAID);
     }
@@ -127,7 +140,7 @@ public record AttributeTable(
     AttributeValue old = values.get(key);
     AttributeValue next =
         new AttributeValue(text, old == null ? 1 : old.writes() + 1, writer, publication);
-    return new AttributeTable(merge(values, ImmutableSortedMap.of(key, next), (a, b) -> b), marks);
+    return new AttributeTable(SortedCollections.with(values, key, next), marks, boots);
   }
 
   private static String sum(Optional<String> text, long amount) {

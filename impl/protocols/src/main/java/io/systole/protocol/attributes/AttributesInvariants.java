@@ -5,7 +5,7 @@ import static io.systole.kernel.Invariants.invariant;
 import io.systole.kernel.Invariants;
 import io.systole.protocol.attributes.AttributesState.Gathering;
 
-/** What is true of every attribute manager at any time. Spec: {@code Attributes}. */
+/** What is true of every attribute manager at any time. */
 public final class AttributesInvariants {
 
   public static final Invariants<AttributesState> ALL =
@@ -14,6 +14,7 @@ public final class AttributesInvariants {
           invariant("PendingChangesAreContiguous", AttributesInvariants::pendingAreContiguous),
           invariant("AwaitedAreMembers", AttributesInvariants::awaitedAreMembers),
           invariant("ChangesWaitOnlyWhileGathering", AttributesInvariants::waitWhileGathering),
+          invariant("OwnBootIsKnown", s -> s.table().boot(s.self()).isPresent()),
           invariant("PendingIsBounded", s -> s.pending().size() <= AttributesState.MAX_PENDING));
 
   private AttributesInvariants() {}

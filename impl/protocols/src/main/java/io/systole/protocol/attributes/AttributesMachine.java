@@ -6,6 +6,7 @@ import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.collect.Sets;
 import io.systole.kernel.Machine;
 import io.systole.kernel.NodeName;
+import io.systole.kernel.SortedCollections;
 import io.systole.kernel.Step;
 import io.systole.kernel.View;
 import io.systole.protocol.attributes.AttributesEffect.Multicast;
@@ -27,9 +28,9 @@ import java.util.Optional;
  * then on each change is applied where it is delivered, in agreed order, so they stay the same. A
  * change of a client is applied once, however many views it takes to be delivered.
  *
- * <p>Promised (spec: {@code Attributes}): members of a view that have heard the same have the same
- * values; a change that was answered is in them as long as one node lives that has heard it; within
- * a partition an increment counts once.
+ * <p>Promised: members of a view that have heard the same have the same values; a change that was
+ * answered is in them as long as one node lives that has applied it; within a partition an
+ * increment counts once; a member has no values of an earlier boot.
  */
 public final class AttributesMachine
     implements Machine<AttributesState, AttributesEvent, AttributesEffect> {
@@ -47,10 +48,10 @@ public final class AttributesMachine
     };
   }
 
-  /** Spec: {@code Attributes!ChangeView}. Own changes that may be lost are said again. */
+  /** Own changes that may be lost are said again. */
   private static Step<AttributesState, AttributesEffect> beginView(
       AttributesState state, View view) {
-    Gathering gathering = new Gathering(Optional.of(view), view.members(), ImmutableList.of());
+    Gathering gathering = Gathering.of(Optional.of(view), view.members());
     ImmutableList.Builder<AttributesEffect> effects = ImmutableList.builder();
     if (view.members().contains(state.self())) {
       effects.add(new Multicast(new Snapshot(view.id(), state.table())));
@@ -59,7 +60,6 @@ public final class AttributesMachine
     return Step.to(state.with(gathering), effects.build());
   }
 
-  /** Spec: {@code Attributes!RequestChange}. */
   private static Step<AttributesState, AttributesEffect> request(
       AttributesState state, ChangeRequested request) {
     if (state.pending().size() >= AttributesState.MAX_PENDING) {
@@ -86,7 +86,7 @@ public final class AttributesMachine
   private static Step<AttributesState, AttributesEffect> deliver(
       AttributesState state, NodeName sender, AttributesMessage message) {
     return switch (message) {
-      case Snapshot snapshot -> merge(state, sender, snapshot);
+      case Snapshot snapshot -> gather(state, sender, snapshot);
       case Change change ->
           state.isSynchronised()
               ? apply(state, new Arrived(sender, change))
@@ -100,11 +100,11 @@ public final class AttributesMachine
         new Gathering(
             old.view(),
             old.awaited(),
+            old.snapshots(),
             ImmutableList.<Arrived>builder().addAll(old.waiting()).add(change).build()));
   }
 
-  /** Spec: {@code Attributes!DeliverSnapshot}. */
-  private static Step<AttributesState, AttributesEffect> merge(
+  private static Step<AttributesState, AttributesEffect> gather(
       AttributesState state, NodeName sender, Snapshot snapshot) {
     Gathering old = state.gathering();
     if (old.view().filter(v -> v.id().equals(snapshot.view())).isEmpty()
@@ -113,25 +113,23 @@ public final class AttributesMachine
     }
     ImmutableSortedSet<NodeName> awaited =
         ImmutableSortedSet.copyOf(Sets.difference(old.awaited(), ImmutableSortedSet.of(sender)));
-    AttributesState merged =
-        state
-            .with(new Gathering(old.view(), awaited, old.waiting()))
-            .with(state.table().merge(snapshot.table()));
-    Step<AttributesState, AttributesEffect> step =
-        Step.to(answer(merged), effects(state, answer(merged), Optional.empty()));
-    return awaited.isEmpty() ? applyWaiting(step) : step;
+    ImmutableSortedMap<NodeName, AttributeTable> snapshots =
+        SortedCollections.with(old.snapshots(), sender, snapshot.table());
+    AttributesState next = state.with(new Gathering(old.view(), awaited, snapshots, old.waiting()));
+    return awaited.isEmpty() ? synchronise(next) : Step.to(next);
   }
 
-  private static Step<AttributesState, AttributesEffect> applyWaiting(
-      Step<AttributesState, AttributesEffect> gathered) {
+  /** All snapshots have arrived: merges them, and applies the changes that have waited. */
+  private static Step<AttributesState, AttributesEffect> synchronise(AttributesState gathered) {
+    Gathering gathering = gathered.gathering();
+    AttributesState state =
+        answer(
+            gathered
+                .with(Gathering.of(gathering.view(), ImmutableSortedSet.of()))
+                .with(SnapshotMerge.of(gathering.snapshots())));
     ImmutableList.Builder<AttributesEffect> effects = ImmutableList.builder();
-    effects.addAll(gathered.effects());
-    ImmutableList<Arrived> waiting = gathered.state().gathering().waiting();
-    Gathering done =
-        new Gathering(
-            gathered.state().gathering().view(), ImmutableSortedSet.of(), ImmutableList.of());
-    AttributesState state = gathered.state().with(done);
-    for (Arrived change : waiting) {
+    effects.addAll(effects(gathered, state, Optional.empty()));
+    for (Arrived change : gathering.waiting()) {
       Step<AttributesState, AttributesEffect> step = apply(state, change);
       effects.addAll(step.effects());
       state = step.state();
@@ -139,7 +137,6 @@ public final class AttributesMachine
     return Step.to(state, effects.build());
   }
 
-  /** Spec: {@code Attributes!DeliverChange}. */
   private static Step<AttributesState, AttributesEffect> apply(
       AttributesState state, Arrived arrived) {
     Change change = arrived.change();

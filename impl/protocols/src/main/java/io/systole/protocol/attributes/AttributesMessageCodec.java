@@ -112,7 +112,13 @@ public final class AttributesMessageCodec {
                     .attribute("incarnation", mark.incarnation())
                     .attribute("sequence", mark.sequence())
                     .build()));
+    snapshot.table().boots().forEach((node, boot) -> builder.child(boot(node, boot)));
     return builder.build();
+  }
+
+  private static Element boot(NodeName node, Boot boot) {
+    return Element.of(
+        "boot", "node", node.value(), "id", boot.id(), "purged", Boolean.toString(boot.purged()));
   }
 
   private static AttributeTable table(Element snapshot) {
@@ -131,7 +137,14 @@ public final class AttributesMessageCodec {
     for (Element mark : snapshot.children("mark")) {
       marks.put(node(mark, "node"), mark(mark));
     }
-    return new AttributeTable(values.buildOrThrow(), marks.buildOrThrow());
+    ImmutableSortedMap.Builder<NodeName, Boot> boots = ImmutableSortedMap.naturalOrder();
+    for (Element boot : snapshot.children("boot")) {
+      boots.put(
+          node(boot, "node"),
+          new Boot(
+              RequiredAttributes.text(boot, "id"), boot.attribute("purged", "").equals("true")));
+    }
+    return new AttributeTable(values.buildOrThrow(), marks.buildOrThrow(), boots.buildOrThrow());
   }
 
   private static Element.Builder keyed(String name, AttributeKey key) {

@@ -35,13 +35,18 @@ public record AttributesState(
    *
    * @param view absent before the first
    * @param awaited whose snapshot has not arrived
+   * @param snapshots those that have arrived, until all have
    * @param waiting changes that have arrived meanwhile, in agreed order
    */
   public record Gathering(
-      Optional<View> view, ImmutableSortedSet<NodeName> awaited, ImmutableList<Arrived> waiting) {
+      Optional<View> view,
+      ImmutableSortedSet<NodeName> awaited,
+      ImmutableSortedMap<NodeName, AttributeTable> snapshots,
+      ImmutableList<Arrived> waiting) {
 
-    static final Gathering NONE =
-        new Gathering(Optional.empty(), ImmutableSortedSet.of(), ImmutableList.of());
+    static Gathering of(Optional<View> view, ImmutableSortedSet<NodeName> awaited) {
+      return new Gathering(view, awaited, ImmutableSortedMap.of(), ImmutableList.of());
+    }
 
     boolean isMember(NodeName node) {
       return view.filter(v -> v.members().contains(node)).isPresent();
@@ -51,10 +56,19 @@ public record AttributesState(
   /** A change and who sent it. */
   public record Arrived(NodeName sender, AttributesMessage.Change change) {}
 
-  /** A manager that has just started. */
-  public static AttributesState initial(NodeName self, long incarnation) {
+  /**
+   * A manager that has just started.
+   *
+   * @param boot see {@link Boot#id}
+   */
+  public static AttributesState initial(NodeName self, long incarnation, String boot) {
     return new AttributesState(
-        self, incarnation, Gathering.NONE, AttributeTable.EMPTY, ImmutableSortedMap.of(), 0);
+        self,
+        incarnation,
+        Gathering.of(Optional.empty(), ImmutableSortedSet.of()),
+        AttributeTable.EMPTY.withBoot(self, new Boot(boot, false)),
+        ImmutableSortedMap.of(),
+        0);
   }
 
   /** Whether the values are those of all members of the view. */

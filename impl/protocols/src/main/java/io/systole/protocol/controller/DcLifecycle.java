@@ -249,11 +249,21 @@ final class DcLifecycle {
             : NodeStates.withoutController(state.id(), node));
     NodeStates.presumedMember(cib, state.id(), node).ifPresent(edits::add);
     // One that was about to leave has said so by an attribute. Nobody knows whether it still would
-    // have done what it takes to leave in order, so the word does not count any more.
+    // have done what it takes to leave in order, so the word does not count while it is away.
     edits.add(NodeStates.forgetAttributes(state.id()));
-    if (NodeStates.isOnline(state)) {
+    if (NodeStates.isOnline(state) && isDownWithoutFencing(step, view, node)) {
       step.emit(new ControllerEffect.PurgeAttributes(node));
     }
+  }
+
+  /**
+   * Any other node that is lost may work on beyond a split. A purge would reach it when the parts
+   * meet again.
+   */
+  private static boolean isDownWithoutFencing(StepContext step, View view, NodeName node) {
+    LocalDaemons daemons = step.state().daemons();
+    return NodeStates.isExpectedDown(daemons.cib(), node)
+        || (view.quorate() && !daemons.options().flag(ClusterOption.FENCING_ENABLED));
   }
 
   /** The members' states are in the CIB. */

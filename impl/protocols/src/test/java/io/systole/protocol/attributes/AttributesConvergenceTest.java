@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedSet;
+import com.google.common.collect.Multiset;
+import com.google.common.collect.TreeMultiset;
 import io.systole.kernel.Cause;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.Runner;
@@ -26,12 +28,16 @@ import java.util.TreeMap;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 
-/** Managers under loss, crashes, restarts and partitions. */
+/** Managers under loss, crashes, restarts, reboots and partitions. */
 class AttributesConvergenceTest {
 
   private static final ImmutableList<NodeName> NODES =
       ImmutableList.of(new NodeName("n1"), new NodeName("n2"), new NodeName("n3"));
   private static final AttributeKey COUNTER = new AttributeKey(NODES.getFirst(), "fail-count-a");
+
+  /** Each node sets it for itself, to the id of its boot. */
+  private static final String BOOT = "boot";
+
   private static final int STEPS = 120;
 
   @Property(tries = 300)
@@ -49,6 +55,10 @@ class AttributesConvergenceTest {
       assertTrue(state.pending().isEmpty(), () -> "not answered: " + state.pending());
       assertEquals(
           state.table().texts(), run.heardBySubscribers(node), "subscribers know something else");
+      state
+          .table()
+          .text(new AttributeKey(node, BOOT))
+          .ifPresent(boot -> assertEquals(run.boot(node), boot));
     }
   }
 
@@ -75,6 +85,7 @@ class AttributesConvergenceTest {
     final Map<NodeName, Runner<AttributesState, AttributesEvent, AttributesEffect>> alive =
         new TreeMap<>();
     final Map<NodeName, Map<AttributeKey, String>> subscribers = new TreeMap<>();
+    final Multiset<NodeName> reboots = TreeMultiset.create();
     long incarnations;
     long requested;
     final Map<NodeName, Long> answered = new TreeMap<>();
@@ -98,8 +109,16 @@ class AttributesConvergenceTest {
       return subscribers.getOrDefault(node, Map.of());
     }
 
+    /** Later boots have no greater ids. */
+    String boot(NodeName node) {
+      return new StringBuilder(Integer.toBinaryString(reboots.count(node))).reverse().toString();
+    }
+
     private void start(NodeName node) {
-      AttributesState initial = AttributesState.initial(node, ++incarnations);
+      if (withPartitions && random.nextBoolean()) {
+        reboots.add(node);
+      }
+      AttributesState initial = AttributesState.initial(node, ++incarnations, boot(node));
       subscribers.put(node, new TreeMap<>());
       alive.put(
           node,
@@ -163,17 +182,19 @@ class AttributesConvergenceTest {
     }
 
     private void request(NodeName node) {
-      AttributeEdit edit = withPartitions ? anyEdit() : new AttributeEdit.AddToValue(COUNTER, 1);
+      AttributeEdit edit =
+          withPartitions ? anyEdit(node) : new AttributeEdit.AddToValue(COUNTER, 1);
       requested++;
       step(node, new ChangeRequested(requested, edit));
     }
 
-    private AttributeEdit anyEdit() {
+    private AttributeEdit anyEdit(NodeName writer) {
       AttributeKey key = new AttributeKey(pick(NODES), pick(List.of("a", "b")));
-      return switch (random.nextInt(6)) {
+      return switch (random.nextInt(8)) {
         case 0 -> new AttributeEdit.PurgeNode(key.node());
         case 1 -> new AttributeEdit.DeleteValue(key);
         case 2, 3 -> new AttributeEdit.AddToValue(key, 1 + random.nextInt(3));
+        case 4, 5 -> new AttributeEdit.SetValue(new AttributeKey(writer, BOOT), boot(writer));
         default -> new AttributeEdit.SetValue(key, "v" + random.nextInt(3));
       };
     }

@@ -41,7 +41,7 @@ class AttributesMachineTest {
   private static final ViewId VIEW = new ViewId(1, N1);
 
   private final AttributesMachine machine = new AttributesMachine();
-  private AttributesState state = AttributesState.initial(N1, 5);
+  private AttributesState state = AttributesState.initial(N1, 5, "first");
 
   @ParameterizedTest
   @CsvSource({
@@ -69,7 +69,7 @@ class AttributesMachineTest {
   void changesWaitUntilAllHaveToldWhatTheyKnow() {
     join(N1, N2);
     assertEquals(1, step(new ChangeRequested(9, new AddToValue(KEY, 1))).effects().size());
-    step(deliver(N1, new Snapshot(VIEW, AttributeTable.EMPTY)));
+    step(deliver(N1, new Snapshot(VIEW, state.table())));
     step(deliver(N1, new Change(new ChangeMark(5, 1), new AddToValue(KEY, 1))));
     assertFalse(state.isSynchronised());
     assertEquals(Optional.empty(), state.table().text(KEY));
@@ -164,6 +164,7 @@ class AttributesMachineTest {
         "<change incarnation='x' sequence='1'><purge node='n1'/></change>",
         "<change incarnation='1' sequence='1'><melt node='n1'/></change>",
         "<snapshot view='1'/>",
+        "<snapshot view='1' creator='n1'><boot node='n1'/></snapshot>",
         "<snapshot view='1' creator='n1'><value node='n1' name='a' writer='n1'/></snapshot>",
         "<snapshot view='1' creator='n1'><mark node='n1' incarnation='1' sequence='1'/>"
             + "<mark node='n1' incarnation='1' sequence='2'/></snapshot>"
@@ -196,7 +197,7 @@ class AttributesMachineTest {
 
   private void alone() {
     join(N1);
-    step(deliver(N1, new Snapshot(VIEW, AttributeTable.EMPTY)));
+    step(deliver(N1, new Snapshot(VIEW, state.table())));
   }
 
   private Step<AttributesState, AttributesEffect> join(NodeName... members) {

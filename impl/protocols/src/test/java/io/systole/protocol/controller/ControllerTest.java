@@ -108,6 +108,7 @@ class ControllerTest {
         n3 says confirm 2@n1
         n1 asks the scheduler
         n1 has n2 fenced: off
+        n2's attributes are purged
         n1 says order 2@n1 to n3: web_start_0
         n3 executes web_start_0
         """

@@ -303,7 +303,10 @@ final class TestCluster {
       case ControllerEffect.Fence fence -> fence(node, fence);
       case ControllerEffect.FenceEarly early -> fenceEarly(node, early.fence());
       case ControllerEffect.UpdateAttribute update -> queue.add(() -> update(update));
-      case ControllerEffect.PurgeAttributes purge -> attributes.remove(purge.node());
+      case ControllerEffect.PurgeAttributes purge -> {
+        note(purge.node() + "'s attributes are purged");
+        attributes.remove(purge.node());
+      }
       case ControllerEffect.StopAtOnce stop -> {
         node.left = Optional.of(stop.reason());
         note(node.name + (stop.panic() ? " panics: " : " stops at once: ") + stop.reason());

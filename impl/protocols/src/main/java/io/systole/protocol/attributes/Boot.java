@@ -1,0 +1,21 @@
+package io.systole.protocol.attributes;
+
+import java.util.Comparator;
+
+/**
+ * The boot of a node to which its attributes in a table belong.
+ *
+ * @param id differs after each boot of the node, and stays if only its daemons restart
+ * @param purged whether the node's attributes were purged since it last began a view. Values that
+ *     other nodes have set since then are meant for its return.
+ */
+public record Boot(String id, boolean purged) {
+
+  private static final Comparator<Boot> ORDER =
+      Comparator.comparing(Boot::id).thenComparing(Boot::purged);
+
+  /** Ids have no order in time. A wrong choice holds only until the node is a member again. */
+  Boot merge(Boot other) {
+    return ORDER.compare(this, other) >= 0 ? this : other;
+  }
+}

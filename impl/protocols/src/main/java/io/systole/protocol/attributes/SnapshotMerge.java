@@ -1,0 +1,63 @@
+package io.systole.protocol.attributes;
+
+import com.google.common.collect.ImmutableSortedMap;
+import io.systole.kernel.NodeName;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * Makes the table with which a view begins.
+ *
+ * <p>A node may be back from a reboot before a DC has purged its attributes. It may also have set
+ * some while it was alone, which the deletions of an earlier purge would outweigh. So what a table
+ * has of another boot of a node is left out. Source: decision 36.
+ */
+final class SnapshotMerge {
+
+  private SnapshotMerge() {}
+
+  /** Merges the tables of all members. Each member gets the same result. */
+  static AttributeTable of(ImmutableSortedMap<NodeName, AttributeTable> snapshots) {
+    AttributeTable all =
+        snapshots.values().stream().reduce(AttributeTable.EMPTY, AttributeTable::merge);
+    Map<NodeName, Boot> boots = new TreeMap<>(all.boots());
+    // A member that runs an older version names no boot, and may have had any number of them.
+    boots.keySet().removeAll(snapshots.keySet());
+    snapshots.forEach((member, table) ->
+        table.boot(member).ifPresent(own -> boots.put(member, new Boot(own.id(), false))));
+    Map<AttributeKey, AttributeValue> valid = new TreeMap<>();
+    for (AttributeTable table : snapshots.values()) {
+      table
+          .values()
+          .forEach((key, value) -> {
+            Boot then = table.boots().get(key.node());
+            Boot now = boots.get(key.node());
+            if (then == null
+                || now == null
+                || then.id().equals(now.id())
+                || isForReturn(key, value, then)) {
+              valid.merge(key, value, AttributeValue::merge);
+            }
+          });
+    }
+    Map<AttributeKey, AttributeValue> values = new TreeMap<>(all.values());
+    values.replaceAll((key, value) -> corrected(key, value, Optional.ofNullable(valid.get(key))));
+    return new AttributeTable(
+        ImmutableSortedMap.copyOf(values), all.marks(), ImmutableSortedMap.copyOf(boots));
+  }
+
+  private static boolean isForReturn(AttributeKey key, AttributeValue value, Boot boot) {
+    return boot.purged() && value.text().isPresent() && !value.writer().equals(key.node());
+  }
+
+  /** A correction counts as a write, so that it wins against tables of nodes that are absent. */
+  private static AttributeValue corrected(
+      AttributeKey key, AttributeValue merged, Optional<AttributeValue> valid) {
+    Optional<String> text = valid.flatMap(AttributeValue::text);
+    Publication publication = valid.map(AttributeValue::publication).orElse(Publication.UNSAID);
+    return text.equals(merged.text())
+        ? merged
+        : new AttributeValue(text, merged.writes() + 1, key.node(), publication);
+  }
+}
