@@ -6,6 +6,7 @@ import time
 
 from campaign import cluster, evidence, guarantees, options, results
 from campaign.actions import Actions
+from campaign.attributes import Attributes
 from campaign.client import Client
 from campaign.equipment import Equipment
 from campaign.lab import EQUIPMENT_LOG, POWER_LOG, Failure, wait_until
@@ -47,6 +48,7 @@ class Campaign:
         self.results.kinds.update(fault.kind for fault in planned)
         self.results.pairs += len(planned) > 1 or planned[0].kind in PAIRS
         print(f"fault {self.number}: {kinds}", flush=True)
+        attributes = Attributes(self.nodes, self.number)
         self.overlap(planned)
         begin = time.time()
         wait_until(self.actions.all_rebooted, self.options.bound,
@@ -56,6 +58,7 @@ class Campaign:
         self.switchboard.set_trouble(None)
         self.results.add(seconds, self.number, kinds)
         guarantees.check(self.nodes, self.client, self.equipment, self.options.clock)
+        attributes.check(self.equipment.all_losses())
         print(f"    recovered in {seconds:.1f} s,"
               f" {len(self.client.acknowledged)} changes acknowledged", flush=True)
 

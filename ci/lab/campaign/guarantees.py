@@ -7,6 +7,7 @@
   alike      all nodes have the same CIB
   history    all nodes report the same completed fencings
   recovered  all nodes are online and all resources run (see campaign.cluster)
+  attributes a reboot ends transient attributes, a split does not (see campaign.attributes)
 """
 import os
 import xml.etree.ElementTree as ET

@@ -54,4 +54,17 @@ def machine_host_fails(site: Site, _: str) -> None:
     recovers(site, lambda host: [lab("kill", node) for node in (host, GUEST)], fences_host=True)
 
 
-ALL = (machine_moves, machine_crashes, executor_ends, machine_host_fails)
+def machine_stop_fails(site: Site, _: str) -> None:
+    """The host is fenced, and is often back before a DC has missed it. Its fail count ends."""
+    def fault(host: str) -> None:
+        site.must(host, "mount", "--bind", "/dev/null", "/run/lab-state/machine")
+        site.must("node1", "crm_resource", "--ban", "-r", "machine")
+
+    host = hosts(site)[0]
+    recovers(site, fault, fences_host=True)
+    site.must("node1", "crm_resource", "--clear", "-r", "machine")
+    names = [pair.get("name", "") for pair in site.state(host).iter("nvpair")]
+    expect([name for name in names if name.startswith("fail-count-machine")], [], "fail counts")
+
+
+ALL = (machine_moves, machine_crashes, executor_ends, machine_host_fails, machine_stop_fails)
