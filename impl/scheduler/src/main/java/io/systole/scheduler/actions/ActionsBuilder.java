@@ -97,14 +97,14 @@ final class ActionsBuilder {
 
   // Orderings
 
-  void order(Order.End first, Order.End then, String reason, Relation... relations) {
-    orders.add(new Order(first, then, Order.bits(relations), reason));
+  void order(Order.End first, Order.End then, Relation... relations) {
+    orders.add(new Order(first, then, Order.bits(relations)));
   }
 
   void order(Resource first, String firstTask, Resource then, String thenTask, int flags) {
     orders.add(
         new Order(
-            Order.End.of(first, firstTask, 0), Order.End.of(then, thenTask, 0), flags, "built in"));
+            Order.End.of(first, firstTask, 0), Order.End.of(then, thenTask, 0), flags));
   }
 
   // Actions

@@ -136,7 +136,6 @@ final class BuiltInOrders {
       actions.order(
           Order.End.of(resource, "stop_0"),
           Order.End.only(freed),
-          "utilization",
           IF_ON_SAME_NODE_OR_TARGET);
     }
     for (Node node : actions.cluster.nodes()) {
@@ -147,7 +146,6 @@ final class BuiltInOrders {
         actions.order(
             Order.End.only(freed(node)),
             Order.End.of(resource, task),
-            "utilization",
             IF_ON_SAME_NODE_OR_TARGET);
       }
     }
@@ -169,13 +167,11 @@ final class BuiltInOrders {
       actions.order(
           Order.End.of(resource, "stop_0"),
           Order.End.only(unfence),
-          "unfencing",
           ORDERED,
           IF_ON_SAME_NODE);
       actions.order(
           Order.End.only(unfence),
           Order.End.of(resource, "start_0"),
-          "unfencing",
           FIRST_IMPLIES_SAME_NODE_THEN,
           IF_ON_SAME_NODE);
     }

@@ -43,7 +43,6 @@ final class BundleProbes {
         actions.order(
             Order.End.of(replica.container(), "start_0"),
             Order.End.of(probe),
-            "probe",
             NESTED_REMOTE_PROBE);
       }
     }

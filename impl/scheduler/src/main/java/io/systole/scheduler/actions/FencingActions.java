@@ -67,7 +67,7 @@ final class FencingActions {
 
   private void chain(List<Action> fencings, Action fencing) {
     if (!concurrent() && !fencings.isEmpty()) {
-      order(fencings.getLast(), fencing, "one fencing at a time");
+      order(fencings.getLast(), fencing);
     }
     fencings.add(fencing);
   }
@@ -75,17 +75,17 @@ final class FencingActions {
   /** The coordinator goes last, so that it need not be chosen anew time and again. */
   private void last(Action coordinator, List<Action> fencings, List<Action> shutdowns) {
     if (coordinator.is("do_shutdown")) {
-      shutdowns.forEach(s -> order(s, coordinator, "the coordinator leaves last"));
+      shutdowns.forEach(s -> order(s, coordinator));
     }
     if (concurrent()) {
-      fencings.forEach(f -> order(f, coordinator, "the coordinator goes last"));
+      fencings.forEach(f -> order(f, coordinator));
     } else if (!fencings.isEmpty()) {
-      order(fencings.getLast(), coordinator, "the coordinator goes last");
+      order(fencings.getLast(), coordinator);
     }
   }
 
-  private void order(Action first, Action then, String reason) {
-    actions.order(Order.End.only(first), Order.End.only(then), reason, ORDERED);
+  private void order(Action first, Action then) {
+    actions.order(Order.End.only(first), Order.End.only(then), ORDERED);
   }
 
   // Fencing
@@ -135,7 +135,6 @@ final class FencingActions {
       actions.order(
           Order.End.only(stop),
           Order.End.only(shutdown),
-          "shutdown",
           ORDERED,
           UNRUNNABLE_FIRST_BLOCKS);
     }

@@ -74,7 +74,7 @@ final class FencingOrders {
   }
 
   private void orderDirectly(Action first, Action then, int flags) {
-    actions.orders.add(new Order(Order.End.only(first), Order.End.only(then), flags, "fencing"));
+    actions.orders.add(new Order(Order.End.only(first), Order.End.only(then), flags));
   }
 
   private void orderStops(Resource resource, Node node, Action fencing) {

@@ -14,7 +14,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class GuestFencing {
 
-  private static final String REASON = "guest fencing";
 
   private final ActionsBuilder actions;
   private final FencingOrders orders;
@@ -40,7 +39,7 @@ final class GuestFencing {
     } else {
       Action close = connection == null ? null : actions.table.first(connection, "stop", 0, null);
       if (close != null) {
-        actions.order(Order.End.only(close), Order.End.only(fencing), REASON, ORDERED);
+        actions.order(Order.End.only(close), Order.End.only(fencing), ORDERED);
       }
     }
     orders.add(guest, fencing);
@@ -62,7 +61,6 @@ final class GuestFencing {
     actions.order(
         Order.End.only(first),
         Order.End.only(fencing),
-        REASON,
         UNRUNNABLE_FIRST_BLOCKS,
         FIRST_IMPLIES_THEN);
   }

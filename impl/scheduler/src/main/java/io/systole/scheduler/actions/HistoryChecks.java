@@ -194,7 +194,7 @@ final class HistoryChecks {
     // Its stop ends the monitors of what has no node.
     cancel.runnable &= actions.assignment.node(resource) != null;
     cancel.tell("call_id", Integer.toString(entry.callId()));
-    actions.order(Order.End.of(resource, "stop_0"), Order.End.of(cancel), "cancellation", ORDERED);
+    actions.order(Order.End.of(resource, "stop_0"), Order.End.of(cancel), ORDERED);
   }
 
   /** Whether the operation is not defined as it was when it ran. */
@@ -247,8 +247,7 @@ final class HistoryChecks {
       actions.order(
           Order.End.only(reload),
           Order.End.of(resource, task),
-          "a stop makes a reload pointless",
-          new Relation[] {ORDERED, THEN_CANCELS_FIRST});
+          ORDERED, THEN_CANCELS_FIRST);
     }
   }
 }

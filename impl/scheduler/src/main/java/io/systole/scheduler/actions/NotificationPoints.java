@@ -97,7 +97,7 @@ final class NotificationPoints {
 
   private void order(@Nullable Action first, @Nullable Action then, Relation relation) {
     if (first != null && then != null) {
-      actions.order(Order.End.only(first), Order.End.of(then), "notification", relation);
+      actions.order(Order.End.only(first), Order.End.of(then), relation);
     }
   }
 }

@@ -8,9 +8,8 @@ import org.jspecify.annotations.Nullable;
  * That one action, or all of a resource's for a task, comes before another.
  *
  * @param flags the relations as a set of bits, see {@link #bits}
- * @param reason the id of the element or the words that say why
  */
-public record Order(End first, End then, int flags, String reason) {
+public record Order(End first, End then, int flags) {
 
   /**
    * One end. Either the action is known, or the resource and task.
@@ -46,7 +45,7 @@ public record Order(End first, End then, int flags, String reason) {
 
   /** The same ordering with one relation less. */
   public Order without(Relation relation) {
-    return new Order(first, then, flags & ~relation.bit(), reason);
+    return new Order(first, then, flags & ~relation.bit());
   }
 
   /** Packs relations into bits. */

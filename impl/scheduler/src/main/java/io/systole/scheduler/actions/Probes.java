@@ -146,9 +146,9 @@ final class Probes {
     if (!probe.runnable && top.status().running().isEmpty()) {
       flags |= Order.bits(UNRUNNABLE_FIRST_BLOCKS);
     }
-    actions.orders.add(new Order(Order.End.of(probe), start(top), flags, "probe"));
+    actions.orders.add(new Order(Order.End.of(probe), start(top), flags));
     for (Action reload : actions.table.of(resource, "reload-agent", 0)) {
-      actions.order(Order.End.of(probe), Order.End.of(reload), "probe", ORDERED);
+      actions.order(Order.End.of(probe), Order.End.of(reload), ORDERED);
     }
     return true;
   }

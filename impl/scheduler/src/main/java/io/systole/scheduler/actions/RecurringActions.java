@@ -114,7 +114,7 @@ final class RecurringActions {
   }
 
   private void order(Resource resource, String task, Action monitor, Relation... relations) {
-    actions.order(Order.End.of(resource, task, 0), Order.End.of(monitor), "monitor", relations);
+    actions.order(Order.End.of(resource, task, 0), Order.End.of(monitor), relations);
   }
 
   private void cancelForRole(Resource resource, Operation operation, @Nullable Node node) {
@@ -132,7 +132,6 @@ final class RecurringActions {
       actions.order(
           Order.End.of(cancel),
           Order.End.of(resource, after, 0),
-          "cancellation",
           UNRUNNABLE_FIRST_BLOCKS);
     }
   }
@@ -152,7 +151,6 @@ final class RecurringActions {
         actions.order(
             Order.End.of(cancel),
             Order.End.of(resource, "start_0"),
-            "cancellation",
             UNRUNNABLE_FIRST_BLOCKS);
       }
     }
@@ -176,7 +174,6 @@ final class RecurringActions {
           actions.order(
               Order.End.of(probe),
               Order.End.of(monitor),
-              "monitor",
               FIRST_IMPLIES_THEN,
               UNRUNNABLE_FIRST_BLOCKS);
         }
@@ -193,7 +190,6 @@ final class RecurringActions {
         actions.order(
             Order.End.of(stop),
             Order.End.of(monitor),
-            "monitor",
             FIRST_IMPLIES_THEN,
             UNRUNNABLE_FIRST_BLOCKS);
       }

@@ -18,7 +18,6 @@ import java.util.List;
  */
 final class RemoteOrders {
 
-  private static final String REASON = "remote connection";
 
   private final ActionsBuilder actions;
 
@@ -36,7 +35,7 @@ final class RemoteOrders {
         continue;
       }
       if (resource.isConnection() && action.is("clear_failcount")) {
-        actions.order(Order.End.only(action), Order.End.of(resource, "start_0"), REASON, ORDERED);
+        actions.order(Order.End.only(action), Order.End.of(resource, "start_0"), ORDERED);
         continue;
       }
       Node node = action.node;
@@ -62,7 +61,7 @@ final class RemoteOrders {
     }
     for (Action stop : actions.table.of(resource, "stop", 0)) {
       if (stop.node != node) {
-        actions.order(Order.End.of(connection, "start", 0), Order.End.of(stop), REASON, ORDERED);
+        actions.order(Order.End.of(connection, "start", 0), Order.End.of(stop), ORDERED);
       }
     }
   }
@@ -70,13 +69,13 @@ final class RemoteOrders {
   private void after(Resource started, Action action, Relation... further) {
     int flags = Order.bits(GUEST_ALLOWED, UNRUNNABLE_FIRST_BLOCKS) | Order.bits(further);
     actions.orders.add(
-        new Order(Order.End.of(started, "start", 0), Order.End.of(action), flags, REASON));
+        new Order(Order.End.of(started, "start", 0), Order.End.of(action), flags));
   }
 
   private void before(Action action, Resource connection, Relation... further) {
     int flags = Order.bits(GUEST_ALLOWED) | Order.bits(further);
     actions.orders.add(
-        new Order(Order.End.of(action), Order.End.of(connection, "stop", 0), flags, REASON));
+        new Order(Order.End.of(action), Order.End.of(connection, "stop", 0), flags));
   }
 
   // Guest nodes

@@ -18,8 +18,7 @@ final class StatedOrders {
           new Order(
               end(constraint.first()),
               end(constraint.then()),
-              Order.bits(constraint.relations()),
-              constraint.id()));
+              Order.bits(constraint.relations())));
     }
   }
 

@@ -136,7 +136,7 @@ final class Unfencing {
       return;
     }
     Action unfence = action(node);
-    actions.order(Order.End.only(unfence), Order.End.of(action), "unfencing", relation, ORDERED);
+    actions.order(Order.End.only(unfence), Order.End.of(action), relation, ORDERED);
     if (!unfenced(node)) {
       trigger(node, "required by " + resource.id() + " " + action.task);
     }
@@ -146,7 +146,7 @@ final class Unfencing {
   void orderStop(Resource resource, Node node, Action stop) {
     if (counts() && resource.requires() == Resource.Requires.UNFENCING) {
       actions.order(
-          Order.End.of(stop), Order.End.only(action(node)), "unfencing", THEN_IMPLIES_FIRST);
+          Order.End.of(stop), Order.End.only(action(node)), THEN_IMPLIES_FIRST);
     }
   }
 }
