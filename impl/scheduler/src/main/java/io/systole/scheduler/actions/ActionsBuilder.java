@@ -103,8 +103,7 @@ final class ActionsBuilder {
 
   void order(Resource first, String firstTask, Resource then, String thenTask, int flags) {
     orders.add(
-        new Order(
-            Order.End.of(first, firstTask, 0), Order.End.of(then, thenTask, 0), flags));
+        new Order(Order.End.of(first, firstTask, 0), Order.End.of(then, thenTask, 0), flags));
   }
 
   // Actions

@@ -134,9 +134,7 @@ final class BuiltInOrders {
     for (Node node : resource.status().running()) {
       Action freed = freed(node);
       actions.order(
-          Order.End.of(resource, "stop_0"),
-          Order.End.only(freed),
-          IF_ON_SAME_NODE_OR_TARGET);
+          Order.End.of(resource, "stop_0"), Order.End.only(freed), IF_ON_SAME_NODE_OR_TARGET);
     }
     for (Node node : actions.cluster.nodes()) {
       if (!actions.assignment.scores(resource).has(node.index())) {
@@ -144,9 +142,7 @@ final class BuiltInOrders {
       }
       for (String task : List.of("start_0", "migrate_to_0")) {
         actions.order(
-            Order.End.only(freed(node)),
-            Order.End.of(resource, task),
-            IF_ON_SAME_NODE_OR_TARGET);
+            Order.End.only(freed(node)), Order.End.of(resource, task), IF_ON_SAME_NODE_OR_TARGET);
       }
     }
   }
@@ -165,10 +161,7 @@ final class BuiltInOrders {
       }
       Action unfence = unfencing.action(node);
       actions.order(
-          Order.End.of(resource, "stop_0"),
-          Order.End.only(unfence),
-          ORDERED,
-          IF_ON_SAME_NODE);
+          Order.End.of(resource, "stop_0"), Order.End.only(unfence), ORDERED, IF_ON_SAME_NODE);
       actions.order(
           Order.End.only(unfence),
           Order.End.of(resource, "start_0"),

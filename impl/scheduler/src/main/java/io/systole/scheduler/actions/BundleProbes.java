@@ -41,9 +41,7 @@ final class BundleProbes {
       if (probe != null) {
         // Where the container is only its start will tell.
         actions.order(
-            Order.End.of(replica.container(), "start_0"),
-            Order.End.of(probe),
-            NESTED_REMOTE_PROBE);
+            Order.End.of(replica.container(), "start_0"), Order.End.of(probe), NESTED_REMOTE_PROBE);
       }
     }
   }

@@ -133,10 +133,7 @@ final class FencingActions {
       }
       stop.optional = false;
       actions.order(
-          Order.End.only(stop),
-          Order.End.only(shutdown),
-          ORDERED,
-          UNRUNNABLE_FIRST_BLOCKS);
+          Order.End.only(stop), Order.End.only(shutdown), ORDERED, UNRUNNABLE_FIRST_BLOCKS);
     }
     shutdown.tell("op_no_wait", "true");
     return shutdown;

@@ -14,7 +14,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class GuestFencing {
 
-
   private final ActionsBuilder actions;
   private final FencingOrders orders;
 

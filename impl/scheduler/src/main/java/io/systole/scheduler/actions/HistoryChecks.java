@@ -3,8 +3,9 @@ package io.systole.scheduler.actions;
 import static io.systole.scheduler.preferences.Relation.ORDERED;
 import static io.systole.scheduler.preferences.Relation.THEN_CANCELS_FIRST;
 
+import com.google.common.collect.ImmutableList;
 import io.systole.cib.options.ClusterOption;
-import io.systole.scheduler.preferences.Relation;
+import io.systole.scheduler.state.ActiveSpan;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Digests;
 import io.systole.scheduler.state.HistoryEntry;
@@ -13,7 +14,6 @@ import io.systole.scheduler.state.NodeConditions;
 import io.systole.scheduler.state.OperationMeta;
 import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.state.ResourceStatus;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -50,19 +50,19 @@ final class HistoryChecks {
     // What was not reached before is not known to be as its history says.
     NodeConditions present = NodeConditions.of(actions.cluster.nodes());
     for (Resource owner : actions.cluster.resources()) {
-      List<Map.Entry<Node, ResourceStatus.History>> relevant = new ArrayList<>();
-      for (Map.Entry<Node, ResourceStatus.History> entry : owner.status().histories().entrySet()) {
+      for (Map.Entry<Node, ResourceStatus.History> entry : byNode(owner.status().histories())) {
         Node node = entry.getKey();
         if (node.configured() && (node.maintenance() || present.available(node))) {
-          relevant.add(entry);
+          check(owner, node, entry.getValue());
+          checkNamesakes(owner, node, entry.getValue());
         }
       }
-      relevant.sort(Comparator.comparingInt(entry -> entry.getKey().index()));
-      for (Map.Entry<Node, ResourceStatus.History> entry : relevant) {
-        check(owner, entry.getKey(), entry.getValue());
-        checkNamesakes(owner, entry.getKey(), entry.getValue());
-      }
     }
+  }
+
+  private static <T> List<Map.Entry<Node, T>> byNode(Map<Node, T> values) {
+    return ImmutableList.sortedCopyOf(
+        Comparator.comparingInt(entry -> entry.getKey().index()), values.entrySet());
   }
 
   /**
@@ -164,11 +164,11 @@ final class HistoryChecks {
 
   private void checkEntries(Resource resource, Node node, ResourceStatus.History history) {
     List<HistoryEntry> entries = history.entries();
-    int start = ActiveSpan.start(entries);
-    if (start < ActiveSpan.stop(entries)) {
+    ActiveSpan span = history.recorded().span();
+    if (span.start() < span.stop()) {
       return;
     }
-    for (int i = Math.max(0, start); i < entries.size(); i++) {
+    for (int i = Math.max(0, span.start()); i < entries.size(); i++) {
       HistoryEntry entry = entries.get(i);
       boolean recurring = entry.intervalMillis() > 0;
       if (recurring && inMaintenance(resource, node)) {
@@ -245,9 +245,7 @@ final class HistoryChecks {
     reload.reason = "resource definition change";
     for (String task : new String[] {"stop_0", "demote_0"}) {
       actions.order(
-          Order.End.only(reload),
-          Order.End.of(resource, task),
-          ORDERED, THEN_CANCELS_FIRST);
+          Order.End.only(reload), Order.End.of(resource, task), ORDERED, THEN_CANCELS_FIRST);
     }
   }
 }

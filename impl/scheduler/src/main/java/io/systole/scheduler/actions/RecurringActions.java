@@ -130,9 +130,7 @@ final class RecurringActions {
         };
     if (!after.isEmpty()) {
       actions.order(
-          Order.End.of(cancel),
-          Order.End.of(resource, after, 0),
-          UNRUNNABLE_FIRST_BLOCKS);
+          Order.End.of(cancel), Order.End.of(resource, after, 0), UNRUNNABLE_FIRST_BLOCKS);
     }
   }
 
@@ -149,9 +147,7 @@ final class RecurringActions {
       if (actions.nextRole(resource) == Role.STARTED
           || actions.nextRole(resource) == Role.UNPROMOTED) {
         actions.order(
-            Order.End.of(cancel),
-            Order.End.of(resource, "start_0"),
-            UNRUNNABLE_FIRST_BLOCKS);
+            Order.End.of(cancel), Order.End.of(resource, "start_0"), UNRUNNABLE_FIRST_BLOCKS);
       }
     }
     for (Node node : actions.cluster.nodes()) {
@@ -188,10 +184,7 @@ final class RecurringActions {
       }
       if (actions.assignment.managed(resource)) {
         actions.order(
-            Order.End.of(stop),
-            Order.End.of(monitor),
-            FIRST_IMPLIES_THEN,
-            UNRUNNABLE_FIRST_BLOCKS);
+            Order.End.of(stop), Order.End.of(monitor), FIRST_IMPLIES_THEN, UNRUNNABLE_FIRST_BLOCKS);
       }
     }
     if (!actions.conditions.clean(node)) {

@@ -18,7 +18,6 @@ import java.util.List;
  */
 final class RemoteOrders {
 
-
   private final ActionsBuilder actions;
 
   RemoteOrders(ActionsBuilder actions) {
@@ -68,14 +67,12 @@ final class RemoteOrders {
 
   private void after(Resource started, Action action, Relation... further) {
     int flags = Order.bits(GUEST_ALLOWED, UNRUNNABLE_FIRST_BLOCKS) | Order.bits(further);
-    actions.orders.add(
-        new Order(Order.End.of(started, "start", 0), Order.End.of(action), flags));
+    actions.orders.add(new Order(Order.End.of(started, "start", 0), Order.End.of(action), flags));
   }
 
   private void before(Action action, Resource connection, Relation... further) {
     int flags = Order.bits(GUEST_ALLOWED) | Order.bits(further);
-    actions.orders.add(
-        new Order(Order.End.of(action), Order.End.of(connection, "stop", 0), flags));
+    actions.orders.add(new Order(Order.End.of(action), Order.End.of(connection, "stop", 0), flags));
   }
 
   // Guest nodes

@@ -16,9 +16,7 @@ final class StatedOrders {
     for (OrderConstraint constraint : actions.preferences.orders()) {
       actions.orders.add(
           new Order(
-              end(constraint.first()),
-              end(constraint.then()),
-              Order.bits(constraint.relations())));
+              end(constraint.first()), end(constraint.then()), Order.bits(constraint.relations())));
     }
   }
 

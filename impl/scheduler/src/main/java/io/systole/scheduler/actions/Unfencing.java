@@ -145,8 +145,7 @@ final class Unfencing {
   /** While a node is unfenced nothing may use what it is given access to. */
   void orderStop(Resource resource, Node node, Action stop) {
     if (counts() && resource.requires() == Resource.Requires.UNFENCING) {
-      actions.order(
-          Order.End.of(stop), Order.End.only(action(node)), THEN_IMPLIES_FIRST);
+      actions.order(Order.End.of(stop), Order.End.only(action(node)), THEN_IMPLIES_FIRST);
     }
   }
 }

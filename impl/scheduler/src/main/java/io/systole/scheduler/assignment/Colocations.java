@@ -123,7 +123,11 @@ final class Colocations {
           into.addAll(own(resource, depends));
           collectParent(resource, asked, depends, into);
         } else {
-          own(resource, depends).stream().filter(Colocation::explicit).forEach(into::add);
+          for (Colocation colocation : own(resource, depends)) {
+            if (colocation.explicit()) {
+              into.add(colocation);
+            }
+          }
         }
       }
       case GROUP -> collectGroup(resource, asked, depends, into);

@@ -143,9 +143,8 @@ final class Spreading {
     int[] counts = assignment.instancesOn(clone);
     for (int i = 0; i < table.size(); i++) {
       boolean fits =
-          parent.has(i)
+          counts[i] < perNode
               && parent.get(i) >= 0
-              && counts[i] < perNode
               && !instance.orphan()
               && assignment.available(assignment.node(i));
       if (table.has(i) && !fits) {

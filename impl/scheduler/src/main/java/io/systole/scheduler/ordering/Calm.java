@@ -44,7 +44,8 @@ final class Calm {
     actions.cluster().resources().forEach(this::look);
     actions.table().all().forEach(this::look);
     List<Order> orders = actions.orders();
-    int[] concerned = orders.stream().mapToInt(this::look).toArray();
+    int[] concerned = new int[orders.size()];
+    Arrays.setAll(concerned, i -> look(orders.get(i)));
     ImmutableList.Builder<Order> found = ImmutableList.builder();
     for (int i = 0; i < concerned.length; i++) {
       if (root(concerned[i]) == unrest) {

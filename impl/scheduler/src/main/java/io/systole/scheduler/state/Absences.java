@@ -42,7 +42,7 @@ final class Absences {
             && !resource.top().isBundle()
             && resource.id.equals(history.name())
             && history.agent().equals(resource.agent())
-            && status.mustStopOn.isEmpty()
+            && status.mustStopOn().isEmpty()
             && status.partialMigrationSource == null;
     if (!plain) {
       return;

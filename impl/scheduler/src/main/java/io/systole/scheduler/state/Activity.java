@@ -41,8 +41,8 @@ final class Activity {
     } else if (status.historyName.indexOf(':') >= 0) {
       // An old history's number means nothing once the instance has stopped.
       status.historyName = "";
-    } else if (status.mustStopOn.remove(node)) {
-      status.mayStopOn.add(node);
+    } else {
+      status.waiveStop(node);
     }
     if (status.role == Role.STOPPED
         && status.partialMigrationSource == node
@@ -92,7 +92,7 @@ final class Activity {
       }
       case DEMOTE -> {
         status.failed = true;
-        status.mustDemoteOn.add(node);
+        status.requireDemotion(node);
       }
       case FENCE -> cluster.fence(node, resource.id + " failed there", false);
       case STANDBY -> {
@@ -120,10 +120,10 @@ final class Activity {
           // It need not be on the container's node, which may not be known yet.
           container.status.mustStop = true;
         } else if (container != null) {
-          container.status.mustStopOn.add(node);
+          container.status.requireStop(node);
           cluster.absences.changed(container);
         } else if (active) {
-          status.mustStopOn.add(node);
+          status.requireStop(node);
         }
       }
       case RESET_REMOTE -> resetRemote(resource, node, active);
@@ -133,7 +133,7 @@ final class Activity {
   private static void restart(Resource resource, Node node) {
     resource.status.failed = true;
     resource.status.stopFirst = true;
-    resource.status.mustStopOn.add(node);
+    resource.status.requireStop(node);
   }
 
   private void resetRemote(Resource resource, Node node, boolean active) {
@@ -147,7 +147,7 @@ final class Activity {
       }
     }
     if (active) {
-      status.mustStopOn.add(node);
+      status.requireStop(node);
     }
     if (resource.reconnectMillis > 0) {
       status.nextRole = Role.STOPPED;

@@ -8,7 +8,9 @@ import io.systole.cib.rules.RuleInput;
 import io.systole.cib.values.Score;
 import io.systole.xml.Element;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,6 +40,7 @@ final class Definition {
   /** The parameters, if no rule makes them differ from node to node. */
   @Nullable ImmutableMap<String, String> fixedParameters;
 
+  private final Map<ResourceOption, Boolean> flags = new EnumMap<>(ResourceOption.class);
   private final List<Task> tasks = new ArrayList<>(0);
 
   /** What is known of one task of the resource, which need not be among its operations. */
@@ -75,6 +78,10 @@ final class Definition {
       case "bundle" -> Resource.Kind.BUNDLE;
       default -> Resource.Kind.PRIMITIVE;
     };
+  }
+
+  boolean flag(ResourceOption option) {
+    return flags.computeIfAbsent(option, options::flag);
   }
 
   int score(ResourceOption option) {

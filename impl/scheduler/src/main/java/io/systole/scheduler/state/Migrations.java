@@ -35,7 +35,7 @@ final class Migrations {
     }
     if (from != null && from.rc() == 0 && from.status() == HistoryEntry.DONE) {
       outcome.role(Role.STOPPED);
-      resource.status.danglingMigrations.addFirst(outcome.node);
+      resource.status.addDanglingMigration(outcome.node);
       return;
     }
     outcome.role(Role.STARTED);
@@ -82,7 +82,7 @@ final class Migrations {
         activity.addRunning(outcome.resource, target, false);
       }
     } else if (!actedSince(outcome.resource, source, to)) {
-      outcome.resource.status.danglingMigrations.addFirst(outcome.node);
+      outcome.resource.status.addDanglingMigration(outcome.node);
     }
   }
 

@@ -20,6 +20,7 @@ public record RecordedHistory(
     String name,
     Agent agent,
     ImmutableList<HistoryEntry> entries,
+    ActiveSpan span,
     long lockedSince,
     boolean contained) {
 
@@ -36,6 +37,7 @@ public record RecordedHistory(
         history.id(),
         Agent.of(history),
         ImmutableList.copyOf(entries),
+        ActiveSpan.of(entries),
         Values.leadingNumber(history.attribute("shutdown-lock", "0")).orElse(0),
         history.has("container"));
   }

@@ -157,7 +157,7 @@ public final class Resource {
   }
 
   public boolean metaIs(ResourceOption option) {
-    return options.flag(option);
+    return definition.flag(option);
   }
 
   /**
@@ -166,7 +166,7 @@ public final class Resource {
    * @param otherwise the default here
    */
   public boolean metaIs(ResourceOption option, boolean otherwise) {
-    return metaUsable(option).isPresent() ? options.flag(option) : otherwise;
+    return metaUsable(option).isPresent() ? definition.flag(option) : otherwise;
   }
 
   /** What is set, if it can be used. */

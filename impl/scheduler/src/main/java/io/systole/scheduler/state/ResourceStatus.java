@@ -37,17 +37,19 @@ public final class ResourceStatus {
   @Nullable Node partialMigrationTarget;
   @Nullable Node partialMigrationSource;
   List<Node> running = new ArrayList<>();
-  List<Node> danglingMigrations = new ArrayList<>();
 
   /** By the node's index. */
   final BitSet known = new BitSet();
 
-  Map<Node, Unusable> unusableOn = new LinkedHashMap<>();
-  Set<Node> mustStopOn = new LinkedHashSet<>();
-  Set<Node> mayStopOn = new LinkedHashSet<>();
-  Set<Node> mustDemoteOn = new LinkedHashSet<>();
-  Set<String> expiredMonitors = new LinkedHashSet<>();
   Map<Node, History> histories = new LinkedHashMap<>();
+
+  // Nearly all resources have none of these, so each is made for its first element.
+  private List<Node> danglingMigrations = ImmutableList.of();
+  private Map<Node, Unusable> unusableOn = ImmutableMap.of();
+  private Set<Node> mustStopOn = ImmutableSet.of();
+  private Set<Node> mayStopOn = ImmutableSet.of();
+  private Set<Node> mustDemoteOn = ImmutableSet.of();
+  private Set<String> expiredMonitors = ImmutableSet.of();
 
   /**
    * What one node remembers.
@@ -79,6 +81,46 @@ public final class ResourceStatus {
     mustDemoteOn = ImmutableSet.copyOf(mustDemoteOn);
     expiredMonitors = ImmutableSet.copyOf(expiredMonitors);
     histories = ImmutableMap.copyOf(histories);
+  }
+
+  void addDanglingMigration(Node source) {
+    if (danglingMigrations.isEmpty()) {
+      danglingMigrations = new ArrayList<>();
+    }
+    danglingMigrations.addFirst(source);
+  }
+
+  void addUnusable(Node node, Unusable why) {
+    if (unusableOn.isEmpty()) {
+      unusableOn = new LinkedHashMap<>();
+    }
+    unusableOn.put(node, why);
+  }
+
+  void requireStop(Node node) {
+    mustStopOn = with(mustStopOn, node);
+  }
+
+  /** The node has reported that the resource is stopped. */
+  void waiveStop(Node node) {
+    if (mustStopOn.contains(node)) {
+      mustStopOn.remove(node);
+      mayStopOn = with(mayStopOn, node);
+    }
+  }
+
+  void requireDemotion(Node node) {
+    mustDemoteOn = with(mustDemoteOn, node);
+  }
+
+  void addExpiredMonitor(String id) {
+    expiredMonitors = with(expiredMonitors, id);
+  }
+
+  private static <T> Set<T> with(Set<T> set, T element) {
+    Set<T> grown = set.isEmpty() ? new LinkedHashSet<>() : set;
+    grown.add(element);
+    return grown;
   }
 
   public Role role() {

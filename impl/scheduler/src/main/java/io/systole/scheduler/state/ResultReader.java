@@ -68,7 +68,7 @@ final class ResultReader {
         return;
       }
       if (outcome.node.online && !outcome.node.unclean) {
-        outcome.resource.status.expiredMonitors.add(entry.id());
+        outcome.resource.status.addExpiredMonitor(entry.id());
         return;
       }
     }
@@ -177,7 +177,7 @@ final class ResultReader {
       case "migrate_to" -> {
         Node target = cluster.nodesByName.get(entry.xml().attribute("migrate_target", ""));
         if (outcome.node.unclean && target != null) {
-          status.mustStopOn.add(target);
+          status.requireStop(target);
         }
       }
       default -> {
@@ -286,7 +286,7 @@ final class ResultReader {
     // What is in a replica has no other node to go to, so a wrong parameter is its failure.
     boolean unusable = entry.foundUnusable() && !(entry.rc() == 2 && resource.inReplica());
     if (unusable) {
-      resource.status.unusableOn.put(
+      resource.status.addUnusable(
           outcome.node, entry.rc() == 2 ? Unusable.INVALID_PARAMETER : Unusable.NOT_INSTALLED);
     }
     worsen(outcome, configured);

@@ -37,7 +37,7 @@ final class StatusReader {
     histories.conclude();
     for (Resource resource : cluster.resources) {
       if (resource.status.mustStop && !resource.status.running.isEmpty()) {
-        resource.status.mustStopOn.add(resource.status.running.getFirst());
+        resource.status.requireStop(resource.status.running.getFirst());
       }
     }
   }

@@ -1,12 +1,12 @@
 package io.systole.scheduler.state;
 
+import com.google.common.collect.ImmutableList;
 import io.systole.cib.values.Score;
 import io.systole.xml.Element;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /** What resources may not do because a ticket that they need is not granted. */
 final class TicketReader {
@@ -16,9 +16,6 @@ final class TicketReader {
 
   TicketReader(ClusterReader cluster) {
     this.cluster = cluster;
-    for (Resource resource : cluster.resources) {
-      byConfigId.putIfAbsent(resource.configId, resource);
-    }
   }
 
   /** What is done with what runs without its ticket. */
@@ -32,11 +29,17 @@ final class TicketReader {
   private record Need(ClusterState.Ticket ticket, Role role, LossPolicy policy, String id) {}
 
   void read() {
-    Optional<Element> section = cluster.configuration.child("constraints");
-    if (section.isEmpty()) {
+    List<Element> constraints =
+        cluster
+            .configuration
+            .child("constraints")
+            .map(section -> section.children("rsc_ticket"))
+            .orElse(ImmutableList.of());
+    if (constraints.isEmpty()) {
       return;
     }
-    for (Element constraint : section.get().children("rsc_ticket")) {
+    cluster.resources.forEach(resource -> byConfigId.putIfAbsent(resource.configId, resource));
+    for (Element constraint : constraints) {
       String name = constraint.attribute("ticket", "");
       ClusterState.Ticket ticket = cluster.tickets.get(name);
       if (ticket == null) {

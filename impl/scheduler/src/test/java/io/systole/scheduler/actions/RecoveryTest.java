@@ -6,6 +6,7 @@ import static io.systole.scheduler.TinyCib.group;
 import static io.systole.scheduler.TinyCib.monitored;
 import static io.systole.scheduler.TinyCib.nodes;
 import static io.systole.scheduler.TinyCib.primitive;
+import static io.systole.scheduler.TinyCib.watched;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -46,6 +47,13 @@ class RecoveryTest {
             .plan();
 
     assertEquals(leaves, plan.work().contains("do_shutdown-n n"));
+  }
+
+  @Test
+  void anUnmanagedResourceIsMonitoredAlthoughItShouldStop() {
+    TinyCib cib = nodes("n").resources(watched("a", "is-managed=false", "target-role=Stopped"));
+
+    assertEquals(List.of("a_monitor_10000 n"), cib.ran("n", "a", "start=0").plan().actions());
   }
 
   @Test

@@ -1,0 +1,51 @@
+package io.systole.scheduler.state;
+
+import com.google.common.collect.ImmutableList;
+import java.util.List;
+
+/**
+ * Which part of a history belongs to the present time of activity.
+ *
+ * @param start the index of the last start or of what implies one, or -1
+ * @param stop the index of the last successful stop, or -1
+ * @param recurring the recurring operations that have begun since both
+ */
+public record ActiveSpan(int start, int stop, ImmutableList<HistoryEntry> recurring) {
+
+  static ActiveSpan of(List<HistoryEntry> entries) {
+    int start = -1;
+    int promoted = -1;
+    int monitored = -1;
+    int stop = -1;
+    for (int i = 0; i < entries.size(); i++) {
+      HistoryEntry entry = entries.get(i);
+      switch (entry.task()) {
+        case "stop" -> stop = entry.status() == HistoryEntry.DONE ? i : stop;
+        case "start", "migrate_from" -> start = i;
+        case "promote", "demote" -> promoted = i;
+        case "monitor" -> {
+          if (monitored <= stop && (entry.rc() == 0 || entry.rc() == 8)) {
+            monitored = i;
+          }
+        }
+        default -> {
+          // Other tasks say nothing about whether the resource is active.
+        }
+      }
+    }
+    if (start == -1) {
+      start = promoted != -1 ? promoted : monitored;
+    }
+    return new ActiveSpan(start, stop, recurringFrom(Math.max(start, stop + 1), entries));
+  }
+
+  private static ImmutableList<HistoryEntry> recurringFrom(int first, List<HistoryEntry> entries) {
+    ImmutableList.Builder<HistoryEntry> found = ImmutableList.builder();
+    for (HistoryEntry entry : entries.subList(first, entries.size())) {
+      if (entry.intervalMillis() > 0 && entry.status() != HistoryEntry.PENDING) {
+        found.add(entry);
+      }
+    }
+    return found.build();
+  }
+}

@@ -1,0 +1,168 @@
+package io.systole.scheduler.state;
+
+import java.util.BitSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the resource or instance to which a node's history belongs. */
+final class HistoryOwners {
+
+  private static final Pattern NUMBER = Pattern.compile(":\\d+$");
+
+  private final ClusterReader cluster;
+  private final ResourceReader resources;
+  private final Map<Resource, Progress> clones = new LinkedHashMap<>();
+
+  /**
+   * How far the instances of an anonymous clone are used up. Without it each node's history would
+   * take a look at all of them.
+   */
+  private static final class Progress {
+
+    /** The first so many are active. Reading more does not change their places. */
+    int active;
+
+    /** Those places, by the node's index. */
+    final BitSet places = new BitSet();
+
+    /** Only the first so many have been given a history, so no later one has a place. */
+    int used;
+
+    /** The position of the first instance that may be on the node or free. */
+    int firstFor(Node node, List<Resource> instances) {
+      while (active < instances.size() && !instances.get(active).status.running.isEmpty()) {
+        places.set(instances.get(active++).status.running.getFirst().index);
+      }
+      return places.get(node.index) ? 0 : active;
+    }
+  }
+
+  HistoryOwners(ClusterReader cluster, ResourceReader resources) {
+    this.cluster = cluster;
+    this.resources = resources;
+  }
+
+  /** Null if no primitive of that name is known. */
+  @Nullable Resource find(Node node, String name) {
+    Resource named = cluster.resourcesById.get(name);
+    if (named == null) {
+      String zero = NUMBER.matcher(name).replaceFirst("") + ":0";
+      named = cluster.resourcesById.get(zero);
+      if (named == null || named.uniqueInstance()) {
+        return null;
+      }
+    }
+    if (!named.isPrimitive()) {
+      return null;
+    }
+    Resource bundle = named.top().isClone() ? named.top().parent : null;
+    if (bundle != null) {
+      return inReplica(bundle, node);
+    }
+    if (named.keepsNumber) {
+      progress(named.top()).used = named.top().children.size();
+    }
+    return named.anonymousInstance() ? instance(node, named) : named;
+  }
+
+  /** What runs in the replica that a node is. */
+  private static @Nullable Resource inReplica(Resource bundle, Node node) {
+    for (Replica replica : bundle.replicas) {
+      if (replica.connection() != null && replica.connection() == node.connection) {
+        return replica.instance();
+      }
+    }
+    return null;
+  }
+
+  /** The instance of an anonymous clone that a node's history is best laid to. */
+  private Resource instance(Node node, Resource named) {
+    Resource clone = named.top();
+    Progress progress = progress(clone);
+    List<Resource> instances = clone.children;
+    Resource free = null;
+    boolean several = false;
+    for (int i = progress.firstFor(node, instances);
+        i < (free == null ? instances.size() : progress.used);
+        i++) {
+      Resource instance = instances.get(i);
+      Node place = place(instance);
+      if (place != null && place != node) {
+        continue;
+      }
+      Resource member = member(instance, named.configId);
+      if (place != null) {
+        if (!member.status.running.isEmpty()) {
+          several = true;
+        } else {
+          return checked(node, clone, member);
+        }
+      } else if (free == null && !instance.status.blocked) {
+        Node pending = member.status.pendingNode;
+        if (pending == null || pending == node) {
+          free = member;
+          progress.used = Math.max(progress.used, i + 1);
+        }
+      }
+    }
+    if (free == null || several) {
+      return orphan(clone, named);
+    }
+    return checked(node, clone, free);
+  }
+
+  /**
+   * A node that cannot be trusted shall not use up one of few instances, if they may be started
+   * elsewhere before it is fenced.
+   */
+  private Resource checked(Node node, Resource clone, Resource member) {
+    boolean everywhere = clone.cloneMax() >= cluster.nodes.size();
+    boolean lost = !node.online || node.unclean;
+    if (!member.needsFencing() && lost && !node.isGuest() && !everywhere) {
+      return orphan(clone, member);
+    }
+    return member;
+  }
+
+  private Resource orphan(Resource clone, Resource named) {
+    Resource instance = resources.addOrphanInstance(clone);
+    progress(clone).used = clone.children.size();
+    return member(instance, named.configId);
+  }
+
+  private Progress progress(Resource clone) {
+    return clones.computeIfAbsent(clone, _ -> new Progress());
+  }
+
+  private static @Nullable Node place(Resource instance) {
+    if (!instance.status.running.isEmpty()) {
+      return instance.status.running.get(0);
+    }
+    if (instance.isGroup()) {
+      for (Resource member : instance.children) {
+        Node place = place(member);
+        if (place != null) {
+          return place;
+        }
+      }
+      return null;
+    }
+    return instance.status.pendingNode;
+  }
+
+  private static Resource member(Resource instance, String configId) {
+    if (instance.configId.equals(configId)) {
+      return instance;
+    }
+    for (Resource member : instance.children) {
+      if (member.configId.equals(configId)) {
+        return member;
+      }
+    }
+    throw new IllegalStateException(
+        "'" + configId + "' is not part of the clone instance '" + instance.id + "'");
+  }
+}
