@@ -53,12 +53,14 @@ class LeadershipRulesTest {
         n1 says confirm 2@n1
         n1 asks the scheduler
         n1 has n2 fenced: reboot
+        n2's attributes are purged
         n1 opens epoch 3@n1
         n1 says offer 3@n1 to [n1]
         n1 says request 3@n1
         n1 has the CIB of n1 made everybody's
         n1 says ack 3@n1 to [n1]
         n1 says confirm 3@n1
+        n2's attributes are purged
         n1 asks the scheduler
         """
             .strip(),
