@@ -7,6 +7,7 @@ import io.systole.scheduler.preferences.Relation;
 import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.state.Role;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Turns orderings of resources' tasks into links between actions. */
@@ -37,9 +38,8 @@ final class Resolver {
 
   private void resolve(Order order) {
     Resource firstResource = order.first().resource();
-    Action first = order.first().action();
     if (firstResource == null) {
-      linkAll(first, order, order.then().resource());
+      linkAll(Objects.requireNonNull(order.first().action()), order, order.then().resource());
       return;
     }
     Resource thenResource = order.then().resource();
@@ -70,7 +70,7 @@ final class Resolver {
     return ImmutableList.of(graph.addPlaceholder(resource, task, interval));
   }
 
-  private void linkAll(@Nullable Action first, Order order, @Nullable Resource thenResource) {
+  private void linkAll(Action first, Order order, @Nullable Resource thenResource) {
     Action known = order.then().action();
     List<Action> thens;
     if (known != null) {
@@ -80,15 +80,10 @@ final class Resolver {
     } else {
       return;
     }
-    boolean clearsAway =
-        first != null && first.abortsMigration() && first.resource() == thenResource;
+    boolean clearsAway = first.abortsMigration() && first.resource() == thenResource;
     int implied = clearsAway ? Order.bits(Relation.FIRST_IMPLIES_THEN) : 0;
     for (Action then : thens) {
-      if (first != null) {
-        graph.link(first, then, order.flags() & ~implied);
-      } else if (Order.has(order.flags(), Relation.FIRST_IMPLIES_THEN)) {
-        graph.flags.clear(then, Flags.RUNNABLE);
-      }
+      graph.link(first, then, order.flags() & ~implied);
     }
   }
 }

@@ -16,6 +16,7 @@ import io.systole.scheduler.actions.Order;
 import io.systole.scheduler.preferences.Relation;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Role;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
@@ -155,5 +156,47 @@ class SingleStepsTest {
         .apply(Relation.ASYMMETRIC, first, stop, flags.of(first), flags.of(stop));
 
     assertEquals(possible, plan.possible("g_stop_0"));
+  }
+
+  @Test
+  void aCauseIsToldOnlyIfItChangedSomething() {
+    Unlinked plan = Unlinked.of(nodes("n").resources(primitive("a"), primitive("b")));
+    Action cause = plan.action("a_start_0 n");
+    Action probe = plan.action("b_monitor_0 n");
+    ActionReasons reasons = plan.graph().reasons;
+
+    reasons.clearFlag(probe, Flags.OPTIONAL, cause);
+    assertEquals("", reasons.of(probe));
+
+    reasons.clearFlag(probe, Flags.RUNNABLE, cause);
+    assertEquals("unrunnable a start", reasons.of(probe));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, true, true", "true, true, true", "true, false, false", "false, false, false"})
+  void theCloneThatWaitsSaysWhetherStartsArePaired(boolean first, boolean then, boolean paired) {
+    Unlinked plan =
+        Unlinked.of(
+            nodes("n")
+                .resources(
+                    cloned("p", primitive("a"), "interleave=" + first),
+                    cloned("q", primitive("b"), "interleave=" + then)));
+
+    assertEquals(paired, Interleaving.pairsStarts(plan.resource("p"), plan.resource("q")));
+  }
+
+  @Test
+  void aRoundOfNotificationsThatIsNotNeededTellsNobody() {
+    Unlinked plan =
+        Unlinked.of(nodes("n").resources(cloned("c", primitive("a"), "notify=true")).running());
+
+    var _ = new Notifications(plan.graph()).add();
+
+    assertEquals(
+        List.of(),
+        plan.graph().all().stream()
+            .filter(
+                action -> action.is("notify") && !plan.graph().flags.has(action, Flags.OPTIONAL))
+            .toList());
   }
 }

@@ -1,0 +1,57 @@
+package io.systole.scheduler.actions;
+
+import static io.systole.scheduler.TinyCib.cloned;
+import static io.systole.scheduler.TinyCib.group;
+import static io.systole.scheduler.TinyCib.nodes;
+import static io.systole.scheduler.TinyCib.primitive;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.systole.scheduler.TinyCib;
+import io.systole.scheduler.preferences.Relation;
+import io.systole.scheduler.state.Resource;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** An ordered group reaches its members by their chain; any other has to reach each by itself. */
+class GroupOrdersTest {
+
+  private static TinyCib promotableGroup(boolean ordered) {
+    return nodes("n")
+        .resources(cloned("c", group("g", primitive("a"), primitive("b")), "promotable=true"))
+        .set("g", "ordered=" + ordered);
+  }
+
+  /** The members whose task follows the same task of the group in that way. */
+  private static List<String> following(TinyCib cib, String task, Relation relation) {
+    return cib.explained().ordered().actions().orders().stream()
+        .filter(order -> Order.has(order.flags(), relation))
+        .filter(order -> order.first().task().equals(task) && order.then().task().equals(task))
+        .filter(order -> name(order.first()).equals("g"))
+        .map(order -> name(order.then()))
+        .toList();
+  }
+
+  private static String name(Order.End end) {
+    Resource resource = end.resource();
+    return resource == null ? "" : resource.configId();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"start, false, a b", "promote, false, a b", "start, true, ''", "promote, true, ''"})
+  void anImpossibleStepOfTheGroupBlocksMembersThatAreNotChained(
+      String task, boolean ordered, String members) {
+    List<String> blocked =
+        following(promotableGroup(ordered), task, Relation.UNRUNNABLE_FIRST_BLOCKS);
+
+    assertEquals(members, String.join(" ", blocked));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"stop, true, a", "demote, true, a", "stop, false, ''"})
+  void theWayDownIsOrderedBeforeTheHeadOfTheChain(String task, boolean ordered, String members) {
+    List<String> later = following(promotableGroup(ordered), task, Relation.ORDERED);
+
+    assertEquals(members, String.join(" ", later));
+  }
+}
