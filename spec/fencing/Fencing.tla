@@ -166,8 +166,9 @@ Seen(agent, cs) ==
 AgentFinished(n, outcome, o) ==
   /\ Up(n)
   /\ outcome \in Outcomes
-  /\ \E agent \in agents[n] :
-       /\ Take(n, N!AgentFinished(n, fencer[n], agent[1], outcome), o, bus, timers[n],
+  /\ \E agent \in agents[n], late \in BOOLEAN :
+       /\ late => N!MayRepeat(fencer[n], agent[1], outcome)
+       /\ Take(n, N!AgentFinished(n, fencer[n], agent[1], outcome, late), o, bus, timers[n],
                agents[n] \ {agent}, asks[n], draws[n],
                IF outcome = "SUCCEEDED" THEN Seen(agent, clients) ELSE clients)
        /\ world' = IF outcome = "SUCCEEDED" THEN [world EXCEPT !.off = OffAfter(agent)] ELSE world
@@ -223,8 +224,8 @@ TimerStrayed(n, kind, o) ==
 AgentStrayed(n, o) ==
   /\ Strays /\ Up(n)
   /\ \E call \in DOMAIN fencer[n].calls \ {a[1] : a \in agents[n]} :
-       Take(n, N!AgentFinished(n, fencer[n], call, "SUCCEEDED"), o, bus, timers[n], agents[n],
-            asks[n], draws[n], clients)
+       Take(n, N!AgentFinished(n, fencer[n], call, "SUCCEEDED", FALSE), o, bus, timers[n],
+            agents[n], asks[n], draws[n], clients)
   /\ UNCHANGED world
 
 DrawStrayed(n, o) ==

@@ -629,7 +629,7 @@ ExecuteTimedOut(s, call) ==
 
 -----------------------------------------------------------------------------
 (* AgentFinished: a run of an agent has ended; a failure is repeated as often as the device's *)
-(* terms say.                                                                                 *)
+(* terms say, unless it is late: too little of the call's time is left for another attempt.   *)
 
 AgentFinishedOutcome(s, call) ==
   IF CallStatus(s, call) # "Running" THEN "UNKNOWN_OPERATION"
@@ -646,7 +646,10 @@ Report(self, s, answer) ==
   IF answer.call[2] = self /\ AwaitsFrom(s, answer.call, self) THEN Answered(s, answer)
   ELSE Do(s, <<Multicast(answer)>>)
 
-AgentFinished(self, s, call, outcome) ==
+MayRepeat(s, call, outcome) ==
+  outcome = "FAILED" /\ CallStatus(s, call) = "Running" /\ s.calls[call].left > 1
+
+AgentFinished(self, s, call, outcome, late) ==
   Guarded(AgentFinishedOutcome(s, call), s,
     LET c == s.calls[call]
         id == OperationOf(call)
@@ -656,7 +659,7 @@ AgentFinished(self, s, call, outcome) ==
         Further(t) == Dispatch(t, c.device)
     IN IF HasEnded(s.history, id)
        THEN Stepped(Dispatch([s EXCEPT !.calls = Without(@, {call})], c.device))
-       ELSE IF outcome = "FAILED" /\ c.left > 1 THEN Taken(again, <<Run(again, call)>>)
+       ELSE IF MayRepeat(s, call, outcome) /\ ~late THEN Taken(again, <<Run(again, call)>>)
        ELSE Stepped(Then(Report(self, ended, answer), Further)))
 
 -----------------------------------------------------------------------------
@@ -789,7 +792,8 @@ Step(self, s, event) ==
          FenceRequested(self, s, event.handle, event.aim, event.epoch, event.early)
     [] event.type = "MessageDelivered" -> MessageDelivered(self, s, event.sender, event.message)
     [] event.type = "TimerFired" -> TimerFired(self, s, event.timer)
-    [] event.type = "AgentFinished" -> AgentFinished(self, s, event.call, event.outcome)
+    [] event.type = "AgentFinished" ->
+         AgentFinished(self, s, event.call, event.outcome, event.late)
     [] event.type = "DeviceAnswered" ->
          DeviceAnswered(self, s, event.id, event.device, event.capable)
     [] event.type = "DelayDrawn" -> DelayDrawn(self, s, event.call)

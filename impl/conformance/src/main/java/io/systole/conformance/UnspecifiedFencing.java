@@ -1,10 +1,7 @@
 package io.systole.conformance;
 
 import io.systole.kernel.Trace;
-import io.systole.protocol.fencing.AgentOutcome;
-import io.systole.protocol.fencing.DeviceCall;
 import io.systole.protocol.fencing.FencingAction;
-import io.systole.protocol.fencing.FencingEffect;
 import io.systole.protocol.fencing.FencingEvent;
 import io.systole.protocol.fencing.FencingHistory;
 import io.systole.protocol.fencing.FencingMessage;
@@ -26,8 +23,6 @@ final class UnspecifiedFencing {
       case FencingEvent.MessageDelivered(_, FencingMessage.Result result) -> result.byHand();
       case FencingEvent.MessageDelivered(_, FencingMessage.Query query) ->
           query.operation().aim().action() == FencingAction.ON && lacksMetadata(state);
-      case FencingEvent.AgentFinished ended ->
-          ended.outcome() == AgentOutcome.FAILED && isGivenUpEarly(step, state, ended);
       default -> false;
     };
   }
@@ -35,15 +30,5 @@ final class UnspecifiedFencing {
   private static boolean lacksMetadata(FencingState state) {
     return state.configuration().devices().values().stream()
         .anyMatch(device -> device.unfencing() == Unfencing.UNKNOWN);
-  }
-
-  /** The specification has no time, so it tries an agent again even if little of that is left. */
-  private static boolean isGivenUpEarly(
-      Trace.TracedStep step, FencingState state, FencingEvent.AgentFinished ended) {
-    DeviceCall call = state.calls().get(ended.call());
-    return call != null
-        && call.attemptsLeft() > 1
-        && ended.took().isPositive()
-        && step.effects().stream().noneMatch(FencingEffect.RunAgent.class::isInstance);
   }
 }

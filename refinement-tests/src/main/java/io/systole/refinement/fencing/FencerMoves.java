@@ -199,7 +199,22 @@ final class FencerMoves {
             new FencingEvent.AgentFinished(agent.call(), outcome, ""),
             arguments("outcome", Tla.of(outcome.name())),
             outcome == AgentOutcome.SUCCEEDED ? switched(over, agent) : over);
+        if (outcome == AgentOutcome.FAILED) {
+          lateFailure(agent, over);
+        }
       }
+    }
+  }
+
+  /** An agent that has attempts left uses up the time for them. */
+  private void lateFailure(Agent agent, FencingWorld over) {
+    DeviceCall call = self.state().calls().get(agent.call());
+    if (call != null && call.isRunning() && call.attemptsLeft() > 1) {
+      AgentOutcome failed = AgentOutcome.FAILED;
+      step(
+          new FencingEvent.AgentFinished(call.id(), failed, "", call.terms().timeout()),
+          arguments("outcome", Tla.of(failed.name())),
+          over);
     }
   }
 

@@ -5,6 +5,7 @@ import com.google.common.collect.ImmutableSortedMap;
 import io.systole.conformance.tla.Tla;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
+import io.systole.kernel.Step;
 import io.systole.kernel.View;
 import io.systole.protocol.fencing.Attempt;
 import io.systole.protocol.fencing.DelayRange;
@@ -234,11 +235,7 @@ public record FencingBinding(FencingValues values)
               "message", values.message(said.message()));
       case FencingEvent.TimerFired(FencingTimer timer) ->
           Tla.record("type", type, "timer", values.timer(timer));
-      case FencingEvent.AgentFinished ended ->
-          Tla.record(
-              "type", type,
-              "call", values.call(ended.call()),
-              "outcome", Tla.of(ended.outcome().name()));
+      case FencingEvent.AgentFinished ended -> finished(ended, false);
       case FencingEvent.DeviceAnswered answer ->
           Tla.record(
               "type", type,
@@ -249,6 +246,24 @@ public record FencingBinding(FencingValues values)
           Tla.record("type", type, "call", values.call(drawn.call()));
       case FencingEvent.ClockTold _ -> Tla.record("type", type);
     };
+  }
+
+  /** The specification has no clock: an agent was late if it took time and is not run again. */
+  @Override
+  public Tla event(FencingState pre, FencingEvent event, Step<FencingState, FencingEffect> step) {
+    if (event instanceof FencingEvent.AgentFinished ended) {
+      boolean again = step.state().call(ended.call()).filter(DeviceCall::isRunning).isPresent();
+      return finished(ended, ended.took().isPositive() && !again);
+    }
+    return event(event);
+  }
+
+  private Tla finished(FencingEvent.AgentFinished ended, boolean late) {
+    return Tla.record(
+        "type", Tla.of("AgentFinished"),
+        "call", values.call(ended.call()),
+        "outcome", Tla.of(ended.outcome().name()),
+        "late", Tla.of(late));
   }
 
   @Override
