@@ -1,7 +1,6 @@
 package io.systole.refinement.controller;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.conformance.tla.Tla;
 import io.systole.conformance.tlc.TlcException;
@@ -20,13 +19,26 @@ class ControllerTraceTest {
 
   private static final int SEEDS = Integer.getInteger("systole.controller.seeds", 40);
 
+  /** Some decisions are rare. Further runs are made until each has come up, but no more than so. */
+  private static final int MOST_SEEDS = SEEDS + 200;
+
+  private static final List<String> WANTED =
+      List.of(
+          "Ordered Pass",
+          "Ordered NOT_ADDRESSED",
+          "HistoryTold Pass",
+          "OrderOver Taken",
+          "ResultsSeen EndAction",
+          "ResultsSeen Count",
+          "Settled Count");
+
   @Test
   void everyDecisionIsTheSpecifiedOne() throws TlcException {
     Manifest manifest = Specs.manifest("controller");
     TlcSpec spec = new TlcSpec(manifest.folder(), "Controller", "MCDc", manifest.libraries());
     Set<String> kinds = new TreeSet<>();
     try (TlcSpec.Evaluator evaluator = spec.evaluator()) {
-      for (int seed = 0; seed < SEEDS; seed++) {
+      for (int seed = 0; seed < (missing(kinds).isEmpty() ? SEEDS : MOST_SEEDS); seed++) {
         ControllerDecisions decisions = new ControllerDecisions();
         var _ = new Simulation(SimulationOptions.of(seed).with(decisions)).run();
         for (ControllerDecisions.Decision made : decisions.all()) {
@@ -46,18 +58,12 @@ class ControllerTraceTest {
         }
       }
     }
-    for (String kind :
-        List.of(
-            "Ordered Pass",
-            "Ordered NOT_ADDRESSED",
-            "HistoryTold Pass",
-            "OrderOver Taken",
-            "ResultsSeen EndAction",
-            "ResultsSeen Count",
-            "Settled Count")) {
-      assertTrue(
-          kinds.contains('"' + kind.replace(" ", "\" \"") + '"'),
-          () -> kind + " is not in " + kinds);
-    }
+    assertEquals(List.of(), missing(kinds), () -> "the runs had only " + kinds);
+  }
+
+  private static List<String> missing(Set<String> kinds) {
+    return WANTED.stream()
+        .filter(kind -> !kinds.contains('"' + kind.replace(" ", "\" \"") + '"'))
+        .toList();
   }
 }
