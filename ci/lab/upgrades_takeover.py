@@ -19,12 +19,20 @@ def configure(cluster: Cluster) -> None:
                    "<nvpair id='promotable' name='promotable' value='true'/></meta_attributes>"
                    + primitive("data", "ocf:pacemaker:Stateful", promoted) + "</clone>")
     cluster.create(primitive("site", "ocf:pacemaker:Dummy"))
-    cluster.run("crm_ticket -t here --grant --force;"
-                "attrd_updater -N node2 -n color -U 'dark blue';"
-                "attrd_updater -N node3 -n 'fail-count-site#monitor_10000' -U 2;"
-                "cibsecret set site passwd swordfish")
+    cluster.run("crm_ticket -t here --grant --force; cibsecret set site passwd swordfish")
     cluster.create("<rsc_ticket id='at-site' rsc='site' ticket='here'/>", "constraints")
     cluster.until("crm_resource --wait && crm_mon -1 | grep ' Promoted:'")
+    # A fail count is cleared when the parameters of its resource change, so it comes last.
+    cluster.run("attrd_updater -N node2 -n color -U 'dark blue';"
+                "attrd_updater -N node3 -n 'fail-count-site#monitor_10000' -U 2")
+    cluster.until("crm_failcount -G -r site -N node3 | grep value=2")
+    expect_state(cluster)
+
+
+def expect_state(cluster: Cluster) -> None:
+    cluster.expect("crm_ticket -t here -G granted; attrd_updater -Q -N node2 -n color;"
+                   "crm_failcount -G -r site -N node3; cibsecret get site passwd",
+                   "true", "dark blue", "value=2", "swordfish")
 
 
 def hand_over(cluster: Cluster, direction: str, kills: bool) -> None:
@@ -39,10 +47,8 @@ def hand_over(cluster: Cluster, direction: str, kills: bool) -> None:
     if (after := cluster.each(TRACES)) != before:
         raise Failure(f"a resource was restarted:\n{before}\n{after}")
     cluster.expect("crm_mon --version", "Pacemaker 2" if direction == "back" else "0.1.0")
-    cluster.expect("crm_attribute -G -n maintenance-mode; crm_ticket -t here -G granted;"
-                   "attrd_updater -Q -N node2 -n color; crm_failcount -G -r site -N node3;"
-                   "cibsecret get site passwd",
-                   "value=false true", "dark blue", "value=2", "swordfish")
+    cluster.expect("crm_attribute -G -n maintenance-mode", "value=false")
+    expect_state(cluster)
 
 
 def daily_commands(cluster: Cluster) -> None:
