@@ -2,6 +2,7 @@ package io.systole.refinement.spec;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Multiset;
 import io.systole.conformance.TracedKind;
@@ -34,12 +35,11 @@ public final class Specs {
 
   private Specs() {}
 
-  /** All protocols, or the one that {@code -Dsystole.protocol} names. */
+  /** All protocols, or those that {@code -Dsystole.protocol} names, with commas between them. */
   static List<Manifest> manifests() throws IOException {
-    String only = System.getProperty("systole.protocol", "");
-    return Manifest.all(FOLDER).stream()
-        .filter(manifest -> only.isEmpty() || manifest.protocol().equals(only))
-        .toList();
+    List<String> only =
+        Splitter.on(',').omitEmptyStrings().splitToList(System.getProperty("systole.protocol", ""));
+    return only.isEmpty() ? Manifest.all(FOLDER) : only.stream().map(Specs::manifest).toList();
   }
 
   /** Whether a model is wanted: all are, or the one that {@code -Dsystole.model} names. */
