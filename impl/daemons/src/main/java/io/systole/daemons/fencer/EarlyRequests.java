@@ -2,7 +2,6 @@ package io.systole.daemons.fencer;
 
 import io.systole.daemons.runtime.EventLoop;
 import io.systole.ipc.IpcError;
-import io.systole.ipc.IpcRequest;
 import io.systole.protocol.fencing.FencingState;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -26,7 +25,7 @@ final class EarlyRequests {
           "see whether the node's controller runs and has joined, or ask on another node");
 
   private final EventLoop loop;
-  private final Map<IpcRequest, Runnable> held = new LinkedHashMap<>();
+  private final Map<Reply, Runnable> held = new LinkedHashMap<>();
   private boolean configured;
 
   EarlyRequests(EventLoop loop) {
@@ -34,7 +33,7 @@ final class EarlyRequests {
   }
 
   /** Serves a request once the levels are known, or fails it. */
-  void whenConfigured(IpcRequest request, Runnable serve) {
+  void whenConfigured(Reply request, Runnable serve) {
     if (configured) {
       serve.run();
       return;

@@ -53,11 +53,13 @@ final class Fencer {
   private final EngineLink engine;
   private final EpochGroup epochs;
   private final DeviceAgents agents;
+  private final DeviceQuestions questions;
   private final FencerPeers peers;
+  private final OwnFencingRelay relay;
   private final Subscribers subscribers = new Subscribers();
   private final KeyedTimers<FencingTimer> timers;
   private final EarlyRequests early;
-  private final Map<Long, IpcRequest> waiting = new HashMap<>();
+  private final Map<Long, Reply> waiting = new HashMap<>();
 
   private Element configured = Element.of("devices");
   private AgentAbilities abilities = AgentAbilities.UNKNOWN;
@@ -78,7 +80,9 @@ final class Fencer {
                 FencingInvariants.ALL),
             this::perform);
     this.agents = DeviceAgents.of(context, this::local);
-    this.peers = new FencerPeers(context, new DeviceQuestions(agents, this::state), this::askPeers);
+    this.questions = new DeviceQuestions(agents, this::state);
+    this.peers = new FencerPeers(context, this::asked, this::askPeers);
+    this.relay = new OwnFencingRelay(context, peers, this::state);
     this.engine =
         EngineLink.open(context, ImmutableMap.of(GROUP, new Members(), FencerPeers.GROUP, peers));
     this.epochs = EpochGroup.join(context, this::epochSeen);
@@ -102,7 +106,7 @@ final class Fencer {
         case "devices" -> configure(request, body);
         case "register-devices" -> configure(request, ManualDevices.with(known(), body));
         case "deregister-devices" -> configure(request, ManualDevices.without(known(), body));
-        case "fence" -> fence(request);
+        case "fence" -> fence(body, FencerMessages.client(request), Reply.to(request));
         case "fence-history" ->
             request.reply(
                 FencerMessages.history(
@@ -176,9 +180,18 @@ final class Fencer {
     }
   }
 
-  private void fence(IpcRequest request) {
-    FenceRequest wish = FencerMessages.fence(++handles, request);
-    Duration delay = FencerMessages.delay(request.body());
+  /** A client asks by way of its node's fencer. */
+  private void asked(Element question, Reply reply) {
+    if (question.is("fence")) {
+      fence(question, question.attribute("client", ""), reply);
+    } else {
+      questions.ask(question, reply);
+    }
+  }
+
+  private void fence(Element body, String client, Reply request) {
+    FenceRequest wish = FencerMessages.fence(++handles, body, client);
+    Duration delay = FencerMessages.delay(body);
     if (wish.isConfirmed()) {
       admit(request, wish, delay);
     } else {
@@ -186,7 +199,7 @@ final class Fencer {
     }
   }
 
-  private void admit(IpcRequest request, FenceRequest wish, Duration delay) {
+  private void admit(Reply request, FenceRequest wish, Duration delay) {
     if (wish.isEarly() && isExplained(wish)) {
       request.fail(FencerMessages.OTHER_FENCING);
     } else if (delay.isZero()) {
@@ -203,12 +216,16 @@ final class Fencer {
         .isPresent();
   }
 
-  private void fence(IpcRequest request, FenceRequest wish) {
+  private void fence(Reply request, FenceRequest wish) {
     if (SelfFencing.isWanted(state(), wish)) {
       log("this node is alone and fences itself");
       agents.runAll(SelfFencing.plan(state(), wish), () -> request.fail(FencerMessages.STILL_ON));
-      return;
+    } else {
+      relay.serve(wish, request, () -> openRound(request, wish));
     }
+  }
+
+  private void openRound(Reply request, FenceRequest wish) {
     long handle = wish.handle();
     tellTime();
     waiting.put(handle, request);
@@ -258,7 +275,7 @@ final class Fencer {
       case FencingEffect.StartTimer start -> startTimer(start.timer(), start.after());
       case FencingEffect.CancelTimer cancel -> timers.cancel(cancel.timer());
       case FencingEffect.ReplyToClient reply -> {
-        IpcRequest request = waiting.remove(reply.handle());
+        Reply request = waiting.remove(reply.handle());
         if (request != null) {
           request.reply(FencingRecords.told(reply.record()));
         }

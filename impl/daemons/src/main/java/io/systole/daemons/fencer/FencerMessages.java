@@ -45,8 +45,7 @@ final class FencerMessages {
    * {@code <fence target="" action="" timeout-millis=""? delay-millis=""? confirmed="true"?
    * epoch=""? coordinator=""?/>}.
    */
-  static FenceRequest fence(long handle, IpcRequest request) {
-    Element body = request.body();
+  static FenceRequest fence(long handle, Element body, String client) {
     FencingAction action =
         FencingAction.ofWord(body.attribute("action", ""))
             .orElseThrow(() ->
@@ -56,7 +55,7 @@ final class FencerMessages {
                         + "'; allowed are off, on and reboot"));
     return new FenceRequest(
         handle,
-        client(request),
+        client,
         new Aim(new NodeName(body.attribute("target", "")), action),
         timeout(body),
         epoch(body),
@@ -65,7 +64,7 @@ final class FencerMessages {
   }
 
   /** Who asks. Behind an administrator's command stands the user, as the kernel knows it. */
-  private static String client(IpcRequest request) {
+  static String client(IpcRequest request) {
     String name = request.body().attribute("client", request.peer().role());
     return request.body().has("epoch")
         ? name

@@ -11,12 +11,14 @@ import io.systole.protocol.fencing.FencingHistory;
 import io.systole.protocol.fencing.OperationId;
 import io.systole.xml.Element;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
- * Asks fencers of other nodes about their devices for a client of this one, and tells them what was
- * cleared. The group has no part in fencing: a fencer that does not join it can fence all the same.
+ * Passes requests of this node's clients to the fencers of other nodes, and sends them what was
+ * cleared. A fencer that does not join this group can fence all the same.
  *
  * <p>Messages: {@code <question number="" node="">}, {@code <answer number="" node="">}, each with
  * the question or the answer inside, {@code <refusal number="" node="" code="" reason=""
@@ -30,7 +32,7 @@ final class FencerPeers implements EngineListener {
   private static final int MAX_WAITING = 256;
 
   private final RoleContext context;
-  private final DeviceQuestions questions;
+  private final BiConsumer<Element, Reply> questions;
   private final Consumer<Element> multicast;
   private final ClearedHistory cleared = new ClearedHistory();
   private final Map<String, Waiting> waiting = new TreeMap<>();
@@ -40,9 +42,11 @@ final class FencerPeers implements EngineListener {
   private record Waiting(NodeName node, Reply reply) {}
 
   /**
+   * @param questions answers a question on this node
    * @param multicast sends to the group
    */
-  FencerPeers(RoleContext context, DeviceQuestions questions, Consumer<Element> multicast) {
+  FencerPeers(
+      RoleContext context, BiConsumer<Element, Reply> questions, Consumer<Element> multicast) {
     this.context = context;
     this.questions = questions;
     this.multicast = multicast;
@@ -52,7 +56,7 @@ final class FencerPeers implements EngineListener {
   void ask(Element question, Reply reply) {
     NodeName node = question.attribute("node").map(NodeName::new).orElse(context.node());
     if (node.equals(context.node())) {
-      questions.ask(question, reply);
+      questions.accept(question, reply);
     } else if (!members.contains(node)) {
       reply.fail(gone(node));
     } else if (waiting.size() >= MAX_WAITING) {
@@ -66,6 +70,11 @@ final class FencerPeers implements EngineListener {
       waiting.put(number, new Waiting(node, reply));
       multicast.accept(envelope("question", number, node).child(question).build());
     }
+  }
+
+  /** The first other node that can be asked. */
+  Optional<NodeName> anyOther() {
+    return members.stream().filter(node -> !node.equals(context.node())).findFirst();
   }
 
   /** The history without what was cleared. */
@@ -138,7 +147,8 @@ final class FencerPeers implements EngineListener {
           }
         };
     try {
-      questions.ask(message.children().stream().findFirst().orElse(Element.of("nothing")), reply);
+      questions.accept(
+          message.children().stream().findFirst().orElse(Element.of("nothing")), reply);
     } catch (IllegalArgumentException e) {
       reply.fail(IpcError.badRequest(String.valueOf(e.getMessage())));
     }

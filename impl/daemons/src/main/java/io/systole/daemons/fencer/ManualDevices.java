@@ -1,7 +1,10 @@
 package io.systole.daemons.fencer;
 
+import com.google.common.base.Splitter;
 import io.systole.xml.Element;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Devices and levels that an administrator adds or removes by hand. They last until the controller
@@ -9,15 +12,30 @@ import java.util.function.Predicate;
  */
 final class ManualDevices {
 
+  private static final Splitter IDS = Splitter.on(',').omitEmptyStrings().trimResults();
+
   private ManualDevices() {}
 
   /**
-   * The devices as the controller sent them, with these added. One with the same name, or a level
-   * with the same target and index, is replaced.
+   * The devices as the controller sent them, with these added. A device with the same name is
+   * replaced. A level with the same target and index keeps its devices and gets the new ones.
    */
   static Element with(Element devices, Element added) {
-    Element.Builder all = without(devices, added).toBuilder();
-    return all.children(added.children()).build();
+    Element all = devices;
+    for (Element child : added.children()) {
+      Predicate<Element> same = same(child);
+      all = all.withoutChildren(same).plus(child.is("level") ? extended(all, child) : child);
+    }
+    return all;
+  }
+
+  private static Element extended(Element devices, Element level) {
+    String ids =
+        Stream.concat(devices.children().stream().filter(same(level)), Stream.of(level))
+            .flatMap(part -> IDS.splitToStream(part.attribute("devices", "")))
+            .distinct()
+            .collect(Collectors.joining(","));
+    return level.with("devices", ids);
   }
 
   /**

@@ -74,7 +74,7 @@ class EarlyRequestsTest {
             seen.add(name + " " + error.code());
           }
         };
-    early.whenConfigured(request, () -> request.reply(Element.of("fenced")));
+    early.whenConfigured(Reply.to(request), () -> request.reply(Element.of("fenced")));
   }
 
   /** Runs timers when the test says so. */

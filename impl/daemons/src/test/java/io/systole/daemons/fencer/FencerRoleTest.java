@@ -314,6 +314,42 @@ class FencerRoleTest {
   }
 
   @Test
+  void aLevelThatIsRegisteredTwiceHasTheDevicesOfBoth() throws Exception {
+    configure(n1, "<param name='pcmk_host_list' value='victim'/>");
+    Element level = Element.of("level", "target", "victim", "index", "1");
+    for (String devices : ImmutableList.of("kill", "other", "kill")) {
+      n1.ask(Element.of("register-devices").plus(level.with("devices", devices)));
+    }
+    assertEquals(
+        ImmutableList.of(Element.of("fence-level", "devices", "kill,other")),
+        n1.ask(Element.of("fence-devices", "target", "victim")).children("fence-level"));
+  }
+
+  /** The originator has to outlive the operation. */
+  @Test
+  void aPeerOriginatesTheFencingThatANodeRequestsForItself() throws Exception {
+    Path pids = folder.resolve("pids");
+    Files.move(pids.resolve("victim"), pids.resolve("n1"));
+    configure(n3, "<param name='pcmk_host_list' value='n1'/>");
+    askPeer(Element.of("fence-devices", "node", "n2"));
+    Element fenced = n1.ask(fence("off").with("target", "n1"));
+    assertEquals("ok", fenced.attribute("status", ""), fenced.toString());
+    assertEquals("n2", fenced.attribute("client-node", ""));
+    assertTrue(fenced.attribute("client", "").endsWith(" on n1"), fenced.toString());
+  }
+
+  @Test
+  void aNodeOriginatesItsOwnFencingIfThePeerRefuses() throws Exception {
+    Path pids = folder.resolve("pids");
+    Files.move(pids.resolve("victim"), pids.resolve("n1"));
+    configure(n3, "<param name='pcmk_host_list' value='n1'/>");
+    askPeer(Element.of("fence-devices", "node", "n2"));
+    n2.ask(Element.of("devices", "epoch", "3", "coordinator", "n2"));
+    Element order = fence("off").with("target", "n1").with("epoch", "2").with("coordinator", "n1");
+    assertEquals("n1", n1.ask(order).attribute("client-node", ""));
+  }
+
+  @Test
   void clearedHistoryIsHiddenOnAllNodes() throws Exception {
     met();
     askPeer(Element.of("fence-devices", "node", "n2"));

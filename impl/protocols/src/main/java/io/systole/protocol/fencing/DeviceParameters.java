@@ -1,5 +1,6 @@
 package io.systole.protocol.fencing;
 
+import com.google.common.base.Ascii;
 import com.google.common.base.CharMatcher;
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableSortedMap;
@@ -10,6 +11,8 @@ import io.systole.cib.values.Values;
 import io.systole.kernel.NodeName;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * The meaning of a device's parameters that begin with {@code pcmk_}. A time or a number that
@@ -27,6 +30,29 @@ record DeviceParameters(ImmutableSortedMap<String, String> all) {
 
   /** Nobody waits longer for a fence agent. */
   private static final Duration LONGEST = Duration.ofDays(1);
+
+  /**
+   * The parameters of a device, with the older parameter {@code action} translated. It names what
+   * the agent does for a reboot and, unless it is {@code off}, for turning a node off.
+   */
+  static DeviceParameters of(SortedMap<String, String> configured) {
+    SortedMap<String, String> all = new TreeMap<>(configured);
+    String action = configured.getOrDefault("action", "");
+    if (!action.isEmpty() && !action.equals(FencingAction.REBOOT.word())) {
+      all.putIfAbsent(FencingOption.REBOOT_ACTION.word(), action);
+      if (!action.equals(FencingAction.OFF.word())) {
+        all.putIfAbsent(FencingOption.OFF_ACTION.word(), action);
+      }
+    }
+    return new DeviceParameters(ImmutableSortedMap.copyOfSorted(all));
+  }
+
+  /** Whether the administrator wants a node to stay off after a reboot by this device. */
+  boolean leavesOff() {
+    String reboot = values().text(FencingOption.REBOOT_ACTION);
+    // Agents of cluster-glue have the second name for it.
+    return Ascii.equalsIgnoreCase(reboot, "off") || Ascii.equalsIgnoreCase(reboot, "poweroff");
+  }
 
   /** The nodes of {@code pcmk_host_list} and {@code pcmk_host_map}, and {@code more}. */
   DeviceHosts hosts(String more, boolean canList, boolean canStatus) {

@@ -21,7 +21,8 @@ import java.util.Map;
  * @param verified whether the device runs on this node, so that a monitor shows that it is
  *     reachable from here
  * @param restores whether it may turn a node on again that a reboot has turned off. A power switch
- *     may. A storage switch may not: the node could still be writing.
+ *     may, unless its action for a reboot is {@code off}. A storage switch may not: the node could
+ *     still be writing.
  * @param unfencing whether it lets nodes in that have joined
  */
 public record FenceDevice(

@@ -62,7 +62,7 @@ public final class FencingConfigurationReader {
     for (Element param : element.children("param")) {
       values.put(RequiredAttributes.text(param, "name"), param.attribute("value", ""));
     }
-    DeviceParameters parameters = new DeviceParameters(ImmutableSortedMap.copyOf(values));
+    DeviceParameters parameters = DeviceParameters.of(values);
     return new FenceDevice(
         id,
         agent,
@@ -76,7 +76,7 @@ public final class FencingConfigurationReader {
         priority(element),
         parameters.actionLimit(),
         element.attribute("verified", "false").equals("true"),
-        abilities.switchPower(agent),
+        abilities.switchPower(agent) && !parameters.leavesOff(),
         abilities.unfencing(agent));
   }
 

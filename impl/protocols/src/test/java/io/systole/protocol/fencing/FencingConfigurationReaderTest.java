@@ -79,6 +79,25 @@ class FencingConfigurationReaderTest {
     assertFalse(read("<device id='d' agent='fence_new'/>", abilities).restores());
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "pcmk_reboot_action, off, false",
+    "pcmk_reboot_action, poweroff, false",
+    "action, off, false",
+    "pcmk_reboot_action, cycle, true",
+    "action, reboot, true"
+  })
+  void aDeviceWhoseRebootIsOffLeavesTheNodeOff(String name, String value, boolean restores)
+      throws XmlException {
+    AgentAbilities abilities =
+        new AgentAbilities(
+            ImmutableSortedMap.of("fence_pdu", ImmutableSortedSet.of("off", "on")),
+            ImmutableSortedSet.of());
+    String param = "<param name='" + name + "' value='" + value + "'/>";
+    FenceDevice device = read("<device id='d' agent='fence_pdu'>" + param + "</device>", abilities);
+    assertEquals(restores, device.restores());
+  }
+
   @Test
   void mappedActionIsLookedForByTheAgentsWord() throws XmlException {
     AgentAbilities abilities =
