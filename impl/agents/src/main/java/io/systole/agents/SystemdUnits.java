@@ -35,7 +35,7 @@ final class SystemdUnits {
   /** A masked unit is there, although it can't be started. */
   private static final ImmutableSet<String> INSTALLED = ImmutableSet.of("loaded", "masked");
 
-  /** systemd is away from the bus for about this time when it executes itself again. */
+  /** systemd is away for about this time when it executes itself again, or the bus restarts. */
   private static final long RETURN_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
   private final ServiceSettings settings;
@@ -97,25 +97,36 @@ final class SystemdUnits {
         what, call.limits().timeout(), isOver -> carryOut(action, unit.toString(), isOver));
   }
 
+  /** Repeats an action while systemd or the bus is away. A repeated job joins the first one. */
   private AgentResult carryOut(String action, String unit, BooleanSupplier isOver)
       throws InterruptedException {
-    try {
-      return switch (action) {
-        case "start" -> change(unit, Systemd.Change.START, isOver);
-        case "restart" -> change(unit, Systemd.Change.RESTART, isOver);
-        case "stop" -> stop(unit, isOver);
-        case "meta-data" -> metadata(unit, isOver);
-        default -> monitor(unit, isOver);
-      };
-    } catch (SystemdException e) {
-      return AgentResult.notRun(
-          OperationStatus.ERROR, OcfExitCode.ERROR, String.valueOf(e.getMessage()));
-    } catch (IOException e) {
-      return AgentResult.notRun(
-          OperationStatus.ERROR,
-          OcfExitCode.ERROR,
-          "systemd can't be kept from restarting " + unit + ": " + e);
+    while (true) {
+      try {
+        return attempt(action, unit, isOver);
+      } catch (SystemdException e) {
+        if (!e.isAway() || isOver.getAsBoolean()) {
+          return AgentResult.notRun(
+              OperationStatus.ERROR, OcfExitCode.ERROR, String.valueOf(e.getMessage()));
+        }
+        LockSupport.parkNanos(RETURN_NANOS);
+      } catch (IOException e) {
+        return AgentResult.notRun(
+            OperationStatus.ERROR,
+            OcfExitCode.ERROR,
+            "systemd can't be kept from restarting " + unit + ": " + e);
+      }
     }
+  }
+
+  private AgentResult attempt(String action, String unit, BooleanSupplier isOver)
+      throws SystemdException, IOException, InterruptedException {
+    return switch (action) {
+      case "start" -> change(unit, Systemd.Change.START, isOver);
+      case "restart" -> change(unit, Systemd.Change.RESTART, isOver);
+      case "stop" -> stop(unit, isOver);
+      case "meta-data" -> metadata(unit, isOver);
+      default -> monitor(unit, isOver);
+    };
   }
 
   private AgentResult change(String unit, Systemd.Change change, BooleanSupplier isOver)
@@ -126,7 +137,7 @@ final class SystemdUnits {
         return notInstalled(unit, before);
       }
       systemd.subscribe();
-      dropIn.write(unit);
+      dropIn.write(unit, !isManagerStopping(systemd));
       systemd.reload();
       String job = systemd.change(unit, change);
       String active = settled(systemd, unit).active();
@@ -135,6 +146,16 @@ final class SystemdUnits {
       }
       return failed(unit, job, active);
     }
+  }
+
+  /** A node that is about to leave may still be ordered to start something. */
+  private static boolean isManagerStopping(Systemd systemd) throws SystemdException {
+    for (String manager : UnitDropIn.MANAGERS) {
+      if (systemd.state(manager).active().equals("deactivating")) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private AgentResult stop(String unit, BooleanSupplier isOver)
@@ -146,50 +167,49 @@ final class SystemdUnits {
         return result(OcfExitCode.OK, "");
       }
       systemd.subscribe();
+      String trouble = release(systemd, unit);
       String job = systemd.change(unit, Systemd.Change.STOP);
       String active = settled(systemd, unit).active();
-      if (!STOPPED.contains(active)) {
-        return failed(unit, job, active);
-      }
-      return result(OcfExitCode.OK, release(systemd, unit));
+      return STOPPED.contains(active) ? result(OcfExitCode.OK, trouble) : failed(unit, job, active);
     }
   }
 
-  /** Gives a stopped unit back to systemd. If that fails it is stopped nevertheless. */
-  private String release(Systemd systemd, String unit) {
+  /**
+   * Gives a unit back to systemd. That comes before the stop, which would otherwise wait for the
+   * end of this node's daemons while these wait for the stop. The reload does not depend on the
+   * file: an earlier attempt may have removed it.
+   *
+   * @return what went wrong; the stop is tried nevertheless
+   */
+  private String release(Systemd systemd, String unit) throws SystemdException {
     try {
-      if (dropIn.remove(unit)) {
-        systemd.reload();
-      }
+      dropIn.remove(unit);
+      systemd.reload();
       return "";
     } catch (IOException | SystemdException e) {
+      if (e instanceof SystemdException refused && refused.isAway()) {
+        throw refused;
+      }
       return "it has stopped, but " + dropIn.file(unit) + " is still in effect: " + e.getMessage();
     }
   }
 
   private AgentResult monitor(String unit, BooleanSupplier isOver)
       throws SystemdException, InterruptedException {
-    while (true) {
-      try (Systemd systemd = Systemd.connect(settings.bus(), isOver)) {
-        Systemd.State state = systemd.state(unit);
-        if (PASSING.contains(state.active())) {
-          systemd.subscribe();
-          state = settled(systemd, unit);
-        }
-        if (RUNNING.contains(state.active())) {
-          return result(OcfExitCode.OK, "");
-        }
-        return INSTALLED.contains(state.load())
-            ? result(
-                OcfExitCode.NOT_RUNNING,
-                state.active().equals("inactive") ? "" : unit + " is " + state.active())
-            : notInstalled(unit, state);
-      } catch (SystemdException e) {
-        if (!e.isAway() || isOver.getAsBoolean()) {
-          throw e;
-        }
-        LockSupport.parkNanos(RETURN_NANOS);
+    try (Systemd systemd = Systemd.connect(settings.bus(), isOver)) {
+      Systemd.State state = systemd.state(unit);
+      if (PASSING.contains(state.active())) {
+        systemd.subscribe();
+        state = settled(systemd, unit);
       }
+      if (RUNNING.contains(state.active())) {
+        return result(OcfExitCode.OK, "");
+      }
+      return INSTALLED.contains(state.load())
+          ? result(
+              OcfExitCode.NOT_RUNNING,
+              state.active().equals("inactive") ? "" : unit + " is " + state.active())
+          : notInstalled(unit, state);
     }
   }
 

@@ -1,5 +1,6 @@
 package io.systole.agents;
 
+import com.google.common.collect.ImmutableList;
 import java.io.IOException;
 import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Files;
@@ -13,12 +14,16 @@ import java.nio.file.StandardCopyOption;
  */
 record UnitDropIn(Path units) {
 
+  /** The units in which an executor runs. */
+  static final ImmutableList<String> MANAGERS =
+      ImmutableList.of("systole.service", "systole-remote.service");
+
   /**
    * Units stop in the reverse order, so the cluster stops the resource at a shutdown before systemd
    * would. Pacemaker's names are for machines that are taken over from it.
    */
   private static final String ORDER =
-      "Before=systole.service pacemaker.service pacemaker_remote.service\n";
+      "Before=" + String.join(" ", MANAGERS) + " pacemaker.service pacemaker_remote.service\n";
 
   /** The file of one unit. */
   Path file(String unit) {
@@ -29,9 +34,14 @@ record UnitDropIn(Path units) {
     return units.resolve(unit + ".d");
   }
 
-  /** Has to be followed by a reload. */
-  void write(String unit) throws IOException {
-    String text = "[Unit]\nDescription=" + unit + ", run by the cluster\n" + ORDER;
+  /**
+   * Has to be followed by a reload.
+   *
+   * @param ordered whether the unit is to stop after the cluster. If so, none of its jobs runs
+   *     while the cluster's own unit is being stopped
+   */
+  void write(String unit, boolean ordered) throws IOException {
+    String text = "[Unit]\nDescription=" + unit + ", run by the cluster\n" + (ordered ? ORDER : "");
     if (new UnitName(unit).isService()) {
       text += "\n[Service]\nRestart=no\n";
     }
@@ -42,14 +52,13 @@ record UnitDropIn(Path units) {
     Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
   }
 
-  /** Has to be followed by a reload if there was something. */
-  boolean remove(String unit) throws IOException {
-    boolean wasThere = Files.deleteIfExists(file(unit));
+  /** Has to be followed by a reload. */
+  void remove(String unit) throws IOException {
+    Files.deleteIfExists(file(unit));
     try {
       Files.deleteIfExists(folder(unit));
     } catch (DirectoryNotEmptyException e) {
       // Others have something to say of the unit too.
     }
-    return wasThere;
   }
 }

@@ -36,8 +36,9 @@ final class FakeSystemd implements Manager, AutoCloseable {
   /**
    * @param socket of the bus
    * @param units the folder whose drop-ins it notes when it reloads
+   * @param running the units that are active from the beginning
    */
-  FakeSystemd(Path socket, Path units) throws DBusException, IOException {
+  FakeSystemd(Path socket, Path units, String... running) throws DBusException, IOException {
     this.units = units;
     Path configuration = socket.resolveSibling("bus.conf");
     Files.writeString(configuration, configuration(socket));
@@ -53,6 +54,9 @@ final class FakeSystemd implements Manager, AutoCloseable {
     this.connection =
         DBusConnectionBuilder.forAddress("unix:path=" + socket).withShared(false).build();
     connection.exportObject(this);
+    for (String name : running) {
+      unit(name).is("active");
+    }
     connection.requestBusName("org.freedesktop.systemd1");
   }
 
@@ -210,6 +214,12 @@ final class FakeSystemd implements Manager, AutoCloseable {
       Thread.ofVirtual().start(work);
     }
     return job;
+  }
+
+  /** Ends the bus. Its socket stays, as under systemd. */
+  void killBus() {
+    var _ = bus.destroyForcibly().onExit().join();
+    connection.disconnect();
   }
 
   @Override

@@ -84,9 +84,35 @@ final class SystemdUnitsTest {
             "reload with drop-in",
             "start web.service",
             "subscribe",
-            "stop web.service",
-            "reload with none"),
+            "reload with none",
+            "stop web.service"),
         systemd.calls);
+  }
+
+  /** systemd would run the start only after the node's daemons have ended, which wait for it. */
+  @Test
+  void aUnitIsOrderedBeforeTheClusterUnlessThatIsBeingStopped() throws Exception {
+    systemd.unit("web.service").is("inactive");
+    assertTrue(run("web", "start").isOk());
+    assertTrue(
+        Files.readString(dropIn()).contains("Before=systole.service systole-remote.service"));
+    systemd.unit("systole.service").is("deactivating");
+    assertTrue(run("web", "start").isOk());
+    assertFalse(Files.readString(dropIn()).contains("Before="));
+  }
+
+  @Test
+  void aStopOutlastsARestartOfTheBus() throws Exception {
+    systemd.unit("web.service").is("active").gate = new CountDownLatch(1);
+    AgentRun stop = runner.start(call("web", "stop", LONG));
+    while (!systemd.calls.contains("stop web.service")) {
+      LockSupport.parkNanos(10_000_000);
+    }
+    systemd.killBus();
+    systemd = new FakeSystemd(folder.resolve("bus"), folder.resolve("units"), "web.service");
+    AgentResult result = stop.result().join();
+    assertTrue(result.isOk(), result.reason());
+    assertTrue(systemd.calls.contains("stop web.service"), systemd.calls.toString());
   }
 
   @Test

@@ -15,6 +15,7 @@ import io.systole.daemons.runtime.RoleException;
 import io.systole.daemons.runtime.RoleHost;
 import io.systole.daemons.runtime.StateFormat;
 import io.systole.daemons.supervisor.CompactRole;
+import io.systole.daemons.supervisor.CorosyncRequirement;
 import io.systole.daemons.supervisor.Ending;
 import io.systole.daemons.supervisor.Launcher;
 import io.systole.daemons.supervisor.ProcessLayout;
@@ -133,6 +134,7 @@ public final class Systoled {
     ProcessLayout layout = new ProcessLayout(registry.names(configuration), name.equals(NODE));
     return switch (name) {
       case NODE, SupervisorRole.NAME -> {
+        CorosyncRequirement.apply(configuration, log());
         SupervisorRole supervisor =
             new SupervisorRole(
                 layout.orAsRunning(configuration),

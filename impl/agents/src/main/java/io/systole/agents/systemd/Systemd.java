@@ -1,19 +1,26 @@
 package io.systole.agents.systemd;
 
 import com.google.common.collect.ImmutableSortedSet;
+import java.io.EOFException;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.BooleanSupplier;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.freedesktop.dbus.DBusPath;
+import org.freedesktop.dbus.connections.IDisconnectCallback;
 import org.freedesktop.dbus.connections.impl.DBusConnection;
 import org.freedesktop.dbus.connections.impl.DBusConnectionBuilder;
+import org.freedesktop.dbus.errors.NoReply;
+import org.freedesktop.dbus.errors.ServiceUnknown;
 import org.freedesktop.dbus.exceptions.DBusException;
+import org.freedesktop.dbus.exceptions.DBusExecutionException;
 import org.freedesktop.dbus.interfaces.Properties;
 
 /**
@@ -32,8 +39,7 @@ public final class Systemd implements AutoCloseable {
   private final DBusConnection connection;
   private final BooleanSupplier isOver;
   private final Manager manager;
-  private final BlockingQueue<Manager.JobRemoved> ended = new LinkedBlockingQueue<>();
-  private final BlockingQueue<String> changes = new LinkedBlockingQueue<>();
+  private final Signals signals;
 
   /** Kept, since a logger that nobody holds forgets its level. */
   private static final Logger LIBRARY = Logger.getLogger("org.freedesktop.dbus");
@@ -63,7 +69,31 @@ public final class Systemd implements AutoCloseable {
     T get() throws DBusException;
   }
 
-  private Systemd(DBusConnection connection, BooleanSupplier isOver) throws DBusException {
+  /** The signals that were received. An empty entry stands for the loss of the bus. */
+  private static final class Signals implements IDisconnectCallback {
+
+    final BlockingQueue<Optional<Manager.JobRemoved>> ended = new LinkedBlockingQueue<>();
+    final BlockingQueue<Optional<String>> changes = new LinkedBlockingQueue<>();
+    volatile boolean lost;
+
+    @Override
+    public void disconnectOnError(IOException cause) {
+      lost = true;
+      ended.add(Optional.empty());
+      changes.add(Optional.empty());
+    }
+
+    static <T> T next(BlockingQueue<Optional<T>> queue)
+        throws SystemdException, InterruptedException {
+      return queue
+          .take()
+          .orElseThrow(() -> new SystemdException("D-Bus was lost", new EOFException(), true));
+    }
+  }
+
+  private Systemd(DBusConnection connection, Signals signals, BooleanSupplier isOver)
+      throws DBusException {
+    this.signals = signals;
     this.connection = connection;
     this.isOver = isOver;
     this.manager = connection.getRemoteObject(NAME, OBJECT, Manager.class, false);
@@ -83,10 +113,16 @@ public final class Systemd implements AutoCloseable {
       throw new SystemdException("no D-Bus: there is no socket " + bus);
     }
     try {
-      return new Systemd(
-          DBusConnectionBuilder.forAddress("unix:path=" + bus).withShared(false).build(), isOver);
+      Signals signals = new Signals();
+      DBusConnection connection =
+          DBusConnectionBuilder.forAddress("unix:path=" + bus)
+              .withShared(false)
+              .withDisconnectCallback(signals)
+              .build();
+      return new Systemd(connection, signals, isOver);
     } catch (DBusException | RuntimeException e) {
-      throw new SystemdException("can't connect to D-Bus at " + bus + ": " + e.getMessage(), e);
+      throw new SystemdException(
+          "can't connect to D-Bus at " + bus + ": " + e.getMessage(), e, true);
     }
   }
 
@@ -107,13 +143,25 @@ public final class Systemd implements AutoCloseable {
         "subscribe to systemd's signals",
         () -> {
           // Anybody may send signals by the bus, but only systemd has its unique name.
-          String systemd = connection.getDBusOwnerName(NAME);
-          connection.addSigHandler(Manager.JobRemoved.class, systemd, ended::add);
+          String systemd = owner();
           connection.addSigHandler(
-              Properties.PropertiesChanged.class, systemd, signal -> changes.add(signal.getPath()));
+              Manager.JobRemoved.class, systemd, signal -> signals.ended.add(Optional.of(signal)));
+          connection.addSigHandler(
+              Properties.PropertiesChanged.class,
+              systemd,
+              signal -> signals.changes.add(Optional.of(signal.getPath())));
           manager.subscribe();
           return true;
         });
+  }
+
+  private String owner() {
+    try {
+      return connection.getDBusOwnerName(NAME);
+    } catch (DBusExecutionException e) {
+      // The library has no class for the error NameHasNoOwner.
+      throw new ServiceUnknown(String.valueOf(e.getMessage()));
+    }
   }
 
   /**
@@ -132,7 +180,7 @@ public final class Systemd implements AutoCloseable {
                   case RESTART -> manager.restartUnit(unit, MODE);
                 });
     while (true) {
-      Manager.JobRemoved removed = ended.take();
+      Manager.JobRemoved removed = Signals.next(signals.ended);
       if (removed.job().equals(job.getPath())) {
         return removed.result();
       }
@@ -142,7 +190,7 @@ public final class Systemd implements AutoCloseable {
   /** Waits until something has happened to a unit since the last call. */
   public void awaitChange(String unit) throws SystemdException, InterruptedException {
     String path = ask("find " + unit, () -> manager.loadUnit(unit).getPath());
-    while (!changes.take().equals(path)) {
+    while (!Signals.next(signals.changes).equals(path)) {
       // It was about another unit.
     }
   }
@@ -191,7 +239,12 @@ public final class Systemd implements AutoCloseable {
     try {
       return call.get();
     } catch (DBusException | RuntimeException e) {
-      throw new SystemdException("can't " + what + ": " + e.getMessage(), e);
+      boolean away =
+          signals.lost
+              || !connection.isConnected()
+              || e instanceof NoReply
+              || e instanceof ServiceUnknown;
+      throw new SystemdException("can't " + what + ": " + e.getMessage(), e, away);
     }
   }
 }

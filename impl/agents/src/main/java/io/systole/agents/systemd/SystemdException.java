@@ -1,23 +1,27 @@
 package io.systole.agents.systemd;
 
-import org.freedesktop.dbus.errors.NoReply;
-import org.freedesktop.dbus.errors.ServiceUnknown;
-
 /** systemd could not be asked, or refused. */
 public final class SystemdException extends Exception {
 
   private static final long serialVersionUID = 1L;
 
+  private final boolean away;
+
   SystemdException(String message) {
     super(message);
+    this.away = false;
   }
 
-  SystemdException(String message, Throwable cause) {
+  SystemdException(String message, Throwable cause, boolean away) {
     super(message, cause);
+    this.away = away;
   }
 
-  /** Whether systemd left the bus, as it does for a moment when it executes itself again. */
+  /**
+   * Whether systemd could not be reached. That lasts for a moment when it executes itself again,
+   * and when the bus is restarted.
+   */
   public boolean isAway() {
-    return getCause() instanceof NoReply || getCause() instanceof ServiceUnknown;
+    return away;
   }
 }

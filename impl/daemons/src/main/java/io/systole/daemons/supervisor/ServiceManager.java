@@ -59,6 +59,11 @@ final class ServiceManager {
     this.close = LIBC.function("close", FunctionDescriptor.of(JAVA_INT, JAVA_INT));
   }
 
+  /** Whether a process's environment names one. */
+  static boolean isNamedIn(Map<String, String> environment) {
+    return !environment.getOrDefault(VARIABLE, "").isEmpty();
+  }
+
   /**
    * The one that a process's environment names, if there is one.
    *

@@ -1,0 +1,51 @@
+package io.systole.daemons.supervisor;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSortedMap;
+import io.systole.agents.Command;
+import io.systole.agents.CommandResult;
+import io.systole.agents.CommandRunner;
+import io.systole.agents.ProcessGroups;
+import io.systole.daemons.runtime.Builds;
+import io.systole.daemons.runtime.NodeConfiguration;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.logging.Logger;
+
+/**
+ * Makes the node's systemd unit require Corosync's, if the node runs on Corosync. A stop or restart
+ * of Corosync then lets the node leave in order first. The packaged unit cannot have that line: it
+ * serves the embedded engine too, and a drop-in cannot remove a dependency.
+ */
+public final class CorosyncRequirement {
+
+  /** systemd gives Corosync 90 s to start. */
+  private static final Duration LIMIT = Duration.ofSeconds(100);
+
+  private CorosyncRequirement() {}
+
+  /** Does nothing unless systemd has started this process. A failure is only logged. */
+  public static void apply(NodeConfiguration configuration, Logger log) {
+    Optional<Path> image = Builds.image();
+    if (image.isEmpty() || !ServiceManager.isNamedIn(System.getenv())) {
+      return;
+    }
+    boolean needed = configuration.engine().type() == NodeConfiguration.EngineType.COROSYNC;
+    Path script = image.get().resolve("libexec/require-corosync");
+    CommandResult result =
+        new CommandRunner(new ProcessGroups())
+            .run(
+                new Command(
+                    ImmutableList.of(script.toString(), needed ? "yes" : "no"),
+                    ImmutableSortedMap.of(),
+                    "",
+                    Command.Limits.of(LIMIT)));
+    if (result.ending() != CommandResult.Ending.EXITED || result.exitCode() != 0) {
+      log.warning(
+          script
+              + " has failed, so stop this node before you stop or restart Corosync: "
+              + result.errors().text().strip());
+    }
+  }
+}
