@@ -1,6 +1,7 @@
 package io.systole.daemons.attributes;
 
 import com.google.common.collect.ImmutableMap;
+import io.systole.cib.PromotionAttributes;
 import io.systole.cluster.EngineListener;
 import io.systole.daemons.runtime.EngineLink;
 import io.systole.daemons.runtime.MachineShell;
@@ -91,7 +92,7 @@ final class AttributeManager {
     Element body = request.body();
     try {
       switch (body.name()) {
-        case "update" -> change(request, update(body), "updated");
+        case "update" -> update(request, body);
         case "purge" -> change(request, new AttributeEdit.PurgeNode(node(body)), "purged");
         case "attributes" -> request.reply(all(machine.state().table().texts()));
         case "subscribe" -> {
@@ -105,9 +106,24 @@ final class AttributeManager {
     }
   }
 
-  private static AttributeEdit update(Element body) {
+  private void update(IpcRequest request, Element body) {
     AttributeKey key = new AttributeKey(node(body), body.attribute("name", ""));
-    return AttributeEdit.parse(key, body.attribute("value"), Publication.of(body));
+    change(
+        request,
+        AttributeEdit.parse(key, body.attribute("value"), Publication.of(body)),
+        "updated");
+    PromotionAttributes.ofScore(key.name()).ifPresent(resource -> endHold(key.node(), resource));
+  }
+
+  /** An agent has set or deleted its promotion score. Only this manager sees the second case. */
+  private void endHold(NodeName node, String resource) {
+    AttributeKey hold = new AttributeKey(node, PromotionAttributes.hold(resource));
+    if (machine.state().table().text(hold).isPresent()) {
+      AttributeEdit removal = AttributeEdit.parse(hold, Optional.empty(), Publication.UNSAID);
+      // If too many changes wait, the agent's next call removes the hold.
+      machine.step(
+          new AttributesEvent.ChangeRequested(++handles, removal), new Cause.Local("score"));
+    }
   }
 
   private static NodeName node(Element body) {

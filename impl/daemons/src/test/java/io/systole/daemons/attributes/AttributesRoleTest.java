@@ -58,6 +58,22 @@ class AttributesRoleTest {
   }
 
   @Test
+  void settingOrDeletingAPromotionScoreEndsItsHold() throws Exception {
+    n1.ask(update("#hold-a", "true"));
+    n1.ask(update("#hold-b", "true"));
+    n1.ask(update("#hold-c", "true"));
+    n1.ask(update("master-a", "5"));
+    n1.ask(update("master-b", "").without("value"));
+    n2.askUntil(
+        ALL,
+        all ->
+            all.children().stream()
+                .map(one -> one.attribute("name", ""))
+                .toList()
+                .equals(List.of("#hold-c", "master-a")));
+  }
+
+  @Test
   void purgeRemovesWhatANodeHad() throws Exception {
     n1.ask(update("a", "1"));
     n2.askUntil(ALL, a -> a.children().size() == 1);

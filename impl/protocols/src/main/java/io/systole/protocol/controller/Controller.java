@@ -146,6 +146,7 @@ public final class Controller
       case RETURN_HOLD -> DcLifecycle.released(step);
       case RETURN_LIMIT -> DcLifecycle.giveUp(step, new NodeName(timer.subject()));
       case FENCING_RETRY -> SchedulerRequests.due(step, "a fencing that failed is tried again");
+      case DEVICE_RETRY -> DeviceRetries.due(step, timer.subject());
       case PROPOSAL_RETRY -> CibProposer.rested(step);
       case SCHEDULE_RETRY -> SchedulerRequests.due(step, "the last attempt led to nothing");
       case RECHECK -> SchedulerRequests.recheckDue(step);

@@ -39,27 +39,14 @@ final class FailureCounter {
     return FailCountKey.of(failure.resource(), failure.name(), failure.intervalMillis());
   }
 
-  /**
-   * Sets a count. The scheduler is asked once it can see it, so that it does not try again where it
-   * should not; but not for ever, if nobody tells the new value.
-   */
   private static void update(StepContext step, NodeName node, String name, String value) {
-    Optional<DcState> dc = step.state().coordination();
-    boolean same = value.equals(INFINITY) && INFINITY.equals(values(step, node).get(name));
-    if (same || dc.isEmpty()) {
-      return;
+    if (!value.equals(INFINITY) || !INFINITY.equals(values(step, node).get(name))) {
+      TransientAttributesWriter.setBeforePlanning(step, node, name, value);
     }
-    step.emit(new ControllerEffect.UpdateAttribute(node, name, Optional.of(value)));
-    step.set(step.state().withDc(dc.get().owing(node, name)));
-    step.startTimer(Timer.Kind.SCHEDULE_RETRY);
   }
 
   private static ImmutableSortedMap<String, String> values(StepContext step, NodeName node) {
-    return step.state()
-        .daemons()
-        .attributes()
-        .map(all -> all.getOrDefault(node, ImmutableSortedMap.of()))
-        .orElse(ImmutableSortedMap.of());
+    return step.state().daemons().attributesOf(node);
   }
 
   /** Counts failures of the time without a DC, which no DC has counted: they are newer. */
@@ -73,8 +60,11 @@ final class FailureCounter {
       Optional<Element> state = step.state().daemons().cib().nodeState(node);
       for (SeenResult result : SeenResult.of(node, state)) {
         boolean failure = result.operation().id().endsWith("_last_failure_0");
-        if (failure && !result.isPending() && !result.isAsExpected() && isNew(step, result)) {
-          count(step, result);
+        if (failure && !result.isPending() && !result.isAsExpected()) {
+          if (isNew(step, result)) {
+            count(step, result);
+          }
+          DeviceRetries.seen(step, result);
         }
       }
     }

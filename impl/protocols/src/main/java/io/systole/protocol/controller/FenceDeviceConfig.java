@@ -117,12 +117,7 @@ public final class FenceDeviceConfig {
   private static ImmutableSortedSet<String> running(Cib cib, NodeName self) {
     ImmutableSortedSet.Builder<String> running = ImmutableSortedSet.naturalOrder();
     for (SeenResult result : SeenResult.of(self, cib.nodeState(self))) {
-      Element operation = result.operation();
-      boolean started =
-          operation.id().equals(result.resource() + "_last_0")
-              && operation.attribute("operation", "").equals("start")
-              && operation.attribute("rc-code", "").equals("0");
-      if (started) {
+      if (result.leftItStarted()) {
         running.add(result.resource());
       }
     }

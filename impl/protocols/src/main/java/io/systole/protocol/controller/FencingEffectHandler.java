@@ -227,19 +227,16 @@ final class FencingEffectHandler {
 
   /**
    * Whether the last transition failed because a node could not be fenced, so that trying at once
-   * would be in vain. After too many failures in a row something else has to happen first.
+   * would be in vain. The pauses grow, but the attempts never end: nothing is recovered until one
+   * succeeds.
    */
   static boolean waitAfterFailure(StepContext step) {
     if (step.state().coordination().filter(DcState::fencingFailed).isEmpty()) {
       return false;
     }
     int failures = step.state().presence().fencingFailures().values().stream().reduce(1, Math::max);
-    long most = TimerDurations.maxFencingAttempts(step.state().daemons().options());
-    if (failures < most) {
-      step.emit(
-          new ControllerEffect.StartTimer(
-              Timer.of(Timer.Kind.FENCING_RETRY), TimerDurations.afterFencing(failures)));
-    }
+    Duration pause = TimerDurations.afterFencing(failures, step.state().daemons().options());
+    step.emit(new ControllerEffect.StartTimer(Timer.of(Timer.Kind.FENCING_RETRY), pause));
     return true;
   }
 }

@@ -107,4 +107,11 @@ public record LocalDaemons(
     return new LocalDaemons(
         connected, cib, cibAtSeconds, synchronised, attributes, pushed, questions + 1);
   }
+
+  /** The transient attributes of a node; none while the attribute manager has not sent them. */
+  ImmutableSortedMap<String, String> attributesOf(NodeName node) {
+    return attributes
+        .map(all -> all.getOrDefault(node, ImmutableSortedMap.of()))
+        .orElse(ImmutableSortedMap.of());
+  }
 }

@@ -1,6 +1,7 @@
 package io.systole.protocol.controller;
 
 import io.systole.cib.Cib;
+import io.systole.cib.NodeState;
 import io.systole.cib.graph.TransitionKey;
 import io.systole.kernel.NodeName;
 import io.systole.protocol.transition.TransitionEvent;
@@ -36,14 +37,22 @@ final class ResultReader {
       }
     }
     if (difference.configuration()) {
+      PromotionHolds.configurationChanged(step);
       SchedulerRequests.want(step, "the configuration was changed");
     }
     if (difference.tickets()) {
       SchedulerRequests.want(step, "a ticket was changed");
     }
     for (NodeName node : difference.attributes()) {
-      if (!isFenced(step, node)) {
-        SchedulerRequests.want(step, "the attributes of " + node + " were changed");
+      if (isFenced(step, node)) {
+        continue;
+      }
+      String reason = "the attributes of " + node + " were changed";
+      if (isDisconnected(after, node)) {
+        // The next plan connects the node again, and would keep its resources waiting for that.
+        SchedulerRequests.wantAfterwards(step, reason);
+      } else {
+        SchedulerRequests.want(step, reason);
       }
     }
     for (NodeName node : difference.forgotten()) {
@@ -51,6 +60,14 @@ final class ResultReader {
         SchedulerRequests.want(step, "history of " + node + " was removed");
       }
     }
+  }
+
+  /** Whether it is a remote node whose connection was stopped. */
+  private static boolean isDisconnected(Cib cib, NodeName node) {
+    return cib.nodeState(node)
+        .map(NodeState::new)
+        .filter(state -> state.isRemote() && !state.isMember())
+        .isPresent();
   }
 
   private static boolean isFenced(StepContext step, NodeName node) {
@@ -66,6 +83,8 @@ final class ResultReader {
     if (!expected) {
       FailureCounter.count(step, result);
     }
+    DeviceRetries.seen(step, result);
+    PromotionHolds.seen(step, result);
     Optional<TransitionKey> own = result.key().filter(key -> isAwaited(step, key));
     if (own.isPresent()) {
       step.stepTransition(

@@ -184,13 +184,16 @@ final class SchedulerRequests {
     }
   }
 
+  /** As {@link #want}, but the running transition is finished first. */
+  static void wantAfterwards(StepContext step, String reason) {
+    step.state().coordination().ifPresent(dc -> step.set(step.state().withDc(dc.wanting(reason))));
+  }
+
   /** It is time to ask again though nothing has happened. What is under way is finished first. */
   static void recheckDue(StepContext step) {
     String reason = "it is time to look again";
-    Optional<DcState> running =
-        step.state().coordination().filter(dc -> dc.stage() == Stage.RUNNING);
-    if (running.isPresent()) {
-      step.set(step.state().withDc(running.get().wanting(reason)));
+    if (step.state().coordination().filter(dc -> dc.stage() == Stage.RUNNING).isPresent()) {
+      wantAfterwards(step, reason);
     } else {
       due(step, reason);
     }

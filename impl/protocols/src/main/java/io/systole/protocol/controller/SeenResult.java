@@ -63,6 +63,13 @@ record SeenResult(NodeName node, String resource, Element operation) {
     return number("op-status", 0) == 0 && key().map(key -> key.expects(rc)).orElse(rc == 0);
   }
 
+  /** Whether it is the resource's last operation, and a start that has succeeded. */
+  boolean leftItStarted() {
+    return operation.id().equals(resource + "_last_0")
+        && name().equals("start")
+        && operation.attribute("rc-code", "").equals("0");
+  }
+
   String name() {
     return operation.attribute("operation", "");
   }

@@ -37,7 +37,9 @@ public record Timer(Kind kind, String subject) implements Comparable<Timer> {
     /** When the DC asks the scheduler even if nothing happened. */
     RECHECK,
     /** How long a node that leaves waits for its resources to stop. */
-    SHUTDOWN_ESCALATION
+    SHUTDOWN_ESCALATION,
+    /** How long the DC waits before it has fence devices started again whose start has failed. */
+    DEVICE_RETRY
   }
 
   public static Timer of(Kind kind) {

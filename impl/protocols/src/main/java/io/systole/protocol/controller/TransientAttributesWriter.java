@@ -48,6 +48,19 @@ final class TransientAttributesWriter {
   }
 
   /**
+   * Sets an attribute as the DC. The scheduler is asked once it can see the value, or after a pause
+   * if the attribute manager does not report it.
+   */
+  static void setBeforePlanning(StepContext step, NodeName node, String name, String value) {
+    Optional<DcState> dc = step.state().coordination();
+    if (dc.isPresent()) {
+      step.emit(new ControllerEffect.UpdateAttribute(node, name, Optional.of(value)));
+      step.set(step.state().withDc(dc.get().owing(node, name)));
+      step.startTimer(Timer.Kind.SCHEDULE_RETRY);
+    }
+  }
+
+  /**
    * Proposes what is missing or too much in the CIB, once all earlier changes can be seen there.
    */
   static void keep(StepContext step) {

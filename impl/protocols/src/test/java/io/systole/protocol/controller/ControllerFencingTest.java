@@ -14,6 +14,9 @@ import io.systole.kernel.Epoch;
 import io.systole.kernel.Refusal;
 import io.systole.kernel.View;
 import io.systole.kernel.ViewId;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -21,20 +24,20 @@ import org.junit.jupiter.api.Test;
 class ControllerFencingTest {
 
   @Test
-  void aFailedFencingIsTriedAgainAndNotForEver() {
+  void aFencingThatKeepsFailingIsTriedAgainAtGrowingIntervals() {
     TestCluster cluster = running();
     cluster.fencingSucceeds = false;
     cluster.crash(2);
     Timer retry = Timer.of(Timer.Kind.FENCING_RETRY);
-    int attempts = 1;
-    while (cluster.at(1).timers.containsKey(retry)) {
+    List<Long> pauses = new ArrayList<>();
+    for (int attempt = 0; attempt < 12; attempt++) {
+      pauses.add(cluster.at(1).timers.getOrDefault(retry, Duration.ZERO).toSeconds());
       cluster.fire(1, retry);
-      attempts++;
     }
-    assertEquals(10, attempts);
+    assertEquals("[2, 4, 8, 16, 32, 60, 60, 60, 60, 300, 300, 300]", pauses.toString());
     assertFalse(runsOn(cluster.cib.root(), 3));
     cluster.fencingSucceeds = true;
-    cluster.fire(1, Timer.of(Timer.Kind.RECHECK));
+    cluster.fire(1, retry);
     assertTrue(runsOn(cluster.cib.root(), 3));
   }
 

@@ -57,6 +57,28 @@ class SchedulerRequestsTest {
     assertTrue(cluster.at(1).timers.containsKey(retry), cluster.at(1).timers::toString);
   }
 
+  @ParameterizedTest
+  @CsvSource({"false, true", "true, false"})
+  void theResourcesOfARemoteNodeThatHasLeftAreStartedBeforeTheNextPlan(
+      String connected, boolean finished) {
+    TestCluster cluster = new TestCluster(3).start(1, 2, 3);
+    cluster.executorsAnswer = false;
+    cluster.scheduler =
+        cib -> graph(operation(1, "address", "start", 3), operation(2, "web", "start", 3));
+    ControllerTest.change(cluster, "crm_config", options("stop-all-resources", "false"));
+    cluster.scheduler = cib -> graph();
+    ControllerTest.change(
+        cluster,
+        "status",
+        Element.of("node_state", "id", "far", "uname", "far", "remote_node", "true")
+            .with("in_ccm", connected)
+            .plus(Element.of("transient_attributes", "id", "far")));
+    TestCluster.Node host = cluster.at(3);
+    cluster.finish(host, (ControllerEffect.Execute) host.heldBack.removeFirst(), 0);
+    cluster.run();
+    assertEquals(finished, cluster.story.contains("n3 executes web_start_0"));
+  }
+
   @Test
   void whatIsUnderWayWhenItIsTimeToLookAgainIsFinishedFirst() {
     TestCluster cluster = new TestCluster(3).start(1, 2, 3);

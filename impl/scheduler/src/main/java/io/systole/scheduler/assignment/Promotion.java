@@ -11,6 +11,8 @@ public record Promotion(Cause cause, int score, String colocation) {
   /** That it is promoted, or the first obstacle. */
   public enum Cause {
     PROMOTED,
+    /** It was found promoted, and stays so until its agent gives a promotion score. */
+    HELD,
     /** Its {@code target-role}, or a failure, allows no more than to run unpromoted. */
     LIMITED,
     COLOCATION,

@@ -1,5 +1,6 @@
 package io.systole.scheduler.assignment;
 
+import io.systole.cib.PromotionAttributes;
 import io.systole.cib.values.Score;
 import io.systole.scheduler.preferences.Colocation;
 import io.systole.scheduler.preferences.Preferences;
@@ -15,6 +16,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Chooses which instances of a promotable clone are promoted. */
 final class PromotionRule {
+
+  /** More than agents give, and less than a move or a ban. */
+  private static final int HELD_SCORE = 100_000;
 
   private final AssignmentBuilder assignment;
   private final Colocations colocations;
@@ -56,13 +60,48 @@ final class PromotionRule {
     }
   }
 
-  /** The promotion score that the agent, or the administrator, has set for a node. */
+  /** The promotion score on a node, with the holds that stand in for missing ones. */
   private OptionalInt score(Resource resource, Node node) {
+    return isHeld(resource, node) ? OptionalInt.of(HELD_SCORE) : givenScore(resource, node);
+  }
+
+  /**
+   * Whether the instance was found promoted and its agent has given no score since. Among too many
+   * promoted instances, one without a score is the least trustworthy and gets no hold.
+   */
+  private boolean isHeld(Resource instance, Node node) {
+    if (!hasHold(instance, node) || givenScore(instance, node).isPresent()) {
+      return false;
+    }
+    Resource clone = instance.parent();
+    return clone != null
+        && assignment.state(instance, true) == Role.PROMOTED
+        && clone.children().stream().filter(i -> assignment.state(i, true) == Role.PROMOTED).count()
+            <= clone.promotedMax();
+  }
+
+  private boolean hasHold(Resource resource, Node node) {
+    if (!resource.children().isEmpty()) {
+      return resource.children().stream().anyMatch(child -> hasHold(child, node));
+    }
+    return resource.status().running().contains(node)
+        && node.attribute(PromotionAttributes.hold(ownName(resource))).isPresent()
+        && node.equals(attributeTarget(resource, node));
+  }
+
+  /** The name by which the agent knows the resource. */
+  private static String ownName(Resource resource) {
+    String name = resource.status().historyName();
+    return name.isEmpty() ? resource.id() : name;
+  }
+
+  /** The promotion score that the agent, or the administrator, has set for a node. */
+  private OptionalInt givenScore(Resource resource, Node node) {
     if (!resource.children().isEmpty()) {
       int sum = 0;
       boolean any = false;
       for (Resource child : resource.children()) {
-        OptionalInt score = score(child, node);
+        OptionalInt score = givenScore(child, node);
         any |= score.isPresent();
         sum = Score.add(sum, score.orElse(0));
       }
@@ -71,16 +110,14 @@ final class PromotionRule {
     if (!applies(resource, node)) {
       return OptionalInt.empty();
     }
-    String name = resource.status().historyName();
-    String own = name.isEmpty() ? resource.id() : name;
     Node told = attributeTarget(resource, node);
     if (told == null) {
       return OptionalInt.empty();
     }
-    return told.attribute("master-" + own)
+    return told.attribute(PromotionAttributes.score(ownName(resource)))
         .or(() ->
             resource.anonymousInstance()
-                ? told.attribute("master-" + resource.configId())
+                ? told.attribute(PromotionAttributes.score(resource.configId()))
                 : java.util.Optional.empty())
         .map(v -> OptionalInt.of(Score.parse(v, 0)))
         .orElse(OptionalInt.empty());
@@ -158,7 +195,8 @@ final class PromotionRule {
         if (node != null) {
           perNode[node.index()]++;
         }
-        note(instance, Promotion.Cause.PROMOTED);
+        boolean held = node != null && isHeld(instance, node);
+        note(instance, held ? Promotion.Cause.HELD : Promotion.Cause.PROMOTED);
         setPromoted(instance);
         promoted++;
       } else {

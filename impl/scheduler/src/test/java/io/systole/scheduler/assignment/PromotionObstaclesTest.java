@@ -43,6 +43,29 @@ class PromotionObstaclesTest {
     assertEquals("a:0=m! a:1=n", places(cib.constraints(at("k", "m"))));
   }
 
+  private static TinyCib held() {
+    return promotable()
+        .ran("n", "a", "start=0 promote=0")
+        .status("n", "#hold-a", "true")
+        .status("m", "master-a", "1000");
+  }
+
+  @Test
+  void aHoldKeepsThePromotionUntilThereIsAScore() {
+    TinyCib cib = held().ran("m", "a", "start=0");
+
+    assertEquals("HELD ENOUGH", causes(cib));
+    assertEquals("ENOUGH PROMOTED", causes(cib.status("n", "master-a", "5")));
+  }
+
+  @Test
+  void aHoldYieldsToABanAndToASecondPromotedInstance() {
+    String ban = "<rsc_location id='b' rsc='k' node='n' role='Promoted' score='-INFINITY'/>";
+
+    assertEquals("a:0=n a:1=m!", places(held().ran("m", "a", "start=0").constraints(ban)));
+    assertEquals("NO_SCORE PROMOTED", causes(held().ran("m", "a", "start=0 promote=0")));
+  }
+
   @Test
   void aNodeTakesOnlyItsShareOfPromotions() {
     TinyCib cib =

@@ -1,0 +1,93 @@
+package io.systole.protocol.controller;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.primitives.Ints;
+import io.systole.cib.FailCountKey;
+import io.systole.kernel.NodeName;
+import io.systole.xml.Element;
+import java.util.Optional;
+
+/**
+ * Has a fence device started again that runs nowhere because its start has failed. A device that
+ * was unreachable for a moment would otherwise stay stopped, and unmonitored, until somebody cleans
+ * up. The DC clears the failures after a pause, and the scheduler does the rest.
+ */
+final class DeviceRetries {
+
+  /** An attribute of the DC's node: how often the failures of a device were cleared in a row. */
+  private static final String RETRIES = "#start-retries-";
+
+  private DeviceRetries() {}
+
+  static void seen(StepContext step, SeenResult result) {
+    if (!isStartOfDevice(step, result)) {
+      return;
+    }
+    String device = result.resource();
+    if (!result.isAsExpected()) {
+      pause(step, device);
+    } else if (retries(step, device) > 0) {
+      step.emit(
+          new ControllerEffect.UpdateAttribute(step.self(), RETRIES + device, Optional.empty()));
+    }
+  }
+
+  /** The pause is over. */
+  static void due(StepContext step, String device) {
+    ImmutableList<SeenResult> results = results(step, device);
+    ImmutableList<NodeName> failed =
+        results.stream()
+            .filter(result -> SeenResult.isFailureEntry(result.operation()))
+            .filter(result -> result.name().equals("start"))
+            .map(SeenResult::node)
+            .collect(ImmutableList.toImmutableList());
+    if (failed.isEmpty()) {
+      step.refuse(ControllerRefusal.TIMER_OVER);
+      return;
+    }
+    if (results.stream().anyMatch(SeenResult::leftItStarted)) {
+      // Without its failures the device could move away from a node on which it works.
+      pause(step, device);
+      return;
+    }
+    FailCountKey key = FailCountKey.of(device, "start", 0);
+    for (NodeName node : failed) {
+      step.emit(new ControllerEffect.UpdateAttribute(node, key.countAttribute(), Optional.empty()));
+      step.emit(new ControllerEffect.UpdateAttribute(node, key.timeAttribute(), Optional.empty()));
+    }
+    step.emit(
+        new ControllerEffect.UpdateAttribute(
+            step.self(), RETRIES + device, Optional.of("value++")));
+  }
+
+  private static void pause(StepContext step, String device) {
+    step.emit(
+        new ControllerEffect.StartTimer(
+            new Timer(Timer.Kind.DEVICE_RETRY, device),
+            TimerDurations.afterDeviceStart(
+                retries(step, device) + 1, step.state().daemons().options())));
+  }
+
+  private static int retries(StepContext step, String device) {
+    String text = step.state().daemons().attributesOf(step.self()).get(RETRIES + device);
+    Integer number = text == null ? null : Ints.tryParse(text);
+    return number == null ? 0 : Math.clamp(number, 0, Integer.MAX_VALUE - 1);
+  }
+
+  private static boolean isStartOfDevice(StepContext step, SeenResult result) {
+    Optional<Element> state = step.state().daemons().cib().nodeState(result.node());
+    return result.name().equals("start")
+        && SeenResult.resource(state, result.resource())
+            .filter(resource -> resource.attribute("class", "").equals("stonith"))
+            .isPresent();
+  }
+
+  /** The entries of a device on all members; none if this node is not the DC. */
+  private static ImmutableList<SeenResult> results(StepContext step, String device) {
+    return step.state().coordination().stream()
+        .flatMap(dc -> dc.members().stream())
+        .flatMap(node -> SeenResult.of(node, step.state().daemons().cib().nodeState(node)).stream())
+        .filter(result -> result.resource().equals(device))
+        .collect(ImmutableList.toImmutableList());
+  }
+}

@@ -1,0 +1,70 @@
+package io.systole.protocol.controller;
+
+import com.google.common.collect.ImmutableSet;
+import io.systole.cib.PromotionAttributes;
+import io.systole.kernel.NodeName;
+import java.util.Optional;
+
+/**
+ * Keeps an instance promoted that a probe has found promoted, until its agent gives a score. Many
+ * agents do that only in a recurring monitor, and none runs in maintenance. The attribute manager
+ * removes the hold when the transient score is set or deleted.
+ */
+final class PromotionHolds {
+
+  /** The exit codes for promoted, and for promoted but degraded. */
+  private static final ImmutableSet<String> PROMOTED = ImmutableSet.of("8", "191");
+
+  /** After these the role is the cluster's own choice. */
+  private static final ImmutableSet<String> ROLE_CHANGES =
+      ImmutableSet.of("start", "stop", "promote", "demote");
+
+  private PromotionHolds() {}
+
+  static void seen(StepContext step, SeenResult result) {
+    NodeName node = result.node();
+    String hold = PromotionAttributes.hold(result.resource());
+    boolean held = step.state().daemons().attributesOf(node).containsKey(hold);
+    if (held && ROLE_CHANGES.contains(result.name())) {
+      release(step, node, hold);
+    } else if (!held && isFoundPromoted(result) && !hasScore(step, node, result.resource())) {
+      TransientAttributesWriter.setBeforePlanning(step, node, hold, "true");
+    }
+  }
+
+  /** A permanent score does not pass the attribute manager. */
+  static void configurationChanged(StepContext step) {
+    step.state()
+        .daemons()
+        .attributes()
+        .ifPresent(all ->
+            all.forEach((node, values) ->
+                values.keySet().forEach(name -> releaseIfScored(step, node, name))));
+  }
+
+  private static void releaseIfScored(StepContext step, NodeName node, String attribute) {
+    if (PromotionAttributes.ofHold(attribute).filter(id -> hasScore(step, node, id)).isPresent()) {
+      release(step, node, attribute);
+    }
+  }
+
+  private static void release(StepContext step, NodeName node, String hold) {
+    step.emit(new ControllerEffect.UpdateAttribute(node, hold, Optional.empty()));
+  }
+
+  private static boolean isFoundPromoted(SeenResult result) {
+    return result.name().equals("monitor")
+        && result.intervalMillis() == 0
+        && PROMOTED.contains(result.operation().attribute("rc-code", ""));
+  }
+
+  private static boolean hasScore(StepContext step, NodeName node, String resource) {
+    String score = PromotionAttributes.score(resource);
+    LocalDaemons daemons = step.state().daemons();
+    return daemons.attributesOf(node).containsKey(score)
+        || daemons.cib().nodes().stream()
+            .filter(listed -> listed.attribute("uname", "").equals(node.value()))
+            .flatMap(listed -> listed.descendants())
+            .anyMatch(pair -> pair.attribute("name", "").equals(score));
+  }
+}
