@@ -4,6 +4,7 @@ import io.systole.tools.ClusterClient;
 import io.systole.tools.Context;
 import io.systole.tools.ToolException;
 import io.systole.tools.resource.ChangeWarnings;
+import io.systole.tools.resource.MaintenanceEnd;
 import io.systole.xml.Element;
 import java.util.Optional;
 
@@ -21,12 +22,17 @@ record LiveCib(ClusterClient cluster, String user, Context context) implements C
 
   @Override
   public Element change(Element change) throws ToolException {
-    if (!context.takesAdvice() || change.has("dry-run")) {
+    boolean advice = context.takesAdvice();
+    if (change.has("dry-run") || !(advice || MaintenanceEnd.isPossible(change))) {
       return cluster.change(byUser(change));
     }
     Element before = query("");
     Element changed = cluster.change(byUser(change));
-    ChangeWarnings.print(context, before, query(""));
+    Element after = query("");
+    if (advice) {
+      ChangeWarnings.print(context, before, after);
+    }
+    MaintenanceEnd.warning(before, after).forEach(context.terminal().err()::println);
     return changed;
   }
 

@@ -10,6 +10,7 @@ import io.systole.tools.Command;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
 import io.systole.tools.ToolException;
+import io.systole.tools.node.NodeProcess;
 import io.systole.tools.preflight.CheckCommand;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -212,9 +213,26 @@ public final class ClusterCommands {
           new Options());
     }
 
+    /** systemctl would wait in silence for a node that can't leave. */
+    private static void leave(Context context) throws ToolException {
+      NodeProcess node;
+      try {
+        node = new NodeProcess(context.configuration());
+      } catch (ToolException e) {
+        // The units are stopped also where the node's configuration is missing or wrong.
+        return;
+      }
+      if (node.isRunning()) {
+        node.stop(context.terminal());
+      }
+    }
+
     @Override
     public ExitCode run(Context context, CommandLine line) throws ToolException {
       context.noArguments(line);
+      if (verb.equals("stop")) {
+        leave(context);
+      }
       List<String> command = new ArrayList<>(List.of(systemctl().split(" ", -1)));
       if (verb.equals("status")) {
         command.add("--no-pager");

@@ -103,7 +103,7 @@ public final class NodeCommands {
         context.terminal().line(node.name() + " is not running");
         return ExitCode.OK;
       }
-      node.stop();
+      node.stop(context.terminal());
       context.terminal().line(node.name() + " has stopped");
       return ExitCode.OK;
     }

@@ -6,6 +6,7 @@ import io.systole.tools.ClusterClient;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
 import io.systole.tools.Image;
+import io.systole.tools.Terminal;
 import io.systole.tools.ToolException;
 import io.systole.tools.shell.NodeShell;
 import java.io.File;
@@ -16,15 +17,14 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
 /** A node's supervisor as a process of this machine, as this command line starts and stops it. */
-final class NodeProcess {
+public final class NodeProcess {
 
   private static final Duration START = Duration.ofSeconds(30);
-  private static final Duration STOP = Duration.ofMinutes(25);
   private static final Duration LOOK_AGAIN = Duration.ofMillis(100);
 
   private final NodeConfiguration configuration;
 
-  NodeProcess(NodeConfiguration configuration) {
+  public NodeProcess(NodeConfiguration configuration) {
     this.configuration = configuration;
   }
 
@@ -32,7 +32,7 @@ final class NodeProcess {
     return configuration.node().value();
   }
 
-  boolean isRunning() {
+  public boolean isRunning() {
     try (ClusterClient client = client()) {
       long _ = client.supervisorPid();
       return true;
@@ -75,26 +75,21 @@ final class NodeProcess {
   }
 
   /** Stops the node in order and waits until its supervisor has ended. */
-  void stop() throws ToolException {
-    if (hasUnit("is-active")) {
-      String _ = NodeShell.local(NodeShell.LONG).must("systemctl stop systole");
-      return;
-    }
+  public void stop(Terminal terminal) throws ToolException {
+    boolean unit = hasUnit("is-active");
+    long supervisor;
     try (ClusterClient client = client()) {
-      long pid = client.supervisorPid();
-      client.stopNode();
-      var process = ProcessHandle.of(pid);
-      if (process.isPresent()) {
-        process.get().onExit().get(STOP.toMillis(), TimeUnit.MILLISECONDS);
+      supervisor = client.supervisorPid();
+      if (unit) {
+        String _ = NodeShell.local(NodeShell.BRIEF).must("systemctl stop --no-block systole");
+      } else {
+        client.stopNode();
       }
-    } catch (java.util.concurrent.TimeoutException e) {
-      throw new ToolException(
-          ExitCode.TIMEOUT,
-          name() + " did not stop within " + STOP.toMinutes() + " minutes",
-          "See the logs in " + configuration.log() + ".");
-    } catch (InterruptedException | java.util.concurrent.ExecutionException e) {
-      Thread.currentThread().interrupt();
-      throw new ToolException(ExitCode.ERROR, "waiting for " + name() + " was interrupted", "");
+    }
+    new LeaveWatch(configuration, terminal).await(supervisor);
+    if (unit) {
+      // Returns when systemd has seen the end, too.
+      String _ = NodeShell.local(NodeShell.LONG).must("systemctl stop systole");
     }
   }
 
