@@ -25,7 +25,7 @@ BOOT_SECONDS = 90
 # Runs in a tree before it is copied: root logs in from node to node, and ipmitool is the test's.
 PREPARATION = """
 apt-get update -qq
-apt-get satisfy -y -qq "$1"
+apt-get satisfy -y -qq "$@"
 mkdir -p -m 700 /root/.ssh
 ssh-keygen -q -t ed25519 -N '' -f /root/.ssh/id_ed25519
 cp /root/.ssh/id_ed25519.pub /root/.ssh/authorized_keys
@@ -85,15 +85,16 @@ def memory_disk() -> Iterator[Path]:
             call("umount", "--recursive", "--lazy", folder)
 
 
-def debian_archive(needed: str, work: Path) -> Path:
+def debian_archive(needed: str, work: Path, without: str = "") -> Path:
     """A clean Debian 12 with the packages that are needed, as an archive that is kept."""
-    key = hashlib.sha256((needed + PREPARATION).encode()).hexdigest()[:12]
+    wishes = [needed, f"Conflicts: {without}"] if without else [needed]
+    key = hashlib.sha256((needed + without + PREPARATION).encode()).hexdigest()[:12]
     archive = TOP / f"target/newcomer-{key}.tar"
     if not archive.exists():
         say(f"making a clean Debian 12 with {needed}; {archive} is kept for the next time")
         tree = work / "debian"
         call(NODE_TOOL, "tree", str(tree), "openssh-server", seconds=3 * COMMAND_SECONDS)
-        call(NODE_TOOL, "prepare", str(tree), "sh", "-euc", PREPARATION, "prepare", needed,
+        call(NODE_TOOL, "prepare", str(tree), "sh", "-euc", PREPARATION, "prepare", *wishes,
              seconds=3 * COMMAND_SECONDS)
         call("tar", "-cf", f"{archive}.new", "-C", str(tree), ".")
         os.replace(f"{archive}.new", archive)
@@ -110,6 +111,7 @@ class Node:
         self.tree = tree
         self.network = network
         self.process: subprocess.Popen[bytes] | None = None
+        self.power_cuts = 0
         self.lock = threading.Lock()
 
     def install(self, debian: Path, files: Sequence[Path]) -> None:
@@ -134,6 +136,7 @@ class Node:
                     return f"Chassis Power is {'on' if is_on else 'off'}"
                 case "off":
                     if is_on:
+                        self.power_cuts += 1
                         call(NODE_TOOL, "off", str(self.tree))
                     return "Chassis Power Control: Down/Off"
                 case "on":

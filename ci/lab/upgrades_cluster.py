@@ -1,12 +1,13 @@
 """The cluster of ci/lab/upgrades: its configuration, its client, and commands that are killed."""
 import shlex
 import subprocess
+import sys
 import time
 from collections.abc import Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
 
-from newcomer_nodes import NODE_TOOL, Failure, Node, say
+from newcomer_nodes import NODE_TOOL, Failure, Node, call, say
 
 TABLE = [(f"node{n}", f"192.0.2.1{n}", f"192.0.2.2{n}") for n in (1, 2, 3)]
 WEB = "192.0.2.100"
@@ -29,23 +30,26 @@ print(asked, failed, longest)
 """
 
 
-def primitive(name: str, agent: str, more: str = "", **parameters: str) -> str:
+def primitive(name: str, agent: str, more: str = "", monitor: str = "10s",
+              **parameters: str) -> str:
     standard, *provider, kind = agent.split(":")
     named = "".join(f" provider='{word}'" for word in provider)
     pairs = "".join(f"<nvpair id='{name}-{key}' name='{key}' value='{value}'/>"
                     for key, value in parameters.items())
     return (f"<primitive id='{name}' class='{standard}'{named} type='{kind}'>"
             f"<instance_attributes id='{name}-set'>{pairs}</instance_attributes><operations>"
-            f"<op id='{name}-monitor' name='monitor' interval='10s' timeout='60s'/>{more}"
+            f"<op id='{name}-monitor' name='monitor' interval='{monitor}' timeout='60s'/>{more}"
             "</operations></primitive>")
 
 
 class Cluster:
-    def __init__(self, nodes: Sequence[Node]) -> None:
-        self.nodes = nodes
+    def __init__(self, nodes: Sequence[Node], units: str = "nginx pacemaker corosync") -> None:
+        self.machines = self.nodes = nodes
+        # The client runs on the switch, so that it outlasts each node.
+        call("ip", "-n", nodes[0].network, "address", "add", "192.0.2.1/24", "dev", "br0")
         self.run = nodes[0].run
         hosts = "\n".join(f"{address} {name}" for name, address, _ in TABLE)
-        self.each(f"echo '{hosts}' >>/etc/hosts; systemctl disable --now nginx pacemaker corosync;"
+        self.each(f"echo '{hosts}' >>/etc/hosts; systemctl disable --now {units};"
                   "rm -f /var/lib/pacemaker/cib/*")
 
     def each(self, command: str) -> list[str]:
@@ -62,17 +66,29 @@ class Cluster:
             if text not in output:
                 raise Failure(f"`{command}` does not print '{text}' but: {output}")
 
-    def start(self, unit: str) -> None:
-        """A new cluster with fence devices and the web server."""
-        places = ",".join(f"{name}={address}" for name, address, _ in TABLE)
+    def form(self, unit: str) -> None:
+        """A new cluster with fence devices."""
+        table = TABLE[:len(self.nodes)]
+        places = ",".join(f"{name}={address}" for name, address, _ in table)
         self.each("printf %0256d 1 >key; systole cluster setup --name shop --token 5000 --force"
                   f" --key key --nodes {places}; systemctl restart corosync;"
                   f"systemctl enable --now {unit}")
-        self.until("cibadmin -Q | grep -c '<node_state .* join=.member' | grep -x 3")
+        self.await_members()
         self.run("crm_attribute -t rsc_defaults -n resource-stickiness -v 100")
-        for name, _, switch in TABLE:
-            self.create(primitive(f"power-{name}", "stonith:fence_ipmilan", pcmk_host_list=name,
-                                  ip=switch, username="admin", password="open-sesame"))
+        for name, _, switch in table:
+            self.create_device(name, switch)
+
+    def await_members(self) -> None:
+        self.until("cibadmin -Q | grep '<node_state .* join=.member' | grep -c crmd=.online"
+                   f" | grep -x {len(self.nodes)}")
+
+    def create_device(self, name: str, switch: str) -> None:
+        self.create(primitive(f"power-{name}", "stonith:fence_ipmilan", pcmk_host_list=name,
+                              ip=switch, username="admin", password="open-sesame"))
+
+    def start(self, unit: str) -> None:
+        """A new cluster with fence devices and the web server."""
+        self.form(unit)
         self.create("<group id='web'>" + primitive("address", "ocf:heartbeat:IPaddr2", ip=WEB)
                     + primitive("server", "ocf:heartbeat:nginx") + "</group>")
         self.run("crm_resource --wait")
@@ -85,16 +101,21 @@ class Cluster:
             [NODE_TOOL, "exec", str(self.nodes[0].tree), *command], text=True,
             stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
 
+    def power_cuts(self) -> int:
+        return sum(node.power_cuts for node in self.machines)
+
     @contextmanager
     def load(self, what: str, allowed_outage: float) -> Iterator[None]:
         """Fails if the client waits too long, or if a node is fenced."""
-        boots, begun = [node.process for node in self.nodes], time.monotonic()
-        with self.begin("python3", "-c", CLIENT) as client:
+        cuts, begun = self.power_cuts(), time.monotonic()
+        command = ["ip", "netns", "exec", self.nodes[0].network, sys.executable, "-c", CLIENT]
+        with subprocess.Popen(
+                command, text=True, stdin=subprocess.PIPE, stdout=subprocess.PIPE) as client:
             yield
             asked, failed, outage = client.communicate()[0].split()
         say(f"{what}: {time.monotonic() - begun:.0f} s, {asked} requests, {failed} failed,"
             f" longest outage {float(outage):.1f} s")
-        if float(outage) > allowed_outage or boots != [node.process for node in self.nodes]:
+        if float(outage) > allowed_outage or cuts != self.power_cuts():
             raise Failure(f"{what}: the service was interrupted, or a node was fenced")
 
     def interrupt(self, command: str, step: str) -> None:

@@ -1,0 +1,122 @@
+"""The cluster of ci/lab/routine, and the checks around each piece of work."""
+import time
+from collections.abc import Collection, Iterator, Sequence
+from contextlib import contextmanager
+from typing import NamedTuple
+
+from newcomer_nodes import BOOT_SECONDS, Failure, Node
+from upgrades_cluster import INSTALL, TABLE, WEB, Cluster, primitive
+
+LEDGER = "ocf:lab:Ledger"
+PREPARE = f"""
+{INSTALL} ./new.deb
+install -D Ledger /usr/lib/ocf/resource.d/lab/Ledger
+touch /var/log/ledger
+mkdir /etc/systemd/system/nginx.service.d
+cat >/etc/systemd/system/nginx.service.d/ledger.conf <<X
+[Service]
+# The same lines as the agent Ledger writes.
+ExecStartPre=/bin/sh -c "date '+%%s.%%N server start' >>/var/log/ledger"
+ExecStopPost=/bin/sh -c "date '+%%s.%%N server stop' >>/var/log/ledger"
+X
+systemctl daemon-reload
+"""
+WEB_GROUP = ("server", "app")
+MOVE_SECONDS = 30  # for the client, on a busy machine
+
+
+class Entry(NamedTuple):
+    """A line of a node's ledger. All nodes have this machine's clock."""
+    time: float
+    resource: str
+    change: str
+    node: str
+
+
+class Shop(Cluster):
+    """A group of an address, a unit and a resource with a secret, and a promotable clone."""
+
+    def __init__(self, machines: Sequence[Node], size: int) -> None:
+        super().__init__(machines, units="nginx corosync pcsd")
+        self.each(PREPARE)
+        self.nodes = machines[:size]
+        self.form("corosync systole")
+        self.create("<group id='web'>" + primitive("address", "ocf:heartbeat:IPaddr2", ip=WEB)
+                    + primitive("server", "systemd:nginx", monitor="2s")
+                    + primitive("app", LEDGER) + "</group>")
+        promoted = "<op id='db-watch' name='monitor' interval='9s' timeout='60s' role='Promoted'/>"
+        self.create("<clone id='db-clone'><meta_attributes id='db-meta'>"
+                    "<nvpair id='db-promotable' name='promotable' value='true'/></meta_attributes>"
+                    + primitive("db", LEDGER, promoted) + "</clone>")
+        self.run("cibsecret set app token first-secret")
+        self.settle()
+
+    def ledger(self) -> list[Entry]:
+        return sorted(
+            Entry(float(moment), resource, change, node.name)
+            for node in self.machines
+            for line in (node.tree / "var/log/ledger").read_text(encoding="utf-8").splitlines()
+            for moment, resource, change in [line.split()])
+
+    def holders(self) -> dict[str, str]:
+        """The node of each resource that may run once; for db, of its promoted instance."""
+        holders: dict[str, str] = {}
+        for entry in self.ledger():
+            begins, ends = ("promote", "demote") if entry.resource == "db" else ("start", "stop")
+            if entry.change == begins:
+                if holders.setdefault(entry.resource, entry.node) != entry.node:
+                    raise Failure(f"{entry} while it is on {holders[entry.resource]}")
+            elif entry.change == ends and holders.get(entry.resource) == entry.node:
+                del holders[entry.resource]
+        return holders
+
+    def holder(self, resource: str) -> Node:
+        name = self.holders().get(resource)
+        if name is None:
+            raise Failure(f"{resource} runs nowhere")
+        return next(node for node in self.machines if node.name == name)
+
+    def other(self, node: Node) -> Node:
+        return next(other for other in self.nodes if other is not node)
+
+    def settle(self) -> None:
+        """Waits until all nodes have joined, everything runs and nothing is left to do."""
+        self.await_members()
+        self.until("crm_resource --wait && crm_mon -1 | grep Promoted:")
+        for resource in (*WEB_GROUP, "db"):
+            self.holder(resource)
+
+    @contextmanager
+    def work(self, what: str, may_change: Collection[str] = ()) -> Iterator[None]:
+        """Fails after a fencing, a failed operation, or a change of any other resource."""
+        before = len(self.ledger())
+        with self.load(f"{len(self.nodes)} nodes, {what}", MOVE_SECONDS if may_change else 1):
+            yield
+            self.settle()
+        if unasked := [entry for entry in self.ledger()[before:]
+                       if not {entry.resource, f"{entry.resource}@{entry.node}"} & {*may_change}]:
+            raise Failure(f"{what}: nobody has asked for {unasked}")
+        if history := "".join(self.each("stonith_admin --history '*' --verbose --quiet")).strip():
+            raise Failure(f"{what}: the fencing history has {history}")
+        if "Failed" in (status := self.run("crm_mon -1")):
+            raise Failure(f"{what}: an operation has failed\n{status}")
+
+    def moved_from(self, node: Node) -> list[str]:
+        """The resources that have a reason to change when a node leaves."""
+        here = [name for name, holder in self.holders().items() if holder == node.name]
+        return [*here, f"db@{node.name}"]
+
+    def power_cycle(self, node: Node, command: str) -> None:
+        """Runs a command that shuts a machine down, and switches the machine on again."""
+        node.run(f"systemd-run --quiet --on-active=1 --timer-property=AccuracySec=1ms {command}")
+        end = time.monotonic() + BOOT_SECONDS
+        while node.power("status").endswith("on"):
+            if time.monotonic() > end:
+                raise Failure(f"{node.name} is still on after `{command}`")
+            time.sleep(0.2)
+        node.power("on")
+        node.await_boot()
+
+    def address(self, node: Node) -> tuple[str, str]:
+        """The addresses of a machine and of its power switch."""
+        return next((own, switch) for name, own, switch in TABLE if name == node.name)
