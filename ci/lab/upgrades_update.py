@@ -1,8 +1,7 @@
 """A rolling update from the last release, and the rest of the life of both packages."""
 from upgrades_cluster import INSTALL, Cluster
 
-# The release has no such command, so the new package's own is used.
-UPDATE = "new/usr/lib/systole/bin/systole cluster update --with new.deb"
+UPDATE = "systole cluster update --with new.deb"
 STEPS = ("node2: copying", "node2: draining", "node2: installing", "node3: returning")
 # The web server moves; nginx's agent takes some seconds to stop and to start.
 ALLOWED_OUTAGE = 30
