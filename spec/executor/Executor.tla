@@ -3,6 +3,7 @@
 (* Promise 1 for one resource, in terms of processes. One node has an      *)
 (* executor that may be killed at any time, a disk that may be full, and   *)
 (* agents that outlive their executor. All other nodes are one variable.   *)
+(* While no executor runs, an administrator starts and stops the service.  *)
 (*                                                                         *)
 (* The DC is assumed to start the resource elsewhere only when this        *)
 (* executor has its epoch, has no work, and shows the resource as stopped; *)
@@ -44,7 +45,7 @@ Init ==
 (* A journal that can't be written is emptied, and a start that it does not have is not run. *)
 Take(step, writes, stillRuns) ==
   /\ executor' = Some(step.to)
-  /\ journal' = IF ~writes THEN journal ELSE IF full THEN N!Started ELSE step.to
+  /\ journal' = IF ~writes THEN journal ELSE IF full THEN N!Started ELSE N!Lasting(step.to)
   /\ agent' = IF step.does = <<>> THEN stillRuns
               ELSE IF full /\ step.does = <<"start">> THEN None ELSE step.does
 
@@ -69,7 +70,8 @@ Ended(stopped) ==
   /\ IsSome(executor)
   /\ IsSome(The(executor).running)
   /\ stopped => (~active /\ The(The(executor).running).op # "start")
-  /\ Take(N!Ended(The(executor), stopped), TRUE, None)
+  /\ LET step == N!Ended(The(executor), stopped)
+     IN Take(step, step.to # N!Lasting(The(executor)), None)
   /\ UNCHANGED <<full, orphans, active, elsewhere, epoch, orders>>
 
 (* It kills what is left by the marks of open calls, whatever the journal has. *)
@@ -104,12 +106,19 @@ DiskChanges ==
   /\ full' = ~full
   /\ UNCHANGED <<executor, journal, agent, orphans, active, elsewhere, epoch, orders>>
 
-(* It is damaged. *)
+(* It is damaged, or the node has stopped in order. *)
 JournalLost ==
   /\ executor = None
   /\ journal # N!Started
   /\ journal' = N!Started
   /\ UNCHANGED <<executor, full, agent, orphans, active, elsewhere, epoch, orders>>
+
+(* The administrator knows where the service runs, and starts no second copy. *)
+AdministratorActs ==
+  /\ executor = None
+  /\ ~elsewhere
+  /\ active' = ~active
+  /\ UNCHANGED <<executor, journal, full, agent, orphans, elsewhere, epoch, orders>>
 
 -----------------------------------------------------------------------------
 (* The DC *)
@@ -124,7 +133,8 @@ Order(op) ==
 
 StartElsewhere ==
   /\ ~elsewhere
-  /\ executor = Some([N!Started EXCEPT !.epoch = epoch, !.last = "stopped"])
+  /\ IsSome(executor)
+  /\ [The(executor) EXCEPT !.failed = FALSE] = [N!Started EXCEPT !.epoch = epoch, !.last = "stopped"]
   /\ <<epoch, "start">> \notin orders
   /\ elsewhere' = TRUE
   /\ UNCHANGED <<executor, journal, full, agent, orphans, active, epoch, orders>>
@@ -148,6 +158,7 @@ Next ==
   \/ Crash
   \/ DiskChanges
   \/ JournalLost
+  \/ AdministratorActs
   \/ \E op \in Operations : Order(op)
   \/ StartElsewhere
   \/ StopElsewhere

@@ -6,11 +6,17 @@
 (*   waiting  the operations that were ordered and have not begun          *)
 (*   running  None, or the operation that runs, with its order's epoch     *)
 (*   last     what its history shows: "unknown", "stopped" or "held"       *)
+(*   failed   whether its history has a failure                            *)
+(* A "reprobe" is a probe that the executor runs without an order.         *)
 (* The effect of a step is the operation whose agent is to be run, if any. *)
 (***************************************************************************)
 EXTENDS Integers, Sequences, Steps
 
-Started == [epoch |-> 0, waiting |-> <<>>, running |-> None, last |-> "unknown"]
+Started == [epoch |-> 0, waiting |-> <<>>, running |-> None, last |-> "unknown", failed |-> FALSE]
+
+(* The journal has all but a reprobe: each new process decides on its own. *)
+Lasting(s) ==
+  IF IsSome(s.running) /\ The(s.running).op = "reprobe" THEN [s EXCEPT !.running = None] ELSE s
 
 (* One agent at a time, in the order of the orders. *)
 GoOn(s) ==
@@ -34,16 +40,26 @@ Ordered(s, epoch, op) ==
 
 (* Only a stop that succeeded and a probe that found nothing show that it is stopped. *)
 Ended(s, stopped) ==
-  GoOn([s EXCEPT !.running = None, !.last = IF stopped THEN "stopped" ELSE "held"])
+  GoOn([s EXCEPT !.running = None, !.last = IF stopped THEN "stopped" ELSE "held",
+                 !.failed = @ \/ ~stopped])
 
 (* A start that was cut short has failed. Anything else is repeated, unless its DC was replaced. *)
-Restarted(s) ==
-  IF s.running = None THEN GoOn(s)
+Interrupted(s) ==
+  IF s.running = None THEN s
   ELSE LET call == The(s.running)
            idle == [s EXCEPT !.running = None]
-       IN CASE call.op = "start" -> GoOn([idle EXCEPT !.last = "held"])
+       IN CASE call.op = "start" -> [idle EXCEPT !.last = "held", !.failed = TRUE]
             [] call.op # "start" /\ call.epoch = s.epoch ->
-                 GoOn([idle EXCEPT !.waiting = <<call.op>> \o @])
-            [] OTHER -> GoOn(idle)
+                 [idle EXCEPT !.waiting = <<call.op>> \o @]
+            [] OTHER -> idle
+
+(* Nobody has watched, so "stopped" may be false. The DC probes what is unknown. A history *)
+(* with a failure has to stay, so the executor probes that resource itself.                *)
+Doubt(s) ==
+  CASE s.last # "stopped" -> s
+    [] s.last = "stopped" /\ s.failed -> [s EXCEPT !.waiting = <<"reprobe">> \o @]
+    [] OTHER -> [s EXCEPT !.last = "unknown"]
+
+Restarted(s) == GoOn(Doubt(Interrupted(s)))
 
 =============================================================================

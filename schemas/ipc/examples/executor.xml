@@ -11,6 +11,8 @@
   <reply id="6" status="ok"><executor-state running="1" waiting="0" limit="4" resources="3" active="1" epoch="4" coordinator="node1"/></reply>
   <request id="7"><finish/></request>
   <reply id="7" status="ok"><finished/></reply>
+  <request id="8"><forget-failure rsc="ip" call-id="11" last-rc-change="1767225540"/></request>
+  <reply id="8" status="ok"><failure-forgotten/></reply>
   <event><executed rsc="ip" operation="start" interval="0" transition-key="7:2:0:3b5d5c3712955042212316173ccf37be" call-id="12" exec-time="61" queue-time="0" last-rc-change="1767225600" rc-code="0" op-status="0" exit-reason=""><lrm_resource id="ip" class="ocf" provider="heartbeat" type="IPaddr2"><lrm_rsc_op id="ip_last_0" operation="start" operation_key="ip_start_0" rc-code="0"/></lrm_resource><errors dropped="0">Adding address 192.0.2.10</errors></executed></event>
   <event><executed rsc="ip" operation="delete" interval="0" transition-key="9:3:0:3b5d5c3712955042212316173ccf37be" rc-code="0" op-status="0" exit-reason=""/></event>
 </examples>

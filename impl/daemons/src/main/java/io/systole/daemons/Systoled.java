@@ -1,5 +1,6 @@
 package io.systole.daemons;
 
+import io.systole.daemons.executor.OrderlyStop;
 import com.google.common.collect.ImmutableList;
 import io.systole.daemons.executor.RemoteExecutorRole;
 import io.systole.daemons.executor.ResourceHalt;
@@ -191,10 +192,12 @@ public final class Systoled {
                 + configuration.file());
   }
 
-  /** Nothing may go on that a fenced node runs, now that its daemons are gone. */
+  /** Nothing may go on that a fenced node runs, now that its daemons are gone. A node that has stopped in order forgets its resources. */
   private static Exit halted(Exit exit, NodeConfiguration configuration) {
     if (exit == Exit.FENCED) {
       ResourceHalt.run(configuration, log());
+    } else if (exit == Exit.OK) {
+      OrderlyStop.forgetResources(configuration, log());
     }
     return exit;
   }

@@ -70,6 +70,9 @@ public final class ExecutorComposition implements Composition<ExecutorWorld> {
           });
       var step = machine.step(begun.journal, new ExecutorEvent.Restarted(0));
       moves.may("Restarted", arguments(), after(begun, step));
+      if (!world.elsewhere) {
+        moves.may("AdministratorActs", arguments(), world.changed(w -> w.active = !w.active));
+      }
       if (!world.journal.equals(ExecutorWorld.STARTED)) {
         moves.may(
             "JournalLost", arguments(), world.changed(w -> w.journal = ExecutorWorld.STARTED));
@@ -136,7 +139,7 @@ public final class ExecutorComposition implements Composition<ExecutorWorld> {
     return new ExecutorEvent.Ordered(
         new Epoch(order.epoch(), ExecutorWorld.NODE),
         new OperationOrder(
-            new TransitionKey(1, state.lastCallId(), 0, "dc"),
+            new TransitionKey(1, state.lastCallId(), order.operation().equals("monitor") ? NOT_RUNNING : 0, "dc"),
             ExecutorWorld.RESOURCE,
             new AgentName("ocf", "systole", "Dummy"),
             OperationKey.once(order.operation()),
@@ -168,7 +171,7 @@ public final class ExecutorComposition implements Composition<ExecutorWorld> {
       for (ExecutorEffect effect : step.effects()) {
         if (effect instanceof ExecutorEffect.Run(Call call, boolean _)
             && !(next.full && call.order().activates())) {
-          next.agent = Optional.of(call.operation().name());
+          next.agent = Optional.of(ExecutorWorld.operation(call));
         }
       }
     });

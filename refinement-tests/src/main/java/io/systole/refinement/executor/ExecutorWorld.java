@@ -80,6 +80,10 @@ public final class ExecutorWorld {
     return resource(state).map(ManagedResource::waiting).orElse(ImmutableList.of());
   }
 
+  static String operation(Call call) {
+    return call.isReprobe() ? "reprobe" : call.operation().name();
+  }
+
   static String last(ExecutorState state) {
     return resource(state)
         .flatMap(resource -> resource.history().last())
@@ -115,15 +119,15 @@ public final class ExecutorWorld {
         "epoch",
         Tla.of(state.epoch().number()),
         "waiting",
-        Tla.tuple(waiting(state).stream().map(c -> Tla.of(c.operation().name())).toList()),
+        Tla.tuple(waiting(state).stream().map(c -> Tla.of(operation(c))).toList()),
         "running",
         Tla.tuple(running(state).stream().map(ExecutorWorld::call).toList()),
         "last",
-        Tla.of(last(state)));
+        Tla.of(last(state)), "failed", Tla.of(resource(state).flatMap(r -> r.history().failure()).isPresent()));
   }
 
   private static Tla call(Call call) {
     return Tla.record(
-        "op", Tla.of(call.operation().name()), "epoch", Tla.of(call.epoch().number()));
+        "op", Tla.of(operation(call)), "epoch", Tla.of(call.epoch().number()));
   }
 }

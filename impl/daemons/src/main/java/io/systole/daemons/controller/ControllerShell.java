@@ -197,6 +197,7 @@ final class ControllerShell implements AutoCloseable {
       case ControllerEffect.AskScheduler ask -> services.scheduler().ask(ask);
       case ControllerEffect.Execute execute -> services.executor().execute(execute);
       case ControllerEffect.CancelOperation cancel -> services.executor().cancel(cancel);
+      case ControllerEffect.ForgetFailure forget -> services.executor().forgetFailure(forget);
       case ControllerEffect.AskHistory _ -> services.executor().askHistory();
       case ControllerEffect.PushDevices push -> services.fencer().push(push);
       case ControllerEffect.Fence fence -> services.fencer().fence(fence);

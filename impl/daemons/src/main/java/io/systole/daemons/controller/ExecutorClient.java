@@ -1,5 +1,7 @@
 package io.systole.daemons.controller;
 
+import java.util.LinkedHashSet;
+import java.util.Set;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.primitives.Ints;
 import io.systole.cib.graph.TransitionKey;
@@ -20,11 +22,19 @@ final class ExecutorClient implements DaemonLink.Course, AutoCloseable {
   private static final ImmutableSet<String> TOO_LATE =
       ImmutableSet.of("stale-epoch", "stale-transition");
 
+  /** The most clean-ups that wait for an executor; the failures of further ones come back. */
+  private static final int MAX_UNCONFIRMED = 10_000;
+
+  /** Clean-ups that no executor has confirmed. The next one receives them before all else. */
+  private final Set<Element> unconfirmed = new LinkedHashSet<>();
+
+  private final NodeName self;
   private final DaemonLink link;
   private final AlertSender alerts;
 
   ExecutorClient(RoleContext context, ControllerEventListener heard, AlertSender alerts) {
     this.alerts = alerts;
+    this.self = context.node();
     this.link = new DaemonLink(context, heard, Service.EXECUTOR, this);
   }
 
@@ -39,6 +49,7 @@ final class ExecutorClient implements DaemonLink.Course, AutoCloseable {
 
   @Override
   public void connected() {
+    ImmutableSet.copyOf(unconfirmed).forEach(this::sendCleanup);
     link.ask(
         Element.of("subscribe"),
         _ -> link.ready(),
@@ -89,6 +100,30 @@ final class ExecutorClient implements DaemonLink.Course, AutoCloseable {
         request,
         _ -> link.tell(new ControllerEvent.OperationCancelled(cancel.key())),
         reason -> refused(cancel.key(), reason));
+  }
+
+  void forgetFailure(ControllerEffect.ForgetFailure forget) {
+    Element request =
+        Element.builder("forget-failure")
+            .attribute("node", Optional.of(forget.node()).filter(node -> !node.equals(self)).map(NodeName::value))
+            .attribute("rsc", forget.resource())
+            .attribute("call-id", forget.failure().attribute("call-id", ""))
+            .attribute("last-rc-change", forget.failure().attribute("last-rc-change", ""))
+            .build();
+    if (unconfirmed.size() < MAX_UNCONFIRMED) {
+      unconfirmed.add(request);
+    }
+    sendCleanup(request);
+  }
+
+  private void sendCleanup(Element request) {
+    link.ask(
+        request,
+        _ -> unconfirmed.remove(request),
+        reason -> {
+          unconfirmed.remove(request);
+          link.warn("the executor keeps a failure that was cleaned up: " + reason.error());
+        });
   }
 
   private void refused(TransitionKey key, IpcException reason) {

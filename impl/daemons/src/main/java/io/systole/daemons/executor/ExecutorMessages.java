@@ -1,5 +1,6 @@
 package io.systole.daemons.executor;
 
+import io.systole.protocol.executor.ExecutorEvent;
 import com.google.common.primitives.Longs;
 import io.systole.agents.AgentResult;
 import io.systole.agents.Output;
@@ -58,6 +59,17 @@ final class ExecutorMessages {
           "operation '" + operation + "' with interval '" + interval + "' does not recur");
     }
     return new OperationKey(operation, millis);
+  }
+
+  /** The failure that a {@code <forget-failure>} names. */
+  static ExecutorEvent.FailureCleaned cleaned(Element request) throws XmlException {
+    Long call = Longs.tryParse(request.attribute("call-id", ""));
+    Long changed = Longs.tryParse(request.attribute("last-rc-change", ""));
+    if (call == null || changed == null) {
+      throw new XmlException(
+          Math.max(1, request.line()), 1, "call-id and last-rc-change have to be numbers");
+    }
+    return new ExecutorEvent.FailureCleaned(request.attribute("rsc", ""), call, changed);
   }
 
   /** The event that says how an operation ended. */

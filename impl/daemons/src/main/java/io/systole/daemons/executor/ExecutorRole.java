@@ -1,5 +1,7 @@
 package io.systole.daemons.executor;
 
+import io.systole.daemons.runtime.EventLoop;
+import java.time.Duration;
 import io.systole.cib.resources.RemoteConnections;
 import io.systole.daemons.runtime.Agents;
 import io.systole.daemons.runtime.EpochGroup;
@@ -39,13 +41,22 @@ public final class ExecutorRole implements Role {
   /** Agents wait for others more than they compute. */
   private static final int CALLS_PER_PROCESSOR = 2;
 
+  /** A probe that hangs must not keep the node out of the cluster. */
+  private static final Duration MAX_HISTORY_WAIT = Duration.ofSeconds(10);
+
   private final Subscribers subscribers = new Subscribers();
 
   private final List<IpcRequest> finishing = new ArrayList<>();
+
+  /** Requests for the history that wait for the reprobes, so that the DC sees nothing outdated. */
+  private final List<IpcRequest> awaitingHistory = new ArrayList<>();
+
+  private boolean controllerSeen;
+  private boolean historyOverdue;
   private Optional<Parts> parts = Optional.empty();
 
   /** What there is once the role has started. */
-  private record Parts(ExecutorShell local, RemoteNodes remote, EpochGroup epochs) {}
+  private record Parts(EventLoop loop, ExecutorShell local, RemoteNodes remote, EpochGroup epochs) {}
 
   @Override
   public String name() {
@@ -87,7 +98,7 @@ public final class ExecutorRole implements Role {
     ExecutorShell local =
         new ExecutorShell(
             context, new ExecutorShell.Parts(context.node(), store, runner, site), reports);
-    parts = Optional.of(new Parts(local, remote, EpochGroup.join(context, this::epochSeen)));
+    parts = Optional.of(new Parts(context.loop(), local, remote, EpochGroup.join(context, this::epochSeen)));
     remote.resume();
     local.resume();
   }
@@ -99,8 +110,14 @@ public final class ExecutorRole implements Role {
       switch (body.name()) {
         case "execute" -> execute(request);
         case "cancel" -> cancel(request);
-        case "history" -> request.reply(history(body));
+        case "forget-failure" -> forgetFailure(request);
+        case "history" -> {
+          controllerSeen();
+          awaitingHistory.add(request);
+          answerHistory();
+        }
         case "subscribe" -> {
+          controllerSeen();
           subscribers.add(request.peer());
           request.reply(history(body));
         }
@@ -135,6 +152,30 @@ public final class ExecutorRole implements Role {
     return parts.orElseThrow(() -> new IllegalStateException("the executor has not started"));
   }
 
+  private void controllerSeen() {
+    if (!controllerSeen) {
+      controllerSeen = true;
+      shells().forEach(ExecutorShell::controllerSeen);
+      if (parts().local().state().isReprobing()) {
+        var _ = parts().loop().after(MAX_HISTORY_WAIT, "wait for reprobes", this::historyOverdue);
+      }
+    }
+  }
+
+  private void historyOverdue() {
+    historyOverdue = true;
+    answerHistory();
+  }
+
+  private void answerHistory() {
+    if (!awaitingHistory.isEmpty()
+        && parts.isPresent()
+        && (historyOverdue || !parts().local().state().isReprobing())) {
+      awaitingHistory.forEach(request -> request.reply(history(request.body())));
+      awaitingHistory.clear();
+    }
+  }
+
   private Element history(Element request) {
     Element local = parts().local().history();
     return request.attribute("remote-nodes", "").equals("true")
@@ -160,17 +201,30 @@ public final class ExecutorRole implements Role {
   }
 
   private void cancel(IpcRequest request) throws XmlException {
-    Optional<ExecutorShell> shell =
-        request
-            .body()
-            .attribute("node")
-            .map(parts().remote()::executor)
-            .orElse(Optional.of(parts().local()));
+    Optional<ExecutorShell> shell = shellFor(request);
     if (shell.isPresent()) {
       shell.get().cancel(request);
     } else {
       request.reply(Element.of("cancelled"));
     }
+  }
+
+  private void forgetFailure(IpcRequest request) throws XmlException {
+    Optional<ExecutorShell> shell = shellFor(request);
+    if (shell.isPresent()) {
+      shell.get().forgetFailure(request);
+    } else {
+      request.reply(Element.of("failure-forgotten"));
+    }
+  }
+
+  /** Empty if the request names a remote node that this node does not hold. */
+  private Optional<ExecutorShell> shellFor(IpcRequest request) {
+    return request
+        .body()
+        .attribute("node")
+        .map(parts().remote()::executor)
+        .orElse(Optional.of(parts().local()));
   }
 
   private Stream<ExecutorShell> shells() {
@@ -197,6 +251,7 @@ public final class ExecutorRole implements Role {
 
     @Override
     public void callEnded() {
+      answerHistory();
       answerFinishing();
     }
   }

@@ -46,6 +46,11 @@ final class ExecutorShell {
   private final Operations operations;
   private final KeyedTimers<Long> timers;
   private final List<CompletableFuture<Boolean>> awaitingIdle = new ArrayList<>();
+
+  /** Agents call the node's commands, so reprobes wait for a sign that its other daemons run. */
+  private final List<Runnable> heldReprobes = new ArrayList<>();
+
+  private boolean controllerSeen;
   private boolean closed;
 
   /** What differs from node to node. */
@@ -80,6 +85,13 @@ final class ExecutorShell {
   /** Continues with what an earlier process has left. */
   void resume() {
     step(new ExecutorEvent.Restarted(context.platform().nowMillis()), new Cause.Local("start"));
+  }
+
+  /** The node's controller has connected. */
+  void controllerSeen() {
+    controllerSeen = true;
+    heldReprobes.forEach(Runnable::run);
+    heldReprobes.clear();
   }
 
   /** Nothing runs or is reported from now on. */
@@ -132,6 +144,10 @@ final class ExecutorShell {
             body.attribute("rsc", ""),
             ExecutorMessages.cancelled(body)),
         Element.of("cancelled"));
+  }
+
+  void forgetFailure(IpcRequest request) throws XmlException {
+    answer(request, ExecutorMessages.cleaned(request.body()), Element.of("failure-forgotten"));
   }
 
   void execute(IpcRequest request, OperationOrder order) throws XmlException {
@@ -278,7 +294,9 @@ final class ExecutorShell {
           }
         };
     long delayMillis = call.operation().isRecurring() ? 0 : call.order().startDelayMillis();
-    if (delayMillis > 0) {
+    if (call.isReprobe() && !controllerSeen) {
+      heldReprobes.add(run);
+    } else if (delayMillis > 0) {
       var _ = context.loop().after(Duration.ofMillis(delayMillis), "start-delay", run);
     } else {
       run.run();

@@ -1,5 +1,7 @@
 package io.systole.protocol.controller;
 
+import com.google.common.collect.Maps;
+import java.util.function.Predicate;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.collect.Sets;
@@ -63,6 +65,22 @@ record CibDifference(
         attributes.build(),
         forgotten.build(),
         results.build());
+  }
+
+  /** The entries of histories that are gone, of the nodes whose {@code <node_state>} is wanted. */
+  static ImmutableList<SeenResult> removed(Cib before, Cib after, Predicate<Element> wanted) {
+    Changed changed = Changed.children(before.status(), after.status());
+    TreeMap<NodeName, Element> young = states(changed.after());
+    ImmutableList.Builder<SeenResult> removed = ImmutableList.builder();
+    Maps.filterValues(states(changed.before()), wanted::test)
+        .forEach((node, then) -> {
+          Changed resources =
+              Changed.children(resources(Optional.of(then)), resources(Optional.ofNullable(young.get(node))));
+          TreeMap<String, SeenResult> had = history(node, resources.before());
+          had.keySet().removeAll(history(node, resources.after()).keySet());
+          removed.addAll(had.values());
+        });
+    return removed.build();
   }
 
   /** The children of two versions of an element, without those that both have in one place. */

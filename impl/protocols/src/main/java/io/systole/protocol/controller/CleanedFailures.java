@@ -1,18 +1,57 @@
 package io.systole.protocol.controller;
 
+import io.systole.protocol.join.MemberPhase;
+import io.systole.kernel.NodeName;
+import io.systole.cib.Cib;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import io.systole.xml.Element;
 import java.util.Optional;
 
 /**
- * An administrator who cleans up after a failure removes it from the CIB. The executor still has it
- * in its history, which comes with the next result and in each round; it must not bring the failure
- * back.
+ * An administrator who cleans up after a failure removes it from the CIB. So do an expiry and the
+ * deletion of a fail count. The executor has to forget it too, or its history brings it back.
  */
 final class CleanedFailures {
 
   private CleanedFailures() {}
+
+  /**
+   * Has the executor forget the failures that a change has removed. While the node joins, a CIB may
+   * come from another partition, which has never seen them.
+   */
+  static void cibChanged(StepContext step, Cib before, Cib after) {
+    if (step.state().join().phase() != MemberPhase.CONFIRMED) {
+      return;
+    }
+    for (SeenResult gone : CibDifference.removed(before, after, state -> isOwn(step, state))) {
+      forget(step, gone);
+    }
+  }
+
+  /** The same for a clean-up that this controller has not seen. */
+  static void historyTold(StepContext step, NodeName node, Element history) {
+    ImmutableMap<String, Element> known =
+        SeenResult.resources(step.state().daemons().cib().nodeState(node));
+    for (Element resource : history.children()) {
+      Element kept = withoutIn(resource, Optional.ofNullable(known.get(resource.id())));
+      resource.children().stream()
+          .filter(entry -> !kept.children().contains(entry))
+          .forEach(entry -> forget(step, new SeenResult(node, resource.id(), entry)));
+    }
+  }
+
+  private static boolean isOwn(StepContext step, Element state) {
+    return state.attribute(RemoteNodeWriter.HOST, state.attribute("uname", "")).equals(step.self().value());
+  }
+
+  /** A failure that a command or the controller has written is in no journal. */
+  private static void forget(StepContext step, SeenResult result) {
+    Element entry = result.operation();
+    if (SeenResult.isFailureEntry(entry) && SeenResult.callOf(entry) > 0 && result.at().isPresent()) {
+      step.emit(new ControllerEffect.ForgetFailure(result.node(), result.resource(), entry));
+    }
+  }
 
   /**
    * An executor's history without the failures that were cleaned up: those that the CIB has no

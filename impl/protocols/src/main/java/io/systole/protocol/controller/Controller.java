@@ -197,6 +197,7 @@ public final class Controller
     step.set(
         step.state()
             .withDaemons(step.state().daemons().holding(changed.cib(), changed.nowSeconds())));
+    CleanedFailures.cibChanged(step, before, changed.cib());
     ResultReader.cibChanged(step, before, changed.cib());
   }
 

@@ -68,6 +68,15 @@ public sealed interface ControllerEffect {
       implements ControllerEffect {}
 
   /**
+   * Have this node's executor forget a failure that was cleaned up. There is no answer.
+   *
+   * @param node this one, or a remote node that it holds
+   * @param failure the {@code <lrm_rsc_op>} that the CIB had
+   */
+  record ForgetFailure(NodeName node, String resource, Element failure)
+      implements ControllerEffect {}
+
+  /**
    * Ask this node's executor for its history; the answer is {@link ControllerEvent.HistoryTold}.
    */
   record AskHistory() implements ControllerEffect {}

@@ -76,6 +76,7 @@ final class MemberOperations {
   static void historyTold(StepContext step, Element told) {
     Optional<Element> known = step.state().daemons().cib().nodeState(step.self());
     Element own = told.withoutChildren(child -> child.is(RemoteNodeWriter.HISTORY));
+    CleanedFailures.historyTold(step, step.self(), own);
     Element history = ShutdownLockWriter.kept(CleanedFailures.without(own, known), known);
     MemberOrders orders = step.state().orders();
     Epoch seen = step.state().seen();

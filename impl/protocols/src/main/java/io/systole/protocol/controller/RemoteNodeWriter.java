@@ -96,6 +96,7 @@ final class RemoteNodeWriter {
   private static void merge(
       StepContext step, NodeName node, Element history, ImmutableList.Builder<CibEdit> edits) {
     Element state = state(step, node).with(HOST, step.self().value());
+    CleanedFailures.historyTold(step, node, history);
     edits.add(modify(state)).addAll(ceased(step, node));
     for (Element resource :
         CleanedFailures.without(history, step.state().daemons().cib().nodeState(node)).children()) {

@@ -1,5 +1,9 @@
 package io.systole.protocol.controller;
 
+import com.google.common.collect.Lists;
+import java.util.stream.Stream;
+import java.util.TreeSet;
+import java.util.Set;
 import com.google.common.collect.ImmutableMap;
 import io.systole.xml.Element;
 import java.util.Optional;
@@ -34,12 +38,18 @@ final class ShutdownLockWriter {
   }
 
   /**
-   * An executor's whole history with the locks that the CIB has: the node is back, and they last.
+   * An executor's whole history with the locks that the CIB has: the node is back, and they last. A
+   * locked resource that the executor has forgotten has no entries, so it is probed.
    */
   static Element kept(Element history, Optional<Element> known) {
     ImmutableMap<String, Element> resources = SeenResult.resources(known);
+    Set<String> told = new TreeSet<>(Lists.transform(history.children(), Element::id));
+    Stream<Element> forgotten =
+        resources.values().stream()
+            .filter(resource -> !told.contains(resource.id()) && !lock(resource).equals(NONE))
+            .map(resource -> resource.withoutChildren(_ -> true));
     return history.withChildren(
-        history.children().stream()
+        Stream.concat(history.children().stream(), forgotten)
             .map(resource -> {
               String lock = lock(resources.getOrDefault(resource.id(), resource));
               return lock.equals(NONE) ? resource : resource.with(LOCK, lock);

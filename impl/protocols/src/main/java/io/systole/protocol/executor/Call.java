@@ -16,6 +16,11 @@ public record Call(long id, OperationOrder order, Epoch epoch, long orderedMilli
     return again ? this : new Call(id, order, epoch, orderedMillis, true);
   }
 
+  /** Whether it is a probe that the executor runs without an order; see {@link Reprobes}. */
+  public boolean isReprobe() {
+    return again && operation().isProbe();
+  }
+
   public OperationKey operation() {
     return order.operation();
   }

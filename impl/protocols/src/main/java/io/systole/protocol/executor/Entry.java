@@ -1,5 +1,6 @@
 package io.systole.protocol.executor;
 
+import java.util.Optional;
 /**
  * What is remembered of a call that ended.
  *
@@ -44,6 +45,25 @@ public record Entry(long callId, OperationOrder order, Outcome outcome, Times ti
     return order.operation().isStop()
         ? rc == Outcome.RC_OK
         : order.operation().isProbe() && (rc == Outcome.RC_NOT_RUNNING || unusable);
+  }
+
+  /** The states in which a resource needs no recovery. */
+  enum State {
+    STOPPED,
+    STARTED,
+    PROMOTED
+  }
+
+  /** The state in which the call has left the resource; empty if it failed or is moving away. */
+  Optional<State> shownState() {
+    if (showsStopped()) {
+      return Optional.of(State.STOPPED);
+    }
+    boolean active =
+        order.operation().isProbe()
+            ? outcome.findsActive()
+            : !isFailure() && !order.operation().name().equals("migrate_to");
+    return active ? Optional.of(showsPromoted() ? State.PROMOTED : State.STARTED) : Optional.empty();
   }
 
   boolean isFailure() {

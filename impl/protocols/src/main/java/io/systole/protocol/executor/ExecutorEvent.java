@@ -24,6 +24,14 @@ public sealed interface ExecutorEvent {
   record ForgetOrdered(Epoch epoch, TransitionKey key, String resource) implements ExecutorEvent {}
 
   /**
+   * Somebody has removed a failure from the CIB.
+   *
+   * @param changedSeconds its {@code last-rc-change}: all results of a recurring call have one id
+   */
+  record FailureCleaned(String resource, long callId, long changedSeconds)
+      implements ExecutorEvent {}
+
+  /**
    * The agent of a call has ended.
    *
    * @param startedMillis when it had begun, since 1970
@@ -37,7 +45,7 @@ public sealed interface ExecutorEvent {
 
   /**
    * The process of the executor has begun with what an earlier one remembered; no agent that the
-   * earlier one had started runs any more.
+   * earlier one had started runs any more. Anything may have happened to the resources between.
    *
    * @param atMillis now, since 1970
    */

@@ -73,7 +73,7 @@ public final class ExecutorJournalCodec {
     all.add(epoch(state.epoch()));
     all.add(received(state));
     for (ManagedResource resource : state.resources().values()) {
-      all.add(resource(resource));
+      all.add(resource(resource.lasting()));
     }
     return all.build();
   }

@@ -1,5 +1,6 @@
 package io.systole.protocol.executor;
 
+import io.systole.protocol.executor.ExecutorEvent.FailureCleaned;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
 import io.systole.kernel.Epoch;
@@ -31,6 +32,8 @@ import java.util.Optional;
  *       result is told once, and then whenever it changes.
  *   <li>What ended is remembered before it is told, and what was taken before it runs, so that an
  *       executor that is killed and comes back knows what it had promised.
+ *   <li>A new process does not trust the journal about the state of a resource: see {@link
+ *       Reprobes}.
  * </ul>
  */
 public final class ExecutorMachine
@@ -43,6 +46,7 @@ public final class ExecutorMachine
       case Ordered ordered -> ordered(state, ordered);
       case CancelOrdered cancel -> cancelOrdered(state, cancel);
       case ForgetOrdered forget -> forgetOrdered(state, forget);
+      case FailureCleaned cleaned -> failureCleaned(state, cleaned);
       case Ended ended -> ended(state, ended);
       case TimerFired(long callId) -> timerFired(state, callId);
       case Restarted(long atMillis) -> restarted(state, atMillis);
@@ -67,7 +71,7 @@ public final class ExecutorMachine
     Call call = new Call(draft.state().lastCallId(), order, event.epoch(), event.atMillis(), false);
     ManagedResource resource = draft.resource(order.resource(), order.agent());
     if (call.operation().isStop()) {
-      resource = ceaseAll(draft, resource);
+      resource = Reprobes.beforeStop(draft, ceaseAll(draft, resource));
     }
     if (call.operation().isRecurring()) {
       resource = cease(draft, resource, call.operation()).recur(Recurrence.first(call));
@@ -137,6 +141,22 @@ public final class ExecutorMachine
     return draft.step();
   }
 
+  private static Step<ExecutorState, ExecutorEffect> failureCleaned(
+      ExecutorState state, FailureCleaned event) {
+    ExecutorStepBuilder draft = new ExecutorStepBuilder(state);
+    draft
+        .known(event.resource())
+        .flatMap(resource ->
+            resource
+                .history()
+                .failure()
+                .filter(failure -> failure.callId() == event.callId())
+                .filter(failure -> failure.times().changedMillis() / 1000 == event.changedSeconds())
+                .map(resource::withoutFailure))
+        .ifPresent(draft::put);
+    return draft.step();
+  }
+
   private static Step<ExecutorState, ExecutorEffect> ended(ExecutorState state, Ended event) {
     Optional<ManagedResource> found = state.running(event.callId());
     if (found.isEmpty()) {
@@ -148,6 +168,8 @@ public final class ExecutorMachine
     Entry entry = entry(call, event);
     if (resource.unwanted()) {
       draft.put(resource.idle());
+    } else if (call.isReprobe()) {
+      Reprobes.ended(draft, resource, entry);
     } else if (call.operation().isRecurring()) {
       endedRecurring(draft, resource.idle(), entry);
     } else {
@@ -203,7 +225,7 @@ public final class ExecutorMachine
   private static Step<ExecutorState, ExecutorEffect> restarted(ExecutorState state, long atMillis) {
     ExecutorStepBuilder draft = new ExecutorStepBuilder(state);
     for (ManagedResource resource : state.resources().values()) {
-      ManagedResource resumed = interrupted(draft, resource, atMillis);
+      ManagedResource resumed = Reprobes.doubt(draft, interrupted(draft, resource, atMillis), atMillis);
       for (Recurrence recurrence : resumed.recurring().values()) {
         Call call = recurrence.call();
         if (!isActive(resumed, call.id())) {

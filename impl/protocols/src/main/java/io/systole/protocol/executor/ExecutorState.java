@@ -56,7 +56,14 @@ public record ExecutorState(
   public boolean isBusy() {
     return resources.values().stream()
         .flatMap(resource -> resource.active().stream())
-        .anyMatch(call -> !call.operation().isRecurring());
+        .anyMatch(call -> !call.operation().isRecurring() && !call.isReprobe());
+  }
+
+  /** Whether a history may be outdated, because its reprobe has not ended. */
+  public boolean isReprobing() {
+    return resources.values().stream()
+        .flatMap(resource -> resource.active().stream())
+        .anyMatch(Call::isReprobe);
   }
 
   /** The resource of which {@code callId} runs. */

@@ -1,5 +1,6 @@
 package io.systole.protocol.executor;
 
+import io.systole.cib.graph.TransitionKey;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedSet;
 import io.systole.kernel.AgentName;
@@ -57,6 +58,11 @@ final class ExecutorStepBuilder {
   void take(OperationOrder order) {
     state = state.took(order.key());
     remember.add(new RememberOrder(order.key(), state.lastCallId()));
+  }
+
+  /** An order with this key will be taken once more. */
+  void takeAgain(TransitionKey key) {
+    state = state.with(state.received().without(key));
   }
 
   void put(ManagedResource resource) {

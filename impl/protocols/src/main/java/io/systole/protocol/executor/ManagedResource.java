@@ -111,8 +111,8 @@ public record ManagedResource(
   }
 
   /**
-   * What has to be remembered: all but that a recurring operation is just being repeated, which
-   * changes with every monitor and is found out again.
+   * What has to be remembered: all but a reprobe and the repetition of a recurring operation. These
+   * change with every monitor, and the next executor runs them anew.
    */
   ManagedResource lasting() {
     ManagedResource lasting = waiting.isEmpty() ? this : withWaiting(only(call -> !call.again()));
@@ -181,6 +181,15 @@ public record ManagedResource(
       return ended;
     }
     return operation.isReload() ? ended.withStarted(Optional.of(entry.order())) : ended;
+  }
+
+  /** An operation that still fails reports that again, since its failure is not on record. */
+  ManagedResource withoutFailure(Entry failure) {
+    ManagedResource cleaned = with(new History(history.last(), history.recurring(), Optional.empty()));
+    return Optional.ofNullable(recurring.get(failure.order().operation()))
+        .filter(recurrence -> !recurrence.isNews(failure.outcome()))
+        .map(recurrence -> cleaned.recur(Recurrence.first(recurrence.call())))
+        .orElse(cleaned);
   }
 
   ManagedResource withStarted(Optional<OperationOrder> newStarted) {

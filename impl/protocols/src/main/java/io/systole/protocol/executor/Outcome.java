@@ -30,6 +30,9 @@ public record Outcome(
   /** {@link #opStatus} of what has no agent. */
   static final int NO_AGENT = 7;
 
+  /** {@link #opStatus} of an operation whose remote node was not reached. */
+  static final int NOT_CONNECTED = 8;
+
   /** {@link #opStatus} of what is still under way. */
   public static final int PENDING = -1;
 
@@ -41,6 +44,7 @@ public record Outcome(
   static final int RC_NOT_RUNNING = 7;
 
   static final int RC_PROMOTED = 8;
+  private static final int RC_DEGRADED = 190;
   static final int RC_DEGRADED_PROMOTED = 191;
 
   private static final int RC_ERROR = 1;
@@ -76,6 +80,15 @@ public record Outcome(
     return opStatus != CANCELLED
         && opStatus != PENDING
         && (opStatus != DONE || !expectation.expects(rcCode));
+  }
+
+  /** Whether a monitor with this result has found the resource running and not failed. */
+  boolean findsActive() {
+    return opStatus == DONE
+        && (rcCode == RC_OK
+            || rcCode == RC_PROMOTED
+            || rcCode == RC_DEGRADED
+            || rcCode == RC_DEGRADED_PROMOTED);
   }
 
   /** Whether a reader who knows {@code other} learns nothing from this. */

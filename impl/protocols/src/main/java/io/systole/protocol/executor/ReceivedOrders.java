@@ -1,5 +1,6 @@
 package io.systole.protocol.executor;
 
+import com.google.common.collect.Sets;
 import com.google.common.collect.ImmutableSortedSet;
 import io.systole.cib.graph.TransitionKey;
 
@@ -30,6 +31,15 @@ public record ReceivedOrders(String uuid, long transition, ImmutableSortedSet<In
       all.addAll(actions);
     }
     return new ReceivedOrders(key.uuid(), key.transition(), all.add(key.action()).build());
+  }
+
+  ReceivedOrders without(TransitionKey key) {
+    return has(key)
+        ? new ReceivedOrders(
+            uuid,
+            transition,
+            ImmutableSortedSet.copyOf(Sets.filter(actions, action -> action != key.action())))
+        : this;
   }
 
   private boolean isNewest(TransitionKey key) {

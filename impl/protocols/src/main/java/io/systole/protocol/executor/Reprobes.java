@@ -1,0 +1,114 @@
+package io.systole.protocol.executor;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSortedMap;
+import com.google.common.collect.Iterables;
+import io.systole.cib.graph.TransitionKey;
+import io.systole.protocol.executor.ExecutorEffect.Kill;
+import io.systole.protocol.executor.ExecutorEffect.SetTimer;
+import io.systole.protocol.executor.ExecutorEffect.Tell;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * Has each resource probed after a time in which no executor watched it (ADR 37).
+ *
+ * <p>A resource that was stopped is forgotten, so the DC probes it before it starts it anywhere.
+ * Any other history has to stay, because the cluster relies on it: for these resources the executor
+ * runs a <i>reprobe</i>, and reports its result only if that contradicts the history.
+ *
+ * <p>Spec: ExecutorNode!Doubt.
+ */
+final class Reprobes {
+
+  /** No DC awaits this key. Like the key of each probe, it expects that nothing runs. */
+  private static final TransitionKey KEY =
+      new TransitionKey(0, 0, Outcome.RC_NOT_RUNNING, "00000000-0000-0000-0000-000000000000");
+
+  private Reprobes() {}
+
+  /** The resource as a new executor process may believe it. */
+  static ManagedResource doubt(ExecutorStepBuilder draft, ManagedResource resource, long atMillis) {
+    Optional<Entry> last = resource.history().last();
+    // These two exist only in the executor, so nobody else can have started or stopped them.
+    boolean internal = resource.agent().isFenceDevice() || resource.agent().isConnection();
+    if (internal || last.flatMap(Entry::shownState).isEmpty()) {
+      return resource;
+    }
+    Entry entry = last.get();
+    boolean ordered = Iterables.any(resource.active(), Reprobes::showsState);
+    if (entry.showsStopped() && mayBeForgotten(resource, entry)) {
+      if (!ordered) {
+        // The result may never have reached the controller, which then repeats the order.
+        draft.takeAgain(entry.order().key());
+      }
+      return resource.with(History.EMPTY);
+    }
+    if (ordered && !entry.showsStopped()) {
+      return resource;
+    }
+    OperationOrder probe = probe(entry.order(), resource.started());
+    return resource.queueFirst(
+        new Call(entry.callId(), probe, draft.state().epoch(), atMillis, true));
+  }
+
+  /** A monitor reports a difference better than a probe: it counts as a failure. */
+  static void ended(ExecutorStepBuilder draft, ManagedResource resource, Entry found) {
+    boolean news =
+        found.outcome().opStatus() != Outcome.NOT_CONNECTED
+            && resource.history().last().filter(last -> !last.shownState().equals(found.shownState())).isPresent();
+    ImmutableList<Call> monitors =
+        resource.recurring().values().stream()
+            .map(Recurrence::call)
+            .filter(call -> call.operation().name().equals("monitor"))
+            .collect(ImmutableList.toImmutableList());
+    if (news && monitors.isEmpty()) {
+      draft.put(resource.ended(found));
+      draft.act(new Tell(found));
+      return;
+    }
+    draft.put(resource.idle());
+    if (news) {
+      monitors.stream().filter(Call::again).forEach(call -> draft.act(new SetTimer(call.id(), 0)));
+    }
+  }
+
+  /** The stop of an active resource does not wait for a reprobe, which may hang. */
+  static ManagedResource beforeStop(ExecutorStepBuilder draft, ManagedResource resource) {
+    if (resource.history().last().filter(Entry::showsStopped).isPresent()) {
+      return resource;
+    }
+    Optional<Call> running = resource.running().filter(Call::isReprobe);
+    running.ifPresent(call -> draft.act(new Kill(call.id())));
+    return running.isPresent()
+        ? resource.disown()
+        : resource.withWaiting(Iterables.filter(resource.waiting(), call -> !call.isReprobe()));
+  }
+
+  private static boolean showsState(Call call) {
+    return !call.operation().isRecurring() && !call.operation().isNotification();
+  }
+
+  /** The CIB keeps all that a remote node's executor has ever reported, so that can't forget. */
+  private static boolean mayBeForgotten(ManagedResource resource, Entry last) {
+    return resource.history().failure().isEmpty()
+        && resource.recurring().isEmpty()
+        && !last.order().parameters().containsKey(OperationOrder.LAST_REMOTE_CALL);
+  }
+
+  private static OperationOrder probe(OperationOrder last, Optional<OperationOrder> started) {
+    TreeMap<String, String> parameters = new TreeMap<>(last.parameters());
+    parameters
+        .keySet()
+        .removeIf(name -> name.matches("CRM_meta_(name|start_delay|(notify|migrate)_.*)"));
+    parameters.put("CRM_meta_op_target_rc", Integer.toString(KEY.targetRc()));
+    OperationOrder probe =
+        new OperationOrder(
+            KEY,
+            last.resource(),
+            last.agent(),
+            OperationKey.once("monitor"),
+            ImmutableSortedMap.copyOf(parameters));
+    return started.map(probe::asStartedBy).orElse(probe);
+  }
+}
