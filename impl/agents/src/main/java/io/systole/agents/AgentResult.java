@@ -1,6 +1,8 @@
 package io.systole.agents;
 
+import io.systole.kernel.PlainText;
 import java.time.Duration;
+import java.util.Arrays;
 
 /**
  * How an operation went.
@@ -29,5 +31,31 @@ public record AgentResult(
   /** Whether the agent ended by itself with {@link OcfExitCode#OK}. */
   public boolean isOk() {
     return status == OperationStatus.DONE && exitCode == OcfExitCode.OK.code();
+  }
+
+  /** The same result with another reason. */
+  public AgentResult withReason(String newReason) {
+    return new AgentResult(status, exitCode, newReason, output, errors, took);
+  }
+
+  /**
+   * The result of an operation that has failed. Most agents give no exit reason, so the last line
+   * of their standard error takes its place. After a timeout it shows how far the agent came.
+   */
+  public AgentResult explained() {
+    String last = PlainText.line(AgentResults.message(errors.lastLine()));
+    if (last.isEmpty() || (!reason.isEmpty() && status != OperationStatus.TIMEOUT)) {
+      return this;
+    }
+    return withReason(reason.isEmpty() ? last : reason + "; its last line: " + last);
+  }
+
+  /** A result of the CIB in words, such as "not installed" or "timed out". */
+  public static String describe(int opStatus, int exitCode) {
+    return Arrays.stream(OperationStatus.values())
+        .filter(status -> status.code() == opStatus && status != OperationStatus.DONE)
+        .map(OperationStatus::meaning)
+        .findFirst()
+        .orElseGet(() -> OcfExitCode.describe(exitCode));
   }
 }

@@ -2,6 +2,7 @@ package io.systole.agents;
 
 import com.google.common.collect.ImmutableList;
 import java.util.Locale;
+import java.util.regex.Pattern;
 
 /** What a command's end means for the operation that it carried out. */
 final class AgentResults {
@@ -22,6 +23,11 @@ final class AgentResults {
   private static final int CANNOT_RUN = 126;
 
   private static final int NOT_FOUND = 127;
+
+  /** All before the level, in a line of the shell library or the Python library of OCF agents. */
+  private static final Pattern LOG_PREFIX =
+      Pattern.compile(
+          "^.{0,300}?\\[\\d+\\]:\\s.{0,40}?(?=(CRIT|CRITICAL|ERROR|WARNING|INFO|DEBUG): )");
 
   private AgentResults() {}
 
@@ -96,6 +102,11 @@ final class AgentResults {
         .reduce((earlier, later) -> later)
         .map(line -> shortened(line.substring(EXIT_REASON_PREFIX.length()).strip()))
         .orElse("");
+  }
+
+  /** A line of an agent's log without the time and the name that its library puts first. */
+  static String message(String line) {
+    return LOG_PREFIX.matcher(line).replaceFirst("");
   }
 
   private static String shortened(String reason) {

@@ -41,9 +41,9 @@ public final class AgentRunner {
   public AgentRunner(AgentSettings settings, CommandRunner commands) {
     this.settings = settings;
     this.commands = commands;
-    this.ocfEnvironment = OcfEnvironment.common(settings.environment());
+    this.ocfEnvironment = OcfEnvironment.common(AgentEnvironment.ofOcfAgents(settings));
     this.fenceAgents = new FenceAgents(settings, commands);
-    this.initScripts = new InitScripts(settings.services().initScripts(), commands);
+    this.initScripts = new InitScripts(settings, commands);
     this.units = new SystemdUnits(settings.services());
   }
 

@@ -53,7 +53,7 @@ public final class AlertAgents {
               OcfExitCode.NOT_INSTALLED,
               "there is no file " + program + " on this node; install the agent on every node"));
     }
-    SortedMap<String, String> all = new TreeMap<>(settings.environment());
+    SortedMap<String, String> all = new TreeMap<>(AgentEnvironment.common(settings));
     all.putAll(environment);
     CommandRun run =
         commands.start(

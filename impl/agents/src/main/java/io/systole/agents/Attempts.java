@@ -105,8 +105,7 @@ final class Attempts {
     if (isAnswer(result) || !result.reason().isEmpty()) {
       return result;
     }
-    String last =
-        result.errors().text().lines().filter(l -> !l.isBlank()).reduce("", (a, b) -> b).strip();
+    String last = result.errors().lastLine();
     String reason =
         String.format(
             Locale.ROOT,
@@ -114,12 +113,6 @@ final class Attempts {
             what(),
             result.exitCode(),
             last.isEmpty() ? "" : ": " + last);
-    return new AgentResult(
-        result.status(),
-        result.exitCode(),
-        reason,
-        result.output(),
-        result.errors(),
-        result.took());
+    return result.withReason(reason);
   }
 }

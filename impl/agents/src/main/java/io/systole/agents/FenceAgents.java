@@ -41,6 +41,8 @@ public final class FenceAgents {
 
   private static final String HOST_ARGUMENT = "pcmk_host_argument";
 
+  private static final String NODE_ID = "nodeid";
+
   /** The value of a parameter that has the cluster put the target in its place. */
   private static final String DYNAMIC = "dynamic";
 
@@ -215,7 +217,7 @@ public final class FenceAgents {
         commands.run(
             new Command(
                 ImmutableList.of(program.toString(), "-o", "metadata"),
-                settings.environment(),
+                AgentEnvironment.ofFenceAgents(settings),
                 METADATA_INPUT,
                 new Command.Limits(METADATA_TIMEOUT, Command.METADATA_BYTES)));
     AgentResult meaning = AgentResults.of(result, "metadata of " + agent);
@@ -235,7 +237,7 @@ public final class FenceAgents {
   private Command command(FenceCall call, Path program, Duration timeout) {
     return new Command(
         ImmutableList.of(program.toString()),
-        settings.environment(),
+        AgentEnvironment.ofFenceAgents(settings),
         input(call),
         Command.Limits.of(timeout));
   }
@@ -246,6 +248,9 @@ public final class FenceAgents {
     call.target()
         .ifPresent(target -> {
           options.put("nodename", target.node());
+          if (target.id().isPresent() && takesNodeId(device.agent())) {
+            options.put(NODE_ID, Integer.toUnsignedString(target.id().getAsInt()));
+          }
           hostArgument(device).ifPresent(name -> options.put(name, target.port()));
         });
     device
@@ -303,6 +308,15 @@ public final class FenceAgents {
     } catch (AgentException notTold) {
       // To fence matters more than to know: this is what agents without metadata understand.
       return ImmutableList.of("port");
+    }
+  }
+
+  private boolean takesNodeId(String agent) {
+    try {
+      return metadata(agent).hasParameter(NODE_ID);
+    } catch (AgentException noMetadata) {
+      // The fencing goes on: the agent still receives the node's name.
+      return false;
     }
   }
 

@@ -1,12 +1,20 @@
 package io.systole.agents;
 
+import java.util.OptionalInt;
+
 /**
  * A node that a fence device is asked about.
  *
  * @param node the node's name in the cluster
  * @param port what the device calls it: an outlet, a virtual machine, or the node's name again
+ * @param id the node's number in the cluster, if it has one
  */
-public record FenceTarget(String node, String port) {
+public record FenceTarget(String node, String port, OptionalInt id) {
+
+  /** A node without a number. */
+  public FenceTarget(String node, String port) {
+    this(node, port, OptionalInt.empty());
+  }
 
   /** A node that the device calls by the node's own name. */
   public static FenceTarget named(String node) {

@@ -5,6 +5,7 @@ import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
 import io.systole.agents.CommandResult.Ending;
 import io.systole.kernel.AgentName;
+import io.systole.kernel.SortedCollections;
 import io.systole.xml.Xml;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -35,12 +36,11 @@ final class InitScripts {
 
   private final Path folder;
   private final CommandRunner commands;
+  private final ImmutableSortedMap<String, String> environment;
 
-  /**
-   * @param folder of the scripts
-   */
-  InitScripts(Path folder, CommandRunner commands) {
-    this.folder = folder;
+  InitScripts(AgentSettings settings, CommandRunner commands) {
+    this.folder = settings.services().initScripts();
+    this.environment = AgentEnvironment.common(settings);
     this.commands = commands;
   }
 
@@ -95,8 +95,8 @@ final class InitScripts {
             new Command(
                 ImmutableList.of(script.toString(), action),
                 call.mark().isEmpty()
-                    ? ImmutableSortedMap.of()
-                    : ImmutableSortedMap.of(AgentCall.MARK, call.mark()),
+                    ? environment
+                    : SortedCollections.with(environment, AgentCall.MARK, call.mark()),
                 "",
                 call.limits()));
     String what =
@@ -165,7 +165,7 @@ final class InitScripts {
         code <= OcfExitCode.NOT_RUNNING.code()
             ? OcfExitCode.of(code).orElse(OcfExitCode.ERROR)
             : OcfExitCode.ERROR;
-    return with(command, meaning, lastLine(command.errors().text()));
+    return with(command, meaning, command.errors().lastLine());
   }
 
   private static AgentResult with(CommandResult command, OcfExitCode code, String reason) {
@@ -176,11 +176,5 @@ final class InitScripts {
         command.output(),
         command.errors(),
         command.took());
-  }
-
-  /** Scripts have no other way to give a reason. */
-  private static String lastLine(String errors) {
-    String text = errors.strip();
-    return text.substring(text.lastIndexOf('\n') + 1);
   }
 }

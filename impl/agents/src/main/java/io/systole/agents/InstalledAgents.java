@@ -27,7 +27,7 @@ public final class InstalledAgents {
   public ImmutableSortedSet<String> types(ResourceClass standard, String provider)
       throws AgentException {
     CommandRunner commands = new CommandRunner(new ProcessGroups());
-    InitScripts scripts = new InitScripts(settings.services().initScripts(), commands);
+    InitScripts scripts = new InitScripts(settings, commands);
     SystemdUnits units = new SystemdUnits(settings.services());
     return switch (standard) {
       case OCF -> ocf(provider);

@@ -42,12 +42,6 @@ final class OcfEnvironment {
     all.put("OCF_RA_VERSION_MINOR", "1");
     all.put("OCF_EXIT_REASON_PREFIX", AgentResults.EXIT_REASON_PREFIX);
     all.put("OCF_RESKEY_crm_feature_set", FEATURE_SET);
-    all.put("PCMK_service", "systole-executor");
-    all.put("PCMK_debug", "0");
-    all.put("HA_debug", "0");
-    // Without a facility agents log to their standard error, which is kept with the result.
-    all.put("HA_LOGFACILITY", "none");
-    all.put("PCMK_logfacility", "none");
     return ImmutableSortedMap.copyOfSorted(all);
   }
 
@@ -62,6 +56,7 @@ final class OcfEnvironment {
     String level = call.parameters().get(LEVEL);
     if (level != null) {
       all.put(LEVEL, level);
+      all.remove("OCF_RESKEY_" + LEVEL);
     }
   }
 }

@@ -9,4 +9,10 @@ package io.systole.agents;
 public record Output(String text, long dropped) {
 
   public static final Output NONE = new Output("", 0);
+
+  /** The last line that is not blank, or the empty string. */
+  public String lastLine() {
+    String stripped = text.strip();
+    return stripped.substring(stripped.lastIndexOf('\n') + 1).strip();
+  }
 }

@@ -15,6 +15,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
@@ -78,6 +79,18 @@ final class FenceAgentsTest {
                 .replace("%s", parameter)
             + script);
     Files.setPosixFilePermissions(program, PosixFilePermissions.fromString("rwxr-xr-x"));
+  }
+
+  @Test
+  void anAgentKnowsItsCallerAndTheIdOfItsTarget() throws IOException {
+    agent("nodeid", "echo $PCMK_service; cat\n");
+    FenceTarget target = new FenceTarget("node7", "node7", OptionalInt.of(7));
+    FenceCall call =
+        new FenceCall(
+            device("fence_test", Map.of()), FenceAction.OFF, Optional.of(target), TIMEOUT);
+    assertEquals(
+        "pacemaker-fenced\naction=off\nnodeid=7\nnodename=node7\n",
+        agentsOfTheFolder().run(call).output().text());
   }
 
   @Test

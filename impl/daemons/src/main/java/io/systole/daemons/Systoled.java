@@ -1,7 +1,7 @@
 package io.systole.daemons;
 
-import io.systole.daemons.executor.OrderlyStop;
 import com.google.common.collect.ImmutableList;
+import io.systole.daemons.executor.OrderlyStop;
 import io.systole.daemons.executor.RemoteExecutorRole;
 import io.systole.daemons.executor.ResourceHalt;
 import io.systole.daemons.runtime.Builds;
@@ -192,7 +192,10 @@ public final class Systoled {
                 + configuration.file());
   }
 
-  /** Nothing may go on that a fenced node runs, now that its daemons are gone. A node that has stopped in order forgets its resources. */
+  /**
+   * Nothing may go on that a fenced node runs, now that its daemons are gone. A node that has
+   * stopped in order forgets its resources.
+   */
   private static Exit halted(Exit exit, NodeConfiguration configuration) {
     if (exit == Exit.FENCED) {
       ResourceHalt.run(configuration, log());

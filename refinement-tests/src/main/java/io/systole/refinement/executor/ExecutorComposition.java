@@ -139,7 +139,8 @@ public final class ExecutorComposition implements Composition<ExecutorWorld> {
     return new ExecutorEvent.Ordered(
         new Epoch(order.epoch(), ExecutorWorld.NODE),
         new OperationOrder(
-            new TransitionKey(1, state.lastCallId(), order.operation().equals("monitor") ? NOT_RUNNING : 0, "dc"),
+            new TransitionKey(
+                1, state.lastCallId(), order.operation().equals("monitor") ? NOT_RUNNING : 0, "dc"),
             ExecutorWorld.RESOURCE,
             new AgentName("ocf", "systole", "Dummy"),
             OperationKey.once(order.operation()),

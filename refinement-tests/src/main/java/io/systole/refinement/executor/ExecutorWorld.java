@@ -123,11 +123,12 @@ public final class ExecutorWorld {
         "running",
         Tla.tuple(running(state).stream().map(ExecutorWorld::call).toList()),
         "last",
-        Tla.of(last(state)), "failed", Tla.of(resource(state).flatMap(r -> r.history().failure()).isPresent()));
+        Tla.of(last(state)),
+        "failed",
+        Tla.of(resource(state).flatMap(r -> r.history().failure()).isPresent()));
   }
 
   private static Tla call(Call call) {
-    return Tla.record(
-        "op", Tla.of(operation(call)), "epoch", Tla.of(call.epoch().number()));
+    return Tla.record("op", Tla.of(operation(call)), "epoch", Tla.of(call.epoch().number()));
   }
 }

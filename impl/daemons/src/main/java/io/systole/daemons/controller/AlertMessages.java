@@ -1,5 +1,6 @@
 package io.systole.daemons.controller;
 
+import com.google.common.base.Ascii;
 import io.systole.agents.AgentResult;
 import io.systole.agents.OperationStatus;
 import io.systole.agents.Output;
@@ -11,6 +12,8 @@ final class AlertMessages {
 
   /** Characters of each output of an agent that are kept with its result, from the end. */
   private static final int KEPT_OUTPUT = 4096;
+
+  private static final int MAX_LAST_LINE = 1000;
 
   private AlertMessages() {}
 
@@ -44,8 +47,11 @@ final class AlertMessages {
     if (!result.reason().isEmpty()) {
       return result.reason();
     }
+    String last = result.explained().reason();
     return result.status() == OperationStatus.DONE
-        ? "the agent ended with exit status " + result.exitCode()
+        ? "the agent ended with exit status "
+            + result.exitCode()
+            + (last.isEmpty() ? "" : ": " + Ascii.truncate(last, MAX_LAST_LINE, "..."))
         : result.status().meaning();
   }
 

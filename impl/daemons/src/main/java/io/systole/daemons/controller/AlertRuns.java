@@ -5,6 +5,8 @@ import com.google.common.collect.ImmutableSortedMap;
 import io.systole.agents.AgentResult;
 import io.systole.agents.AgentRun;
 import io.systole.cib.alerts.AlertCall;
+import io.systole.daemons.runtime.AgentLog;
+import io.systole.daemons.runtime.AgentSecrets;
 import io.systole.xml.Element;
 import java.time.Duration;
 import java.time.ZonedDateTime;
@@ -45,6 +47,7 @@ final class AlertRuns implements AutoCloseable {
   private final Starter agents;
   private final Executor loop;
   private final Logger log;
+  private final AgentLog agentLog;
   private final String version;
   private final TreeMap<String, Lane> lanes = new TreeMap<>();
   private final Map<Receiver, Element> results = new LinkedHashMap<>();
@@ -78,6 +81,7 @@ final class AlertRuns implements AutoCloseable {
     this.agents = agents;
     this.loop = loop;
     this.log = log;
+    this.agentLog = new AgentLog(log);
     this.version = version;
   }
 
@@ -110,7 +114,8 @@ final class AlertRuns implements AutoCloseable {
     while (lane.running.size() < MAX_RUNNING && !lane.waiting.isEmpty()) {
       Waiting next = lane.waiting.remove();
       AgentRun run = agents.start(next.call().path(), next.environment(), next.call().timeout());
-      CompletableFuture<AgentResult> result = run.result();
+      CompletableFuture<AgentResult> result =
+          run.result().thenApply(AgentSecrets.of(next.environment(), next.environment())::hiddenIn);
       lane.running.put(next.sequence(), result);
       var _ =
           result.thenAcceptAsync(
@@ -120,6 +125,7 @@ final class AlertRuns implements AutoCloseable {
                 if (lane.running.isEmpty()) {
                   lanes.remove(next.call().alert());
                 }
+                agentLog.write("alert " + next.call().alert(), done.errors());
                 ended(next, AlertMessages.result(next.call(), next.sequence(), done));
               },
               loop);

@@ -1,7 +1,5 @@
 package io.systole.daemons.controller;
 
-import java.util.LinkedHashSet;
-import java.util.Set;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.primitives.Ints;
 import io.systole.cib.graph.TransitionKey;
@@ -13,7 +11,9 @@ import io.systole.protocol.controller.ControllerEffect;
 import io.systole.protocol.controller.ControllerEvent;
 import io.systole.protocol.controller.Service;
 import io.systole.xml.Element;
+import java.util.LinkedHashSet;
 import java.util.Optional;
+import java.util.Set;
 
 /** What the controller says to the executor and hears from it. */
 final class ExecutorClient implements DaemonLink.Course, AutoCloseable {
@@ -105,7 +105,9 @@ final class ExecutorClient implements DaemonLink.Course, AutoCloseable {
   void forgetFailure(ControllerEffect.ForgetFailure forget) {
     Element request =
         Element.builder("forget-failure")
-            .attribute("node", Optional.of(forget.node()).filter(node -> !node.equals(self)).map(NodeName::value))
+            .attribute(
+                "node",
+                Optional.of(forget.node()).filter(node -> !node.equals(self)).map(NodeName::value))
             .attribute("rsc", forget.resource())
             .attribute("call-id", forget.failure().attribute("call-id", ""))
             .attribute("last-rc-change", forget.failure().attribute("last-rc-change", ""))

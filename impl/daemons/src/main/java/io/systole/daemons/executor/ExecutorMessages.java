@@ -1,6 +1,5 @@
 package io.systole.daemons.executor;
 
-import io.systole.protocol.executor.ExecutorEvent;
 import com.google.common.primitives.Longs;
 import io.systole.agents.AgentResult;
 import io.systole.agents.Output;
@@ -10,6 +9,7 @@ import io.systole.ipc.IpcError;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
 import io.systole.protocol.executor.Entry;
+import io.systole.protocol.executor.ExecutorEvent;
 import io.systole.protocol.executor.ExecutorRefusal;
 import io.systole.protocol.executor.ExecutorState;
 import io.systole.protocol.executor.LrmHistory;

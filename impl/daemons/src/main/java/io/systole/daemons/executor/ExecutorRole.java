@@ -1,10 +1,9 @@
 package io.systole.daemons.executor;
 
-import io.systole.daemons.runtime.EventLoop;
-import java.time.Duration;
 import io.systole.cib.resources.RemoteConnections;
 import io.systole.daemons.runtime.Agents;
 import io.systole.daemons.runtime.EpochGroup;
+import io.systole.daemons.runtime.EventLoop;
 import io.systole.daemons.runtime.MachineShell;
 import io.systole.daemons.runtime.Platform;
 import io.systole.daemons.runtime.Role;
@@ -24,6 +23,7 @@ import io.systole.xml.Element;
 import io.systole.xml.XmlException;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -56,7 +56,8 @@ public final class ExecutorRole implements Role {
   private Optional<Parts> parts = Optional.empty();
 
   /** What there is once the role has started. */
-  private record Parts(EventLoop loop, ExecutorShell local, RemoteNodes remote, EpochGroup epochs) {}
+  private record Parts(
+      EventLoop loop, ExecutorShell local, RemoteNodes remote, EpochGroup epochs) {}
 
   @Override
   public String name() {
@@ -98,7 +99,9 @@ public final class ExecutorRole implements Role {
     ExecutorShell local =
         new ExecutorShell(
             context, new ExecutorShell.Parts(context.node(), store, runner, site), reports);
-    parts = Optional.of(new Parts(context.loop(), local, remote, EpochGroup.join(context, this::epochSeen)));
+    parts =
+        Optional.of(
+            new Parts(context.loop(), local, remote, EpochGroup.join(context, this::epochSeen)));
     remote.resume();
     local.resume();
   }
@@ -184,6 +187,7 @@ public final class ExecutorRole implements Role {
   }
 
   private void execute(IpcRequest request) throws XmlException {
+    controllerSeen();
     Element operation =
         request
             .body()

@@ -3,6 +3,7 @@ package io.systole.daemons.executor;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedSet;
 import io.systole.agents.AgentResult;
+import io.systole.daemons.runtime.AgentLog;
 import io.systole.daemons.runtime.KeyedTimers;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.ipc.IpcRequest;
@@ -20,6 +21,7 @@ import io.systole.protocol.executor.ExecutorMachine;
 import io.systole.protocol.executor.ExecutorRefusal;
 import io.systole.protocol.executor.ExecutorState;
 import io.systole.protocol.executor.LrmHistory;
+import io.systole.protocol.executor.ManagedResource;
 import io.systole.protocol.executor.OperationOrder;
 import io.systole.protocol.executor.Outcome;
 import io.systole.xml.Element;
@@ -44,6 +46,7 @@ final class ExecutorShell {
   private final ExecutorStore store;
   private final Runner<ExecutorState, ExecutorEvent, ExecutorEffect> runner;
   private final Operations operations;
+  private final AgentLog agentLog;
   private final KeyedTimers<Long> timers;
   private final List<CompletableFuture<Boolean>> awaitingIdle = new ArrayList<>();
 
@@ -70,6 +73,7 @@ final class ExecutorShell {
   ExecutorShell(RoleContext context, Parts parts, Listener listener) {
     this.context = context;
     this.timers = new KeyedTimers<>(context.loop());
+    this.agentLog = new AgentLog(context.log());
     this.listener = listener;
     this.node = parts.node();
     this.store = parts.store();
@@ -203,7 +207,7 @@ final class ExecutorShell {
 
   private void ended(
       long callId,
-      AgentResult result,
+      AgentResult bare,
       long startedMillis,
       Optional<ImmutableSortedSet<String>> restartParameters) {
     if (closed) {
@@ -215,6 +219,10 @@ final class ExecutorShell {
       context.log().log(
           Level.WARNING, "the next executor will kill what call " + callId + " has started", e);
     }
+    Optional<Call> call = state().running(callId).flatMap(ManagedResource::running);
+    call.ifPresent(ran -> logErrors(ran, bare));
+    AgentResult result =
+        call.filter(ran -> hasFailed(ran, bare)).isPresent() ? bare.explained() : bare;
     Step<ExecutorState, ExecutorEffect> step =
         decide(
             new ExecutorEvent.Ended(
@@ -228,6 +236,25 @@ final class ExecutorShell {
     act(step, Optional.of(result));
     reportIdle();
     listener.callEnded();
+  }
+
+  private void logErrors(Call call, AgentResult result) {
+    if (call.operation().isRecurring()) {
+      agentLog.writeIfNew(subject(call.order()), result.errors());
+    } else {
+      agentLog.write(subject(call.order()), result.errors());
+    }
+  }
+
+  private static boolean hasFailed(Call call, AgentResult result) {
+    return new Outcome(result.exitCode(), result.status().code(), "").isFailureOf(call.order());
+  }
+
+  private String subject(OperationOrder order) {
+    return (node.equals(context.node()) ? "" : node + ": ")
+        + order.resource()
+        + "_"
+        + order.operation();
   }
 
   private void step(ExecutorEvent event, Cause cause) {
@@ -246,6 +273,7 @@ final class ExecutorShell {
       switch (effect) {
         case ExecutorEffect.RememberEpoch epoch -> news.add(ExecutorJournalCodec.of(epoch));
         case ExecutorEffect.RememberOrder order -> news.add(ExecutorJournalCodec.of(order));
+        case ExecutorEffect.RememberReceived orders -> news.add(ExecutorJournalCodec.of(orders));
         case ExecutorEffect.RememberResource resource ->
             news.add(ExecutorJournalCodec.of(resource));
         case ExecutorEffect.Run _,
@@ -278,6 +306,7 @@ final class ExecutorShell {
             listener.publish(ExecutorMessages.done(resource, "delete", key));
         case ExecutorEffect.RememberEpoch _,
             ExecutorEffect.RememberOrder _,
+            ExecutorEffect.RememberReceived _,
             ExecutorEffect.RememberResource _ -> {
           // That has been done, before all else.
         }
@@ -307,13 +336,13 @@ final class ExecutorShell {
 
     context.log().log(
         Level.INFO,
-        "{0}_{1}: rc {2}, status {3}, {4} ms {5}",
+        "{0}: rc {1}, status {2}, {3} ms ({4}) {5}",
         new Object[] {
-          (node.equals(context.node()) ? "" : node + ": ") + entry.order().resource(),
-          entry.order().operation(),
+          subject(entry.order()),
           Integer.toString(entry.outcome().rcCode()),
           Integer.toString(entry.outcome().opStatus()),
           Long.toString(entry.times().tookMillis()),
+          AgentResult.describe(entry.outcome().opStatus(), entry.outcome().rcCode()),
           entry.outcome().exitReason()
         });
     listener.publish(ExecutorMessages.executed(entry, result, node));

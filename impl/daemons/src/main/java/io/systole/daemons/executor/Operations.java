@@ -1,5 +1,6 @@
 package io.systole.daemons.executor;
 
+import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
 import io.systole.agents.AgentCall;
 import io.systole.agents.AgentMetadata;
@@ -8,6 +9,7 @@ import io.systole.agents.AgentRun;
 import io.systole.agents.Command;
 import io.systole.agents.OcfExitCode;
 import io.systole.agents.OperationStatus;
+import io.systole.daemons.runtime.AgentSecrets;
 import io.systole.daemons.runtime.Platform;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.daemons.runtime.Secrets;
@@ -19,8 +21,10 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
+import java.util.logging.Logger;
 
 /** The agents that run. For the executor's event loop alone. */
 final class Operations {
@@ -29,6 +33,7 @@ final class Operations {
   private final Platform platform;
 
   private final Secrets secrets;
+  private final Logger log;
 
   private final Listener listener;
   private final Map<Long, AgentRun> running = new LinkedHashMap<>();
@@ -62,6 +67,7 @@ final class Operations {
     this.site = site;
     this.platform = context.platform();
     this.secrets = Secrets.of(context.configuration());
+    this.log = context.log();
     this.listener = listener;
   }
 
@@ -122,12 +128,18 @@ final class Operations {
       running.put(call.id(), run);
       result = run.result();
     }
+    AgentSecrets given = AgentSecrets.of(call.order().parameters(), agentCall.parameters());
     var _ =
-        result.thenAcceptBoth(
-            described,
-            (ended, known) ->
-                listener.ended(
-                    call.id(), ended, started, known.flatMap(AgentMetadata::restartParameters)));
+        result
+            .thenApply(given::hiddenIn)
+            .thenAcceptBoth(
+                described,
+                (ended, known) ->
+                    listener.ended(
+                        call.id(),
+                        ended,
+                        started,
+                        known.flatMap(AgentMetadata::restartParameters)));
   }
 
   /** Older agents have another name for it. */
@@ -177,8 +189,29 @@ final class Operations {
         order.agent(),
         order.resource(),
         order.operation().name(),
-        secrets.reveal(order.resource(), order.parameters()),
+        order.operation().isStop()
+            ? forStop(secrets, order, log)
+            : secrets.reveal(order.resource(), order.parameters()),
         Command.Limits.of(Duration.ofMillis(order.timeoutMillis())),
         site.open().map(open -> open.mark(call.id())).orElse(""));
+  }
+
+  /**
+   * The parameters of a stop. Most agents need no secret to stop, and a stop that is refused has
+   * the node fenced. So a missing secret keeps its placeholder, as under Pacemaker.
+   */
+  static ImmutableSortedMap<String, String> forStop(
+      Secrets secrets, OperationOrder order, Logger log) {
+    TreeMap<String, String> parameters = new TreeMap<>(order.parameters());
+    for (Map.Entry<String, String> parameter : parameters.entrySet()) {
+      try {
+        if (parameter.getValue().equals(Secrets.ELSEWHERE)) {
+          parameter.setValue(secrets.checked(order.resource(), parameter.getKey()));
+        }
+      } catch (Secrets.SecretException e) {
+        log.warning(e.getMessage() + "; the stop runs without it");
+      }
+    }
+    return ImmutableSortedMap.copyOfSorted(parameters);
   }
 }

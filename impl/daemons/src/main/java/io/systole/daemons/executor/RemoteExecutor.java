@@ -3,7 +3,8 @@ package io.systole.daemons.executor;
 import com.google.common.collect.ImmutableSortedMap;
 import io.systole.agents.AgentCall;
 import io.systole.agents.AgentResult;
-import io.systole.agents.AgentRunner;
+import io.systole.agents.CommandRunner;
+import io.systole.agents.ProcessGroups;
 import io.systole.daemons.runtime.EventLoop;
 import io.systole.daemons.runtime.NodeAgents;
 import io.systole.daemons.runtime.RoleContext;
@@ -31,7 +32,7 @@ final class RemoteExecutor {
 
   private final RoleContext context;
   private final Runnable ended;
-  private final AgentRunner agents;
+  private final NodeAgents.ResourceAgents agents;
   private final ToolSockets tools;
   private final Map<String, AgentName> registered = new HashMap<>();
 
@@ -44,7 +45,7 @@ final class RemoteExecutor {
   RemoteExecutor(RoleContext context, Runnable ended) throws IpcException {
     this.context = context;
     this.ended = ended;
-    this.agents = new AgentRunner(NodeAgents.settings(context));
+    this.agents = NodeAgents.resources(context, new CommandRunner(new ProcessGroups()));
     this.tools = new ToolSockets(context);
   }
 

@@ -3,11 +3,12 @@ package io.systole.daemons.executor;
 import com.google.common.collect.ImmutableSet;
 import io.systole.agents.AgentCall;
 import io.systole.agents.AgentResult;
-import io.systole.agents.AgentRun;
 import io.systole.agents.AgentRunner;
 import io.systole.agents.Command;
 import io.systole.agents.CommandRunner;
 import io.systole.agents.ProcessGroups;
+import io.systole.daemons.runtime.AgentLog;
+import io.systole.daemons.runtime.AgentSecrets;
 import io.systole.daemons.runtime.Builds;
 import io.systole.daemons.runtime.LocalDisk;
 import io.systole.daemons.runtime.NodeAgents;
@@ -24,7 +25,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 
@@ -77,11 +78,14 @@ public final class ResourceHalt {
       AgentRunner agents =
           new AgentRunner(
               NodeAgents.settings(configuration, Builds.image()), new CommandRunner(groups));
-      Map<String, AgentRun> stops = new LinkedHashMap<>();
+      Map<String, CompletableFuture<AgentResult>> stops = new LinkedHashMap<>();
       for (ManagedResource resource : known.resources().values()) {
-        stop(resource).ifPresent(call -> stops.put(resource.id(), agents.start(call)));
+        resource
+            .holdingOrder()
+            .filter(_ -> resource.isHeld() && !resource.agent().isConnection())
+            .ifPresent(order -> stops.put(resource.id(), stop(agents, order)));
       }
-      stops.forEach((resource, stop) -> report(resource, stop.result().join()));
+      stops.forEach((resource, stop) -> report(resource, stop.join()));
       // The next executor has to look what is there, as after a restart of the machine.
       store.forget();
     } catch (RoleException e) {
@@ -89,29 +93,23 @@ public final class ResourceHalt {
     }
   }
 
-  private Optional<AgentCall> stop(ManagedResource resource) {
-    Optional<OperationOrder> last =
-        resource.holdingOrder().filter(_ -> resource.isHeld() && !resource.agent().isConnection());
-    if (last.isEmpty()) {
-      return Optional.empty();
-    }
-    OperationOrder order = last.get();
-    try {
-      return Optional.of(
-          new AgentCall(
-              order.agent(),
-              order.resource(),
-              "stop",
-              Secrets.of(configuration).reveal(order.resource(), order.parameters()),
-              Command.Limits.of(Duration.ofMillis(order.timeoutMillis())),
-              Operations.markPrefix(folder) + "halt"));
-    } catch (Secrets.SecretException e) {
-      log.log(Level.SEVERE, resource.id() + " can't be stopped; switch this machine off", e);
-      return Optional.empty();
-    }
+  private CompletableFuture<AgentResult> stop(AgentRunner agents, OperationOrder order) {
+    AgentCall call =
+        new AgentCall(
+            order.agent(),
+            order.resource(),
+            "stop",
+            Operations.forStop(Secrets.of(configuration), order, log),
+            Command.Limits.of(Duration.ofMillis(order.timeoutMillis())),
+            Operations.markPrefix(folder) + "halt");
+    return agents
+        .start(call)
+        .result()
+        .thenApply(AgentSecrets.of(order.parameters(), call.parameters())::hiddenIn);
   }
 
   private void report(String resource, AgentResult result) {
+    new AgentLog(log).write(resource + "_stop_0", result.errors());
     if (result.isOk()) {
       log.log(Level.INFO, "{0} was stopped", resource);
     } else {

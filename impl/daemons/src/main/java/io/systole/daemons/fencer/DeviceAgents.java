@@ -16,7 +16,10 @@ import io.systole.agents.FenceTarget;
 import io.systole.agents.FenceTargetList;
 import io.systole.agents.OcfExitCode;
 import io.systole.agents.OperationStatus;
+import io.systole.daemons.runtime.AgentLog;
+import io.systole.daemons.runtime.AgentSecrets;
 import io.systole.daemons.runtime.Agents;
+import io.systole.daemons.runtime.NodeConfiguration;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.daemons.runtime.Secrets;
 import io.systole.kernel.NodeName;
@@ -50,6 +53,7 @@ final class DeviceAgents implements AutoCloseable {
   private final RoleContext context;
   private final Agents agents;
   private final Secrets secrets;
+  private final AgentLog agentLog;
   private final Told told;
   private final Map<AgentRun, String> running = new ConcurrentHashMap<>();
 
@@ -68,6 +72,7 @@ final class DeviceAgents implements AutoCloseable {
     this.context = context;
     this.agents = agents;
     this.secrets = Secrets.of(context.configuration());
+    this.agentLog = new AgentLog(context.log());
     this.told = told;
   }
 
@@ -89,7 +94,7 @@ final class DeviceAgents implements AutoCloseable {
         });
   }
 
-  private static FenceCall call(
+  private FenceCall call(
       io.systole.protocol.fencing.FenceDevice device, Aim aim, ActionTerms terms) {
     return new FenceCall(
         device(device, aim.action(), terms),
@@ -184,9 +189,14 @@ final class DeviceAgents implements AutoCloseable {
         ended);
   }
 
-  private static FenceTarget target(
-      io.systole.protocol.fencing.FenceDevice device, NodeName target) {
-    return new FenceTarget(target.value(), device.hosts().port(target));
+  private FenceTarget target(io.systole.protocol.fencing.FenceDevice device, NodeName target) {
+    return new FenceTarget(
+        target.value(),
+        device.hosts().port(target),
+        context.configuration().engine().members().stream()
+            .filter(member -> member.node().equals(target))
+            .mapToInt(NodeConfiguration.Member::id)
+            .findFirst());
   }
 
   /** Learns what the agents of these devices can do, on a thread of its own. */
@@ -237,12 +247,27 @@ final class DeviceAgents implements AutoCloseable {
       return;
     }
     AgentRun run = agents.start(revealed);
-    running.put(run, call.action() + " by " + call.device().id());
+    String what =
+        call.action()
+            + call.target().map(target -> " of " + target.node()).orElse("")
+            + " by "
+            + call.device().id();
+    running.put(run, what);
+    AgentSecrets given =
+        AgentSecrets.of(call.device().parameters(), revealed.device().parameters());
     var _ =
         run.result()
+            .thenApply(given::hiddenIn)
             .thenAccept(result -> {
               running.remove(run);
-              context.loop().post("agent", () -> ended.accept(result));
+              context
+                  .loop()
+                  .post(
+                      "agent",
+                      () -> {
+                        agentLog.write(what, result.errors());
+                        ended.accept(result);
+                      });
             });
   }
 

@@ -2,17 +2,42 @@ package io.systole.daemons.runtime;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
+import io.systole.agents.AgentCall;
+import io.systole.agents.AgentRun;
+import io.systole.agents.AgentRunner;
 import io.systole.agents.AgentSettings;
 import io.systole.agents.CommandRunner;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Where a node's agents are and what they are told, for the roles that run them. */
 public final class NodeAgents {
 
+  private static final Path INSTALLED = Path.of("/usr/lib/systole");
+
   private NodeAgents() {}
+
+  /** The resource agents of the role's node. */
+  public static ResourceAgents resources(RoleContext context, CommandRunner commands) {
+    SystemCommands sbin =
+        new SystemCommands(context.configuration(), context.image().orElse(INSTALLED));
+    sbin.update(context.log());
+    return new ResourceAgents(
+        new AgentRunner(settings(context), commands), () -> sbin.update(context.log()));
+  }
+
+  /** The resource agents of a node. A program may have been installed before any call. */
+  public record ResourceAgents(AgentRunner runner, Runnable beforeCall) {
+
+    /** See {@link AgentRunner#start}. */
+    public AgentRun start(AgentCall call) {
+      beforeCall.run();
+      return runner.start(call);
+    }
+  }
 
   /**
    * What agents keep of a running machine, such as the state of a resource that is nothing else. A
@@ -39,13 +64,20 @@ public final class NodeAgents {
    */
   public static AgentSettings settings(NodeConfiguration configuration, Optional<Path> running) {
     NodeConfiguration.Agents configured = configuration.agents();
-    Path image = running.orElse(Path.of("/usr/lib/systole"));
+    Path image = running.orElse(INSTALLED);
     Map<String, String> environment = new TreeMap<>();
     String commands = image.resolve("bin").toString();
     // Agents call Pacemaker's commands, by their name or in HA_SBIN_DIR. They find those of the
     // running image, which ask the node that the agent belongs to.
     environment.put("PATH", commands + ":" + CommandRunner.PATH);
-    environment.put("HA_SBIN_DIR", commands);
+    environment.put("HA_SBIN_DIR", new SystemCommands(configuration, image).folder().toString());
+    environment.put(
+        "PCMK_watchdog", Boolean.toString(configuration.supervision().watchdog().isPresent()));
+    if (configuration.engine().type() == NodeConfiguration.EngineType.COROSYNC) {
+      // Agents that read these call Corosync's commands.
+      Stream.of("HA_cluster_type", "HA_quorum_type", "PCMK_cluster_type", "PCMK_quorum_type")
+          .forEach(name -> environment.put(name, "corosync"));
+    }
     environment.put("SYSTOLE_CONFIG", configuration.file().toString());
     environment.put("SYSTOLE_RUN", configuration.run().toString());
     environment.put("JAVA_HOME", System.getProperty("java.home"));

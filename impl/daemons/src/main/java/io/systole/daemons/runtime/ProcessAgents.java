@@ -7,7 +7,6 @@ import io.systole.agents.AgentCall;
 import io.systole.agents.AgentException;
 import io.systole.agents.AgentMetadata;
 import io.systole.agents.AgentRun;
-import io.systole.agents.AgentRunner;
 import io.systole.agents.AlertAgents;
 import io.systole.agents.CommandRunner;
 import io.systole.agents.FenceAgents;
@@ -26,13 +25,13 @@ final class ProcessAgents implements Agents {
   private static final String ALERT_USER = "hacluster";
 
   private final ProcessGroups groups = new ProcessGroups();
-  private final Supplier<AgentRunner> resources;
+  private final Supplier<NodeAgents.ResourceAgents> resources;
   private final Supplier<FenceAgents> devices;
   private final Supplier<AlertAgents> alerts;
 
   ProcessAgents(RoleContext context) {
     CommandRunner commands = new CommandRunner(groups);
-    resources = Suppliers.memoize(() -> new AgentRunner(NodeAgents.settings(context), commands));
+    resources = Suppliers.memoize(() -> NodeAgents.resources(context, commands));
     devices = Suppliers.memoize(() -> new FenceAgents(NodeAgents.settings(context), commands));
     alerts =
         Suppliers.memoize(
@@ -67,7 +66,7 @@ final class ProcessAgents implements Agents {
 
   @Override
   public AgentMetadata metadata(AgentName agent) throws AgentException {
-    return resources.get().metadata(agent);
+    return resources.get().runner().metadata(agent);
   }
 
   @Override

@@ -75,7 +75,14 @@ final class RequestRules {
               ImmutableList.of("get", "changes", "put", "delete", "grant", "renew", "revoke"),
               _ -> UNRESTRICTED),
           "executor",
-          daemons("execute", "cancel", "forget-failure", "history", "subscribe", "executor-state", "finish"),
+          daemons(
+              "execute",
+              "cancel",
+              "forget-failure",
+              "history",
+              "subscribe",
+              "executor-state",
+              "finish"),
           "messaging",
           daemons("join", "leave", "multicast", "alive", "messaging-state"));
 

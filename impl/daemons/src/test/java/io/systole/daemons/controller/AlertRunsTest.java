@@ -155,7 +155,7 @@ class AlertRunsTest {
         next().attribute("reason", ""));
     call("a", agent("fails", "echo no mail >&2; exit 3"), "x", Duration.ofSeconds(30));
     Element failed = next();
-    assertEquals("the agent ended with exit status 3", failed.attribute("reason", ""));
+    assertEquals("the agent ended with exit status 3: no mail", failed.attribute("reason", ""));
     assertEquals("no mail", failed.child("errors").orElseThrow().text().strip());
     assertEquals(List.of("a:x"), results());
   }

@@ -98,6 +98,17 @@ class ExecutorClientTest extends DaemonClientTests {
     assertEquals(new ControllerEvent.HistoryTold(history), heard.next());
   }
 
+  @Test
+  void aCleanupNamesTheFailure() throws Exception {
+    Element failure = Element.of("lrm_rsc_op", "call-id", "4", "last-rc-change", "17");
+    onLoop(() ->
+        clients.executor().forgetFailure(new ControllerEffect.ForgetFailure(OTHER, "a", failure)));
+    assertEquals(
+        Element.of(
+            "forget-failure", "node", "n2", "rsc", "a", "call-id", "4", "last-rc-change", "17"),
+        daemon.answer("forget-failure", Element.of("failure-forgotten")));
+  }
+
   private void cancel() {
     onLoop(() ->
         clients.executor().cancel(new ControllerEffect.CancelOperation(EPOCH, KEY, OPERATION)));

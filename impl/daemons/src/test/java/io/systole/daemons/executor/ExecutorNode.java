@@ -52,7 +52,7 @@ final class ExecutorNode implements AutoCloseable {
           <engine type="jgroups">
             <member node="node1" id="1" address="127.0.0.1" port="7999"/>
           </engine>
-          <agents lsb="init.d" bus="bus"/>
+          <agents ocf="ocf" lsb="init.d" bus="bus"/>
         </systole>
         """);
     return new ExecutorNode(folder);

@@ -69,8 +69,64 @@ final class ExecutorRoleTest {
       assertFalse(node.ask(Element.of("history")).toString().contains("hidden-place"));
       secrets.delete("a", "state");
       node.order(node.order("a", "stop", 0, "state", Secrets.ELSEWHERE));
-      assertEquals("a_stop_0 11:2", node.next());
-      assertTrue(Files.exists(state));
+      assertEquals("a_stop_0 0:0", node.next(), "a stop runs without its secret");
+      node.order(node.order("a", "start", 0, "state", Secrets.ELSEWHERE));
+      assertEquals("a_start_0 11:2", node.next());
+    }
+  }
+
+  @Test
+  void aFailureIsExplainedWithoutSecretsAndForgottenAtACleanup() throws Exception {
+    try (ExecutorNode node = ExecutorNode.start(folder)) {
+      Path agent = Files.createDirectories(folder.resolve("ocf/resource.d/test")).resolve("Talker");
+      Files.writeString(
+          agent,
+          """
+          #!/bin/sh
+          echo "$PCMK_service uses $OCF_RESKEY_key and $OCF_RESKEY_password" >&2
+          printf 'Dec 29 10:00:00 Talker(a)[12]:    ERROR: no \\033 volume\\n' >>"$HA_LOGFILE"
+          exit 5
+          """);
+      Files.setPosixFilePermissions(agent, PosixFilePermissions.fromString("rwxr-xr-x"));
+      Secrets.of(NodeConfiguration.read(folder.resolve("systole.xml")))
+          .set("a", "key", "k3y-value");
+      Element order = node.order("a", "start", 0, "key", Secrets.ELSEWHERE, "password", "hunter2");
+      Element talker =
+          Element.of("primitive", "id", "a", "class", "ocf", "provider", "test", "type", "Talker");
+      node.order(order.withChildren(ImmutableList.of(talker, order.children().getLast())));
+      assertEquals("a_start_0 0:5", node.next());
+
+      String log = Files.readString(folder.resolve("out"));
+      assertTrue(log.contains("a_start_0 stderr: pacemaker-execd uses (hidden) and (hidden)"), log);
+      assertTrue(log.contains("(not installed) ERROR: no \\u001b volume"), log);
+      Element failure = operations(node).findFirst().orElseThrow();
+      assertEquals("ERROR: no \\u001b volume", failure.attribute("exit-reason", ""));
+
+      node.ask(
+          Element.builder("forget-failure")
+              .attribute("rsc", "a")
+              .attribute("call-id", failure.attribute("call-id"))
+              .attribute("last-rc-change", failure.attribute("last-rc-change"))
+              .build());
+      node.crash();
+      assertEquals(List.of("a_last_0"), operations(node).map(Element::id).toList());
+    }
+  }
+
+  @Test
+  void theFirstHistoryAfterACrashShowsWhatWasDoneByHand() throws Exception {
+    try (ExecutorNode node = ExecutorNode.start(folder)) {
+      node.order(node.order("a", "start", 0));
+      assertEquals("a_start_0 0:0", node.next());
+      node.order(node.order("b", "stop", 0));
+      assertEquals("b_stop_0 0:0", node.next());
+      Files.move(node.stateOf("a"), node.stateOf("b"));
+      node.crash();
+      assertEquals(
+          List.of("a_monitor_0 7"),
+          operations(node)
+              .map(op -> op.attribute("operation_key", "") + " " + op.attribute("rc-code", ""))
+              .toList());
     }
   }
 

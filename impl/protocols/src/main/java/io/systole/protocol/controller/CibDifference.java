@@ -1,9 +1,8 @@
 package io.systole.protocol.controller;
 
-import com.google.common.collect.Maps;
-import java.util.function.Predicate;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedSet;
+import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
 import io.systole.cib.Cib;
 import io.systole.kernel.NodeName;
@@ -11,6 +10,7 @@ import io.systole.xml.Element;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
@@ -75,7 +75,8 @@ record CibDifference(
     Maps.filterValues(states(changed.before()), wanted::test)
         .forEach((node, then) -> {
           Changed resources =
-              Changed.children(resources(Optional.of(then)), resources(Optional.ofNullable(young.get(node))));
+              Changed.children(
+                  resources(Optional.of(then)), resources(Optional.ofNullable(young.get(node))));
           TreeMap<String, SeenResult> had = history(node, resources.before());
           had.keySet().removeAll(history(node, resources.after()).keySet());
           removed.addAll(had.values());

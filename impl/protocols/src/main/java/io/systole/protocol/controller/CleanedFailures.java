@@ -1,10 +1,10 @@
 package io.systole.protocol.controller;
 
-import io.systole.protocol.join.MemberPhase;
-import io.systole.kernel.NodeName;
-import io.systole.cib.Cib;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
+import io.systole.cib.Cib;
+import io.systole.kernel.NodeName;
+import io.systole.protocol.join.MemberPhase;
 import io.systole.xml.Element;
 import java.util.Optional;
 
@@ -42,13 +42,17 @@ final class CleanedFailures {
   }
 
   private static boolean isOwn(StepContext step, Element state) {
-    return state.attribute(RemoteNodeWriter.HOST, state.attribute("uname", "")).equals(step.self().value());
+    return state
+        .attribute(RemoteNodeWriter.HOST, state.attribute("uname", ""))
+        .equals(step.self().value());
   }
 
   /** A failure that a command or the controller has written is in no journal. */
   private static void forget(StepContext step, SeenResult result) {
     Element entry = result.operation();
-    if (SeenResult.isFailureEntry(entry) && SeenResult.callOf(entry) > 0 && result.at().isPresent()) {
+    if (SeenResult.isFailureEntry(entry)
+        && SeenResult.callOf(entry) > 0
+        && result.at().isPresent()) {
       step.emit(new ControllerEffect.ForgetFailure(result.node(), result.resource(), entry));
     }
   }

@@ -1,12 +1,12 @@
 package io.systole.protocol.controller;
 
-import com.google.common.collect.Lists;
-import java.util.stream.Stream;
-import java.util.TreeSet;
-import java.util.Set;
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Lists;
 import io.systole.xml.Element;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Notes in a node's history which resources wait for it after it was shut down in order (Pacemaker
@@ -34,7 +34,7 @@ final class ShutdownLockWriter {
       return result.with(LOCK, asked.get());
     }
     boolean locked = known.filter(resource -> !lock(resource).equals(NONE)).isPresent();
-    return locked ? result.with(LOCK, NONE) : result;
+    return locked && !foundNothing(result) ? result.with(LOCK, NONE) : result;
   }
 
   /**
@@ -55,6 +55,15 @@ final class ShutdownLockWriter {
               return lock.equals(NONE) ? resource : resource.with(LOCK, lock);
             })
             .toList());
+  }
+
+  /** The node probes a resource when it is back, before it starts it. */
+  private static boolean foundNothing(Element result) {
+    return RemoteNodeWriter.last(result)
+        .filter(entry ->
+            entry.attribute("operation", "").equals("monitor")
+                && entry.attribute("rc-code", "").equals("7"))
+        .isPresent();
   }
 
   private static boolean runs(Element result) {

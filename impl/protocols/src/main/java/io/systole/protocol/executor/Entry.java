@@ -1,6 +1,7 @@
 package io.systole.protocol.executor;
 
 import java.util.Optional;
+
 /**
  * What is remembered of a call that ended.
  *
@@ -63,7 +64,9 @@ public record Entry(long callId, OperationOrder order, Outcome outcome, Times ti
         order.operation().isProbe()
             ? outcome.findsActive()
             : !isFailure() && !order.operation().name().equals("migrate_to");
-    return active ? Optional.of(showsPromoted() ? State.PROMOTED : State.STARTED) : Optional.empty();
+    return active
+        ? Optional.of(showsPromoted() ? State.PROMOTED : State.STARTED)
+        : Optional.empty();
   }
 
   boolean isFailure() {

@@ -26,6 +26,10 @@ public sealed interface ExecutorEffect {
    */
   record RememberOrder(TransitionKey key, long callId) implements ExecutorEffect, Durable {}
 
+  /** Remember all orders that count as taken, when one no longer does. */
+  record RememberReceived(ReceivedOrders received, long lastCallId)
+      implements ExecutorEffect, Durable {}
+
   /**
    * Run the agent; {@link ExecutorEvent.Ended} tells how it ended.
    *

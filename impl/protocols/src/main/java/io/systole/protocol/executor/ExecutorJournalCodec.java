@@ -14,6 +14,7 @@ import io.systole.kernel.NodeName;
 import io.systole.kernel.SortedCollections;
 import io.systole.protocol.executor.ExecutorEffect.RememberEpoch;
 import io.systole.protocol.executor.ExecutorEffect.RememberOrder;
+import io.systole.protocol.executor.ExecutorEffect.RememberReceived;
 import io.systole.protocol.executor.ExecutorEffect.RememberResource;
 import io.systole.xml.Element;
 import io.systole.xml.XmlException;
@@ -71,7 +72,7 @@ public final class ExecutorJournalCodec {
   public static ImmutableList<Element> all(ExecutorState state) {
     ImmutableList.Builder<Element> all = ImmutableList.builder();
     all.add(epoch(state.epoch()));
-    all.add(received(state));
+    all.add(of(new RememberReceived(state.received(), state.lastCallId())));
     for (ManagedResource resource : state.resources().values()) {
       all.add(resource(resource.lasting()));
     }
@@ -87,12 +88,13 @@ public final class ExecutorJournalCodec {
         epoch.coordinator().value());
   }
 
-  private static Element received(ExecutorState state) {
-    ReceivedOrders received = state.received();
+  /** All orders that count as taken. */
+  public static Element of(RememberReceived effect) {
+    ReceivedOrders received = effect.received();
     return Element.builder("received")
         .attribute("uuid", received.uuid())
         .attribute("transition", received.transition())
-        .attribute("last-call", state.lastCallId())
+        .attribute("last-call", effect.lastCallId())
         .attribute("actions", Joiner.on(' ').join(received.actions()))
         .build();
   }

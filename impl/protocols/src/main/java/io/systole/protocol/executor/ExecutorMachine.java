@@ -1,6 +1,5 @@
 package io.systole.protocol.executor;
 
-import io.systole.protocol.executor.ExecutorEvent.FailureCleaned;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
 import io.systole.kernel.Epoch;
@@ -14,6 +13,7 @@ import io.systole.protocol.executor.ExecutorEffect.TellForgotten;
 import io.systole.protocol.executor.ExecutorEvent.CancelOrdered;
 import io.systole.protocol.executor.ExecutorEvent.Ended;
 import io.systole.protocol.executor.ExecutorEvent.EpochSeen;
+import io.systole.protocol.executor.ExecutorEvent.FailureCleaned;
 import io.systole.protocol.executor.ExecutorEvent.ForgetOrdered;
 import io.systole.protocol.executor.ExecutorEvent.Ordered;
 import io.systole.protocol.executor.ExecutorEvent.Restarted;
@@ -225,7 +225,8 @@ public final class ExecutorMachine
   private static Step<ExecutorState, ExecutorEffect> restarted(ExecutorState state, long atMillis) {
     ExecutorStepBuilder draft = new ExecutorStepBuilder(state);
     for (ManagedResource resource : state.resources().values()) {
-      ManagedResource resumed = Reprobes.doubt(draft, interrupted(draft, resource, atMillis), atMillis);
+      ManagedResource resumed =
+          Reprobes.doubt(draft, interrupted(draft, resource, atMillis), atMillis);
       for (Recurrence recurrence : resumed.recurring().values()) {
         Call call = recurrence.call();
         if (!isActive(resumed, call.id())) {

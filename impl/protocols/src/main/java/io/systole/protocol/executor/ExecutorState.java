@@ -67,7 +67,7 @@ public record ExecutorState(
   }
 
   /** The resource of which {@code callId} runs. */
-  Optional<ManagedResource> running(long callId) {
+  public Optional<ManagedResource> running(long callId) {
     for (ManagedResource resource : resources.values()) {
       if (resource.running().isPresent() && resource.running().get().id() == callId) {
         return Optional.of(resource);

@@ -1,13 +1,14 @@
 package io.systole.protocol.executor;
 
-import io.systole.cib.graph.TransitionKey;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedSet;
+import io.systole.cib.graph.TransitionKey;
 import io.systole.kernel.AgentName;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.Step;
 import io.systole.protocol.executor.ExecutorEffect.RememberEpoch;
 import io.systole.protocol.executor.ExecutorEffect.RememberOrder;
+import io.systole.protocol.executor.ExecutorEffect.RememberReceived;
 import io.systole.protocol.executor.ExecutorEffect.RememberResource;
 import io.systole.protocol.executor.ExecutorEffect.Run;
 import java.util.ArrayList;
@@ -26,6 +27,7 @@ final class ExecutorStepBuilder {
 
   private final ExecutorState before;
   private ExecutorState state;
+  private boolean orderReleased;
   private final ImmutableSortedSet.Builder<String> touched = ImmutableSortedSet.naturalOrder();
   private final ImmutableList.Builder<ExecutorEffect> remember = ImmutableList.builder();
   private final ImmutableList.Builder<ExecutorEffect> acts = ImmutableList.builder();
@@ -62,6 +64,7 @@ final class ExecutorStepBuilder {
 
   /** An order with this key will be taken once more. */
   void takeAgain(TransitionKey key) {
+    orderReleased |= state.received().has(key);
     state = state.with(state.received().without(key));
   }
 
@@ -76,6 +79,9 @@ final class ExecutorStepBuilder {
 
   Step<ExecutorState, ExecutorEffect> step() {
     runWhatMayRun();
+    if (orderReleased) {
+      remember.add(new RememberReceived(state.received(), state.lastCallId()));
+    }
     for (String id : touched.build()) {
       Optional<ManagedResource> was = lasting(before, id);
       Optional<ManagedResource> is = lasting(state, id);

@@ -185,7 +185,8 @@ public record ManagedResource(
 
   /** An operation that still fails reports that again, since its failure is not on record. */
   ManagedResource withoutFailure(Entry failure) {
-    ManagedResource cleaned = with(new History(history.last(), history.recurring(), Optional.empty()));
+    ManagedResource cleaned =
+        with(new History(history.last(), history.recurring(), Optional.empty()));
     return Optional.ofNullable(recurring.get(failure.order().operation()))
         .filter(recurrence -> !recurrence.isNews(failure.outcome()))
         .map(recurrence -> cleaned.recur(Recurrence.first(recurrence.call())))

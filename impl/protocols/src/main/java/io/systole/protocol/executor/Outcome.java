@@ -82,6 +82,11 @@ public record Outcome(
         && (opStatus != DONE || !expectation.expects(rcCode));
   }
 
+  /** Whether an order has failed for people: a probe that finds its resource running has not. */
+  public boolean isFailureOf(OperationOrder order) {
+    return isFailure(order.key()) && !(order.operation().isProbe() && findsActive());
+  }
+
   /** Whether a monitor with this result has found the resource running and not failed. */
   boolean findsActive() {
     return opStatus == DONE

@@ -1,7 +1,7 @@
 package io.systole.protocol.executor;
 
-import com.google.common.collect.Sets;
 import com.google.common.collect.ImmutableSortedSet;
+import com.google.common.collect.Sets;
 import io.systole.cib.graph.TransitionKey;
 
 /**

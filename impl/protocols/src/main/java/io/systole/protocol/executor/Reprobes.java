@@ -56,7 +56,11 @@ final class Reprobes {
   static void ended(ExecutorStepBuilder draft, ManagedResource resource, Entry found) {
     boolean news =
         found.outcome().opStatus() != Outcome.NOT_CONNECTED
-            && resource.history().last().filter(last -> !last.shownState().equals(found.shownState())).isPresent();
+            && resource
+                .history()
+                .last()
+                .filter(last -> !last.shownState().equals(found.shownState()))
+                .isPresent();
     ImmutableList<Call> monitors =
         resource.recurring().values().stream()
             .map(Recurrence::call)

@@ -2,7 +2,12 @@ package io.systole.protocol.controller;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import com.google.common.collect.ImmutableList;
+import io.systole.cib.CibEdit;
+import io.systole.cib.CibEdits;
+import io.systole.cib.EditResult;
 import io.systole.xml.Element;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -23,6 +28,26 @@ class CleanedFailuresTest {
     assertEquals(both, told(both, history(entry("last_0", 4))));
     assertEquals(both, told(both, Element.of("lrm_resources")));
     assertEquals(both, CleanedFailures.without(both, Optional.empty()));
+  }
+
+  @Test
+  void theExecutorOfThatNodeForgetsAFailureThatLeavesTheCib() {
+    Element failure = FAILURE.with("last-rc-change", "1").with("on_node", "n2");
+    for (Element removed : List.of(failure, Element.of("lrm_resource", "id", "db"))) {
+      TestCluster cluster = new TestCluster(3).start(1, 2, 3);
+      Element resource = history(failure).children().getFirst();
+      edit(cluster, HistoryEdits.add("2", TestCluster.node(2), resource));
+      edit(cluster, new CibEdit.Delete("status", removed));
+      assertEquals(
+          List.of("n2 forgets the failure of db"),
+          cluster.lastLines(20).stream().filter(line -> line.contains("forgets")).toList());
+    }
+  }
+
+  private static void edit(TestCluster cluster, CibEdit edit) {
+    EditResult result = CibEdits.apply(cluster.cib, ImmutableList.of(edit));
+    cluster.changeCib(((EditResult.Applied) result).cib());
+    cluster.run();
   }
 
   private static Element told(Element history, Element known) {

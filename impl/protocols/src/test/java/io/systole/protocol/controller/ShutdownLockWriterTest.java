@@ -34,6 +34,17 @@ class ShutdownLockWriterTest {
         ShutdownLockWriter.written(DB, order(start), Optional.of(LOCKED)));
   }
 
+  @Test
+  void theLockOutlastsTheHistoryAndTheProbe() {
+    Element probe =
+        Element.of("lrm_rsc_op", "id", "db_last_0", "operation", "monitor", "rc-code", "7");
+    Element empty = Element.of("lrm_resources");
+    assertEquals(empty.plus(LOCKED), ShutdownLockWriter.kept(empty, state(LOCKED.plus(probe))));
+    assertEquals(
+        DB.plus(probe),
+        ShutdownLockWriter.written(DB.plus(probe), Optional.empty(), Optional.of(LOCKED)));
+  }
+
   private static Optional<ControllerMessage.OperationOrdered> order(Element operation) {
     return Optional.of(
         new ControllerMessage.OperationOrdered(

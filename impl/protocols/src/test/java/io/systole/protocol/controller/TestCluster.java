@@ -297,6 +297,8 @@ final class TestCluster {
       case ControllerEffect.Execute execute -> execute(node, execute);
       case ControllerEffect.CancelOperation cancel ->
           queue.add(() -> tell(node, new ControllerEvent.OperationCancelled(cancel.key())));
+      case ControllerEffect.ForgetFailure forget ->
+          note(node.name + " forgets the failure of " + forget.resource());
       case ControllerEffect.AskHistory _ ->
           queue.add(() -> tell(node, new ControllerEvent.HistoryTold(history(node))));
       case ControllerEffect.PushDevices push -> node.devices = push.devices();

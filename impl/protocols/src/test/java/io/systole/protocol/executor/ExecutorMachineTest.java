@@ -72,7 +72,7 @@ final class ExecutorMachineTest {
     return true;
   }
 
-  private static String text(ExecutorEffect effect) {
+  static String text(ExecutorEffect effect) {
     return switch (effect) {
       case Run(Call call, boolean started) ->
           "run "
@@ -94,7 +94,7 @@ final class ExecutorMachineTest {
               + entry.outcome().rcCode();
       case TellForgotten(String resource, String key) -> "forgotten " + resource + " " + key;
       case ExecutorEffect.RememberEpoch _ -> "epoch";
-      case ExecutorEffect.RememberOrder _ -> "order";
+      case ExecutorEffect.RememberOrder _, ExecutorEffect.RememberReceived _ -> "order";
       case ExecutorEffect.RememberResource _ -> "resource";
     };
   }

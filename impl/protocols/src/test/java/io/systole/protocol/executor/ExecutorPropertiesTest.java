@@ -65,6 +65,7 @@ final class ExecutorPropertiesTest {
           case RememberResource r -> remember(ExecutorJournalCodec.of(r));
           case RememberEpoch e -> remember(ExecutorJournalCodec.of(e));
           case RememberOrder o -> remember(ExecutorJournalCodec.of(o));
+          case ExecutorEffect.RememberReceived r -> remember(ExecutorJournalCodec.of(r));
           case Run(Call call, boolean _) -> run(call);
           case SetTimer(long callId, long _) -> timers.add(callId);
           case ExecutorEffect.CancelTimer(long callId) -> timers.remove(callId);

@@ -178,7 +178,7 @@ final class ClusterReader {
 
   /** Notes that an operation failed, whatever follows from that. */
   void noteFailure(Resource resource, Node node, HistoryEntry entry) {
-    if (node.isMember() && node.online && notedFailures.put(node, entry.key())) {
+    if (node.online && notedFailures.put(node, entry.key())) {
       // As the node has reported it, and not as it is judged.
       failedOperations.add(
           new ClusterState.FailedOperation(resource, node, HistoryEntry.of(entry.xml())));

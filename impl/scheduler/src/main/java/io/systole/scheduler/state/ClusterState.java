@@ -50,7 +50,7 @@ public final class ClusterState {
   /** A failure with parameters that cannot be compared before it is known where containers are. */
   public record UnresolvedFailure(Resource resource, Node node, HistoryEntry entry) {}
 
-  /** An operation that failed on a cluster node that is online. */
+  /** An operation that failed on a node that is online. */
   public record FailedOperation(Resource resource, Node node, HistoryEntry entry) {}
 
   /** A fail count that is to be cleared, and why. */

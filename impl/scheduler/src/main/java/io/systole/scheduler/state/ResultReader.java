@@ -273,7 +273,10 @@ final class ResultReader {
     }
     failed(outcome, entry, configured);
     if (entry.status() == HistoryEntry.ERROR_HARD) {
-      ban(blamed(outcome.resource), outcome.node, "it failed there in a way that will not mend");
+      ban(
+          blamed(outcome.resource),
+          outcome.node,
+          "its " + entry.task() + " failed there with an error that a retry does not cure");
     } else if (entry.status() == HistoryEntry.ERROR_FATAL) {
       ban(blamed(outcome.resource), null, "its configuration cannot work anywhere");
     }

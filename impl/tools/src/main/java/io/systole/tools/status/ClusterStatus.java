@@ -2,7 +2,12 @@ package io.systole.tools.status;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
+import io.systole.agents.AgentResult;
+import io.systole.kernel.PlainText;
+import io.systole.scheduler.state.ClusterState.FailedOperation;
+import io.systole.scheduler.state.HistoryEntry;
 import io.systole.xml.Element;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -10,6 +15,7 @@ import java.util.stream.Stream;
  * The state of a cluster as its CIB tells it, ready to be shown.
  *
  * @param version the CIB's version, three numbers with dots between
+ * @param maintenanceMode whether the cluster option of that name is set
  * @param dc the name of the coordinator, if there is one
  * @param nodes by name
  * @param resources in the order of the configuration
@@ -19,6 +25,7 @@ import java.util.stream.Stream;
 public record ClusterStatus(
     String version,
     boolean quorate,
+    boolean maintenanceMode,
     Optional<String> dc,
     ImmutableSortedMap<String, Node> nodes,
     ImmutableList<Resource> resources,
@@ -109,10 +116,48 @@ public record ClusterStatus(
    * An operation that failed.
    *
    * @param returnCode what the agent returned
+   * @param result that code in words, or why the agent returned none
    * @param reason the agent's own words, or the empty string
    */
   public record Failure(
-      String resource, String operation, String node, int returnCode, String reason) {}
+      String resource,
+      String operation,
+      String node,
+      int returnCode,
+      String result,
+      String reason) {
+
+    /** What an operation that returned nothing readable is taken for. */
+    private static final int OCF_ERROR = 1;
+
+    /** A failure as the scheduler has read it. */
+    public static Failure of(FailedOperation failed) {
+      HistoryEntry entry = failed.entry();
+      int code = entry.rc() < 0 ? OCF_ERROR : entry.rc();
+      io.systole.scheduler.state.Resource resource = failed.resource();
+      return new Failure(
+          resource.uniqueInstance() ? resource.id() : resource.configId(),
+          entry.task(),
+          failed.node().name(),
+          code,
+          AgentResult.describe(entry.status(), code),
+          entry.xml().attribute("exit-reason", ""));
+    }
+
+    /** The failure on one line, for people. */
+    public String text() {
+      return PlainText.line(
+          String.format(
+              Locale.ROOT,
+              "%s %s on %s returned %d (%s)%s",
+              resource,
+              operation,
+              node,
+              returnCode,
+              result,
+              reason.isEmpty() ? "" : ": " + reason));
+    }
+  }
 
   /** Whether the node of that name is configured and online. */
   public boolean online(String name) {

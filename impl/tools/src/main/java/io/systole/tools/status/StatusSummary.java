@@ -5,9 +5,9 @@ import com.google.common.collect.ImmutableListMultimap;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.Multimaps;
+import io.systole.cib.options.ClusterOption;
 import io.systole.scheduler.Origin;
 import io.systole.scheduler.state.ClusterState;
-import io.systole.scheduler.state.HistoryEntry;
 import io.systole.tools.status.ClusterStatus.Condition;
 import io.systole.tools.status.ClusterStatus.Failure;
 import io.systole.tools.status.ClusterStatus.Node;
@@ -21,14 +21,6 @@ import java.util.TreeMap;
 
 /** Sums up the state of a cluster, as the scheduler understands it, for a short display. */
 final class StatusSummary {
-
-  /** What an operation that returned nothing readable is taken for. */
-  private static final int OCF_ERROR = 1;
-
-  private static final int NOT_RUNNING = 7;
-
-  /** The result of what has been ordered and has not been answered. */
-  private static final int AWAITED = 193;
 
   private final Element cib;
   private final ClusterState cluster;
@@ -51,6 +43,7 @@ final class StatusSummary {
             + "."
             + cib.attribute("num_updates", "0"),
         cluster.quorate(),
+        cluster.options().is(ClusterOption.MAINTENANCE_MODE),
         cluster.nodes().stream()
             .filter(node -> node.coordinator() && node.online())
             .map(io.systole.scheduler.state.Node::name)
@@ -173,35 +166,9 @@ final class StatusSummary {
   }
 
   private ImmutableList<Failure> failures() {
-    ImmutableList.Builder<Failure> failures = ImmutableList.builder();
-    cib.at("status").stream()
-        .flatMap(status -> status.children("node_state").stream())
-        .sorted(Comparator.comparing(state -> state.attribute("uname", "")))
-        .forEach(state -> addFailures(state, failures));
-    return failures.build();
-  }
-
-  private static void addFailures(Element state, ImmutableList.Builder<Failure> failures) {
-    for (Element history :
-        state.at("lrm", "lrm_resources").map(Element::children).orElse(ImmutableList.of())) {
-      for (Element operation : history.children("lrm_rsc_op")) {
-        HistoryEntry entry = HistoryEntry.of(operation);
-        if (isFailure(entry)) {
-          failures.add(
-              new Failure(
-                  history.id(),
-                  entry.task(),
-                  state.attribute("uname", ""),
-                  entry.rc() < 0 ? OCF_ERROR : entry.rc(),
-                  operation.attribute("exit-reason", "")));
-        }
-      }
-    }
-  }
-
-  private static boolean isFailure(HistoryEntry entry) {
-    return entry.rc() != Math.max(0, entry.targetRc())
-        && entry.rc() != AWAITED
-        && !(entry.task().equals("monitor") && entry.rc() == NOT_RUNNING);
+    return cluster.failedOperations().stream()
+        .map(Failure::of)
+        .sorted(Comparator.comparing(Failure::node))
+        .collect(ImmutableList.toImmutableList());
   }
 }

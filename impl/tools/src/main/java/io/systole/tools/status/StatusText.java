@@ -4,7 +4,6 @@ import com.google.common.base.Strings;
 import com.google.common.collect.ImmutableList;
 import io.systole.tools.Terminal;
 import io.systole.tools.status.ClusterStatus.Condition;
-import io.systole.tools.status.ClusterStatus.Failure;
 import io.systole.tools.status.ClusterStatus.Node;
 import io.systole.tools.status.ClusterStatus.Resource;
 import io.systole.tools.status.ClusterStatus.Role;
@@ -40,6 +39,10 @@ public final class StatusText {
   public ImmutableList<String> lines(ClusterStatus status) {
     ImmutableList.Builder<String> lines = ImmutableList.builder();
     lines.add(headline(status));
+    if (status.maintenanceMode()) {
+      lines.add(
+          terminal.bad("maintenance-mode is on: the cluster starts, stops and monitors nothing"));
+    }
     lines.add("");
     lines.add(terminal.bold("Nodes"));
     status.nodes().values().forEach(node -> lines.add("  " + node(node, status)));
@@ -57,7 +60,7 @@ public final class StatusText {
     if (!status.failures().isEmpty()) {
       lines.add("");
       lines.add(terminal.bold("Failed operations"));
-      status.failures().forEach(failure -> lines.add("  " + terminal.bad(failure(failure))));
+      status.failures().forEach(failure -> lines.add("  " + terminal.bad(failure.text())));
     }
     return lines.build();
   }
@@ -121,17 +124,6 @@ public final class StatusText {
 
   private static String place(Map.Entry<String, Role> place) {
     return place.getValue().word() + " " + place.getKey();
-  }
-
-  private static String failure(Failure failure) {
-    return failure.resource()
-        + " "
-        + failure.operation()
-        + " on "
-        + failure.node()
-        + " returned "
-        + failure.returnCode()
-        + (failure.reason().isEmpty() ? "" : ": " + failure.reason());
   }
 
   private String deviceTest(FenceDeviceTest test) {

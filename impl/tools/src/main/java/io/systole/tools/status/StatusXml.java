@@ -53,7 +53,13 @@ public final class StatusXml {
     return Element.of("summary")
         .plus(dc.build())
         .plus(Element.of("nodes_configured", "number", "" + status.nodes().size()))
-        .plus(Element.of("configuration", "version", status.version()));
+        .plus(
+            Element.of(
+                "configuration",
+                "version",
+                status.version(),
+                "maintenance_mode",
+                "" + status.maintenanceMode()));
   }
 
   private static Element node(Node node, ClusterStatus status) {
@@ -123,6 +129,8 @@ public final class StatusXml {
                         failure.node(),
                         "exitcode",
                         "" + failure.returnCode(),
+                        "exitstatus",
+                        failure.result(),
                         "exitreason",
                         failure.reason()))
                 .toList());

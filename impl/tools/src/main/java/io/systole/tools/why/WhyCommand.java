@@ -11,6 +11,7 @@ import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
 import io.systole.tools.ToolException;
 import io.systole.tools.simulate.CibSource;
+import io.systole.tools.status.ClusterStatus.Failure;
 import io.systole.xml.Element;
 import java.util.ArrayList;
 import java.util.List;
@@ -63,8 +64,25 @@ public final class WhyCommand implements Command {
     Node on = onNode ? node(context, plan, words.get(2)) : null;
     Resource resource = Why.find(plan, name);
     Explanation explanation = explain(context, plan, name, resource, on);
-    context.terminal().out().print(new WhyText(context.terminal()).write(explanation, on));
+    List<Failure> failures =
+        plan.cluster().failedOperations().stream()
+            .filter(failed ->
+                resource == null
+                    ? failed.node().name().equals(name)
+                    : isPart(failed.resource(), resource))
+            .filter(failed -> on == null || failed.node().equals(on))
+            .map(Failure::of)
+            .toList();
+    context
+        .terminal()
+        .out()
+        .print(new WhyText(context.terminal()).write(explanation, failures, on));
     return ExitCode.OK;
+  }
+
+  /** The instances of an anonymous clone count as one resource. */
+  private static boolean isPart(Resource failed, Resource asked) {
+    return failed.isWithin(asked) || failed.configId().equals(asked.configId());
   }
 
   private static Explanation explain(

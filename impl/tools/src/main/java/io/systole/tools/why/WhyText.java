@@ -6,8 +6,10 @@ import io.systole.scheduler.preferences.Contribution;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.why.Explanation;
 import io.systole.tools.Terminal;
+import io.systole.tools.status.ClusterStatus.Failure;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** An explanation as text: the answer, the scores of each node, and what decided. */
@@ -28,11 +30,20 @@ final class WhyText {
    *
    * @param on the node that was asked about, or null for all
    */
-  String write(Explanation explanation, @Nullable Node on) {
+  String write(Explanation explanation, List<Failure> failures, @Nullable Node on) {
     boolean first = true;
     for (String sentence : explanation.answer()) {
       line(first ? terminal.bold(sentence) : sentence);
       first = false;
+    }
+    if (!failures.isEmpty()) {
+      line("");
+      line(terminal.bold("Failed operations:"));
+      failures.forEach(failure -> line("  " + failure.text()));
+      failures.stream()
+          .map(Failure::resource)
+          .distinct()
+          .forEach(id -> line("Correct the cause, then run: systole resource cleanup " + id));
     }
     explanation.tables().forEach(table -> table(table, on));
     if (!explanation.elements().isEmpty()) {

@@ -148,12 +148,65 @@ final class ClusterStatusTest {
     String text =
         String.join(
             "\n", new StatusText(new Terminal(System.out, System.err, false)).lines(failed));
-    assertTrue(text.contains("web start on n1 returned 5"), text);
+    assertTrue(text.contains("web start on n1 returned 5 (not installed)"), text);
   }
 
   @Test
   void aProbeThatFindsNothingIsNoFailure() throws XmlException {
-    assertTrue(status(ONLINE, operation(1, "monitor", 7)).failures().isEmpty());
+    assertTrue(status(ONLINE, probe("last_0", 7)).failures().isEmpty());
+  }
+
+  private static String probe(String id, int returnCode) {
+    return operation(1, "monitor", returnCode)
+        .replace("id='web_monitor_0'", "id='web_" + id + "' operation_key='web_monitor_0'")
+        .replace("1:1:0:x", "1:1:7:x");
+  }
+
+  @Test
+  void aProbeIsListedOnceIfItFailsAndNotIfItFindsTheService() throws XmlException {
+    assertEquals(
+        0, status(ONLINE, probe("last_failure_0", 0) + probe("last_0", 0)).failures().size());
+    assertEquals(
+        1, status(ONLINE, probe("last_failure_0", 1) + probe("last_0", 1)).failures().size());
+  }
+
+  @Test
+  void aMonitorThatFindsTheServiceDeadHasFailed() throws XmlException {
+    String monitor =
+        operation(2, "monitor", 7).replace("/>", " interval='5000' exit-reason='gone'/>");
+    assertEquals(
+        "web monitor on n1 returned 7 (not running): gone",
+        status(ONLINE, operation(1, "start", 0) + monitor).failures().getFirst().text());
+  }
+
+  @Test
+  void maintenanceModeAndFailuresOnRemoteNodesAreShown() throws XmlException {
+    ClusterStatus status =
+        ClusterStatus.of(
+            Xml.parse(
+                """
+                <cib have-quorum="1"><configuration>
+                <crm_config><cluster_property_set id="o">
+                  <nvpair id="m" name="maintenance-mode" value="true"/>
+                </cluster_property_set></crm_config>
+                <nodes><node id="1" uname="n1"/></nodes>
+                <resources>
+                  <primitive id="far" class="ocf" provider="pacemaker" type="remote"/>
+                  <primitive id="web" class="ocf" provider="systole" type="Dummy"/>
+                </resources></configuration>
+                <status><node_state id="1" uname="n1" %s><lrm id="1"><lrm_resources>
+                  <lrm_resource id="far" class="ocf" provider="pacemaker" type="remote">%s</lrm_resource>
+                </lrm_resources></lrm></node_state>
+                <node_state id="far" uname="far" remote_node="true" in_ccm="true"><lrm id="far"><lrm_resources>
+                  <lrm_resource id="web" class="ocf" provider="systole" type="Dummy">%s</lrm_resource>
+                </lrm_resources></lrm></node_state></status></cib>
+                """
+                    .formatted(ONLINE, operation(1, "start", 0), operation(1, "start", 1))));
+    String text =
+        String.join(
+            "\n", new StatusText(new Terminal(System.out, System.err, false)).lines(status));
+    assertTrue(text.contains("maintenance-mode is on"), text);
+    assertTrue(text.contains("web start on far returned 1 (error)"), text);
   }
 
   @Test

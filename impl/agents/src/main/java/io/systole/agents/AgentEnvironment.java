@@ -1,0 +1,51 @@
+package io.systole.agents;
+
+import com.google.common.collect.ImmutableSortedMap;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * The variables that agents of all kinds have under Pacemaker. docs/reference/agent-environment.md
+ * explains each difference.
+ */
+final class AgentEnvironment {
+
+  /** Without a facility, agents log to standard error, which the node logs without secrets. */
+  private static final ImmutableSortedMap<String, String> DEFAULTS =
+      ImmutableSortedMap.of(
+          "HA_LOGFACILITY", "none",
+          "HA_logfacility", "none",
+          "PCMK_logfacility", "none",
+          "HA_debug", "0",
+          "PCMK_debug", "0",
+          "HA_mcp", "true",
+          "PCMK_mcp", "true",
+          "OCF_OUTPUT_FORMAT", "text",
+          "PCMK_service", "pacemaker-execd");
+
+  private AgentEnvironment() {}
+
+  /** For init scripts and alert agents. The node's own variables replace the defaults. */
+  static ImmutableSortedMap<String, String> common(AgentSettings settings) {
+    return with(ImmutableSortedMap.of(), settings);
+  }
+
+  /** The Python library of OCF agents logs to standard error only if that is its log file. */
+  static ImmutableSortedMap<String, String> ofOcfAgents(AgentSettings settings) {
+    return with(ImmutableSortedMap.of("HA_LOGFILE", "/dev/stderr"), settings);
+  }
+
+  /** This exact name switches off the built-in timeouts of the fence agents' library. */
+  static ImmutableSortedMap<String, String> ofFenceAgents(AgentSettings settings) {
+    return with(ImmutableSortedMap.of("PCMK_service", "pacemaker-fenced"), settings);
+  }
+
+  private static ImmutableSortedMap<String, String> with(
+      Map<String, String> ofKind, AgentSettings settings) {
+    SortedMap<String, String> all = new TreeMap<>(DEFAULTS);
+    all.putAll(ofKind);
+    all.putAll(settings.environment());
+    return ImmutableSortedMap.copyOfSorted(all);
+  }
+}
