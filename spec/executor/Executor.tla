@@ -171,6 +171,13 @@ Spec == Init /\ [][Next]_vars
 (* While it runs elsewhere it does not run here, and no process here is about to start it. *)
 RunsOnce == elsewhere => (~active /\ "start" \notin Processes)
 
+(* The next executor finds the results of this one, or none. *)
+JournalIsCurrent == IsSome(executor) => journal \in {N!Started, N!Lasting(The(executor))}
+
+InterruptedStartsFail ==
+  [][(executor = None /\ IsSome(executor') /\ ~full /\ IsSome(journal.running))
+       => (The(journal.running).op = "start" => The(executor').failed)]_vars
+
 StartsAreRemembered ==
   [][(agent' = Some("start") /\ agent # agent') => Some(journal') = executor']_vars
 

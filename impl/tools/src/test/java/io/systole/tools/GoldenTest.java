@@ -36,6 +36,7 @@ class GoldenTest {
           .put("why-a-node-is-fenced", "why node2 --cib lost.xml")
           .put("why-nothing-without-quorum", "why db --cib no-quorum.xml")
           .put("why-not-fenced", "why node2 --cib no-quorum.xml")
+          .put("why-a-start-failed", "why db --cib failed.xml")
           .put("why-unknown", "why wbe --cib web.xml")
           .put("why-unknown-node", "why web on node9 --cib web.xml")
           .put("plan-as-it-is", "plan --cib web.xml")

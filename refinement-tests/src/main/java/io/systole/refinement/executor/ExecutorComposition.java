@@ -129,6 +129,7 @@ public final class ExecutorComposition implements Composition<ExecutorWorld> {
     if (!world.elsewhere
         && state.epoch().number() == world.epoch
         && !state.isBusy()
+        && !state.isReprobing()
         && ExecutorWorld.last(state).equals("stopped")
         && !world.orders.contains(new Order(world.epoch, START))) {
       moves.may("StartElsewhere", arguments(), world.changed(w -> w.elsewhere = true));
