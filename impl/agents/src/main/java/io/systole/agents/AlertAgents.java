@@ -19,6 +19,11 @@ public final class AlertAgents {
   /** What {@link #SETPRIV} says of a user or group that is not there. */
   private static final String NO_ACCOUNT = "setpriv: failed to parse re";
 
+  private static final String PREFIX = "CRM_alert_";
+
+  /** Pacemaker 2 also sets the variables under the names that agents of ClusterMon read. */
+  private static final String OLDER_PREFIX = "CRM_notify_";
+
   private final AgentSettings settings;
   private final CommandRunner commands;
   private final Optional<Account> account;
@@ -54,6 +59,11 @@ public final class AlertAgents {
               "there is no file " + program + " on this node; install the agent on every node"));
     }
     SortedMap<String, String> all = new TreeMap<>(AgentEnvironment.common(settings));
+    environment.forEach((name, value) -> {
+      if (name.startsWith(PREFIX) && !name.startsWith(PREFIX + "attribute_")) {
+        all.put(OLDER_PREFIX + name.substring(PREFIX.length()), value);
+      }
+    });
     all.putAll(environment);
     CommandRun run =
         commands.start(

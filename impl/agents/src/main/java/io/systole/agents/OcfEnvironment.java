@@ -53,6 +53,8 @@ final class OcfEnvironment {
     all.put("OCF_RESOURCE_PROVIDER", call.agent().provider());
     all.put("__OCF_ACTION", call.action());
     call.parameters().forEach((name, value) -> all.put("OCF_RESKEY_" + name, value));
+    // The cluster judges the result; Pacemaker does not pass this on either.
+    all.remove("OCF_RESKEY_CRM_meta_op_target_rc");
     String level = call.parameters().get(LEVEL);
     if (level != null) {
       all.put(LEVEL, level);

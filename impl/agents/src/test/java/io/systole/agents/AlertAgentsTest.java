@@ -6,11 +6,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.common.collect.ImmutableSortedMap;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(60)
 class AlertAgentsTest {
@@ -42,5 +46,22 @@ class AlertAgentsTest {
         "alert agents run as the user no-such-user, which does not exist on this node; create it:"
             + " useradd --system --gid nogroup --no-create-home no-such-user",
         result.reason());
+  }
+
+  @Test
+  void anAgentFindsPacemakersVariables(@TempDir Path own) throws IOException {
+    Path program =
+        Files.writeString(own.resolve("alert"), "#!/bin/sh\necho $PCMK_service $CRM_notify_node\n");
+    Files.setPosixFilePermissions(program, PosixFilePermissions.fromString("rwxr-xr-x"));
+    AgentRun run =
+        new AlertAgents(
+                AgentSettings.standard(own),
+                new CommandRunner(new ProcessGroups()),
+                Optional.empty())
+            .start(
+                program.toString(),
+                ImmutableSortedMap.of("CRM_alert_node", "n1"),
+                Duration.ofSeconds(20));
+    assertEquals("pacemaker-execd n1\n", run.result().join().output().text());
   }
 }

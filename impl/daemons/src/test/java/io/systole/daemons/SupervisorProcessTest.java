@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.common.collect.ImmutableList;
 import io.systole.ipc.IpcClient;
 import io.systole.xml.Element;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -198,6 +199,19 @@ class SupervisorProcessTest {
       assertEquals(Exit.OK.status(), TestNode.awaitExit(compact));
       assertTrue(node.log("compact").contains("controller leaves"));
       assertNothingIsLeft(node);
+    }
+  }
+
+  @Test
+  void anOrderlyStopEmptiesTheJournalOfTheExecutor() throws Exception {
+    try (TestNode node = new TestNode(folder, PATIENT)) {
+      Process compact = node.start("compact");
+      Element _ = node.awaitState(TestNode::allRun);
+      Path journal = Files.createDirectories(folder.resolve("state/executor")).resolve("journal");
+      Files.writeString(journal, "<run/>\n");
+      compact.destroy();
+      int _ = TestNode.awaitExit(compact);
+      assertEquals("", Files.readString(journal));
     }
   }
 

@@ -2,6 +2,7 @@ package io.systole.protocol.controller;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
+import com.google.common.primitives.Longs;
 import io.systole.cib.Cib;
 import io.systole.kernel.NodeName;
 import io.systole.protocol.join.MemberPhase;
@@ -77,13 +78,24 @@ final class CleanedFailures {
    *
    * @param known what the CIB has of it
    */
-  static Element withoutIn(Element told, Optional<Element> known) {
+  private static Element withoutIn(Element told, Optional<Element> known) {
     ImmutableList<Element> entries = known.map(Element::children).orElse(ImmutableList.of());
     if (entries.stream().anyMatch(SeenResult::isFailureEntry)) {
       return told;
     }
-    int last = entries.stream().mapToInt(SeenResult::callOf).max().orElse(0);
-    return told.withoutChildren(
-        entry -> SeenResult.isFailureEntry(entry) && SeenResult.callOf(entry) < last);
+    return told.withoutChildren(entry ->
+        SeenResult.isFailureEntry(entry)
+            && entries.stream().anyMatch(other -> isLater(other, entry)));
+  }
+
+  /** A recurring operation keeps its call id, so it can fail after calls with greater ones. */
+  private static boolean isLater(Element entry, Element failure) {
+    return SeenResult.callOf(entry) > SeenResult.callOf(failure)
+        && (failure.attribute("interval", "0").equals("0") || changed(entry) > changed(failure));
+  }
+
+  private static long changed(Element entry) {
+    Long seconds = Longs.tryParse(entry.attribute("last-rc-change", ""));
+    return seconds == null ? 0 : seconds;
   }
 }

@@ -133,9 +133,7 @@ final class MemberOperations {
             .orElse(step.self());
     Optional<Element> known =
         SeenResult.resource(step.state().daemons().cib().nodeState(node), executed.result().id());
-    Element result =
-        ShutdownLockWriter.written(
-            CleanedFailures.withoutIn(executed.result(), known), order, known);
+    Element result = ShutdownLockWriter.written(executed.result(), order, known);
     if (result.children().isEmpty() || (order.isEmpty() && RemoteFencing.isFenced(step, node))) {
       if (order.isPresent()) {
         end(step, executed.key(), executed.rc());

@@ -105,7 +105,6 @@ final class Reprobes {
     parameters
         .keySet()
         .removeIf(name -> name.matches("CRM_meta_(name|start_delay|(notify|migrate)_.*)"));
-    parameters.put("CRM_meta_op_target_rc", Integer.toString(KEY.targetRc()));
     OperationOrder probe =
         new OperationOrder(
             KEY,

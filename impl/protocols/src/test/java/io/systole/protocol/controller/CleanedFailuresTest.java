@@ -1,11 +1,13 @@
 package io.systole.protocol.controller;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.cib.CibEdit;
 import io.systole.cib.CibEdits;
 import io.systole.cib.EditResult;
+import io.systole.cib.graph.TransitionKey;
 import io.systole.xml.Element;
 import java.util.List;
 import java.util.Optional;
@@ -42,6 +44,22 @@ class CleanedFailuresTest {
           List.of("n2 forgets the failure of db"),
           cluster.lastLines(20).stream().filter(line -> line.contains("forgets")).toList());
     }
+  }
+
+  @Test
+  void aMonitorMayFailAfterALaterCall() {
+    Element failure =
+        FAILURE.with("interval", "1000").with("last-rc-change", "20").with("on_node", "n2");
+    Element later = LAST.with("last-rc-change", "10").with("on_node", "n2");
+    assertEquals(history(failure, later), told(history(failure, later), history(later)));
+
+    TestCluster cluster = new TestCluster(3).start(1, 2, 3);
+    edit(cluster, HistoryEdits.add("2", TestCluster.node(2), history(later).children().getFirst()));
+    cluster.happen(
+        2,
+        new ControllerEvent.Executed(
+            new TransitionKey(1, 1, 0, "x"), 7, history(failure).children().getFirst()));
+    assertTrue(cluster.cib.status().descendants().anyMatch(failure::equals));
   }
 
   private static void edit(TestCluster cluster, CibEdit edit) {
