@@ -32,6 +32,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.stream.Stream;
@@ -151,9 +152,9 @@ public final class Systoled {
                     ended.complete(exit(ending));
                   }
                 });
-        yield halted(
-            host(ImmutableList.of(supervisor), configuration, supervisor::askStop, ended),
-            configuration);
+        yield stoppable(
+            supervisor::askStop,
+            () -> halted(host(ImmutableList.of(supervisor), configuration, ended), configuration));
       }
       case RemoteExecutorRole.NAME -> remote(configuration, ended);
       case COMPACT -> {
@@ -162,24 +163,23 @@ public final class Systoled {
         ImmutableList<Role> roles =
             Stream.concat(registry.names(configuration).stream().map(this::create), Stream.of(node))
                 .collect(ImmutableList.toImmutableList());
-        yield halted(host(roles, configuration, node::askStop, ended), configuration);
+        yield stoppable(
+            node::askStop, () -> halted(host(roles, configuration, ended), configuration));
       }
       default -> {
         Runnable askStop = () -> ended.complete(Exit.OK);
         ImmutableList<String> names =
             name.equals(ProcessLayout.CORE) ? layout.core() : ImmutableList.of(name);
-        yield host(
-            names.stream().map(this::create).collect(ImmutableList.toImmutableList()),
-            configuration,
-            askStop,
-            ended);
+        ImmutableList<Role> roles =
+            names.stream().map(this::create).collect(ImmutableList.toImmutableList());
+        yield stoppable(askStop, () -> host(roles, configuration, ended));
       }
     };
   }
 
   private Exit remote(NodeConfiguration configuration, CompletableFuture<Exit> ended) {
     RemoteExecutorRole role = new RemoteExecutorRole(() -> ended.complete(Exit.OK));
-    return host(ImmutableList.of(role), configuration, role::askStop, ended);
+    return stoppable(role::askStop, () -> host(ImmutableList.of(role), configuration, ended));
   }
 
   private static Optional<String> mismatch(String role, NodeConfiguration configuration) {
@@ -216,21 +216,27 @@ public final class Systoled {
   }
 
   /**
-   * Runs roles in this process until they have ended.
+   * Does the work of this process. A signal does not end the process before the work has ended.
    *
    * @param askStop what a request to stop the process does
    */
+  private static Exit stoppable(Runnable askStop, Supplier<Exit> work) {
+    CountDownLatch stopped = new CountDownLatch(1);
+    Runtime.getRuntime().addShutdownHook(stopHook(askStop, stopped));
+    try {
+      return work.get();
+    } finally {
+      stopped.countDown();
+    }
+  }
+
+  /** Runs roles in this process until they have ended. */
   private Exit host(
-      ImmutableList<Role> roles,
-      NodeConfiguration configuration,
-      Runnable askStop,
-      CompletableFuture<Exit> ended) {
+      ImmutableList<Role> roles, NodeConfiguration configuration, CompletableFuture<Exit> ended) {
     RoleHost.Surroundings surroundings =
         new RoleHost.Surroundings(
             configuration, registry.engines(), Builds.running(), Systoled::die);
-    CountDownLatch stopped = new CountDownLatch(1);
     List<RoleHost> hosts = new ArrayList<>();
-    Runtime.getRuntime().addShutdownHook(stopHook(askStop, stopped));
     try {
       for (Role role : roles) {
         hosts.add(RoleHost.start(role, surroundings));
@@ -255,7 +261,6 @@ public final class Systoled {
       throw new IllegalStateException("nobody fails this future", e);
     } finally {
       hosts.reversed().forEach(RoleHost::close);
-      stopped.countDown();
     }
   }
 
