@@ -131,7 +131,8 @@ SynchroniseOrdered(n, number, source, replicas, quorate, o) ==
   /\ Up(n)
   /\ quorate => MayLead(n)
   /\ replicas \in DOMAIN views /\ source \in views[replicas].members
-  /\ Take(n, N!SynchroniseOrdered(n, replica[n], <<number, n>>, source, views[replicas].id, quorate), o,
+  /\ Take(n, N!SynchroniseOrdered(n, replica[n], <<number, n>>, source, views[replicas].id, quorate,
+                                  N!NoKeepers), o,
           bus, storing[n])
   /\ UNCHANGED <<disk, views, world>>
 

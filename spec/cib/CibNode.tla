@@ -17,6 +17,8 @@
 (*   proposals of this node's clients: Sent, or the version that has to be *)
 (*             stored                                                      *)
 (*   order     the round that the controller awaits, or NoEpoch            *)
+(*   keepers   NoKeepers, or [nodes, needed]: the replicas that count in   *)
+(*             this round, if its coordinator has named them               *)
 (***************************************************************************)
 EXTENDS Integers, Sequences, FiniteSets, Steps, Maps, Epochs
 
@@ -26,6 +28,7 @@ CONSTANTS
 
 NoView == <<>>
 NoMark == <<>>
+NoKeepers == <<>>
 NoEpoch == <<0, 0>>
 Sent == -1
 Apart == [is |-> "Apart"]
@@ -39,7 +42,7 @@ Started(stored) ==
   [conf |-> stored.conf, updates |-> 0, live |-> FALSE, term |-> stored.term,
    seen |-> stored.seen, view |-> NoView, mode |-> Apart, kept |-> Mark(stored),
    writing |-> NoMark, failing |-> FALSE, reports |-> <<>>, proposals |-> <<>>,
-   order |-> NoEpoch]
+   order |-> NoEpoch, keepers |-> NoKeepers]
 
 IsMember(s, n) == s.view # NoView /\ n \in s.view.members
 
@@ -57,9 +60,12 @@ TellNotSynchronised(e, why) == [type |-> "TellNotSynchronised", epoch |-> e, rea
 TellRoundRefused(e) == [type |-> "TellRoundRefused", epoch |-> e]
 ReportDivergence(n) == [type |-> "ReportDivergence", other |-> n]
 
-SnapshotWanted(epoch, view, source, quorate) ==
+SnapshotWantedOf(epoch, view, source, quorate, keepers) ==
   [type |-> "SnapshotWanted", epoch |-> epoch, view |-> view, source |-> source,
-   quorate |-> quorate]
+   quorate |-> quorate, keepers |-> keepers]
+
+SnapshotWanted(epoch, view, source, quorate) ==
+  SnapshotWantedOf(epoch, view, source, quorate, NoKeepers)
 
 Summary(epoch, promised, summary) ==
   [type |-> "Summary", epoch |-> epoch, promised |-> promised, summary |-> summary]
@@ -83,6 +89,11 @@ SummaryOf(s) ==
 Needed(view) ==
   LET majority == Cardinality(view.nodes) \div 2 + 1
   IN IF view.quorum >= majority THEN view.quorum ELSE majority
+
+(* A coordinator that counts votes names the replicas that hold them: see spec/leadership. *)
+Enough(s, replicas) ==
+  IF s.keepers = NoKeepers THEN Cardinality(replicas) >= Needed(s.view)
+  ELSE Cardinality(replicas \cap s.keepers.nodes) >= s.keepers.needed
 
 -----------------------------------------------------------------------------
 (* The best CIB: greatest by term, version and having the status. *)
@@ -130,7 +141,7 @@ Ended(s, reason) ==
 
 InView(s, view) ==
   [s EXCEPT !.view = view, !.mode = Apart, !.reports = <<>>, !.proposals = <<>>,
-            !.order = NoEpoch]
+            !.order = NoEpoch, !.keepers = NoKeepers]
 
 Applied(s) == {q \in DOMAIN s.proposals : s.proposals[q] # Sent}
 
@@ -139,7 +150,7 @@ Reporters(s, version) == {n \in DOMAIN s.reports : s.reports[n] >= version}
 (* Tells the clients whose changes are stored by enough replicas. *)
 Acknowledge(part) ==
   LET done == {q \in Applied(part.s) :
-                 Cardinality(Reporters(part.s, part.s.proposals[q])) >= Needed(part.s.view)}
+                 Enough(part.s, Reporters(part.s, part.s.proposals[q]))}
       Tell(p, q) == Drop(And(p, TellChanged(q)), q)
   IN Each(Tell, part, done)
 
@@ -160,11 +171,11 @@ SynchroniseOrderedOutcome(s, epoch, replicas) ==
   ELSE IF ~Before(s.order, epoch) \/ ~Before(s.seen, epoch) THEN "STALE_EPOCH"
   ELSE "Taken"
 
-SynchroniseOrdered(self, s, epoch, source, replicas, quorate) ==
+SynchroniseOrdered(self, s, epoch, source, replicas, quorate, keepers) ==
   Guarded(SynchroniseOrderedOutcome(s, epoch, replicas), s,
     Taken([s EXCEPT !.order = epoch],
       (IF s.order = NoEpoch THEN <<>> ELSE <<TellNotSynchronised(s.order, "STALE_EPOCH")>>)
-      \o <<Multicast(SnapshotWanted(epoch, replicas, source, quorate))>>))
+      \o <<Multicast(SnapshotWantedOf(epoch, replicas, source, quorate, keepers))>>))
 
 -----------------------------------------------------------------------------
 (* Delivered SnapshotWanted: a round begins, and no change is taken. A replica takes part in an    *)
@@ -177,7 +188,7 @@ SnapshotWantedOutcome(s, m) ==
 
 OnSnapshotWanted(s, m) ==
   LET older == s.order # NoEpoch /\ Before(s.order, m.epoch)
-      next == [s EXCEPT !.seen = m.epoch,
+      next == [s EXCEPT !.seen = m.epoch, !.keepers = m.keepers,
                         !.order = IF older THEN NoEpoch ELSE @,
                         !.mode = [is |-> "Collecting", epoch |-> m.epoch, source |-> m.source,
                                   quorate |-> m.quorate, said |-> FALSE, summaries |-> <<>>]]
@@ -228,7 +239,7 @@ Promised(s) == {n \in DOMAIN s.mode.summaries : s.mode.summaries[n].promised}
 
 (* Whether the round may begin a term: enough will never take part in an older one. *)
 Leads(s) ==
-  s.mode.quorate /\ s.view.quorate /\ Cardinality(Promised(s)) >= Needed(s.view)
+  s.mode.quorate /\ s.view.quorate /\ Enough(s, Promised(s))
 
 (* Nobody waits for a quorum that is not there. *)
 WithoutQuorum(s, epoch, missed) ==
@@ -325,7 +336,7 @@ OnPersisted(s, from, m) ==
     IF Diverges(s, m)
     THEN Diverged(s, from)
     ELSE LET part == Acknowledge(Part([s EXCEPT !.reports = With(@, from, m.conf.version)]))
-             enough == Cardinality(DOMAIN part.s.reports) >= Needed(s.view)
+             enough == Enough(s, DOMAIN part.s.reports)
          IN Step1(IF s.order = m.epoch /\ enough
                   THEN And([part EXCEPT !.s.order = NoEpoch], TellSynchronised(m.epoch))
                   ELSE part))
@@ -375,7 +386,8 @@ Step(self, s, event) ==
   CASE event.type = "ViewChanged" -> ViewChanged(self, s, event.view)
     [] event.type = "Disconnected" -> Disconnected(self, s)
     [] event.type = "SynchroniseOrdered" ->
-         SynchroniseOrdered(self, s, event.epoch, event.source, event.replicas, event.quorate)
+         SynchroniseOrdered(self, s, event.epoch, event.source, event.replicas, event.quorate,
+                            event.keepers)
     [] event.type = "Delivered" -> Delivered(self, s, event.sender, event.message)
     [] event.type = "ChangeProposed" -> ChangeProposed(self, s, event.request, event.change)
     [] event.type = "Stored" -> Stored(self, s, event.stored)

@@ -1,0 +1,4 @@
+----------------------------- MODULE MCHandover -----------------------------
+(* Nodes that leave and return; the configurations have the bounds. *)
+EXTENDS Handover
+=============================================================================
