@@ -1,5 +1,6 @@
 package io.systole.conformance;
 
+import io.systole.kernel.OmittedIfEmpty;
 import com.google.common.collect.ImmutableMap;
 import io.systole.kernel.trace.Canonical;
 import io.systole.protocol.transition.ActionStatuses;
@@ -103,14 +104,22 @@ public final class ProtocolSchema {
     if (named) {
       fields.put("type", ImmutableMap.of("const", type.getSimpleName()));
     }
+    List<String> required = new ArrayList<>(fields.keySet());
     for (RecordComponent component : type.getRecordComponents()) {
       fields.put(component.getName(), of(component.getGenericType()));
+      if (!component.isAnnotationPresent(OmittedIfEmpty.class)) {
+        required.add(component.getName());
+      }
     }
-    return properties(fields);
+    return properties(fields, required);
   }
 
   private static Object properties(Map<String, ?> fields) {
-    return ImmutableMap.of("type", "object", "required", fields.keySet(), "properties", fields);
+    return properties(fields, fields.keySet());
+  }
+
+  private static Object properties(Map<String, ?> fields, Collection<String> required) {
+    return ImmutableMap.of("type", "object", "required", required, "properties", fields);
   }
 
   private static Object typed(String type) {

@@ -216,7 +216,7 @@ final class Daemon implements RoleContext, Platform {
     return new Lane(
         process,
         switch (name) {
-          case "cib-store", "cib-history" -> node::syncTime;
+          case "cib-store", "cib-history", "votes" -> node::syncTime;
           case "scheduler-worker" ->
               () ->
                   cluster

@@ -63,7 +63,8 @@ final class Handovers {
         switch (effect) {
           case ControllerEffect.ProposeEdits e -> change(e.edits(), e.epoch());
           case ControllerEffect.SynchroniseCib e ->
-              List.of("round", e.epoch(), e.source(), e.replicas(), e.quorate());
+              List.of(
+                  "round", e.epoch(), e.source(), e.replicas(), e.quorate(), e.mandate().keepers());
           case ControllerEffect.Execute e -> List.of("order", e.epoch(), e.key());
           case ControllerEffect.PushDevices e -> List.of("devices", e.epoch());
           case ControllerEffect.Fence e -> fence(e);
@@ -84,7 +85,7 @@ final class Handovers {
         switch (event) {
           case CibEvent.ChangeProposed e -> change(e.change().edits(), e.change().epoch());
           case CibEvent.SynchroniseOrdered e ->
-              List.of("round", e.epoch(), e.source(), e.replicas(), e.quorate());
+              List.of("round", e.epoch(), e.source(), e.replicas(), e.quorate(), e.keepers());
           case ExecutorEvent.Ordered e -> List.of("order", e.epoch(), e.order().key());
           case ExecutorEvent.ForgetOrdered e -> List.of("order", e.epoch(), e.key());
           case FencingEvent.DevicesConfigured e -> List.of("devices", e.epoch());

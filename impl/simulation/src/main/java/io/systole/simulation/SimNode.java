@@ -247,6 +247,18 @@ final class SimNode {
     return otherBuild && message.is("propose") ? ConfigurationClient.misread(message) : message;
   }
 
+  /** The supervisor asks the controller to leave, and then ends all daemons. */
+  void stopInOrder() {
+    daemon(Role.CONTROLLER)
+        .ifPresent(controller -> {
+          var _ =
+              controller
+                  .accept(supervisor(), ClientListener.NONE)
+                  .requestAsync(Element.of("leave"))
+                  .thenRun(this::leave);
+        });
+  }
+
   /** All daemons end. */
   void leave() {
     left = true;

@@ -12,12 +12,14 @@ import io.systole.xml.Element;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /** What a tool asks of the daemons of one node. Connections are made when they are needed. */
 public final class ClusterClient implements AutoCloseable {
@@ -28,15 +30,21 @@ public final class ClusterClient implements AutoCloseable {
   /** How long a change waits for the nodes to agree on one CIB. */
   private static final Duration AGREEMENT = Duration.ofSeconds(30);
 
+  /** How long a change waits for a fencing, unless the command says otherwise. */
+  private static final Duration FENCING = Duration.ofSeconds(45);
+
   /** The variable that asks for compressed messages. */
   private static final String COMPRESS = "SYSTOLE_COMPRESS";
 
   private static final String NOT_SYNCHRONISED = "not-synchronised";
+  private static final String AWAITS_FENCING = "awaits-fencing";
   private static final String UNKNOWN_OUTCOME = "unknown-outcome";
 
   private final Path run;
   private final String command;
   private final TreeMap<String, IpcClient> clients = new TreeMap<>();
+  private Duration hold = FENCING;
+  private Consumer<String> notices = _ -> {};
 
   /**
    * @param run the folder in which the daemons' sockets lie
@@ -49,6 +57,12 @@ public final class ClusterClient implements AutoCloseable {
   public ClusterClient(Path run, String command) {
     this.run = run;
     this.command = command;
+  }
+
+  /** Sets how long a change waits for a fencing, and who receives the reason meanwhile. */
+  void holdChanges(Optional<Duration> timeout, Consumer<String> receiver) {
+    hold = timeout.orElse(FENCING);
+    notices = receiver;
   }
 
   /** The CIB, or a section of it where {@code section} is not empty. */
@@ -67,7 +81,8 @@ public final class ClusterClient implements AutoCloseable {
 
   /**
    * Makes a change and tells what came of it. While the nodes are agreeing on one CIB, as they do
-   * for a moment after each change of membership, it waits.
+   * for a moment after each change of membership, it waits. It also waits for a fencing that has to
+   * come first.
    */
   public Element change(Element change) throws ToolException {
     return change(change, ImmutableSet.of(NOT_SYNCHRONISED));
@@ -76,33 +91,41 @@ public final class ClusterClient implements AutoCloseable {
   /** After an error with one of the {@code passing} codes, the change is sent again. */
   private Element change(Element change, ImmutableSet<String> passing) throws ToolException {
     long deadline = System.nanoTime() + AGREEMENT.toNanos();
+    boolean held = false;
     while (true) {
       try {
         return client("cib").request(change);
       } catch (IpcException e) {
-        boolean agreeing =
-            e.kind() == IpcException.Kind.FAILED && passing.contains(e.error().code());
-        if (!agreeing || deadline - System.nanoTime() < 0 || !awaitAgreement(deadline)) {
+        String code = e.kind() == IpcException.Kind.FAILED ? e.error().code() : "";
+        boolean fencing = code.equals(AWAITS_FENCING);
+        if (fencing && !held) {
+          held = true;
+          deadline = System.nanoTime() + hold.toNanos();
+          notices.accept("Waiting up to " + hold.toSeconds() + " s: " + e.error().reason() + ".");
+        }
+        if (!(fencing || passing.contains(code))
+            || deadline - System.nanoTime() < 0
+            || !await(fencing ? ClusterClient::leads : ClusterClient::isSynchronised, deadline)) {
           throw failed("cib", e);
         }
       }
     }
   }
 
-  /** Waits until the CIB manager takes changes; false if the deadline came first. */
-  private boolean awaitAgreement(long deadline) throws ToolException {
+  /** Waits for a state of the CIB manager; false if the deadline came first. */
+  private boolean await(Predicate<Element> wanted, long deadline) throws ToolException {
     CountDownLatch agreed = new CountDownLatch(1);
     try (ClusterClient watching = new ClusterClient(run)) {
       watching.subscribe(
           "cib",
           event -> {
-            if (isSynchronised(event)) {
+            if (wanted.test(event)) {
               agreed.countDown();
             }
           },
           agreed::countDown);
       // It may have come to be while the subscription was made.
-      if (isSynchronised(watching.request("cib", Element.of("state")))) {
+      if (wanted.test(watching.request("cib", Element.of("state")))) {
         return true;
       }
       return agreed.await(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
@@ -110,6 +133,13 @@ public final class ClusterClient implements AutoCloseable {
       Thread.currentThread().interrupt();
       return false;
     }
+  }
+
+  /** Whether the last round has begun a term. */
+  private static boolean leads(Element state) {
+    return isSynchronised(state)
+        && state.attribute("term").equals(state.attribute("seen"))
+        && state.attribute("coordinator").equals(state.attribute("seen-coordinator"));
   }
 
   private static boolean isSynchronised(Element state) {
@@ -353,7 +383,7 @@ public final class ClusterClient implements AutoCloseable {
   }
 
   private static ExitCode code(String error) {
-    if (error.equals("no-quorum")) {
+    if (error.equals("no-quorum") || error.equals(AWAITS_FENCING)) {
       return ExitCode.NO_QUORUM;
     }
     return error.startsWith("no-such-") ? ExitCode.NO_SUCH : CibCodes.exit(error);

@@ -47,6 +47,7 @@ public final class Context implements AutoCloseable {
   private final UnaryOperator<String> environment;
   private final String request;
   private final List<ClusterClient> clients = new ArrayList<>();
+  private Optional<Duration> changeTimeout = Optional.empty();
 
   private Context(Path file, Terminal terminal, UnaryOperator<String> environment, String request) {
     this.file = file;
@@ -128,8 +129,14 @@ public final class Context implements AutoCloseable {
     ClusterClient client =
         new ClusterClient(
             configuration().run(), request.isEmpty() ? "systole" : request.split(" ", 2)[0]);
+    client.holdChanges(changeTimeout, terminal.err()::println);
     clients.add(client);
     return client;
+  }
+
+  /** Sets how long changes of this command wait for a fencing. */
+  public void changeTimeout(Duration timeout) {
+    changeTimeout = Optional.of(timeout);
   }
 
   /**

@@ -9,6 +9,10 @@ import io.systole.ipc.IpcServer;
 import io.systole.ipc.ServerOptions;
 import io.systole.xml.Element;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -20,6 +24,9 @@ final class ClusterClientTest {
   private final AtomicInteger changes = new AtomicInteger();
   private IpcServer server;
   private ClusterClient client;
+
+  private volatile IpcError refusal = new IpcError("unknown-outcome", "nodes came or went", "look");
+  private volatile Element state = Element.of("cib-state", "synchronised", "true");
 
   @BeforeEach
   void open(@TempDir Path run) throws Exception {
@@ -45,11 +52,31 @@ final class ClusterClientTest {
     assertEquals(1, changes.get());
   }
 
+  @Test
+  void aChangeWaitsForTheFencingAndIsSentAgain() throws Exception {
+    List<String> notices = new ArrayList<>();
+    refusal = new IpcError("awaits-fencing", "n2 is not fenced", "fence it");
+    client.holdChanges(Optional.empty(), notices::add);
+    assertEquals("changed", client.change(Element.of("change")).name());
+    assertEquals(List.of("Waiting up to 45 s: n2 is not fenced."), notices);
+  }
+
+  @Test
+  void aChangeWhoseFencingDoesNotComeEndsWithTheCause() {
+    refusal = new IpcError("awaits-fencing", "n2 is not fenced", "fence it");
+    state = state.with("term", "1").with("seen", "2");
+    client.holdChanges(Optional.of(Duration.ofMillis(50)), _ -> {});
+    ToolException failure =
+        assertThrows(ToolException.class, () -> client.change(Element.of("change")));
+    assertEquals(ExitCode.NO_QUORUM, failure.code());
+    assertEquals(1, changes.get());
+  }
+
   private void answer(IpcRequest request) {
     if (!request.body().is("change")) {
-      request.reply(Element.of("cib-state", "synchronised", "true"));
+      request.reply(state);
     } else if (changes.incrementAndGet() == 1) {
-      request.fail(new IpcError("unknown-outcome", "nodes came or went", "look"));
+      request.fail(refusal);
     } else {
       request.reply(Element.of("changed"));
     }

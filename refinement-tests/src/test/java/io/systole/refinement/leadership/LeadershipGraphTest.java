@@ -11,6 +11,10 @@ class LeadershipGraphTest {
   @TestFactory
   Stream<DynamicTest> sameGraphs() {
     return GraphCheck.sameGraphs(
-        "leadership", bounds -> new LeadershipComposition(LeadershipBounds.of(bounds)));
+        "leadership",
+        (model, bounds) ->
+            model.startsWith("MCHandover")
+                ? new HandoverComposition(bounds)
+                : new LeadershipComposition(LeadershipBounds.of(bounds)));
   }
 }

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * {@code corosync.conf}, as far as Systole has to know it: sections in braces, and in them lines
@@ -163,6 +164,13 @@ public final class CorosyncConf {
 
   public boolean twoNode() {
     return value("quorum", "two_node").filter("1"::equals).isPresent();
+  }
+
+  /** Whether votequorum may give quorum to half of the nodes or fewer. */
+  public boolean minorityQuorum() {
+    return values().containsKey("quorum.device.model")
+        || Stream.of("two_node", "last_man_standing", "auto_tie_breaker")
+            .anyMatch(key -> value("quorum", key).filter("1"::equals).isPresent());
   }
 
   private int number(String key, int otherwise) throws MalformedException {

@@ -13,6 +13,7 @@ import io.systole.protocol.cib.CibEvent;
 import io.systole.protocol.cib.CibMessage;
 import io.systole.protocol.cib.CibState;
 import io.systole.protocol.cib.CibSummary;
+import io.systole.protocol.cib.Keepers;
 import java.util.Optional;
 import java.util.TreeMap;
 
@@ -54,7 +55,15 @@ public final class CibBinding implements Binding<CibState, CibEvent, CibEffect> 
         "failing", Tla.of(state.storage().failing()),
         "reports", Tla.function(reports),
         "proposals", Tla.function(proposals),
-        "order", state.order().map(this::epoch).orElse(NO_EPOCH));
+        "order", state.order().map(this::epoch).orElse(NO_EPOCH),
+        "keepers", keepers(state.keepers()));
+  }
+
+  private Tla keepers(Optional<Keepers> keepers) {
+    return keepers
+        .map(named ->
+            Tla.record("nodes", names.nodes(named.nodes()), "needed", Tla.of(named.needed())))
+        .orElse(Tla.tuple());
   }
 
   /** An epoch; nobody has opened the one before all. */
@@ -143,11 +152,18 @@ public final class CibBinding implements Binding<CibState, CibEvent, CibEffect> 
     return switch (message) {
       case CibMessage.SnapshotWanted wanted ->
           Tla.record(
-              "type", type,
-              "epoch", epoch,
-              "view", names.view(wanted.view()),
-              "source", names.node(wanted.source()),
-              "quorate", Tla.of(wanted.quorate()));
+              "type",
+              type,
+              "epoch",
+              epoch,
+              "view",
+              names.view(wanted.view()),
+              "source",
+              names.node(wanted.source()),
+              "quorate",
+              Tla.of(wanted.quorate()),
+              "keepers",
+              keepers(wanted.keepers()));
       case CibMessage.Summary summary ->
           Tla.record(
               "type",
@@ -198,11 +214,18 @@ public final class CibBinding implements Binding<CibState, CibEvent, CibEffect> 
           Tla.record("type", type, "sender", names.node(sender), "message", message(message));
       case CibEvent.SynchroniseOrdered ordered ->
           Tla.record(
-              "type", type,
-              "epoch", epoch(ordered.epoch()),
-              "source", names.node(ordered.source()),
-              "replicas", names.view(ordered.replicas()),
-              "quorate", Tla.of(ordered.quorate()));
+              "type",
+              type,
+              "epoch",
+              epoch(ordered.epoch()),
+              "source",
+              names.node(ordered.source()),
+              "replicas",
+              names.view(ordered.replicas()),
+              "quorate",
+              Tla.of(ordered.quorate()),
+              "keepers",
+              keepers(ordered.keepers()));
       case CibEvent.ChangeProposed proposed ->
           Tla.record(
               "type", type,

@@ -23,6 +23,7 @@ import java.util.Deque;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -115,6 +116,13 @@ final class ChangeQueue {
     return refused.isPresent();
   }
 
+  /** The client and its own form of the change that was last proposed under {@code number}. */
+  void ifProposed(long number, BiConsumer<Peer, CibChange> action) {
+    proposed
+        .filter(one -> one.number() == number)
+        .ifPresent(one -> action.accept(one.what().request().peer(), one.what().change()));
+  }
+
   /** To be called after each step of the replica: proposes what has its turn now. */
   void advance() {
     if (advancing) {
@@ -143,7 +151,7 @@ final class ChangeQueue {
         .isPresent();
   }
 
-  private static EditResult judged(Cib before, EditResult.Applied result) {
+  static EditResult judged(Cib before, EditResult.Applied result) {
     Element configuration = result.cib().configuration();
     // Who has a larger one already may still make it smaller.
     if (!new Room(LARGEST).take(configuration)

@@ -1,5 +1,7 @@
 package io.systole.daemons.cib;
 
+import io.systole.cib.Cib;
+import io.systole.cib.acl.Acl;
 import io.systole.cib.acl.CibUser;
 import io.systole.ipc.IpcError;
 import io.systole.ipc.IpcRequest;
@@ -119,6 +121,16 @@ final class CibClients {
    */
   void tell(Element event) {
     subscribers.values().forEach(subscriber -> subscriber.peer().latest(event.name(), event));
+  }
+
+  /** Sends an event that may hold a whole CIB to the controller, which no access list restricts. */
+  void tellController(Element event, Cib cib) {
+    for (Subscriber subscriber : subscribers.values()) {
+      if (subscriber.peer().role().equals("controller")
+          && Acl.of(cib, subscriber.user()).isEmpty()) {
+        subscriber.peer().latest(event.name(), event);
+      }
+    }
   }
 
   /** What one step has to tell, made once for all who see the same. */

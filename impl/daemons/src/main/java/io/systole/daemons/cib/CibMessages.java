@@ -20,6 +20,7 @@ import io.systole.protocol.cib.CibEvent;
 import io.systole.protocol.cib.CibRefusal;
 import io.systole.protocol.cib.CibState;
 import io.systole.protocol.cib.CibSummary;
+import io.systole.protocol.cib.MandateCodec;
 import io.systole.xml.Element;
 
 /** What the CIB manager says to its clients, as in schemas/ipc. */
@@ -110,7 +111,8 @@ final class CibMessages {
         EpochCodec.node(order, "source"),
         replicas(order),
         Values.strictFlag(order.attribute("quorate", ""))
-            .orElseThrow(() -> new CibException(order.line(), "quorate is true or false")));
+            .orElseThrow(() -> new CibException(order.line(), "quorate is true or false")),
+        MandateCodec.keepers(order));
   }
 
   static IpcError error(Refusal refusal) {

@@ -64,6 +64,7 @@ public final class CibRole implements Role {
 
   private final FilesOpener opener;
   private final CibClients clients = new CibClients();
+  private final HeldChanges held = new HeldChanges();
   private final Requesters requesters = new Requesters(System.getProperty("user.name"));
   private Optional<Running> running = Optional.empty();
   private Optional<RemoteAccess> remote = Optional.empty();
@@ -200,7 +201,12 @@ public final class CibRole implements Role {
                 request,
                 CibEditCodec.readChange(request.body())
                     .by(Optional.of(SystemGroups.withinLists(user, cib))));
-        case "subscribe" -> clients.subscribe(request, user, now.state());
+        case "subscribe" -> {
+          clients.subscribe(request, user, now.state());
+          if (held.any()) {
+            clients.tellController(held.event(), cib);
+          }
+        }
         case "synchronise" -> synchronise(request);
         case "permission" -> CibAnswers.permission(request, cib, acl);
         case "history" -> CibAnswers.history(request, now.history(), acl);
@@ -222,6 +228,14 @@ public final class CibRole implements Role {
   @Override
   public void closed(Peer peer) {
     clients.closed(peer);
+    if (held.release(peer)) {
+      running.ifPresent(this::publishHeld);
+    }
+  }
+
+  private void publishHeld(Running now) {
+    Cib cib = now.state().copy().cib();
+    held.news(cib).ifPresent(event -> clients.tellController(event, cib));
   }
 
   @Override
@@ -238,6 +252,7 @@ public final class CibRole implements Role {
 
   private void synchronise(IpcRequest request) throws CibException {
     CibEvent.SynchroniseOrdered order = CibMessages.readOrder(request.body());
+    held.ordered(order.epoch(), request.body());
     Step<CibState, CibEffect> step = step(order, new Cause.Local("request"));
     // The order is awaited only now: one that it supersedes is answered in the step itself.
     if (step.refusal().isPresent()) {
@@ -257,6 +272,9 @@ public final class CibRole implements Role {
     remote.ifPresent(access -> access.follow(now.state().copy().cib().root()));
     Iterator<MessageId> sends = result.sends().iterator();
     result.step().effects().forEach(effect -> carryOut(now, effect, sends));
+    if (held.releaseIfOver(now.state())) {
+      publishHeld(now);
+    }
     desk.advance();
     return result.step();
   }
@@ -282,9 +300,7 @@ public final class CibRole implements Role {
     switch (effect) {
       case CibEffect.Multicast multicast ->
           now.engine()
-              .multicast(
-                  GROUP,
-                  MessageLabels.put(sends.next(), CibMessageCodec.write(multicast.message())));
+              .multicast(GROUP, MessageLabels.put(sends.next(), written(multicast.message())));
       case CibEffect.Store store -> now.writer().write(store.stored(), this::feed);
       case CibEffect.RetryStoring _ ->
           now.context()
@@ -293,7 +309,9 @@ public final class CibRole implements Role {
       case CibEffect.TellChanged changed ->
           clients.changeDone(changed.request(), CibMessages.changed(changed.version()));
       case CibEffect.TellRefused refused -> {
-        if (refused.cause() != CibRefusal.EDIT_REFUSED) {
+        if (refused.cause() == CibRefusal.NO_QUORUM) {
+          withoutTerm(now, refused.request());
+        } else if (refused.cause() != CibRefusal.EDIT_REFUSED) {
           clients.changeFailed(refused.request(), CibMessages.error(refused.cause()));
         } else if (desk.triesAgain(refused.request(), refused.why())) {
           clients.forgetChange(refused.request());
@@ -311,6 +329,22 @@ public final class CibRole implements Role {
           clients.tell(CibMessages.roundRefused(refused.epoch()));
       case CibEffect.ReportDivergence divergence -> diverged(now, divergence);
     }
+  }
+
+  private Element written(CibMessage message) {
+    Element written = CibMessageCodec.write(message);
+    return message instanceof CibMessage.SnapshotWanted
+        ? held.explained(message.epoch(), written)
+        : written;
+  }
+
+  private void withoutTerm(Running now, long request) {
+    IpcError refusal = held.refusal(now.state());
+    if (refusal.code().equals(HeldChanges.AWAITS_FENCING)) {
+      desk.ifProposed(request, held::hold);
+      publishHeld(now);
+    }
+    clients.changeFailed(request, refusal);
   }
 
   /** A replica that leaves the group and comes back makes the coordinator open a round. */
@@ -410,9 +444,12 @@ public final class CibRole implements Role {
     @Override
     public void delivered(NodeName sender, Element message) {
       try {
-        feed(
-            new CibEvent.Delivered(sender, CibMessageCodec.read(message)),
-            MessageLabels.cause(sender, message));
+        CibMessage read = CibMessageCodec.read(message);
+        feed(new CibEvent.Delivered(sender, read), MessageLabels.cause(sender, message));
+        if (read instanceof CibMessage.SnapshotWanted
+            && running.filter(now -> now.state().copy().seen().equals(read.epoch())).isPresent()) {
+          held.opened(read.epoch(), message);
+        }
       } catch (CibException e) {
         context
             .log()

@@ -12,8 +12,10 @@ import io.systole.cib.PatchCodec;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.kernel.ViewId;
 import io.systole.protocol.cib.CibSummary;
+import io.systole.protocol.cib.MandateCodec;
 import io.systole.protocol.controller.ControllerEffect;
 import io.systole.protocol.controller.ControllerEvent;
+import io.systole.protocol.controller.Mandate;
 import io.systole.protocol.controller.Service;
 import io.systole.protocol.join.HeldCib;
 import io.systole.xml.Digest;
@@ -25,7 +27,7 @@ final class CibClient implements DaemonLink.Course, AutoCloseable {
 
   /** Answers after which the same change would be refused again. */
   private static final ImmutableSet<String> FINAL =
-      ImmutableSet.of("stale-epoch", "no-quorum", "bad-request");
+      ImmutableSet.of("stale-epoch", "no-quorum", "awaits-fencing", "bad-request");
 
   /** What codes begin with that say that the edit itself can't be made. */
   private static final String EDIT_FAULT = "edit-";
@@ -73,6 +75,7 @@ final class CibClient implements DaemonLink.Course, AutoCloseable {
       case "cib-patched" -> known.ifPresent(cib -> patched(cib, body));
       case "cib-state" -> stateChanged(body);
       case "round-refused" -> roundRefused(body);
+      case "changes-held" -> changesHeld(body);
       default -> link.log("the CIB manager told <" + body.name() + ">, which is not known here");
     }
   }
@@ -82,6 +85,17 @@ final class CibClient implements DaemonLink.Course, AutoCloseable {
       hold(Cib.of(root));
     } catch (CibException e) {
       link.warn("the CIB manager told what is no CIB: " + e.getMessage());
+    }
+  }
+
+  private void changesHeld(Element event) {
+    Optional<Element> root = event.child("cib");
+    try {
+      link.tell(
+          new ControllerEvent.ChangesHeld(
+              root.isPresent() ? Optional.of(Cib.of(root.get())) : Optional.empty()));
+    } catch (CibException e) {
+      link.warn("the CIB manager sent held changes that give no CIB: " + e.getMessage());
     }
   }
 
@@ -189,8 +203,13 @@ final class CibClient implements DaemonLink.Course, AutoCloseable {
             .attribute("replicas", wanted.replicas().toString())
             .attribute("quorate", Boolean.toString(wanted.quorate()))
             .build();
+    Mandate mandate = wanted.mandate();
+    mandate
+        .obstacle()
+        .ifPresent(obstacle -> link.log(obstacle.reason() + "; " + obstacle.remedy()));
     link.ask(
-        request,
+        MandateCodec.withObstacle(
+            MandateCodec.withKeepers(request, mandate.keepers()), mandate.obstacle()),
         _ -> link.tell(new ControllerEvent.CibSynchronised(wanted.epoch())),
         reason -> {
           link.log("the CIBs were not synchronised: " + reason.error());

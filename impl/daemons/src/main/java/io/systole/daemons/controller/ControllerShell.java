@@ -47,6 +47,7 @@ final class ControllerShell implements AutoCloseable {
   private final MachineShell<ControllerState, ControllerEvent, ControllerEffect> machine;
   private final DaemonClients services;
   private final ControllerGroups groups;
+  private final VoteFile votes;
   private final AlertSender alerts;
   private final KeyedTimers<Timer> timers;
   private final List<IpcRequest> leaving = new ArrayList<>();
@@ -77,14 +78,16 @@ final class ControllerShell implements AutoCloseable {
                 .watchdog()
                 .map(NodeConfiguration.Watchdog::timeout)
                 .orElse(Duration.ZERO),
-            facts(context));
+            facts(context),
+            context.configuration().engine().minorityQuorum());
+    this.votes = new VoteFile(context);
     this.machine =
         MachineShell.open(
             context,
             new MachineShell.Parts<>(
                 SPEC,
                 new Controller(constants),
-                ControllerState.initial(context.node()),
+                ControllerState.initial(context.node(), votes.load()),
                 ControllerInvariants.of(context.node())),
             this::perform);
     this.alerts = new AlertSender(context);
@@ -156,6 +159,7 @@ final class ControllerShell implements AutoCloseable {
     groups.close();
     services.close();
     alerts.close();
+    votes.close();
   }
 
   /** Takes a step for an event, and for those that its effects bring about. */
@@ -194,6 +198,7 @@ final class ControllerShell implements AutoCloseable {
       }
       case ControllerEffect.ProposeEdits propose -> services.cib().propose(propose);
       case ControllerEffect.SynchroniseCib synchronise -> services.cib().synchronise(synchronise);
+      case ControllerEffect.StoreVotes store -> votes.store(store.votes(), this::happened);
       case ControllerEffect.AskScheduler ask -> services.scheduler().ask(ask);
       case ControllerEffect.Execute execute -> services.executor().execute(execute);
       case ControllerEffect.CancelOperation cancel -> services.executor().cancel(cancel);

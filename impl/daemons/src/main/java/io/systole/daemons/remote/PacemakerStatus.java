@@ -43,7 +43,7 @@ enum PacemakerStatus {
     }
     return switch (code) {
       case "permission-denied" -> DENIED;
-      case "no-quorum", "not-synchronised" -> NO_QUORUM;
+      case "no-quorum", "awaits-fencing", "not-synchronised" -> NO_QUORUM;
       case "unknown-outcome", "storage-full" -> TIMED_OUT;
       case "bad-request" -> INVALID;
       case "unknown-request" -> NOT_SUPPORTED;

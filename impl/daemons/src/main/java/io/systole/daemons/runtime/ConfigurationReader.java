@@ -177,7 +177,12 @@ final class ConfigurationReader {
       }
       ImmutableList<Member> all = members.build();
       return new Engine(
-          EngineType.COROSYNC, Math.max(1, all.size()), conf.twoNode(), Optional.empty(), all);
+          EngineType.COROSYNC,
+          Math.max(1, all.size()),
+          conf.twoNode(),
+          Optional.empty(),
+          all,
+          conf.minorityQuorum());
     } catch (CorosyncConf.MalformedException e) {
       throw engine.error(String.valueOf(e.getMessage()));
     }

@@ -54,13 +54,26 @@ public record NodeConfiguration(
    * @param twoNode whether one node of two may act alone, once it has fenced the other
    * @param keyFile the cluster's secret, for authentication and encryption
    * @param members all nodes of the cluster, this one included; empty if the engine knows them
+   * @param minorityQuorum whether the engine may give quorum to half of the nodes or fewer
    */
   public record Engine(
       EngineType type,
       int expectedVotes,
       boolean twoNode,
       Optional<Path> keyFile,
-      ImmutableList<Member> members) {}
+      ImmutableList<Member> members,
+      boolean minorityQuorum) {
+
+    /** An engine that gives quorum to a majority only, or to one of two nodes. */
+    public Engine(
+        EngineType type,
+        int expectedVotes,
+        boolean twoNode,
+        Optional<Path> keyFile,
+        ImmutableList<Member> members) {
+      this(type, expectedVotes, twoNode, keyFile, members, twoNode);
+    }
+  }
 
   /**
    * A node as its peers reach it.

@@ -9,13 +9,18 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.systole.cib.store.DiskFiles;
 import io.systole.daemons.runtime.RoleException;
 import io.systole.ipc.ClientListener;
+import io.systole.ipc.ClientOptions;
 import io.systole.ipc.IpcClient;
+import io.systole.ipc.IpcError;
 import io.systole.ipc.IpcException;
+import io.systole.protocol.cib.MandateCodec;
+import io.systole.protocol.cib.Obstacle;
 import io.systole.xml.Element;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
@@ -48,6 +53,42 @@ final class CibRoleTest {
       assertEquals("true", state.attribute("synchronised", ""));
       assertEquals("1", state.attribute("term", ""));
       assertEquals("n1", state.attribute("coordinator", ""));
+    }
+  }
+
+  @Test
+  void aChangeThatAwaitsAFencingReachesTheControllerWhileItsClientWaits() throws Exception {
+    BlockingQueue<Element> held = new LinkedBlockingQueue<>();
+    ClientListener listener =
+        new ClientListener() {
+          @Override
+          public void event(Element body) {
+            if (body.is("changes-held")) {
+              held.add(body);
+            }
+          }
+
+          @Override
+          public void closed(IpcException reason) {}
+        };
+    try (CibNode node = start("n1", new LocalGroup(1));
+        IpcClient controller =
+            IpcClient.connect(ClientOptions.of(node.socket(), "controller", "test"), listener)) {
+      awaitView(node, 1);
+      controller.request(Element.of("subscribe"));
+      controller.request(
+          MandateCodec.withObstacle(
+              node.order(1, node.name).with("quorate", "false"),
+              Optional.of(new Obstacle("n2 is not fenced", "fence it", true))));
+      try (IpcClient tool = node.connect(ClientListener.NONE)) {
+        IpcException refused =
+            assertThrows(IpcException.class, () -> tool.request(CibNode.xml(ADD_NODE)));
+        assertEquals(
+            new IpcError("awaits-fencing", "n2 is not fenced", "fence it"), refused.error());
+        assertTrue(held.take().at("cib", "configuration", "nodes", "node").isPresent());
+        assertEquals("0.0.0", node.ask("<state/>").attribute("version", ""));
+      }
+      assertEquals(Element.of("changes-held"), held.take());
     }
   }
 

@@ -11,8 +11,11 @@ import io.systole.cib.Patchset;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.ViewId;
 import io.systole.protocol.cib.CibSummary;
+import io.systole.protocol.cib.MandateCodec;
+import io.systole.protocol.cib.Obstacle;
 import io.systole.protocol.controller.ControllerEffect;
 import io.systole.protocol.controller.ControllerEvent;
+import io.systole.protocol.controller.Mandate;
 import io.systole.protocol.controller.Service;
 import io.systole.protocol.join.HeldCib;
 import io.systole.xml.Element;
@@ -111,10 +114,19 @@ class CibClientTest extends DaemonClientTests {
   @ParameterizedTest
   @ValueSource(strings = {"true", "false"})
   void aSynchronisationEndsAsTheManagerSays(String quorate) throws Exception {
-    var order = new ControllerEffect.SynchroniseCib(EPOCH, OTHER, REPLICAS, quorate.equals("true"));
+    var order =
+        new ControllerEffect.SynchroniseCib(
+            EPOCH,
+            OTHER,
+            REPLICAS,
+            quorate.equals("true")
+                ? Mandate.OF_QUORUM
+                : Mandate.none(new Obstacle("why", "how", true)));
     onLoop(() -> clients.cib().synchronise(order));
+    Element asked =
+        underEpoch("synchronise", "source", "n2", "replicas", "3@n2", "quorate", quorate);
     assertEquals(
-        underEpoch("synchronise", "source", "n2", "replicas", "3@n2", "quorate", quorate),
+        MandateCodec.withObstacle(asked, order.mandate().obstacle()),
         daemon.refuse("synchronise", "view-changed"));
     assertEquals(new ControllerEvent.CibSynchroniseFailed(EPOCH, "no"), heard.next());
     onLoop(() -> clients.cib().synchronise(order));

@@ -122,12 +122,16 @@ public final class Canonical {
 
   private void members(RecordShape shape, Record object) {
     for (int i = 0; i < shape.size(); i++) {
+      Object component = shape.component(i, object);
+      if (shape.omits(i, component)) {
+        continue;
+      }
       if (i > 0) {
         out.append(',');
       }
       string(shape.componentName(i));
       out.append(':');
-      value(shape.component(i, object));
+      value(component);
     }
   }
 

@@ -1,5 +1,7 @@
 package io.systole.kernel.trace;
 
+import java.util.Optional;
+import io.systole.kernel.OmittedIfEmpty;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
@@ -33,11 +35,12 @@ final class RecordShape {
   private final String name;
   private final String[] names;
   private final MethodHandle[] accessors;
+  private final RecordComponent[] components;
   private final boolean variant;
   private final boolean wrapper;
 
   private RecordShape(Class<?> type) {
-    RecordComponent[] components = type.getRecordComponents();
+    this.components = type.getRecordComponents();
     this.name = type.getSimpleName();
     this.names = Arrays.stream(components).map(RecordComponent::getName).toArray(String[]::new);
     this.accessors =
@@ -85,6 +88,13 @@ final class RecordShape {
     } catch (Throwable e) {
       throw new IllegalStateException("could not read " + names[index] + " of a " + name, e);
     }
+  }
+
+  /** Whether a trace leaves a component with this value out. */
+  boolean omits(int index, @Nullable Object value) {
+    return value instanceof Optional<?> optional
+        && optional.isEmpty()
+        && components[index].isAnnotationPresent(OmittedIfEmpty.class);
   }
 
   /** Whether it is one of a sealed interface's records, which only its name tells apart. */

@@ -1,11 +1,13 @@
 package io.systole.protocol.cib;
 
+import io.systole.kernel.OmittedIfEmpty;
 import io.systole.cib.CibChange;
 import io.systole.cib.StoredCib;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.View;
 import io.systole.kernel.ViewId;
+import java.util.Optional;
 
 /** What happens to a replica. */
 public sealed interface CibEvent {
@@ -25,9 +27,17 @@ public sealed interface CibEvent {
    * @param source whose CIB is taken if none is better
    * @param replicas the view for which the source was chosen; in another one the order is refused
    * @param quorate whether the coordinator acts for the whole cluster; else the term stays
+   * @param keepers the replicas that count in the term; if empty, any quorum of the view does
    */
-  record SynchroniseOrdered(Epoch epoch, NodeName source, ViewId replicas, boolean quorate)
-      implements CibEvent {}
+  record SynchroniseOrdered(
+      Epoch epoch, NodeName source, ViewId replicas, boolean quorate, @OmittedIfEmpty Optional<Keepers> keepers)
+      implements CibEvent {
+
+    /** An order that names no keepers. */
+    public SynchroniseOrdered(Epoch epoch, NodeName source, ViewId replicas, boolean quorate) {
+      this(epoch, source, replicas, quorate, Optional.empty());
+    }
+  }
 
   /**
    * A client of this node wants a change.

@@ -1,5 +1,6 @@
 package io.systole.protocol.cib;
 
+import io.systole.kernel.OmittedIfEmpty;
 import io.systole.cib.Cib;
 import io.systole.cib.CibChange;
 import io.systole.cib.CibVersion;
@@ -7,6 +8,7 @@ import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.ViewId;
 import io.systole.xml.Digest;
+import java.util.Optional;
 
 /** What replicas say to each other, in agreed order. */
 public sealed interface CibMessage {
@@ -20,9 +22,17 @@ public sealed interface CibMessage {
    * @param view in which the order was given; in another one it is void
    * @param source whose CIB is taken if none is better
    * @param quorate whether the coordinator acts for the whole cluster; else the term stays
+   * @param keepers the replicas that count in the term; if empty, any quorum of the view does
    */
-  record SnapshotWanted(Epoch epoch, ViewId view, NodeName source, boolean quorate)
-      implements CibMessage {}
+  record SnapshotWanted(
+      Epoch epoch, ViewId view, NodeName source, boolean quorate, @OmittedIfEmpty Optional<Keepers> keepers)
+      implements CibMessage {
+
+    /** A round that names no keepers. */
+    public SnapshotWanted(Epoch epoch, ViewId view, NodeName source, boolean quorate) {
+      this(epoch, view, source, quorate, Optional.empty());
+    }
+  }
 
   /**
    * The sender takes no changes until the round has ended, and says what it has.

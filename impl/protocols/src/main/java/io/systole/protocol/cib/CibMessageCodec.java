@@ -49,7 +49,8 @@ public final class CibMessageCodec {
               epoch,
               EpochCodec.readView(message, "view", "view-creator"),
               EpochCodec.node(message, "source"),
-              flag(message, "quorate"));
+              flag(message, "quorate"),
+              MandateCodec.keepers(message));
       case "summary" ->
           new CibMessage.Summary(epoch, flag(message, "promised"), readSummary(message));
       case "snapshot" -> new CibMessage.Snapshot(epoch, Cib.of(only(message)));
@@ -67,10 +68,10 @@ public final class CibMessageCodec {
   private static Element write(CibMessage.SnapshotWanted wanted) {
     Element.Builder written = begin("snapshot-wanted", wanted);
     EpochCodec.write(wanted.view(), "view", "view-creator", written);
-    return written
+    written
         .attribute("source", wanted.source().value())
-        .attribute("quorate", Boolean.toString(wanted.quorate()))
-        .build();
+        .attribute("quorate", Boolean.toString(wanted.quorate()));
+    return MandateCodec.withKeepers(written.build(), wanted.keepers());
   }
 
   private static Element write(CibMessage.Summary message) {

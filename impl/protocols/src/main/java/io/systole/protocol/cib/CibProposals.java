@@ -1,6 +1,7 @@
 package io.systole.protocol.cib;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Maps;
 import io.systole.cib.Cib;
 import io.systole.cib.CibChange;
 import io.systole.cib.CibVersion;
@@ -8,11 +9,11 @@ import io.systole.cib.EditResult;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.SortedCollections;
 import io.systole.kernel.Step;
-import io.systole.kernel.View;
 import io.systole.protocol.cib.CibState.Mode;
 import io.systole.protocol.cib.CibState.Proposal;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** Changes, from their place in agreed order to their acknowledgement. */
 final class CibProposals {
@@ -93,7 +94,7 @@ final class CibProposals {
   }
 
   static Step<CibState, CibEffect> persisted(
-      CibState state, View view, NodeName sender, CibMessage.Persisted persisted) {
+      CibState state, NodeName sender, CibMessage.Persisted persisted) {
     if (!(state.mode() instanceof Mode.Synchronised synchronised)
         || !synchronised.epoch().equals(persisted.epoch())) {
       return Step.refuse(state, CibRefusal.STALE_MESSAGE);
@@ -109,7 +110,7 @@ final class CibProposals {
             state.withReports(SortedCollections.with(state.reports(), sender, persisted.version())),
             effects);
     if (state.order().equals(Optional.of(persisted.epoch()))
-        && reported.reports().size() >= WriteQuorum.needed(view)) {
+        && WriteQuorum.isReached(reported, reported.reports().keySet())) {
       effects.add(new CibEffect.TellSynchronised(persisted.epoch(), cib.version()));
       reported = reported.withOrder(Optional.empty());
     }
@@ -118,11 +119,10 @@ final class CibProposals {
 
   /** Tells the clients whose changes are stored by enough replicas. */
   private static CibState acknowledge(CibState state, ImmutableList.Builder<CibEffect> effects) {
-    int needed = state.view().map(WriteQuorum::needed).orElse(Integer.MAX_VALUE);
     CibState rest = state;
     for (Map.Entry<Long, Proposal> proposal : state.proposals().entrySet()) {
       Optional<CibVersion> applied = proposal.getValue().applied();
-      if (applied.isPresent() && stored(state, applied.get()) >= needed) {
+      if (applied.isPresent() && WriteQuorum.isReached(state, storing(state, applied.get()))) {
         effects.add(new CibEffect.TellChanged(proposal.getKey(), applied.get()));
         rest = without(rest, proposal.getKey());
       }
@@ -130,8 +130,8 @@ final class CibProposals {
     return rest;
   }
 
-  private static long stored(CibState state, CibVersion version) {
-    return state.reports().values().stream().filter(v -> v.compareTo(version) >= 0).count();
+  private static Set<NodeName> storing(CibState state, CibVersion version) {
+    return Maps.filterValues(state.reports(), v -> v.compareTo(version) >= 0).keySet();
   }
 
   private static Step<CibState, CibEffect> diverged(

@@ -84,7 +84,7 @@ public final class CibReplica implements Machine<CibState, CibEvent, CibEffect> 
           CibRounds.installed(state, view.get(), delivered.sender(), snapshot);
       case CibMessage.Propose propose -> CibProposals.proposed(state, delivered.sender(), propose);
       case CibMessage.Persisted persisted ->
-          CibProposals.persisted(state, view.get(), delivered.sender(), persisted);
+          CibProposals.persisted(state, delivered.sender(), persisted);
     };
   }
 
@@ -108,7 +108,11 @@ public final class CibReplica implements Machine<CibState, CibEvent, CibEffect> 
     effects.add(
         new CibEffect.Multicast(
             new CibMessage.SnapshotWanted(
-                ordered.epoch(), ordered.replicas(), ordered.source(), ordered.quorate())));
+                ordered.epoch(),
+                ordered.replicas(),
+                ordered.source(),
+                ordered.quorate(),
+                ordered.keepers())));
     return Step.to(state.withOrder(Optional.of(ordered.epoch())), effects.build());
   }
 

@@ -11,6 +11,7 @@ import io.systole.kernel.View;
 import io.systole.protocol.cib.CibState.Copy;
 import io.systole.protocol.cib.CibState.Mode;
 import java.util.Optional;
+import java.util.Set;
 
 /** The rounds in which all replicas get one CIB. */
 final class CibRounds {
@@ -36,6 +37,7 @@ final class CibRounds {
         state
             .withCopy(new Copy(copy.cib(), copy.live(), copy.term(), wanted.epoch()))
             .withOrder(order)
+            .withKeepers(wanted.keepers())
             .withMode(
                 new Mode.Collecting(
                     wanted.epoch(),
@@ -112,7 +114,7 @@ final class CibRounds {
     if (!snapshot.cib().digest().equals(announced.summary().digest())) {
       return Step.refuse(state, CibRefusal.DAMAGED_SNAPSHOT);
     }
-    boolean leads = leads(view, collecting);
+    boolean leads = leads(state, view, collecting);
     Epoch term = leads ? collecting.epoch() : announced.summary().term();
     CibState installed =
         state
@@ -125,10 +127,10 @@ final class CibRounds {
   }
 
   /** Whether the round may begin a term: a quorum will never take part in an older one. */
-  private static boolean leads(View view, Mode.Collecting collecting) {
-    long promises =
-        collecting.summaries().values().stream().filter(CibMessage.Summary::promised).count();
-    return collecting.quorate() && view.quorate() && promises >= WriteQuorum.needed(view);
+  private static boolean leads(CibState state, View view, Mode.Collecting collecting) {
+    Set<NodeName> promised =
+        Maps.filterValues(collecting.summaries(), CibMessage.Summary::promised).keySet();
+    return collecting.quorate() && view.quorate() && WriteQuorum.isReached(state, promised);
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.systole.protocol.cib;
 
+import io.systole.kernel.OmittedIfEmpty;
 import com.google.common.collect.ImmutableSortedMap;
 import io.systole.cib.Cib;
 import io.systole.cib.CibVersion;
@@ -19,6 +20,7 @@ import java.util.Optional;
  * @param reports the configurations of this epoch that members have stored
  * @param proposals the changes of this node's clients that await their end, by request
  * @param order the round that this node's controller awaits the end of
+ * @param keepers the replicas that count in the present round, if its DC has named them
  */
 public record CibState(
     NodeName self,
@@ -28,7 +30,8 @@ public record CibState(
     Storage storage,
     ImmutableSortedMap<NodeName, CibVersion> reports,
     ImmutableSortedMap<Long, Proposal> proposals,
-    Optional<Epoch> order) {
+    Optional<Epoch> order,
+    @OmittedIfEmpty Optional<Keepers> keepers) {
 
   /** Most changes of one node that await their end. */
   public static final int MAX_PROPOSALS = 1024;
@@ -44,6 +47,7 @@ public record CibState(
         new Storage(copy.mark(), Optional.empty(), false),
         ImmutableSortedMap.of(),
         ImmutableSortedMap.of(),
+        Optional.empty(),
         Optional.empty());
   }
 
@@ -135,27 +139,31 @@ public record CibState(
   }
 
   CibState withCopy(Copy newCopy) {
-    return new CibState(self, newCopy, view, mode, storage, reports, proposals, order);
+    return new CibState(self, newCopy, view, mode, storage, reports, proposals, order, keepers);
   }
 
   CibState withMode(Mode newMode) {
-    return new CibState(self, copy, view, newMode, storage, reports, proposals, order);
+    return new CibState(self, copy, view, newMode, storage, reports, proposals, order, keepers);
   }
 
   CibState withStorage(Storage newStorage) {
-    return new CibState(self, copy, view, mode, newStorage, reports, proposals, order);
+    return new CibState(self, copy, view, mode, newStorage, reports, proposals, order, keepers);
   }
 
   CibState withReports(ImmutableSortedMap<NodeName, CibVersion> newReports) {
-    return new CibState(self, copy, view, mode, storage, newReports, proposals, order);
+    return new CibState(self, copy, view, mode, storage, newReports, proposals, order, keepers);
   }
 
   CibState withProposals(ImmutableSortedMap<Long, Proposal> newProposals) {
-    return new CibState(self, copy, view, mode, storage, reports, newProposals, order);
+    return new CibState(self, copy, view, mode, storage, reports, newProposals, order, keepers);
   }
 
   CibState withOrder(Optional<Epoch> newOrder) {
-    return new CibState(self, copy, view, mode, storage, reports, proposals, newOrder);
+    return new CibState(self, copy, view, mode, storage, reports, proposals, newOrder, keepers);
+  }
+
+  CibState withKeepers(Optional<Keepers> newKeepers) {
+    return new CibState(self, copy, view, mode, storage, reports, proposals, order, newKeepers);
   }
 
   CibState inView(Optional<View> newView) {
@@ -167,6 +175,7 @@ public record CibState(
         storage,
         ImmutableSortedMap.of(),
         ImmutableSortedMap.of(),
+        Optional.empty(),
         Optional.empty());
   }
 }

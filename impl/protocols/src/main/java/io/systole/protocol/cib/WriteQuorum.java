@@ -1,6 +1,8 @@
 package io.systole.protocol.cib;
 
+import io.systole.kernel.NodeName;
 import io.systole.kernel.View;
+import java.util.Set;
 
 /** How many copies a configuration needs. */
 public final class WriteQuorum {
@@ -16,5 +18,13 @@ public final class WriteQuorum {
    */
   public static int needed(View view) {
     return Math.max(view.quorum(), view.nodes().size() / 2 + 1);
+  }
+
+  /** Whether {@code replicas} are enough in the present round. Spec: {@code CibNode!Enough}. */
+  static boolean isReached(CibState state, Set<NodeName> replicas) {
+    return state
+        .keepers()
+        .map(keepers -> keepers.areAmong(replicas))
+        .orElseGet(() -> state.view().filter(view -> replicas.size() >= needed(view)).isPresent());
   }
 }

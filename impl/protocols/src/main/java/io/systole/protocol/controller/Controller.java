@@ -79,6 +79,9 @@ public final class Controller
           step.stepJoin(new JoinEvent.SynchroniseFailed(failed.epoch()));
       case ControllerEvent.CibRoundRefused refused ->
           step.stepJoin(new JoinEvent.RoundRefused(refused.epoch()));
+      case ControllerEvent.VotesStored stored -> VoteHandover.stored(step, stored.votes());
+      case ControllerEvent.VotesNotStored _ -> VoteHandover.notStored(step);
+      case ControllerEvent.ChangesHeld held -> DeviceCorrection.held(step, held.cib());
       case ControllerEvent.EditsAccepted accepted -> CibProposer.accepted(step, accepted);
       case ControllerEvent.EditsRefused refused -> CibProposer.refused(step, refused);
       case ControllerEvent.Scheduled answer -> SchedulerRequests.answered(step, answer);
@@ -107,6 +110,7 @@ public final class Controller
       step.set(step.state().withDaemons(step.state().daemons().pushingAnew()));
     }
     DcLifecycle.noteReturns(step, view);
+    VoteHandover.enter(step);
     step.stepJoin(new JoinEvent.ViewChanged(view));
     step.stepElection(new ElectionEvent.ViewChanged(view));
   }
@@ -115,7 +119,9 @@ public final class Controller
     switch (message) {
       case ControllerMessage.ElectionSaid said ->
           step.stepElection(new ElectionEvent.VoteDelivered(sender, said.vote()));
-      case ControllerMessage.JoinSaid said -> joinSaid(step, sender, said.message());
+      case ControllerMessage.JoinSaid said -> joinSaid(step, sender, said);
+      case ControllerMessage.VotesMoved moved ->
+          VoteHandover.received(step, sender, Optional.of(moved.report()));
       case ControllerMessage.OperationOrdered order ->
           MemberOperations.ordered(step, sender, order);
       case ControllerMessage.OrderEnded ended -> ResultReader.orderEnded(step, ended);
@@ -123,10 +129,15 @@ public final class Controller
     }
   }
 
-  private static void joinSaid(StepContext step, NodeName sender, JoinMessage message) {
+  private static void joinSaid(StepContext step, NodeName sender, ControllerMessage.JoinSaid said) {
+    JoinMessage message = said.message();
+    if (message instanceof JoinMessage.JoinRequest) {
+      // The last request lets the DC count the votes.
+      VoteHandover.received(step, sender, said.report());
+    }
     step.stepJoin(new JoinEvent.MessageDelivered(sender, message));
     if (message instanceof JoinMessage.JoinAck ack) {
-      LeadershipRules.acknowledged(step, ack);
+      LeadershipRules.acknowledged(step, ack, said.keepers());
     }
   }
 
@@ -147,6 +158,7 @@ public final class Controller
       case RETURN_LIMIT -> DcLifecycle.giveUp(step, new NodeName(timer.subject()));
       case FENCING_RETRY -> SchedulerRequests.due(step, "a fencing that failed is tried again");
       case DEVICE_RETRY -> DeviceRetries.due(step, timer.subject());
+      case HANDOVER -> VoteHandover.overdue(step);
       case PROPOSAL_RETRY -> CibProposer.rested(step);
       case SCHEDULE_RETRY -> SchedulerRequests.due(step, "the last attempt led to nothing");
       case RECHECK -> SchedulerRequests.recheckDue(step);
@@ -236,6 +248,7 @@ public final class Controller
   private static void settle(StepContext step) {
     EarlyFencing.settle(step);
     remember(step);
+    VoteHandover.settle(step);
     // This may open an epoch, which the election hears of like any other.
     LeadershipRules.beginAnew(step);
     if (step.state().election().seen().compareTo(step.state().seen()) < 0) {

@@ -12,13 +12,15 @@ import java.time.Duration;
  * @param uuid names this run of the controller in transition keys
  * @param watchdogTimeout after which this node's watchdog resets it; zero if it has none
  * @param facts the options that the cluster sets itself, such as {@code dc-version}
+ * @param minorityQuorum whether the engine may give quorum to half of the nodes or fewer
  */
 public record ControllerConstants(
     NodeName self,
     ImmutableSortedMap<NodeName, String> nodes,
     String uuid,
     Duration watchdogTimeout,
-    ImmutableSortedMap<ClusterOption, String> facts) {
+    ImmutableSortedMap<ClusterOption, String> facts,
+    boolean minorityQuorum) {
 
   /** The version of the controllers' messages that this program speaks. */
   public static final int MESSAGE_VERSION = 1;
@@ -29,12 +31,17 @@ public record ControllerConstants(
       ImmutableSortedMap<NodeName, String> nodes,
       String uuid,
       Duration watchdogTimeout) {
-    this(self, nodes, uuid, watchdogTimeout, ImmutableSortedMap.of());
+    this(self, nodes, uuid, watchdogTimeout, ImmutableSortedMap.of(), false);
   }
 
   /** A node without a watchdog. */
   public ControllerConstants(
       NodeName self, ImmutableSortedMap<NodeName, String> nodes, String uuid) {
     this(self, nodes, uuid, Duration.ZERO);
+  }
+
+  /** Whether a node that leaves in order hands its vote over. */
+  boolean handsOver() {
+    return minorityQuorum || nodes.size() == 2;
   }
 }

@@ -41,10 +41,21 @@ public sealed interface ControllerEffect {
    *
    * @param replicas the view of the CIB managers for which the source was chosen; in another one
    *     the choice may be wrong, and the request is to fail
-   * @param quorate whether it is for the whole cluster, so that the CIB's term becomes this epoch
+   * @param mandate whether it is for the whole cluster, so that the CIB's term becomes this epoch
    */
-  record SynchroniseCib(Epoch epoch, NodeName source, ViewId replicas, boolean quorate)
-      implements ControllerEffect {}
+  record SynchroniseCib(Epoch epoch, NodeName source, ViewId replicas, Mandate mandate)
+      implements ControllerEffect {
+
+    public boolean quorate() {
+      return mandate.leads();
+    }
+  }
+
+  /**
+   * Put the votes on stable storage. The answer is {@link ControllerEvent.VotesStored} or {@link
+   * ControllerEvent.VotesNotStored}.
+   */
+  record StoreVotes(Votes votes) implements ControllerEffect {}
 
   /** Ask the scheduler what to do; it answers with the number. */
   record AskScheduler(long number, Element cib) implements ControllerEffect {}

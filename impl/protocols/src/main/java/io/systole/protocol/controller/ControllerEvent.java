@@ -64,6 +64,19 @@ public sealed interface ControllerEvent {
   /** This node's replica does not take part in a round, since it has done so before. */
   record CibRoundRefused(Epoch epoch) implements ControllerEvent {}
 
+  /** The votes of {@link ControllerEffect.StoreVotes} are on stable storage. */
+  record VotesStored(Votes votes) implements ControllerEvent {}
+
+  /** The votes of {@link ControllerEffect.StoreVotes} may be on stable storage or not. */
+  record VotesNotStored() implements ControllerEvent {}
+
+  /**
+   * The changes that wait for a fencing are other ones now.
+   *
+   * @param cib the configuration as it would be after them; empty if none waits
+   */
+  record ChangesHeld(Optional<Cib> cib) implements ControllerEvent {}
+
   /**
    * The edits of {@link ControllerEffect.ProposeEdits} with this number are in the CIB.
    *

@@ -3,16 +3,34 @@ package io.systole.protocol.controller;
 import io.systole.cib.graph.TransitionKey;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
+import io.systole.protocol.cib.Keepers;
 import io.systole.protocol.election.Vote;
 import io.systole.protocol.join.JoinMessage;
 import io.systole.xml.Element;
+import java.util.Optional;
 
 /** What controllers say to each other in the group {@code controller}; all hear all of it. */
 public sealed interface ControllerMessage {
 
   record ElectionSaid(Vote vote) implements ControllerMessage {}
 
-  record JoinSaid(JoinMessage message) implements ControllerMessage {}
+  /**
+   * A message of the join sequence.
+   *
+   * @param report with a request, if the sender counts votes
+   * @param keepers with an acknowledgement, if the DC and all members count votes
+   */
+  record JoinSaid(JoinMessage message, Optional<VoteReport> report, Optional<Keepers> keepers)
+      implements ControllerMessage {
+
+    /** A message without votes. */
+    public JoinSaid(JoinMessage message) {
+      this(message, Optional.empty(), Optional.empty());
+    }
+  }
+
+  /** The sender has moved votes, and has stored that. */
+  record VotesMoved(VoteReport report) implements ControllerMessage {}
 
   /**
    * The DC orders {@code to} to have its executor do this.

@@ -1,12 +1,15 @@
 package io.systole.protocol.controller;
 
 import com.google.common.collect.ImmutableSortedSet;
+import io.systole.cib.CibException;
 import io.systole.cib.CibVersion;
 import io.systole.cib.graph.TransitionKey;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.ViewId;
 import io.systole.protocol.cib.CibSummary;
+import io.systole.protocol.cib.Keepers;
+import io.systole.protocol.cib.MandateCodec;
 import io.systole.protocol.election.Round;
 import io.systole.protocol.election.Vote;
 import io.systole.protocol.join.HeldCib;
@@ -14,6 +17,7 @@ import io.systole.protocol.join.JoinMessage;
 import io.systole.xml.Digest;
 import io.systole.xml.Element;
 import io.systole.xml.RequiredAttributes;
+import java.util.Optional;
 
 /** The controllers' messages as XML. */
 public final class ControllerMessageCodec {
@@ -23,7 +27,11 @@ public final class ControllerMessageCodec {
   public static Element encode(ControllerMessage message) {
     return switch (message) {
       case ControllerMessage.ElectionSaid said -> vote(said.vote());
-      case ControllerMessage.JoinSaid said -> join(said.message());
+      case ControllerMessage.JoinSaid said -> {
+        Element join = MandateCodec.withKeepers(join(said.message()), said.keepers());
+        yield said.report().map(VotesCodec::write).map(join::plus).orElse(join);
+      }
+      case ControllerMessage.VotesMoved moved -> VotesCodec.write(moved.report());
       case ControllerMessage.OperationOrdered order ->
           epoch(Element.builder("order"), order.epoch())
               .attribute("to", order.to().value())
@@ -58,12 +66,19 @@ public final class ControllerMessageCodec {
       case "join-announce" -> said(new JoinMessage.JoinAnnounce(epoch(element)));
       case "join-offer" -> said(new JoinMessage.JoinOffer(epoch(element), to(element)));
       case "join-request" ->
-          said(
+          new ControllerMessage.JoinSaid(
               new JoinMessage.JoinRequest(
                   epoch(element),
                   held(element),
-                  (int) RequiredAttributes.number(element, "version")));
-      case "join-ack" -> said(new JoinMessage.JoinAck(epoch(element), to(element)));
+                  (int) RequiredAttributes.number(element, "version")),
+              element.child(VotesCodec.VOTES).map(VotesCodec::readReport),
+              Optional.empty());
+      case "join-ack" ->
+          new ControllerMessage.JoinSaid(
+              new JoinMessage.JoinAck(epoch(element), to(element)),
+              Optional.empty(),
+              keepers(element));
+      case "votes" -> new ControllerMessage.VotesMoved(VotesCodec.readReport(element));
       case "join-nack" ->
           said(
               new JoinMessage.JoinNack(
@@ -84,6 +99,14 @@ public final class ControllerMessageCodec {
 
   private static ControllerMessage said(JoinMessage message) {
     return new ControllerMessage.JoinSaid(message);
+  }
+
+  private static Optional<Keepers> keepers(Element element) {
+    try {
+      return MandateCodec.keepers(element);
+    } catch (CibException e) {
+      throw new IllegalArgumentException(e.getMessage(), e);
+    }
   }
 
   private static Element vote(Vote vote) {

@@ -30,8 +30,17 @@ public record ControllerState(
     Optional<DcState> coordination,
     EarlyFencing earlyFencing) {
 
-  /** A controller that has just started. */
+  /** A controller that has just started on a node that has stored no votes. */
   public static ControllerState initial(NodeName self) {
+    return initial(self, Optional.of(Votes.NONE));
+  }
+
+  /**
+   * A controller that has just started.
+   *
+   * @param stored the votes on stable storage; empty if they can't be read
+   */
+  public static ControllerState initial(NodeName self, Optional<Votes> stored) {
     return new ControllerState(
         ElectionState.initial(self),
         JoinState.initial(self),
@@ -40,7 +49,7 @@ public record ControllerState(
         MemberOrders.NONE,
         ProposalQueue.NONE,
         NodeTracker.NONE,
-        LeadershipHistory.NONE,
+        LeadershipHistory.NONE.with(VoteLedger.of(stored)),
         Optional.empty(),
         EarlyFencing.NONE);
   }

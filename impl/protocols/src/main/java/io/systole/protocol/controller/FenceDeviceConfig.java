@@ -40,7 +40,8 @@ public final class FenceDeviceConfig {
         .isPresent()) {
       return;
     }
-    Element configured = devices(cib, daemons.cibAtSeconds(), step.self());
+    Element configured =
+        devices(DeviceCorrection.source(daemons), daemons.cibAtSeconds(), step.self());
     // A node that waits without quorum may be the one that is to be fenced.
     Element devices =
         WatchdogFencing.device(daemons)

@@ -13,7 +13,7 @@ final class JoinEffectHandler {
 
   static void carryOut(StepContext step, JoinEffect effect) {
     switch (effect) {
-      case JoinEffect.Say say -> step.multicast(new ControllerMessage.JoinSaid(say.message()));
+      case JoinEffect.Say say -> step.multicast(VoteHandover.attach(step, say.message()));
       case JoinEffect.OpenEpoch open -> openEpoch(step, open.epoch());
       case JoinEffect.Synchronise synchronise -> synchronise(step, synchronise);
       case JoinEffect.WriteHistory write -> MemberOperations.askHistory(step, write.epoch());
@@ -37,11 +37,11 @@ final class JoinEffectHandler {
       step.stepJoin(new JoinEvent.SynchroniseFailed(wanted.epoch()));
       return;
     }
-    boolean forAll = LeadershipRules.mayLead(step);
-    step.set(step.state().withLeadership(step.state().standing().ordered(wanted.epoch(), forAll)));
+    Mandate mandate = LeadershipRules.mandate(step);
+    step.set(step.state().withLeadership(step.state().standing().ordered(wanted.epoch(), mandate)));
     step.emit(
         new ControllerEffect.SynchroniseCib(
-            wanted.epoch(), wanted.source(), wanted.replicas(), forAll));
+            wanted.epoch(), wanted.source(), wanted.replicas(), mandate));
   }
 
   private static Timer.Kind kind(JoinTimer timer) {

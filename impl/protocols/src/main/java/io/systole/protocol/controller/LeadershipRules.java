@@ -6,13 +6,17 @@ import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.View;
 import io.systole.kernel.ViewId;
+import io.systole.protocol.cib.Keepers;
 import io.systole.protocol.cib.WriteQuorum;
 import io.systole.protocol.join.HeldCib;
 import io.systole.protocol.join.JoinEvent;
 import io.systole.protocol.join.JoinMessage;
+import io.systole.protocol.join.JoinPhase;
+import io.systole.protocol.join.JoinRound;
 import io.systole.protocol.join.JoinState;
 import io.systole.protocol.join.MemberPhase;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Whether this DC's rounds may begin a term of the CIB, so that changes of the configuration are
@@ -26,9 +30,12 @@ import java.util.Optional;
  * it is not the loser of the time before, which came back, met the winner, and lost it again before
  * it heard what the winner had done.
  *
+ * <p>Where the engine may call a minority quorate, the DC counts votes instead of nodes. A node
+ * that leaves in order hands its vote to the rest ({@link VoteHandover}).
+ *
  * <p>Being quorate is enough for all else, above all for fencing, which is what decides.
  *
- * <p>Spec: {@code LeadershipNode!MayLead}.
+ * <p>Spec: {@code LeadershipNode!MayLead}, {@code HandoverNode!Keepers}.
  */
 public final class LeadershipRules {
 
@@ -36,25 +43,44 @@ public final class LeadershipRules {
 
   /** Whether a round of this DC, as things stand, is for the whole cluster. */
   static boolean mayLead(StepContext step) {
-    ControllerState state = step.state();
-    return state
-        .join()
-        .view()
-        .filter(view -> mayLead(step.constants().nodes().keySet(), view, state))
-        .isPresent();
+    return step.state().join().round().isPresent() && mandate(step).leads();
   }
 
-  private static boolean mayLead(
-      ImmutableSortedSet<NodeName> all, View view, ControllerState state) {
-    if (!view.quorate() || isMajority(all, view)) {
-      return view.quorate() && !isDeserted(view, state);
+  /** The mandate of this DC's round, once the members have requested to join. */
+  static Mandate mandate(StepContext step) {
+    View view = step.state().join().view().orElseThrow();
+    JoinRound round = step.state().join().round().orElseThrow();
+    Set<NodeName> present =
+        Sets.filter(
+            round.phases().keySet(),
+            node -> round.phase(node) != JoinPhase.NONE && round.phase(node) != JoinPhase.WELCOMED);
+    Optional<Mandate> mandate = view.quorate() ? ofQuorate(step, view, present) : Optional.empty();
+    return mandate.orElseGet(() -> Mandate.none(Obstacles.of(step, view, present)));
+  }
+
+  private static Optional<Mandate> ofQuorate(StepContext step, View view, Set<NodeName> present) {
+    ControllerState state = step.state();
+    VoteRules rules = VoteHandover.rules(step);
+    VoteLedger ledger = state.standing().ledger();
+    boolean two = rules.all().size() == 2;
+    if (VoteHandover.counts(step, present)) {
+      Optional<Keepers> keepers =
+          rules.keepers(ledger.known(), present, ledger.reporting(VoteReport::withheld));
+      if (keepers.isPresent() || !two) {
+        return keepers.map(Mandate::of);
+      }
     }
-    Optional<ViewId> replicas = state.join().held().map(HeldCib::replicas);
-    return all.size() == 2
-        && mayLeadAlone(
-            state.standing(),
-            Sets.difference(all, view.nodes()).stream().allMatch(state.presence()::isFenced),
-            replicas);
+    if (isMajority(rules.all(), view)) {
+      return Optional.of(Mandate.OF_QUORUM).filter(_ -> !isDeserted(view, state));
+    }
+    boolean alone =
+        rules.leadsByFencing(ledger.intended(), step.self())
+            && mayLeadAlone(
+                state.standing(),
+                Sets.difference(rules.all(), view.nodes()).stream()
+                    .allMatch(state.presence()::isFenced),
+                state.join().held().map(HeldCib::replicas));
+    return Optional.of(Mandate.OF_QUORUM).filter(_ -> alone);
   }
 
   /**
@@ -89,7 +115,7 @@ public final class LeadershipRules {
   }
 
   /** All that the acknowledgement names have the CIB of this round. */
-  static void acknowledged(StepContext step, JoinMessage.JoinAck ack) {
+  static void acknowledged(StepContext step, JoinMessage.JoinAck ack, Optional<Keepers> keepers) {
     JoinState join = step.state().join();
     boolean taken =
         join.phase() == MemberPhase.ACKNOWLEDGED
@@ -98,6 +124,7 @@ public final class LeadershipRules {
     if (taken) {
       boolean all = ack.to().containsAll(step.constants().nodes().keySet());
       step.set(step.state().withLeadership(step.state().standing().acknowledged(all)));
+      VoteHandover.acknowledged(step, ack, keepers);
     }
   }
 

@@ -21,6 +21,7 @@ import java.util.Optional;
  * @param attributes all node attributes; empty while the attribute manager has not told them
  * @param pushed what the fencer was last told, and under which epoch
  * @param questions how often the scheduler was asked
+ * @param held the configuration as it would be after the changes that wait for a fencing
  */
 public record LocalDaemons(
     ImmutableSortedSet<Service> connected,
@@ -29,7 +30,8 @@ public record LocalDaemons(
     boolean synchronised,
     Optional<ImmutableSortedMap<NodeName, ImmutableSortedMap<String, String>>> attributes,
     Optional<Pushed> pushed,
-    long questions) {
+    long questions,
+    Optional<Cib> held) {
 
   /**
    * What the fencer was told.
@@ -44,7 +46,14 @@ public record LocalDaemons(
 
   static final LocalDaemons NONE =
       new LocalDaemons(
-          ImmutableSortedSet.of(), Cib.empty(), 0, false, Optional.empty(), Optional.empty(), 0);
+          ImmutableSortedSet.of(),
+          Cib.empty(),
+          0,
+          false,
+          Optional.empty(),
+          Optional.empty(),
+          0,
+          Optional.empty());
 
   /** The cluster options when the CIB was told. */
   OptionValues options() {
@@ -58,7 +67,8 @@ public record LocalDaemons(
   LocalDaemons with(Service service) {
     ImmutableSortedSet<Service> more =
         ImmutableSortedSet.copyOf(Sets.union(connected, ImmutableSortedSet.of(service)));
-    return new LocalDaemons(more, cib, cibAtSeconds, synchronised, attributes, pushed, questions);
+    return new LocalDaemons(
+        more, cib, cibAtSeconds, synchronised, attributes, pushed, questions, held);
   }
 
   /** Forgets what is not known any more once the service has gone. */
@@ -74,38 +84,59 @@ public record LocalDaemons(
         synchronised && service != Service.CIB,
         service == Service.ATTRIBUTES ? Optional.empty() : attributes,
         service == Service.FENCER ? Optional.empty() : pushed,
-        questions);
+        questions,
+        service == Service.CIB ? Optional.empty() : held);
   }
 
   LocalDaemons holding(Cib newCib, long nowSeconds) {
     return new LocalDaemons(
-        connected, newCib, nowSeconds, synchronised, attributes, pushed, questions);
+        connected, newCib, nowSeconds, synchronised, attributes, pushed, questions, held);
   }
 
   LocalDaemons inStep(boolean newSynchronised) {
     return new LocalDaemons(
-        connected, cib, cibAtSeconds, newSynchronised, attributes, pushed, questions);
+        connected, cib, cibAtSeconds, newSynchronised, attributes, pushed, questions, held);
   }
 
   LocalDaemons attributed(ImmutableSortedMap<NodeName, ImmutableSortedMap<String, String>> values) {
     return new LocalDaemons(
-        connected, cib, cibAtSeconds, synchronised, Optional.of(values), pushed, questions);
+        connected, cib, cibAtSeconds, synchronised, Optional.of(values), pushed, questions, held);
   }
 
   LocalDaemons pushing(Pushed newPushed) {
     return new LocalDaemons(
-        connected, cib, cibAtSeconds, synchronised, attributes, Optional.of(newPushed), questions);
+        connected,
+        cib,
+        cibAtSeconds,
+        synchronised,
+        attributes,
+        Optional.of(newPushed),
+        questions,
+        held);
   }
 
   /** The devices that the fencer has may be wrong in a new view. */
   LocalDaemons pushingAnew() {
     return new LocalDaemons(
-        connected, cib, cibAtSeconds, synchronised, attributes, Optional.empty(), questions);
+        connected, cib, cibAtSeconds, synchronised, attributes, Optional.empty(), questions, held);
   }
 
   LocalDaemons asking() {
     return new LocalDaemons(
-        connected, cib, cibAtSeconds, synchronised, attributes, pushed, questions + 1);
+        connected, cib, cibAtSeconds, synchronised, attributes, pushed, questions + 1, held);
+  }
+
+  /** The devices are looked up anew, and pushed if they differ. */
+  LocalDaemons withHeld(Optional<Cib> newHeld) {
+    return new LocalDaemons(
+        connected,
+        cib,
+        cibAtSeconds,
+        synchronised,
+        attributes,
+        Optional.empty(),
+        questions,
+        newHeld);
   }
 
   /** The transient attributes of a node; none while the attribute manager has not sent them. */

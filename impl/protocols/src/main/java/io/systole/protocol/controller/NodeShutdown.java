@@ -2,6 +2,7 @@ package io.systole.protocol.controller;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
+import com.google.common.collect.ImmutableSortedSet;
 import io.systole.kernel.NodeName;
 import io.systole.protocol.controller.ProposalQueue.Purpose;
 import io.systole.protocol.election.ElectionPhase;
@@ -10,7 +11,8 @@ import java.util.OptionalLong;
 
 /**
  * How a node leaves in order: it says so by the attribute {@code shutdown}, the scheduler has all
- * stopped that runs there, the DC notes that the node is expected to go, and tells it to.
+ * stopped that runs there, the DC notes that the node is expected to go, and tells it to. The node
+ * hands its vote over if the rest needs it, and goes.
  */
 final class NodeShutdown {
 
@@ -57,18 +59,44 @@ final class NodeShutdown {
     gone(step, "its resources did not stop in time");
   }
 
-  private static void gone(StepContext step, String reason) {
+  static void gone(StepContext step, String reason) {
     step.set(step.state().withOrders(step.state().orders().gone()));
     step.emit(new ControllerEffect.LeaveCompleted(reason));
   }
 
   /** The graph lets a node go. It is told once the CIB says that its absence is expected. */
   static void order(StepContext step, NodeName node) {
+    if (waitsForItsTurn(step, node)) {
+      return;
+    }
     CibProposer.want(
         step,
         Purpose.SHUTDOWN,
         node,
         ImmutableList.of(NodeStates.mayGo(NodeIds.of(step, node), node)));
+  }
+
+  /**
+   * Votes move only in a round of a bare majority, so nodes go one per round while others stay. The
+   * departure of the first node ends this transition, and the next one lets the next node go.
+   */
+  private static boolean waitsForItsTurn(StepContext step, NodeName node) {
+    ImmutableSortedSet<NodeName> members =
+        step.state().coordination().map(DcState::members).orElse(ImmutableSortedSet.of());
+    return step.constants().handsOver()
+        && members.stream().anyMatch(member -> !isAnnounced(step, member))
+        && members.stream().anyMatch(member -> !member.equals(node) && isLetGo(step, member));
+  }
+
+  private static boolean isLetGo(StepContext step, NodeName node) {
+    return step.state().proposals().holdsShutdownOf(node)
+        || NodeStates.isExpectedDown(step.state().daemons().cib(), node);
+  }
+
+  /** Whether a node has announced that it leaves. */
+  static boolean isAnnounced(StepContext step, NodeName node) {
+    return step.state().daemons().attributes().stream()
+        .anyMatch(all -> all.getOrDefault(node, ImmutableSortedMap.of()).containsKey(ATTRIBUTE));
   }
 
   static void tell(StepContext step, NodeName node) {
@@ -77,7 +105,8 @@ final class NodeShutdown {
 
   /** The DC tells this node to go. */
   static void ordered(StepContext step, NodeName sender, ControllerMessage.ShutdownOrdered order) {
-    if (MemberOperations.mayOrder(step, sender, order.epoch(), order.to())) {
+    if (MemberOperations.mayOrder(step, sender, order.epoch(), order.to())
+        && !VoteHandover.leave(step)) {
       gone(step, "all its resources have stopped");
     }
   }

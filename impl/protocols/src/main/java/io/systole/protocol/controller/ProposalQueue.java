@@ -4,7 +4,9 @@ import com.google.common.collect.ImmutableList;
 import io.systole.cib.CibEdit;
 import io.systole.cib.CibVersion;
 import io.systole.kernel.Epoch;
+import io.systole.kernel.NodeName;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The edits that this controller wants in the CIB, one proposal under way at a time so that they
@@ -80,6 +82,13 @@ public record ProposalQueue(
   boolean holdsHistoryOf(Epoch round) {
     return waiting.stream()
         .anyMatch(batch -> batch.purpose() == Purpose.HISTORY && batch.round().equals(round));
+  }
+
+  /** Whether the edit that lets a node go is not in the CIB yet. */
+  boolean holdsShutdownOf(NodeName node) {
+    return Stream.concat(underWay.stream(), waiting.stream())
+        .anyMatch(
+            batch -> batch.purpose() == Purpose.SHUTDOWN && batch.subject().equals(node.value()));
   }
 
   ProposalQueue plus(Batch batch) {

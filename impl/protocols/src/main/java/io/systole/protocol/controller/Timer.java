@@ -30,6 +30,8 @@ public record Timer(Kind kind, String subject) implements Comparable<Timer> {
     RETURN_LIMIT,
     /** How long the DC waits after a fencing that failed before it tries again. */
     FENCING_RETRY,
+    /** How long a node that leaves waits for its handover, and any other after a failed write. */
+    HANDOVER,
     /** How long a changed CIB that was refused waits before it is proposed again. */
     PROPOSAL_RETRY,
     /** How long the DC waits before it asks the scheduler again after an error. */

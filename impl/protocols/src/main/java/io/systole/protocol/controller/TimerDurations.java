@@ -31,6 +31,7 @@ final class TimerDurations {
       case RETURN_LIMIT -> options.duration(ClusterOption.CONTROLLER_RETURN_TIMEOUT);
       case FENCING_RETRY -> Duration.ofSeconds(2);
       case DEVICE_RETRY -> Duration.ofSeconds(15);
+      case HANDOVER -> Duration.ofSeconds(10);
       case PROPOSAL_RETRY -> Duration.ofMillis(500);
       case SCHEDULE_RETRY -> Duration.ofSeconds(2);
       case RECHECK -> options.duration(ClusterOption.CLUSTER_RECHECK_INTERVAL);

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.common.collect.ImmutableSortedSet;
 import io.systole.cib.Cib;
 import io.systole.cib.CibChange;
 import io.systole.cib.CibEdit;
@@ -15,6 +16,7 @@ import io.systole.kernel.ViewId;
 import io.systole.xml.Digest;
 import io.systole.xml.Element;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -32,6 +34,12 @@ class CibMessageCodecTest {
     for (CibMessage message :
         List.of(
             new CibMessage.SnapshotWanted(FIVE, new ViewId(7, N1), N1, true),
+            new CibMessage.SnapshotWanted(
+                FIVE,
+                new ViewId(7, N1),
+                N1,
+                true,
+                Optional.of(new Keepers(ImmutableSortedSet.of(N1), 1))),
             new CibMessage.Summary(FIVE, false, summary),
             new CibMessage.Snapshot(FIVE, Cib.empty()),
             new CibMessage.Propose(FIVE, 3, CibChange.of(new CibEdit.Bump())),

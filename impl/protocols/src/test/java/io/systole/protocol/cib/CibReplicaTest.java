@@ -102,6 +102,27 @@ final class CibReplicaTest {
     assertEquals(ImmutableSet.of(2L), state().proposals().keySet());
   }
 
+  /** The view alone would ask for any two of the three replicas. */
+  @Test
+  void onlyTheKeepersOfARoundCount() {
+    Optional<Keepers> keepers = Optional.of(new Keepers(ImmutableSortedSet.of(THIRD), 1));
+    step(view(1, ALL));
+    endStore(
+        step(
+            delivered(
+                SELF, new CibMessage.SnapshotWanted(epoch(3), viewId(1), SELF, true, keepers))));
+    summaries(3, false, false, true);
+    endStore(step(delivered(SELF, new CibMessage.Snapshot(epoch(3), state().copy().cib()))));
+    step(propose(1, NODE));
+    endStore(step(delivered(SELF, new CibMessage.Propose(epoch(3), 1, CibChange.of(NODE)))));
+    CibMessage stored =
+        new CibMessage.Persisted(
+            epoch(3), state().copy().cib().version(), state().copy().cib().configurationDigest());
+    assertEquals(ImmutableList.of(), step(delivered(SELF, stored)).effects());
+    assertEquals(ImmutableList.of(), step(delivered(OTHER, stored)).effects());
+    assertEquals(1, only(CibEffect.TellChanged.class, step(delivered(THIRD, stored))).request());
+  }
+
   @Test
   void everyRefusalSaysWhyAndWhatToDo() {
     for (CibRefusal refusal : CibRefusal.values()) {

@@ -11,6 +11,7 @@ import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.ViewId;
 import io.systole.protocol.cib.CibSummary;
+import io.systole.protocol.cib.Keepers;
 import io.systole.protocol.election.Round;
 import io.systole.protocol.election.Vote;
 import io.systole.protocol.join.HeldCib;
@@ -18,6 +19,7 @@ import io.systole.protocol.join.JoinMessage;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import io.systole.xml.XmlException;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -42,6 +44,15 @@ class ControllerMessageCodecTest {
         new ControllerMessage.JoinSaid(new JoinMessage.JoinOffer(EPOCH, BOTH)),
         new ControllerMessage.JoinSaid(new JoinMessage.JoinRequest(EPOCH, held, 1)),
         new ControllerMessage.JoinSaid(new JoinMessage.JoinAck(EPOCH, BOTH)),
+        new ControllerMessage.JoinSaid(
+            new JoinMessage.JoinAck(EPOCH, BOTH),
+            Optional.empty(),
+            Optional.of(new Keepers(BOTH, 2))),
+        new ControllerMessage.JoinSaid(
+            new JoinMessage.JoinRequest(EPOCH, held, 1),
+            Optional.of(new VoteReport(Votes.NONE, true, false)),
+            Optional.empty()),
+        new ControllerMessage.VotesMoved(new VoteReport(Votes.NONE.moved(A, A), false, true)),
         new ControllerMessage.JoinSaid(new JoinMessage.JoinNack(EPOCH, A, "why \"not\"")),
         new ControllerMessage.JoinSaid(new JoinMessage.JoinConfirm(EPOCH)),
         new ControllerMessage.OperationOrdered(

@@ -6,8 +6,15 @@ import static io.systole.protocol.controller.TestGraphs.graph;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.systole.cib.Cib;
+import io.systole.cib.CibChange;
+import io.systole.cib.CibEdit;
+import io.systole.cib.EditResult;
 import io.systole.xml.Element;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A controller begins a term of the CIB only if nobody else can have begun one since. */
 class LeadershipRulesTest {
@@ -74,6 +81,30 @@ class LeadershipRulesTest {
     cluster.story.clear();
     cluster.crash(2);
     assertEquals(0, led(cluster));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aHeldCorrectionOfTheDevicesIsTriedAtOnce(boolean hadDevice) {
+    TestCluster cluster = two();
+    cluster.cib = hadDevice ? withDevice(cluster.cib, "wrong") : cluster.cib;
+    cluster.start(1, 2).fencingSucceeds = false;
+    cluster.crash(2);
+    cluster.fencingSucceeds = true;
+    cluster.story.clear();
+    cluster.happen(
+        1, new ControllerEvent.ChangesHeld(Optional.of(withDevice(cluster.cib, "right"))));
+    assertTrue(cluster.at(1).devices.indexOf("device", "right") >= 0);
+    assertEquals(1, cluster.story.stream().filter("n1 has n2 fenced: reboot"::equals).count());
+    assertEquals(1, led(cluster));
+    cluster.happen(1, new ControllerEvent.ChangesHeld(Optional.empty()));
+    assertTrue(cluster.at(1).devices.indexOf("device", "right") < 0);
+  }
+
+  private static Cib withDevice(Cib cib, String id) {
+    Element device = Element.of("primitive", "id", id, "class", "stonith", "type", "fence_x");
+    EditResult result = CibChange.of(new CibEdit.Create("resources", device)).applyTo(cib);
+    return ((EditResult.Applied) result).cib();
   }
 
   @Test

@@ -56,6 +56,17 @@ final class TestCluster {
   /** Whether half of the nodes are quorate. */
   boolean arbiter;
 
+  /** Whether any one node is quorate. */
+  boolean lastManStanding;
+
+  /** The votes on the disk of each node; empty if they can't be read. */
+  final TreeMap<NodeName, Optional<Votes>> votes = new TreeMap<>();
+
+  boolean votesCanBeStored = true;
+
+  /** Of the last round. */
+  Mandate mandate = Mandate.OF_QUORUM;
+
   Cib cib;
   boolean executorsAnswer = true;
   boolean fencingSucceeds = true;
@@ -84,14 +95,19 @@ final class TestCluster {
       }
       ControllerConstants constants =
           new ControllerConstants(
-              name, ImmutableSortedMap.copyOf(ids), "run-" + name + "-" + incarnation);
+              name,
+              ImmutableSortedMap.copyOf(ids),
+              "run-" + name + "-" + incarnation,
+              Duration.ZERO,
+              ImmutableSortedMap.of(),
+              lastManStanding);
       this.runner =
           new Runner<>(
               "controller",
               name,
               incarnation,
               new Controller(constants),
-              ControllerState.initial(name),
+              ControllerState.initial(name, votes.getOrDefault(name, Optional.of(Votes.NONE))),
               ControllerInvariants.of(name),
               Trace.NONE);
     }
@@ -182,6 +198,7 @@ final class TestCluster {
   private void formViewOfControllers() {
     views++;
     int quorum = arbiter || expected == 2 ? expected / 2 : expected / 2 + 1;
+    quorum = lastManStanding ? 1 : quorum;
     ViewId id = new ViewId(views, reachable.first());
     View view =
         new View(
@@ -279,6 +296,7 @@ final class TestCluster {
       case ControllerEffect.CancelTimer cancel -> node.timers.remove(cancel.timer());
       case ControllerEffect.ProposeEdits propose -> queue.add(() -> propose(node, propose));
       case ControllerEffect.SynchroniseCib synchronise -> {
+        mandate = synchronise.mandate();
         String whose = synchronise.quorate() ? "everybody's" : "its part's";
         note(node.name + " has the CIB of " + synchronise.source() + " made " + whose);
         queue.add(() -> {
@@ -289,6 +307,7 @@ final class TestCluster {
           tell(node, new ControllerEvent.CibSynchronised(synchronise.epoch()));
         });
       }
+      case ControllerEffect.StoreVotes store -> queue.add(() -> store(node, store.votes()));
       case ControllerEffect.AskScheduler ask -> {
         note(node.name + " asks the scheduler");
         Element graph = scheduler.apply(ask.cib());
@@ -319,6 +338,17 @@ final class TestCluster {
         note(node.name + " may leave: " + leave.reason());
       }
     }
+  }
+
+  private void store(Node node, Votes stored) {
+    if (votesCanBeStored) {
+      votes.put(node.name, Optional.of(stored));
+    }
+    tell(
+        node,
+        votesCanBeStored
+            ? new ControllerEvent.VotesStored(stored)
+            : new ControllerEvent.VotesNotStored());
   }
 
   private void multicast(Node sender, ControllerMessage message) {

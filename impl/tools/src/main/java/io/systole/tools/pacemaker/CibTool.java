@@ -15,6 +15,7 @@ import io.systole.tools.cib.CibAccess;
 import io.systole.tools.cib.Upgrading;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
+import java.time.Duration;
 import java.util.Optional;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Options;
@@ -89,7 +90,7 @@ final class CibTool implements PacemakerCommand {
             "t",
             "timeout",
             "SECONDS",
-            "Accepted, and without effect: changes are in time or refused.")
+            "How long a change waits for the fencing of a lost node (default: 45).")
         .value("N", "node", "NODE", "Accepted, and without effect: all nodes have one CIB.")
         .value("U", "user", "USER", "Do it with the rights of a user (for root and hacluster).")
         .value("o", "scope", "SECTION", "The part of the CIB that is meant.")
@@ -104,6 +105,9 @@ final class CibTool implements PacemakerCommand {
   public ExitCode run(Context context, CommandLine line) throws ToolException {
     String what = PacemakerOptions.theOne(line, COMMANDS.toArray(String[]::new));
     Answer answer = new Answer(context, line);
+    PacemakerOptions.time(line, "timeout")
+        .filter(Duration::isPositive)
+        .ifPresent(context::changeTimeout);
     try {
       run(context, line, what, answer);
     } catch (ToolException e) {

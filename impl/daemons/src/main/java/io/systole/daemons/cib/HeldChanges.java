@@ -1,0 +1,126 @@
+package io.systole.daemons.cib;
+
+import io.systole.cib.Cib;
+import io.systole.cib.CibChange;
+import io.systole.cib.EditResult;
+import io.systole.ipc.IpcError;
+import io.systole.ipc.Peer;
+import io.systole.kernel.Epoch;
+import io.systole.kernel.View;
+import io.systole.protocol.cib.CibRefusal;
+import io.systole.protocol.cib.CibState;
+import io.systole.protocol.cib.MandateCodec;
+import io.systole.protocol.cib.Obstacle;
+import io.systole.xml.Element;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Why this replica takes no changes of the configuration, and the changes whose clients wait for a
+ * fencing. A client repeats its change when a term has begun. Until then the controller may fence
+ * with the devices that the change would configure (docs/adr/0040).
+ *
+ * <p>For the loop of the CIB manager alone.
+ */
+final class HeldChanges {
+
+  /** The code of a refusal that ends with a fencing. */
+  static final String AWAITS_FENCING = "awaits-fencing";
+
+  /** Each held change is applied and judged again when another comes or goes. */
+  private static final int MAX_HELD = 32;
+
+  private final Map<Long, CibChange> byPeer = new LinkedHashMap<>();
+  private Optional<Round> ordered = Optional.empty();
+  private Optional<Round> present = Optional.empty();
+  private Optional<Cib> result = Optional.empty();
+
+  private record Round(Epoch epoch, Obstacle obstacle) {}
+
+  /** This node's controller has ordered a round. */
+  void ordered(Epoch epoch, Element order) {
+    ordered = MandateCodec.obstacle(order).map(obstacle -> new Round(epoch, obstacle));
+  }
+
+  /** The message that opens a round, with the obstacle for the other replicas. */
+  Element explained(Epoch epoch, Element opening) {
+    return MandateCodec.withObstacle(opening, of(ordered, epoch));
+  }
+
+  /** This replica takes part in a round. */
+  void opened(Epoch epoch, Element opening) {
+    present = MandateCodec.obstacle(opening).map(obstacle -> new Round(epoch, obstacle));
+  }
+
+  private static Optional<Obstacle> of(Optional<Round> round, Epoch epoch) {
+    return round.filter(known -> known.epoch().equals(epoch)).map(Round::obstacle);
+  }
+
+  /** The answer to a change that needs a term. A DC of an older version names no obstacle. */
+  IpcError refusal(CibState state) {
+    Optional<Obstacle> obstacle = of(present, state.copy().seen());
+    if (obstacle.isPresent()) {
+      Obstacle known = obstacle.get();
+      return known.awaitsFencing()
+          ? new IpcError(AWAITS_FENCING, known.reason(), known.remedy())
+          : CibMessages.error(CibRefusal.NO_QUORUM, known.reason(), known.remedy());
+    }
+    return state.view().filter(View::quorate).isPresent()
+        ? CibMessages.error(
+            CibRefusal.NO_QUORUM,
+            "the configuration can't be changed now: " + CibRefusal.TOO_FEW_PROMISES.reason(),
+            CibRefusal.TOO_FEW_PROMISES.remedy())
+        : CibMessages.error(CibRefusal.NO_QUORUM);
+  }
+
+  /** Keeps a change that has passed all checks and waits for a fencing, in place of an earlier. */
+  void hold(Peer peer, CibChange change) {
+    if (peer.isOpen() && (byPeer.size() < MAX_HELD || byPeer.containsKey(peer.number()))) {
+      byPeer.put(peer.number(), change);
+    }
+  }
+
+  /** The client has given up. Returns whether it had a change here. */
+  boolean release(Peer peer) {
+    return byPeer.remove(peer.number()) != null;
+  }
+
+  /** Drops all changes after a round that waits for no fencing. Returns whether there were any. */
+  boolean releaseIfOver(CibState state) {
+    boolean over =
+        !byPeer.isEmpty()
+            && state.synchronised()
+            && of(present, state.copy().seen()).filter(Obstacle::awaitsFencing).isEmpty();
+    if (over) {
+      byPeer.clear();
+    }
+    return over;
+  }
+
+  /** The event for the controller, if the held changes make another CIB than before. */
+  Optional<Element> news(Cib cib) {
+    Cib after = cib;
+    for (CibChange change : byPeer.values()) {
+      if (change.applyTo(after) instanceof EditResult.Applied applied
+          && ChangeQueue.judged(after, applied) instanceof EditResult.Applied) {
+        after = applied.cib();
+      }
+    }
+    Optional<Cib> before = result;
+    result =
+        Optional.of(after)
+            .filter(held -> !held.configurationDigest().equals(cib.configurationDigest()));
+    return result.equals(before) ? Optional.empty() : Optional.of(event());
+  }
+
+  /** The present result of the held changes. */
+  Element event() {
+    Element event = Element.of("changes-held");
+    return result.map(cib -> event.plus(cib.root())).orElse(event);
+  }
+
+  boolean any() {
+    return result.isPresent();
+  }
+}

@@ -1,0 +1,113 @@
+package io.systole.daemons.controller;
+
+import io.systole.cib.store.FileLayer;
+import io.systole.daemons.runtime.Platform;
+import io.systole.daemons.runtime.RoleContext;
+import io.systole.kernel.Cause;
+import io.systole.protocol.controller.ControllerEvent;
+import io.systole.protocol.controller.Votes;
+import io.systole.protocol.controller.VotesCodec;
+import io.systole.xml.Element;
+import io.systole.xml.Xml;
+import io.systole.xml.XmlException;
+import io.systole.xml.XmlLimits;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/**
+ * The votes on stable storage. The file lies beside the stored CIB, so that whoever removes the one
+ * removes the other. A node without the file has moved no vote.
+ */
+final class VoteFile implements AutoCloseable {
+
+  private static final String NAME = "votes.xml";
+  private static final String TEMPORARY = "votes.tmp";
+  private static final String FORMAT = "1";
+
+  private final RoleContext context;
+  private final Path folder;
+
+  /** Most clusters never store votes, and need no thread for it. */
+  private Optional<Platform.Worker> thread = Optional.empty();
+
+  /** For the loop alone: a full disk is logged when it is met, and not at each attempt. */
+  private boolean failing;
+
+  VoteFile(RoleContext context) {
+    this.context = context;
+    this.folder = context.configuration().state().resolve("cib");
+  }
+
+  /** The stored votes; empty if they can't be read. */
+  Optional<Votes> load() {
+    if (!context.platform().disk().exists(folder.resolve(NAME))) {
+      return Optional.of(Votes.NONE);
+    }
+    try {
+      FileLayer files = context.platform().disk().folder(folder);
+      Element stored = Xml.parse(files.read(NAME), XmlLimits.FILE);
+      if (!stored.is(VotesCodec.VOTES) || !stored.attribute("format", "").equals(FORMAT)) {
+        throw new IOException("it is not <votes> of format " + FORMAT);
+      }
+      // A process that was killed may have left a move that a loss of power would undo.
+      files.syncFolder();
+      return Optional.of(VotesCodec.read(stored));
+    } catch (IOException | XmlException | IllegalArgumentException e) {
+      context
+          .log()
+          .severe(
+              folder.resolve(NAME)
+                  + " can't be read: "
+                  + e.getMessage()
+                  + "; this node's votes for changes of the configuration count again when all"
+                  + " nodes have met");
+      return Optional.empty();
+    }
+  }
+
+  /** Stores on another thread, and reports the result on the loop. */
+  void store(Votes votes, ControllerEventListener listener) {
+    Platform.Worker worker = thread.orElseGet(() -> context.platform().worker("votes"));
+    thread = Optional.of(worker);
+    worker.execute(() -> {
+      Optional<IOException> failure = write(votes);
+      context
+          .loop()
+          .post(
+              "end of storing votes",
+              () -> listener.happened(result(votes, failure), new Cause.Local("disk")));
+    });
+  }
+
+  private Optional<IOException> write(Votes votes) {
+    String text = Xml.writeIndented(VotesCodec.write(votes).with("format", FORMAT));
+    try {
+      FileLayer files = context.platform().disk().folder(folder);
+      files.write(TEMPORARY, text.getBytes(StandardCharsets.UTF_8));
+      files.sync(TEMPORARY);
+      files.rename(TEMPORARY, NAME);
+      files.syncFolder();
+      return Optional.empty();
+    } catch (IOException e) {
+      return Optional.of(e);
+    }
+  }
+
+  private ControllerEvent result(Votes votes, Optional<IOException> failure) {
+    if (failure.isPresent() && !failing) {
+      context
+          .log()
+          .warning(
+              "the votes can't be stored in " + folder + ": " + failure.get() + "; check the disk");
+    }
+    failing = failure.isPresent();
+    return failing ? new ControllerEvent.VotesNotStored() : new ControllerEvent.VotesStored(votes);
+  }
+
+  @Override
+  public void close() {
+    thread.ifPresent(Platform.Worker::close);
+  }
+}

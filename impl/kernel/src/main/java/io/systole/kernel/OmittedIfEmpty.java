@@ -1,0 +1,14 @@
+package io.systole.kernel;
+
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+
+/**
+ * Marks an {@code Optional} component that was added at the end of a published record. A trace
+ * leaves it out while it is empty, so that older traces and their digests stay valid.
+ */
+@Retention(RetentionPolicy.RUNTIME)
+@Target(ElementType.RECORD_COMPONENT)
+public @interface OmittedIfEmpty {}

@@ -1,0 +1,31 @@
+package io.systole.protocol.cib;
+
+import static com.google.common.base.Preconditions.checkArgument;
+
+import com.google.common.collect.ImmutableSortedSet;
+import com.google.common.collect.Sets;
+import io.systole.kernel.NodeName;
+import java.util.Set;
+
+/**
+ * The replicas that count in one term. The DC names them where it counts votes, because the view
+ * alone does not show which nodes have handed their votes over.
+ *
+ * @param needed how many of {@code nodes} have to promise the term and to store each change
+ */
+public record Keepers(ImmutableSortedSet<NodeName> nodes, int needed) {
+
+  public Keepers {
+    checkArgument(needed >= 1 && needed <= nodes.size(), "%s of %s are needed", needed, nodes);
+  }
+
+  /** Whether enough keepers are among {@code replicas}. */
+  public boolean areAmong(Set<NodeName> replicas) {
+    return Sets.intersection(nodes, replicas).size() >= needed;
+  }
+
+  /** Whether each keeper has every acknowledged change. */
+  public boolean isUnanimous() {
+    return needed == nodes.size();
+  }
+}

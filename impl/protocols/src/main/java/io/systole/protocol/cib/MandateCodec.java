@@ -1,0 +1,73 @@
+package io.systole.protocol.cib;
+
+import com.google.common.collect.ImmutableSortedSet;
+import com.google.common.primitives.Ints;
+import io.systole.cib.CibException;
+import io.systole.cib.EpochCodec;
+import io.systole.kernel.NodeName;
+import io.systole.xml.Element;
+import java.util.Optional;
+
+/** The keepers or the obstacle of a round, as children of a message. Older versions ignore them. */
+public final class MandateCodec {
+
+  private MandateCodec() {}
+
+  public static Element withKeepers(Element message, Optional<Keepers> keepers) {
+    if (keepers.isEmpty()) {
+      return message;
+    }
+    Element.Builder written =
+        Element.builder("keepers").attribute("needed", keepers.get().needed());
+    keepers
+        .get()
+        .nodes()
+        .forEach(node -> written.child(Element.of("keeper", "node", node.value())));
+    return message.plus(written.build());
+  }
+
+  /**
+   * The keepers that a message names.
+   *
+   * @throws CibException if no set of them could be enough
+   */
+  public static Optional<Keepers> keepers(Element message) throws CibException {
+    Optional<Element> keepers = message.child("keepers");
+    if (keepers.isEmpty()) {
+      return Optional.empty();
+    }
+    ImmutableSortedSet.Builder<NodeName> named = ImmutableSortedSet.naturalOrder();
+    for (Element keeper : keepers.get().children("keeper")) {
+      named.add(EpochCodec.node(keeper, "node"));
+    }
+    ImmutableSortedSet<NodeName> nodes = named.build();
+    Integer needed = Ints.tryParse(keepers.get().attribute("needed", ""));
+    if (needed == null || needed < 1 || needed > nodes.size()) {
+      throw new CibException(
+          message.line(), "needed of <keepers> is a number from 1 to the number of keepers");
+    }
+    return Optional.of(new Keepers(nodes, needed));
+  }
+
+  public static Element withObstacle(Element message, Optional<Obstacle> obstacle) {
+    return obstacle
+        .map(known ->
+            message.plus(
+                Element.builder("obstacle")
+                    .attribute("reason", known.reason())
+                    .attribute("remedy", known.remedy())
+                    .attribute("awaits-fencing", Boolean.toString(known.awaitsFencing()))
+                    .build()))
+        .orElse(message);
+  }
+
+  public static Optional<Obstacle> obstacle(Element message) {
+    return message
+        .child("obstacle")
+        .map(obstacle ->
+            new Obstacle(
+                obstacle.attribute("reason", ""),
+                obstacle.attribute("remedy", ""),
+                obstacle.attribute("awaits-fencing", "").equals("true")));
+  }
+}
