@@ -1,7 +1,7 @@
 package io.systole.conformance;
 
-import io.systole.kernel.OmittedIfEmpty;
 import com.google.common.collect.ImmutableMap;
+import io.systole.kernel.OmittedIfEmpty;
 import io.systole.kernel.trace.Canonical;
 import io.systole.protocol.transition.ActionStatuses;
 import java.lang.reflect.RecordComponent;

@@ -1,12 +1,12 @@
 package io.systole.kernel.trace;
 
-import java.util.Optional;
 import io.systole.kernel.OmittedIfEmpty;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.RecordComponent;
 import java.util.Arrays;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** What the writer has to know of a record class; found once for each class. */

@@ -1,10 +1,10 @@
 package io.systole.protocol.cib;
 
-import io.systole.kernel.OmittedIfEmpty;
 import io.systole.cib.CibChange;
 import io.systole.cib.StoredCib;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
+import io.systole.kernel.OmittedIfEmpty;
 import io.systole.kernel.View;
 import io.systole.kernel.ViewId;
 import java.util.Optional;
@@ -30,7 +30,11 @@ public sealed interface CibEvent {
    * @param keepers the replicas that count in the term; if empty, any quorum of the view does
    */
   record SynchroniseOrdered(
-      Epoch epoch, NodeName source, ViewId replicas, boolean quorate, @OmittedIfEmpty Optional<Keepers> keepers)
+      Epoch epoch,
+      NodeName source,
+      ViewId replicas,
+      boolean quorate,
+      @OmittedIfEmpty Optional<Keepers> keepers)
       implements CibEvent {
 
     /** An order that names no keepers. */

@@ -1,11 +1,11 @@
 package io.systole.protocol.cib;
 
-import io.systole.kernel.OmittedIfEmpty;
 import io.systole.cib.Cib;
 import io.systole.cib.CibChange;
 import io.systole.cib.CibVersion;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
+import io.systole.kernel.OmittedIfEmpty;
 import io.systole.kernel.ViewId;
 import io.systole.xml.Digest;
 import java.util.Optional;
@@ -25,7 +25,11 @@ public sealed interface CibMessage {
    * @param keepers the replicas that count in the term; if empty, any quorum of the view does
    */
   record SnapshotWanted(
-      Epoch epoch, ViewId view, NodeName source, boolean quorate, @OmittedIfEmpty Optional<Keepers> keepers)
+      Epoch epoch,
+      ViewId view,
+      NodeName source,
+      boolean quorate,
+      @OmittedIfEmpty Optional<Keepers> keepers)
       implements CibMessage {
 
     /** A round that names no keepers. */

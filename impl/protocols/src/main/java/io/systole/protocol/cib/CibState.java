@@ -1,12 +1,12 @@
 package io.systole.protocol.cib;
 
-import io.systole.kernel.OmittedIfEmpty;
 import com.google.common.collect.ImmutableSortedMap;
 import io.systole.cib.Cib;
 import io.systole.cib.CibVersion;
 import io.systole.cib.StoredCib;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
+import io.systole.kernel.OmittedIfEmpty;
 import io.systole.kernel.View;
 import java.util.Optional;
 
