@@ -19,7 +19,7 @@ public final class EpochCodec {
   }
 
   public static void write(ViewId view, String number, String creator, Element.Builder written) {
-    written.attribute(number, view.number()).attribute(creator, view.creator().value());
+    written.attribute(number, view.digits()).attribute(creator, view.creator().value());
   }
 
   /**
@@ -38,7 +38,9 @@ public final class EpochCodec {
    */
   public static ViewId readView(Element element, String number, String creator)
       throws CibException {
-    return new ViewId(number(element, number), node(element, creator));
+    String text = element.attribute(number, "");
+    return ViewId.parse(text, node(element, creator))
+        .orElseThrow(() -> noNumber(element, number, text));
   }
 
   /**
@@ -66,12 +68,16 @@ public final class EpochCodec {
     String text = element.attribute(attribute, "");
     Long number = Longs.tryParse(text);
     if (number == null || number < 0) {
-      throw new CibException(
-          element.line(),
-          lenientFormat(
-              "%s of <%s> is a number that is not negative, but this is '%s'",
-              attribute, element.name(), text));
+      throw noNumber(element, attribute, text);
     }
     return number;
+  }
+
+  private static CibException noNumber(Element element, String attribute, String text) {
+    return new CibException(
+        element.line(),
+        lenientFormat(
+            "%s of <%s> is a number that is not negative, but this is '%s'",
+            attribute, element.name(), text));
   }
 }

@@ -1,18 +1,57 @@
 package io.systole.kernel;
 
+import com.google.common.base.CharMatcher;
+import java.math.BigInteger;
 import java.util.Comparator;
+import java.util.Optional;
 
 /**
  * Names a view. Two views that differ in anything have different ids, on whichever side of a
  * partition they arose.
  *
- * @param number grows from view to view on each node
+ * @param era how often the number has passed the range of a {@code long}. Only Corosync's ring
+ *     sequence, which has 64 bits itself, gets so far
+ * @param number grows from view to view on each node, within an era
  * @param creator the node that formed the view, which tells apart the sides of a partition
  */
-public record ViewId(long number, NodeName creator) implements Comparable<ViewId> {
+public record ViewId(long era, long number, NodeName creator) implements Comparable<ViewId> {
 
   private static final Comparator<ViewId> ORDER =
-      Comparator.comparingLong(ViewId::number).thenComparing(ViewId::creator);
+      Comparator.comparingLong(ViewId::era)
+          .thenComparingLong(ViewId::number)
+          .thenComparing(ViewId::creator);
+
+  private static final int NUMBER_BITS = Long.SIZE - 1;
+
+  /** An era and a number have at most so many digits together. */
+  private static final int MAX_DIGITS = 37;
+
+  /** An id of the first era. */
+  public ViewId(long number, NodeName creator) {
+    this(0, number, creator);
+  }
+
+  /** Reads what {@link #digits} has written; empty if the text is no such number. */
+  public static Optional<ViewId> parse(String digits, NodeName creator) {
+    if (digits.isEmpty()
+        || digits.length() > MAX_DIGITS
+        || !CharMatcher.inRange('0', '9').matchesAllOf(digits)) {
+      return Optional.empty();
+    }
+    BigInteger whole = new BigInteger(digits);
+    return Optional.of(
+        new ViewId(
+            whole.shiftRight(NUMBER_BITS).longValue(),
+            whole.longValue() & Long.MAX_VALUE,
+            creator));
+  }
+
+  /** Era and number as one decimal number. In the first era it is the number itself. */
+  public String digits() {
+    return era == 0
+        ? Long.toString(number)
+        : BigInteger.valueOf(era).shiftLeft(NUMBER_BITS).add(BigInteger.valueOf(number)).toString();
+  }
 
   @Override
   public int compareTo(ViewId other) {
@@ -21,6 +60,6 @@ public record ViewId(long number, NodeName creator) implements Comparable<ViewId
 
   @Override
   public String toString() {
-    return number + "@" + creator;
+    return digits() + "@" + creator;
   }
 }

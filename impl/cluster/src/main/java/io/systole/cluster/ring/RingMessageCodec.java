@@ -50,7 +50,7 @@ public final class RingMessageCodec {
         };
     Element written =
         element
-            .attribute("ring", word.ring().sequence())
+            .attribute("ring", Long.toUnsignedString(word.ring().sequence()))
             .attribute("creator", word.ring().creator().value())
             .build();
     return Xml.write(written).getBytes(StandardCharsets.UTF_8);
@@ -95,7 +95,7 @@ public final class RingMessageCodec {
   private static RingMessage word(Element element) throws MalformedException {
     RingId ring =
         new RingId(
-            RequiredAttributes.number(element, "ring"),
+            Long.parseUnsignedLong(RequiredAttributes.text(element, "ring")),
             new NodeName(RequiredAttributes.text(element, "creator")));
     return switch (element.name()) {
       case "claim" -> new Claim(ring, quorum(element));

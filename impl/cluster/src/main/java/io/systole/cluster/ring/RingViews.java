@@ -12,14 +12,19 @@ final class RingViews {
   /** More than the views that a ring can see, and than {@link RingGroupState#base}. */
   static final long VIEWS_A_RING = 1L << 38;
 
+  private static final long RINGS_PER_ERA = Long.MAX_VALUE / VIEWS_A_RING + 1;
+
   private RingViews() {}
 
   static ViewId id(RingId ring, long change) {
-    return new ViewId(ring.sequence() * VIEWS_A_RING + change, ring.creator());
+    return new ViewId(
+        Long.divideUnsigned(ring.sequence(), RINGS_PER_ERA),
+        Long.remainderUnsigned(ring.sequence(), RINGS_PER_ERA) * VIEWS_A_RING + change,
+        ring.creator());
   }
 
   static boolean isOf(ViewId id, RingId ring) {
-    return id.number() / VIEWS_A_RING == ring.sequence() && id.creator().equals(ring.creator());
+    return id.equals(id(ring, id.number() % VIEWS_A_RING));
   }
 
   /** The view that follows from what is known. */
@@ -42,7 +47,7 @@ final class RingViews {
     ImmutableSortedSet<NodeName> nodes = kept(view.nodes(), stayed);
     long first = view.id().number() / VIEWS_A_RING * VIEWS_A_RING;
     return new View(
-        new ViewId(first, self),
+        new ViewId(view.id().era(), first, self),
         nodes,
         kept(view.members(), stayed),
         view.quorum(),

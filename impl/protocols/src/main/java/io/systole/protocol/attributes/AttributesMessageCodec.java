@@ -39,7 +39,9 @@ public final class AttributesMessageCodec {
       case "change" -> new Change(mark(element), edit(element));
       case "snapshot" ->
           new Snapshot(
-              new ViewId(RequiredAttributes.number(element, "view"), node(element, "creator")),
+              ViewId.parse(RequiredAttributes.text(element, "view"), node(element, "creator"))
+                  .orElseThrow(
+                      () -> new IllegalArgumentException("view of <snapshot> is no number")),
               table(element));
       default ->
           throw new IllegalArgumentException(
@@ -88,7 +90,7 @@ public final class AttributesMessageCodec {
   private static Element snapshot(Snapshot snapshot) {
     Element.Builder builder =
         Element.builder("snapshot")
-            .attribute("view", snapshot.view().number())
+            .attribute("view", snapshot.view().digits())
             .attribute("creator", snapshot.view().creator().value());
     snapshot
         .table()

@@ -148,12 +148,14 @@ public final class ControllerMessageCodec {
 
   private static Element.Builder view(Element.Builder builder, String name, ViewId view) {
     return builder
-        .attribute(name, view.number())
+        .attribute(name, view.digits())
         .attribute(name + "-creator", view.creator().value());
   }
 
   private static ViewId view(Element element, String name) {
-    return new ViewId(RequiredAttributes.number(element, name), node(element, name + "-creator"));
+    return ViewId.parse(RequiredAttributes.text(element, name), node(element, name + "-creator"))
+        .orElseThrow(
+            () -> new IllegalArgumentException(name + " of <" + element.name() + "> is no number"));
   }
 
   private static Element.Builder held(Element.Builder builder, HeldCib held) {
