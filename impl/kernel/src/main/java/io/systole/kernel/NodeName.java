@@ -1,9 +1,14 @@
 package io.systole.kernel;
 
+import com.google.common.base.Ascii;
+import java.util.Map;
+import java.util.Optional;
+
 /**
  * The name by which a node is known in the cluster and in the CIB ({@code uname}).
  *
- * @param value not empty, without white space; compared exactly
+ * @param value not empty, without white space; compared exactly. A name that a person or a
+ *     configuration gives is matched by {@link #same}
  */
 public record NodeName(String value) implements Comparable<NodeName> {
 
@@ -23,6 +28,26 @@ public record NodeName(String value) implements Comparable<NodeName> {
   /** Whether a text can be the name of a node. */
   public static boolean isValid(String text) {
     return hasValidLength(text) && !hasSpace(text);
+  }
+
+  /** Whether two texts name the same node. As with host names, letter case does not count. */
+  public static boolean same(String one, String other) {
+    return Ascii.equalsIgnoreCase(one, other);
+  }
+
+  /** The value that a map has for this node, under its name in any letter case. */
+  public <V> Optional<V> lookUp(Map<NodeName, V> byNode) {
+    return Optional.ofNullable(byNode.get(this))
+        .or(() ->
+            byNode.entrySet().stream()
+                .filter(entry -> same(entry.getKey().value, value))
+                .map(Map.Entry::getValue)
+                .findFirst());
+  }
+
+  /** A text that is equal for all spellings of a name, as a key of maps. */
+  public static String key(String name) {
+    return Ascii.toLowerCase(name);
   }
 
   /**

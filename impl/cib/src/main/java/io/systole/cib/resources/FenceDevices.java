@@ -10,6 +10,7 @@ import io.systole.cib.options.ResourceOption;
 import io.systole.cib.resources.LocationConstraint.Subject;
 import io.systole.cib.rules.RuleInput;
 import io.systole.cib.values.Score;
+import io.systole.kernel.NodeName;
 import io.systole.xml.Element;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -166,7 +167,7 @@ public final class FenceDevices {
     for (Subject subject : subjects.toList()) {
       if (location.byNode().isPresent()) {
         LocationConstraint.NodeScore named = location.byNode().get();
-        if (named.node().equals(node) && countsForAll(subject.role())) {
+        if (NodeName.same(named.node(), node) && countsForAll(subject.role())) {
           total = add(total, OptionalInt.of(named.score()));
         }
         continue;

@@ -4,6 +4,7 @@ import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.primitives.Ints;
+import io.systole.kernel.NodeName;
 import io.systole.xml.Element;
 import java.util.LinkedHashSet;
 import java.util.Map;
@@ -69,7 +70,7 @@ public final class FencingTopology {
    */
   public ImmutableList<Level> of(String node, Map<String, String> attributes) {
     Optional<Element> first =
-        first(level -> level.attribute("target", "").equals(node))
+        first(level -> NodeName.same(level.attribute("target", ""), node))
             .or(() -> first(level -> matches(level, node)))
             .or(() -> first(level -> hasAttribute(level, attributes)));
     if (first.isEmpty()) {
@@ -109,9 +110,11 @@ public final class FencingTopology {
 
   /** Equal for the levels that belong together. */
   private static String target(Element level) {
-    return ImmutableList.of("target", "target-pattern", "target-attribute", "target-value").stream()
-        .map(name -> level.attribute(name).map(value -> name + "=" + value).orElse(""))
-        .collect(Collectors.joining("\n"));
+    return level.attribute("target").map(NodeName::key).orElse("")
+        + "\n"
+        + ImmutableList.of("target-pattern", "target-attribute", "target-value").stream()
+            .map(name -> level.attribute(name).map(value -> name + "=" + value).orElse(""))
+            .collect(Collectors.joining("\n"));
   }
 
   private static Optional<Integer> index(Element level) {

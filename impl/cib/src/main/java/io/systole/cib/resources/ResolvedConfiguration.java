@@ -6,6 +6,7 @@ import io.systole.cib.ClusterOptions;
 import io.systole.cib.options.ClusterOption;
 import io.systole.cib.options.OptionValues;
 import io.systole.cib.rules.RuleInput;
+import io.systole.kernel.NodeName;
 import io.systole.xml.Element;
 import java.util.Map;
 import java.util.Optional;
@@ -80,7 +81,7 @@ public final class ResolvedConfiguration {
     Element listed =
         configuration.child("nodes").stream()
             .flatMap(nodes -> nodes.children("node").stream())
-            .filter(element -> element.attribute("uname", "").equals(node))
+            .filter(element -> NodeName.same(element.attribute("uname", ""), node))
             .findFirst()
             .orElse(Element.of("node", "uname", node));
     NodeAttributes reader = nodeAttributes();
@@ -95,7 +96,7 @@ public final class ResolvedConfiguration {
   private Optional<Element> state(String node) {
     return cib.child("status").stream()
         .flatMap(status -> status.children("node_state").stream())
-        .filter(state -> state.attribute("uname", "").equals(node))
+        .filter(state -> NodeName.same(state.attribute("uname", ""), node))
         .findFirst();
   }
 }

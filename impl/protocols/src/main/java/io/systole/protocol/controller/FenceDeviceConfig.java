@@ -12,6 +12,7 @@ import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.View;
 import io.systole.xml.Element;
+import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -131,13 +132,14 @@ public final class FenceDeviceConfig {
     if (topology.isEmpty()) {
       return;
     }
-    Map<String, Map<String, String>> targets = new TreeMap<>();
-    topology.namedNodes().forEach(name -> targets.put(name, ImmutableMap.of()));
+    // The node's own spelling goes in first, and stays the key.
+    Map<String, Map<String, String>> targets = new TreeMap<>(Comparator.comparing(NodeName::key));
     for (NodeDefinition node : NodeDefinition.all(configuration.element())) {
       targets.put(
           node.name(),
           node.listed().map(configuration.nodeAttributes()::permanent).orElse(ImmutableMap.of()));
     }
+    topology.namedNodes().forEach(name -> targets.putIfAbsent(name, ImmutableMap.of()));
     targets.forEach((name, attributes) -> {
       if (NodeName.isValid(name)) {
         addLevels(name, topology.of(name, attributes), devices);

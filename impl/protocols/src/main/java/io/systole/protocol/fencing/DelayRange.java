@@ -28,7 +28,7 @@ public record DelayRange(
 
   /** The range that counts when {@code node} is the target. */
   public DelayRange of(NodeName node) {
-    return byNode.isEmpty() ? this : new DelayRange(byNode.getOrDefault(node, base), max);
+    return byNode.isEmpty() ? this : new DelayRange(node.lookUp(byNode).orElse(base), max);
   }
 
   public boolean isDrawn() {

@@ -1,10 +1,8 @@
 package io.systole.protocol.fencing;
 
-import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
 import io.systole.kernel.NodeName;
-import java.util.Map;
 
 /**
  * Which nodes a device can fence, and what it calls them.
@@ -25,19 +23,7 @@ public record DeviceHosts(
 
   /** What the device calls {@code node}. */
   public String port(NodeName node) {
-    String exact = ports.get(node);
-    return exact != null
-        ? exact
-        : ports.entrySet().stream()
-            .filter(mapping -> isSame(mapping.getKey(), node))
-            .map(Map.Entry::getValue)
-            .findFirst()
-            .orElse(node.value());
-  }
-
-  /** Administrators write host names in either case. */
-  private static boolean isSame(NodeName written, NodeName node) {
-    return Ascii.equalsIgnoreCase(written.value(), node.value());
+    return node.lookUp(ports).orElse(node.value());
   }
 
   /** Whether the agent has to be asked which nodes it can fence. */
@@ -51,7 +37,8 @@ public record DeviceHosts(
   /** Whether the configuration alone says that {@code node} can be fenced. */
   public boolean include(NodeName node) {
     return switch (check) {
-      case STATIC_LIST -> listed.stream().anyMatch(written -> isSame(written, node));
+      case STATIC_LIST ->
+          listed.stream().anyMatch(written -> NodeName.same(written.value(), node.value()));
       case NONE -> true;
       case DYNAMIC_LIST, STATUS -> false;
     };

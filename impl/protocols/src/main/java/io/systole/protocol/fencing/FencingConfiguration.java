@@ -35,6 +35,6 @@ public record FencingConfiguration(
 
   /** The levels by which {@code target} is fenced; at least one. */
   public ImmutableList<FencingLevel> levels(NodeName target) {
-    return topology.getOrDefault(target, ImmutableList.of(FencingLevel.ANY_DEVICE));
+    return target.lookUp(topology).orElse(ImmutableList.of(FencingLevel.ANY_DEVICE));
   }
 }

@@ -68,6 +68,22 @@ class FenceDeviceConfigTest {
   }
 
   @Test
+  void namesOfNodesCountInAnyLetterCase() {
+    String ban =
+        "<constraints><rsc_location id='l' rsc='d' node='N1' score='-INFINITY'/></constraints>";
+    assertEquals(0, devices(device(""), ban).children("device").size());
+
+    String levels =
+        "<fencing-topology><fencing-level id='a' target='N2' index='1' devices='d'/>"
+            + "<fencing-level id='b' target='n2' index='2' devices='d'/></fencing-topology>";
+    assertEquals(
+        ImmutableList.of("n2", "n2"),
+        devices(device(""), levels).children("level").stream()
+            .map(level -> level.attribute("target", ""))
+            .toList());
+  }
+
+  @Test
   void aDeviceMayBeMadeFromATemplate() {
     Element device =
         only(

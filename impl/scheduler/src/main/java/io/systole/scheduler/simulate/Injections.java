@@ -89,7 +89,9 @@ public record Injections(
         draft.addNode(change.node());
       }
       StatusDraft.NodeDraft state =
-          draft.node(change.node(), known == null ? change.node() : known.id());
+          known == null
+              ? draft.node(change.node(), change.node())
+              : draft.node(known.name(), known.id());
       change.presence().apply(state);
       if (change.presence() == Presence.DOWN) {
         state.forget();

@@ -1,6 +1,7 @@
 package io.systole.scheduler.simulate;
 
 import io.systole.cib.values.Values;
+import io.systole.kernel.NodeName;
 import io.systole.xml.Element;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -24,7 +25,7 @@ final class StatusDraft {
         .ifPresent(status -> {
           for (Element child : status.children()) {
             if (child.is("node_state")) {
-              nodes.put(child.attribute("uname", child.id()), new NodeDraft(child));
+              nodes.put(NodeName.key(child.attribute("uname", child.id())), new NodeDraft(child));
             } else {
               others.add(child);
             }
@@ -59,15 +60,15 @@ final class StatusDraft {
   /** The state of a node, for one update. Making a state that is missing is another update. */
   NodeDraft node(String name, String id) {
     count("num_updates");
-    if (!nodes.containsKey(name)) {
+    if (!nodes.containsKey(NodeName.key(name))) {
       count("num_updates");
     }
     return nodes.computeIfAbsent(
-        name, n -> new NodeDraft(Element.of("node_state", "id", id, "uname", n)));
+        NodeName.key(name), _ -> new NodeDraft(Element.of("node_state", "id", id, "uname", name)));
   }
 
   @Nullable NodeDraft known(String name) {
-    return nodes.get(name);
+    return nodes.get(NodeName.key(name));
   }
 
   /** The other elements of the status section, such as tickets; they may be changed. */

@@ -11,6 +11,7 @@ import io.systole.cib.resources.References;
 import io.systole.cib.resources.ResolvedConfiguration;
 import io.systole.cib.rules.RuleInput;
 import io.systole.cib.values.Values;
+import io.systole.kernel.NodeName;
 import io.systole.scheduler.Origin;
 import io.systole.xml.Element;
 import java.util.ArrayList;
@@ -20,6 +21,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Gathers what is read while it is read; {@link ClusterState} is its result. */
 final class ClusterReader {
@@ -44,6 +46,7 @@ final class ClusterReader {
       MultimapBuilder.linkedHashKeys().arrayListValues().build();
 
   final Map<String, Node> nodesByName = new LinkedHashMap<>();
+  final Map<String, Node> nodesByKey = new LinkedHashMap<>();
   final Map<String, Node> nodesById = new LinkedHashMap<>();
   final List<Resource> resources = new ArrayList<>();
   final List<Resource> topLevel = new ArrayList<>();
@@ -122,6 +125,12 @@ final class ClusterReader {
         noQuorumPolicy = Options.NoQuorumPolicy.STOP;
       }
     }
+  }
+
+  /** By name, in any letter case. */
+  @Nullable Node node(String name) {
+    Node exact = nodesByName.get(name);
+    return exact != null ? exact : nodesByKey.get(NodeName.key(name));
   }
 
   RuleInput ruleInput() {

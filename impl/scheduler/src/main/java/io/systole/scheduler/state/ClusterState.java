@@ -6,6 +6,7 @@ import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import io.systole.cib.resources.AttributeSets;
 import io.systole.cib.resources.References;
+import io.systole.kernel.NodeName;
 import io.systole.scheduler.Origin;
 import io.systole.xml.Element;
 import java.util.Set;
@@ -22,6 +23,7 @@ public final class ClusterState {
   final References references;
   final ImmutableList<Node> nodes;
   final ImmutableMap<String, Node> nodesByName;
+  private final ImmutableMap<String, Node> nodesByKey;
   final ImmutableList<Resource> resources;
   final ImmutableList<Resource> topLevel;
   final ImmutableMap<String, Resource> resourcesById;
@@ -65,6 +67,7 @@ public final class ClusterState {
     this.references = r.references;
     this.nodes = ImmutableList.copyOf(r.nodes);
     this.nodesByName = ImmutableMap.copyOf(r.nodesByName);
+    this.nodesByKey = ImmutableMap.copyOf(r.nodesByKey);
     this.resources = ImmutableList.copyOf(r.resources);
     this.topLevel = ImmutableList.copyOf(r.topLevel);
     this.resourcesById = ImmutableMap.copyOf(r.resourcesById);
@@ -141,8 +144,10 @@ public final class ClusterState {
     return nodes;
   }
 
+  /** By name, in any letter case. */
   public @Nullable Node node(String name) {
-    return nodesByName.get(name);
+    Node exact = nodesByName.get(name);
+    return exact != null ? exact : nodesByKey.get(NodeName.key(name));
   }
 
   /** All of them, each before what it contains; a resource's index is its place. */

@@ -1,5 +1,6 @@
 package io.systole.scheduler.state;
 
+import io.systole.kernel.NodeName;
 import io.systole.xml.Element;
 import java.util.ArrayList;
 import java.util.List;
@@ -99,7 +100,7 @@ final class Migrations {
   }
 
   private @Nullable Node node(HistoryEntry entry, String attribute) {
-    return cluster.nodesByName.get(entry.xml().attribute(attribute, ""));
+    return cluster.node(entry.xml().attribute(attribute, ""));
   }
 
   private List<HistoryEntry> entries(Resource resource, Node node) {
@@ -148,7 +149,7 @@ final class Migrations {
   }
 
   private static boolean newer(HistoryEntry entry, HistoryEntry since, Node node) {
-    boolean sameNode = since.xml().attribute("on_node", "").equals(node.name);
+    boolean sameNode = NodeName.same(since.xml().attribute("on_node", ""), node.name);
     if (!sameNode
         && entry.changed() > 0
         && since.changed() > 0

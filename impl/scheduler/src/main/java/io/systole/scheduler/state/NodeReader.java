@@ -6,6 +6,7 @@ import io.systole.cib.resources.NodeDefinition;
 import io.systole.cib.resources.NodeKind;
 import io.systole.cib.resources.SetKind;
 import io.systole.cib.values.Score;
+import io.systole.kernel.NodeName;
 import io.systole.xml.Element;
 import java.util.Comparator;
 import java.util.Locale;
@@ -83,6 +84,7 @@ final class NodeReader {
       cluster.nodes.set(i, placed);
       cluster.nodesById.put(placed.id, placed);
       cluster.nodesByName.put(placed.name, placed);
+      cluster.nodesByKey.putIfAbsent(NodeName.key(placed.name), placed);
     }
   }
 

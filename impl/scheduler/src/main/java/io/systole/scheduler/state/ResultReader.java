@@ -175,7 +175,7 @@ final class ResultReader {
       }
       case "promote" -> outcome.role(Role.PROMOTED);
       case "migrate_to" -> {
-        Node target = cluster.nodesByName.get(entry.xml().attribute("migrate_target", ""));
+        Node target = cluster.node(entry.xml().attribute("migrate_target", ""));
         if (outcome.node.unclean && target != null) {
           status.requireStop(target);
         }

@@ -26,7 +26,7 @@ final class StatusReader {
     for (Element state : cluster.status.children("node_state")) {
       Node node = cluster.nodesById.get(state.id());
       if (node == null) {
-        node = cluster.nodesByName.get(state.attribute("uname", ""));
+        node = cluster.node(state.attribute("uname", ""));
       }
       if (node != null) {
         states.put(node, state);
