@@ -427,6 +427,8 @@ public final class CorosyncEngine implements ClusterEngine {
 
   private void dispatchQuorum() throws CorosyncException {
     for (Quorum.News news : connection().quorum().dispatch()) {
+      // The quorum of a ring may be reported before the ring itself.
+      nodes().arrived(ImmutableList.of(news.creator()));
       QuorumHeard heard =
           new QuorumHeard(
               new RingId(news.sequence(), nodes().name(news.creator())),

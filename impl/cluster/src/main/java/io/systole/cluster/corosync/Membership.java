@@ -63,6 +63,7 @@ final class Membership implements ClusterEngine.Group {
   private boolean asked;
   private @Nullable Runner<RingGroupState, RingGroupEvent, RingGroupEffect> runner;
   private boolean inside;
+
   private long wakeAt = begun;
   private volatile boolean open = true;
 
@@ -212,18 +213,20 @@ final class Membership implements ClusterEngine.Group {
   private void take(Cpg.News news) throws CorosyncException {
     switch (news) {
       case Cpg.News.Members members -> take(members);
-      case Cpg.News.Ring(int creator, long sequence, ImmutableList<Integer> nodes) ->
-          step(
-              new RingGroupEvent.RingChanged(
-                  new Ring(
-                      new RingId(sequence, engine.nodes().name(creator)),
-                      engine.nodes().names(nodes))));
+      case Cpg.News.Ring(int creator, long sequence, ImmutableList<Integer> nodes) -> {
+        ImmutableSortedSet<NodeName> names = engine.nodes().ringChanged(nodes);
+        step(
+            new RingGroupEvent.RingChanged(
+                new Ring(new RingId(sequence, engine.nodes().name(creator)), names)));
+      }
       case Cpg.News.Message(int node, int pid, byte[] frame) ->
           take(new GroupProcess(engine.nodes().name(node), pid), frame);
     }
   }
 
   private void take(Cpg.News.Members news) throws CorosyncException {
+    // The processes of a node that arrives are reported before its ring.
+    engine.nodes().arrived(news.joined().stream().map(Cpg.Address::node).toList());
     if (!inside && !isIn(news)) {
       return;
     }

@@ -1,21 +1,56 @@
 package io.systole.cluster.corosync;
 
+import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
+import com.google.common.collect.Maps;
 import io.systole.kernel.NodeName;
 import java.util.Collection;
+import java.util.TreeMap;
 
-/** The names of Corosync's nodes, read anew when an unknown node appears. */
+/** The names of Corosync's nodes, read anew whenever a node arrives. */
 final class Nodes {
 
   private ImmutableSortedMap<Integer, NodeName> names;
 
-  private Nodes(ImmutableSortedMap<Integer, NodeName> names) {
-    this.names = names;
+  private ImmutableList<Integer> ring = ImmutableList.of();
+  private final NodeList list;
+
+  /** Corosync's present list of nodes, by id. */
+  interface NodeList {
+    ImmutableSortedMap<Integer, NodeName> read() throws CorosyncException;
+  }
+
+  Nodes(NodeList list) throws CorosyncException {
+    this.list = list;
+    this.names = list.read();
   }
 
   static Nodes read() throws CorosyncException {
-    return new Nodes(Cmap.nodes());
+    return new Nodes(Cmap::nodes);
+  }
+
+  /**
+   * Reads the names of nodes that enter the ring: a reload may have given an id to another node.
+   * All other nodes keep their names, so that each leaves under the name by which it came.
+   */
+  void arrived(Collection<Integer> ids) throws CorosyncException {
+    if (!ring.containsAll(ids)) {
+      TreeMap<Integer, NodeName> known = new TreeMap<>(names);
+      known.putAll(Maps.filterKeys(list.read(), id -> ids.contains(id) && !ring.contains(id)));
+      names = ImmutableSortedMap.copyOfSorted(known);
+    }
+  }
+
+  /** The names of the nodes of a new ring. */
+  ImmutableSortedSet<NodeName> ringChanged(Collection<Integer> ids) throws CorosyncException {
+    arrived(ids);
+    ImmutableSortedSet.Builder<NodeName> all = ImmutableSortedSet.naturalOrder();
+    for (int id : ids) {
+      all.add(name(id));
+    }
+    ring = ImmutableList.copyOf(ids);
+    return all.build();
   }
 
   NodeName name(int id) throws CorosyncException {
@@ -23,7 +58,7 @@ final class Nodes {
     if (known != null) {
       return known;
     }
-    names = Cmap.nodes();
+    arrived(ImmutableList.of(id));
     NodeName read = names.get(id);
     if (read == null) {
       throw new CorosyncException(
@@ -33,13 +68,5 @@ final class Nodes {
               + " date on all nodes (corosync-cfgtool -R reads it again)");
     }
     return read;
-  }
-
-  ImmutableSortedSet<NodeName> names(Collection<Integer> ids) throws CorosyncException {
-    ImmutableSortedSet.Builder<NodeName> all = ImmutableSortedSet.naturalOrder();
-    for (int id : ids) {
-      all.add(name(id));
-    }
-    return all.build();
   }
 }

@@ -17,6 +17,8 @@ import io.systole.protocol.join.JoinEffect;
 import io.systole.protocol.transition.TransitionEvent;
 import io.systole.xml.Element;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 
 /** The beginning and the end of a node's time as the DC of a complete round. */
 final class DcLifecycle {
@@ -174,15 +176,7 @@ final class DcLifecycle {
     Cib cib = step.state().daemons().cib();
     ImmutableList.Builder<CibEdit> edits = ImmutableList.builder();
     for (NodeName node : members) {
-      boolean known =
-          cib.nodes().stream()
-              .anyMatch(element -> element.attribute("uname", "").equals(node.value()));
-      if (!known) {
-        Element element =
-            Element.of(
-                "node", "id", NodeIds.of(step, node), "type", "member", "uname", node.value());
-        edits.add(new CibEdit.Modify("nodes", element, true));
-      }
+      edits.addAll(NodeIds.listing(cib, step.constants(), node));
     }
     if (cib.root()
         .at("configuration", "crm_config")
@@ -210,8 +204,10 @@ final class DcLifecycle {
                 "dc-uuid",
                 NodeIds.of(step, step.self())),
             false));
+    Set<String> taken = new TreeSet<>();
     for (NodeName node : view.members()) {
       String id = NodeIds.of(step, node);
+      taken.add(id);
       if (confirmed.contains(node)) {
         edits.add(NodeStates.member(id, node));
       } else {
@@ -221,6 +217,8 @@ final class DcLifecycle {
     }
     for (Element state : cib.status().children("node_state")) {
       NodeStates.name(state)
+          // A member may have taken the state over, under its own name.
+          .filter(_ -> !taken.contains(state.id()))
           .filter(node -> !view.members().contains(node) && !new NodeState(state).isRemote())
           .ifPresent(node -> gone(step, view, state, node, edits));
     }
