@@ -104,5 +104,24 @@
         </includes>
       </unpackOptions>
     </dependencySet>
+    <dependencySet>
+      <!-- Unpacked for the same reason. The class ZstdLibrary finds it. -->
+      <outputDirectory>lib/zstd</outputDirectory>
+      <useProjectArtifact>false</useProjectArtifact>
+      <fileMode>0644</fileMode>
+      <includes>
+        <include>com.github.luben:zstd-jni</include>
+      </includes>
+      <unpack>true</unpack>
+      <unpackOptions>
+        <includes>
+          <include>linux/aarch64/*</include>
+          <include>linux/amd64/*</include>
+          <include>linux/ppc64le/*</include>
+          <include>linux/riscv64/*</include>
+          <include>linux/s390x/*</include>
+        </includes>
+      </unpackOptions>
+    </dependencySet>
   </dependencySets>
 </assembly>

@@ -89,6 +89,16 @@ heap_of() {
   echo "$heap"
 }
 
+# Sets temporary to the first of the usual folders for temporary files that can be written: /tmp may be read-only.
+find_temporary() {
+  for temporary in "${TMPDIR:-/tmp}" /tmp /var/tmp "${XDG_RUNTIME_DIR:-/run}" /dev/shm; do
+    if [ -d "$temporary" ] && [ -w "$temporary" ]; then
+      return 0
+    fi
+  done
+  temporary=/tmp
+}
+
 # Runs a command line tool: $1 is its main class.
 run_tool() {
   prepare_java
@@ -99,8 +109,9 @@ run_tool() {
   if [ -r "$archive/tools.aot" ]; then
     common_options="$common_options -XX:AOTCache=$archive/tools.aot -Xlog:disable"
   fi
+  find_temporary
   # shellcheck disable=SC2086
-  exec "$java" $common_options $tool_options "-Xmx$(heap_of 4 256 4096)m" ${SYSTOLE_TOOL_OPTIONS:-} -cp "$class_path" "$@"
+  exec "$java" $common_options $tool_options "-Djava.io.tmpdir=$temporary" "-Xmx$(heap_of 4 256 4096)m" ${SYSTOLE_TOOL_OPTIONS:-} -cp "$class_path" "$@"
 }
 
 # Runs Pacemaker's command $1. For agents and scripts a daemon of their own user runs it, if it can: that saves the start of a JVM.

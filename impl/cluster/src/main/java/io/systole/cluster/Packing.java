@@ -2,6 +2,7 @@ package io.systole.cluster;
 
 import com.github.luben.zstd.Zstd;
 import com.github.luben.zstd.ZstdInputStreamNoFinalizer;
+import io.systole.posix.ZstdLibrary;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -22,6 +23,10 @@ public final class Packing {
   private static final int MOST_WINDOW_LOG = 23;
 
   private static final byte[] MAGIC = {0x28, (byte) 0xB5, 0x2F, (byte) 0xFD};
+
+  static {
+    ZstdLibrary.locate();
+  }
 
   private Packing() {}
 

@@ -9,6 +9,7 @@ import com.github.luben.zstd.ZstdException;
 import com.github.luben.zstd.ZstdInputStreamNoFinalizer;
 import com.google.common.base.Supplier;
 import com.google.common.base.Suppliers;
+import io.systole.posix.ZstdLibrary;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -39,6 +40,10 @@ public final class Zstandard {
 
   /** Loaded for the first compressed message, and not in processes that speak plainly. */
   private static final Supplier<Zstandard> SHARED = Suppliers.memoize(Zstandard::load);
+
+  static {
+    ZstdLibrary.locate();
+  }
 
   private final int id;
   private final ZstdDictCompress packing;
