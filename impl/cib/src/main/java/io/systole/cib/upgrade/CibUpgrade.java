@@ -14,6 +14,8 @@ import io.systole.xml.XmlLimits;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.function.Consumer;
 import net.sf.saxon.s9api.XdmNode;
 
 /**
@@ -43,7 +45,15 @@ public final class CibUpgrade {
    * @param number of the generation that it begins in
    * @param to the grammar by which the result is valid
    */
-  private record Generation(int number, GrammarName to, ImmutableList<Supplier<Step>> steps) {}
+  private record Generation(int number, GrammarName to, ImmutableList<Supplier<Step>> steps) {
+    XdmNode apply(XdmNode cib, Consumer<Upgraded.Change> changes) {
+      XdmNode result = cib;
+      for (Supplier<Step> step : steps) {
+        result = step.get().apply(result, to, changes);
+      }
+      return result;
+    }
+  }
 
   private static CibUpgrade load() {
     ImmutableList.Builder<Generation> generations = ImmutableList.builder();
@@ -91,6 +101,21 @@ public final class CibUpgrade {
     return upgrade(cib, Step.read(Xml.write(cib).getBytes(StandardCharsets.UTF_8)), newest);
   }
 
+  /** Does the steps from generation {@code from} to {@code newest}, and judges nothing. */
+  Element transform(Element cib, int from, GrammarName newest) {
+    XdmNode result = Step.read(Xml.write(cib).getBytes(StandardCharsets.UTF_8));
+    for (Generation generation : between(from, newest)) {
+      result = generation.apply(result, _ -> {});
+    }
+    return Step.write(result);
+  }
+
+  private List<Generation> between(int from, GrammarName newest) {
+    return generations.stream()
+        .filter(each -> each.number() >= from && each.to().compareTo(newest) <= 0)
+        .toList();
+  }
+
   private Upgraded upgrade(Element cib, XdmNode document, GrammarName newest)
       throws UpgradeRefused {
     boolean ungoverned = cib.attribute(VALIDATE_WITH, "").equals(GrammarName.NONE);
@@ -104,17 +129,12 @@ public final class CibUpgrade {
     ImmutableList.Builder<Upgraded.Change> changes = ImmutableList.builder();
     Element now = cib;
     XdmNode result = document;
-    for (Generation generation : generations) {
-      boolean lies = generation.to().compareTo(newest) <= 0;
-      if (lies && generation.number() >= from) {
-        for (Supplier<Step> step : generation.steps()) {
-          result = step.get().apply(result, generation.to(), changes::add);
-        }
-        now = Step.write(result);
-        refuse(
-            CibSchemas.shared().judge(now),
-            "the CIB can't be made valid by " + generation.to() + " without a person");
-      }
+    for (Generation generation : between(from, newest)) {
+      result = generation.apply(result, changes::add);
+      now = Step.write(result);
+      refuse(
+          CibSchemas.shared().judge(now),
+          "the CIB can't be made valid by " + generation.to() + " without a person");
     }
     return new Upgraded(cib, now, changes.build(), CommentedText.of(result));
   }

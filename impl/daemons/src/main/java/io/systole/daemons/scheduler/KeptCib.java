@@ -4,6 +4,7 @@ import io.systole.cib.Cib;
 import io.systole.cib.CibException;
 import io.systole.cib.EditResult;
 import io.systole.cib.PatchCodec;
+import io.systole.cib.upgrade.EffectiveCib;
 import io.systole.scheduler.Plan;
 import io.systole.scheduler.Planner;
 import io.systole.xml.Element;
@@ -38,6 +39,6 @@ final class KeptCib {
   }
 
   Plan plan(long nowSeconds) {
-    return planner.plan(cib.root(), nowSeconds);
+    return planner.plan(EffectiveCib.of(cib.root()), nowSeconds);
   }
 }

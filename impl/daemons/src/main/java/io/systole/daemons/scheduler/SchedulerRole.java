@@ -7,6 +7,7 @@ import io.systole.cib.Cib;
 import io.systole.cib.CibException;
 import io.systole.cib.PatchCodec;
 import io.systole.cib.check.ConfigurationLinter;
+import io.systole.cib.upgrade.EffectiveCib;
 import io.systole.cib.values.Values;
 import io.systole.daemons.runtime.Platform;
 import io.systole.daemons.runtime.Role;
@@ -156,7 +157,7 @@ public final class SchedulerRole implements Role {
   private Plan plan(IpcRequest request, Element given, long now) throws CibException {
     if (given.is("cib")) {
       if (!Values.isTrue(request.body().attribute("keep", ""))) {
-        return Plan.of(given, now, Origin.LIVE);
+        return Plan.of(EffectiveCib.of(given), now, Origin.LIVE);
       }
       kept = Optional.of(new KeptCib(request.peer().number(), Cib.of(given)));
     }

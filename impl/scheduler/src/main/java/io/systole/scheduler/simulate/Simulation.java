@@ -1,6 +1,7 @@
 package io.systole.scheduler.simulate;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.cib.upgrade.EffectiveCib;
 import io.systole.cib.values.Values;
 import io.systole.scheduler.Plan;
 import io.systole.scheduler.state.ClusterState;
@@ -70,7 +71,7 @@ public final class Simulation {
   }
 
   private Outcome run(Element given) {
-    Element cib = given;
+    Element cib = EffectiveCib.of(given);
     boolean told = !request.quiet();
     if (cib.attribute("validate-with", "").equals("none")) {
       complaints.add(UNCHECKED);
