@@ -19,6 +19,9 @@ public final class Lrmd {
   /** Chosen by who asks for an operation, and repeated in its result. */
   public static final String TOKEN = "lrmd_rsc_userdata_str";
 
+  /** In the reply to a registration: the state in which the remote node wants to begin. */
+  public static final String START_STATE = "node_start_state";
+
   private Lrmd() {}
 
   /** A number in a message, or {@code otherwise} if there is none. */

@@ -71,8 +71,9 @@ public final class RemoteLink {
    * Takes the remote executor over from whoever had it.
    *
    * @param tunnel receives what the tools of the remote node send; it must not block
+   * @return the state in which the remote node wants to begin; empty text if it names none
    */
-  public void register(String name, Consumer<TunnelMessage> tunnel) throws IOException {
+  public String register(String name, Consumer<TunnelMessage> tunnel) throws IOException {
     var _ =
         channel
             .ended()
@@ -88,12 +89,14 @@ public final class RemoteLink {
             .with("lrmd_clientname", name)
             .with("lrmd_protocol_version", Lrmd.VERSION)
             .with("lrmd_is_ipc_provider", "true");
-    int code = request(hello, PATIENCE);
+    Element reply = reply(hello, PATIENCE);
+    int code = code(reply);
     if (code != 0) {
       String why = "it refuses protocol version " + Lrmd.VERSION + " with code " + code;
       close(why);
       throw new Handshake.RejectedException(why, null);
     }
+    return reply.attribute(Lrmd.START_STATE, "");
   }
 
   /** Completes with the reason when the connection has ended. */
@@ -175,11 +178,19 @@ public final class RemoteLink {
   }
 
   private int request(Element command, Duration timeout) throws IOException {
+    return code(reply(command, timeout));
+  }
+
+  private static int code(Element reply) {
+    return Lrmd.number(reply, "lrmd_rc", -1);
+  }
+
+  private Element reply(Element command, Duration timeout) throws IOException {
     String id = nextId();
     CompletableFuture<Element> reply = expect(id);
     channel.send("request", id, command);
     try {
-      return Lrmd.number(await(reply, timeout), "lrmd_rc", -1);
+      return await(reply, timeout);
     } catch (TimeoutException e) {
       String why = "no answer within " + timeout.toMillis() + " ms";
       close(why);

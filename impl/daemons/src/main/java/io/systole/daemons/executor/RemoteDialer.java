@@ -19,8 +19,12 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Tries to reach a remote node, with growing pauses, until the timeout of the order is over. */
-record RemoteDialer(RoleContext context, OperationOrder order) {
+/**
+ * Tries to reach a remote node, with growing pauses, until the timeout of the order is over.
+ *
+ * @param starts whether the node comes online by it; not so after a hand-over or a restart here
+ */
+record RemoteDialer(RoleContext context, OperationOrder order, boolean starts) {
   private static final Duration FIRST_PAUSE = Duration.ofMillis(100);
   private static final Duration LONGEST_PAUSE = Duration.ofSeconds(2);
   private static final int MAX_PORT = 65_535;
@@ -64,7 +68,13 @@ record RemoteDialer(RoleContext context, OperationOrder order) {
     if (!link.isDone()) {
       Tunnel tunnel = new Tunnel(context, order.resource(), made::forward);
       var _ = made.ended().thenRun(tunnel::close);
-      made.register("systole-" + context.node(), tunnel::received);
+      String state = made.register("systole-" + context.node(), tunnel::received);
+      try {
+        RemoteStartState.record(context, order.resource(), starts ? state : "");
+      } catch (IOException e) {
+        made.close(String.valueOf(e.getMessage()));
+        throw e;
+      }
     }
     if (!link.complete(made)) {
       made.close("it is not wanted any more");

@@ -65,10 +65,14 @@ final class RemoteExecutor {
           case "lrmd_rsc_poke" -> 0;
           default -> NOT_SUPPORTED;
         };
-    channel.send(
-        "reply",
-        request.attribute(Lrmd.ID, "0"),
-        Element.of("lrmd_reply", "lrmd_rc", Integer.toString(code)));
+    Element reply =
+        Element.builder("lrmd_reply")
+            .attribute("lrmd_rc", code)
+            .attribute(
+                Lrmd.START_STATE,
+                RemoteStartState.ofThisNode().filter(_ -> operation.equals("register")))
+            .build();
+    channel.send("reply", request.attribute(Lrmd.ID, "0"), reply);
   }
 
   void disconnected(MessageChannel channel) {

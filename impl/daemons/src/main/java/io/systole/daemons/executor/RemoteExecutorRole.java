@@ -1,5 +1,6 @@
 package io.systole.daemons.executor;
 
+import io.systole.daemons.remote.PendingHandshakes;
 import io.systole.daemons.remote.RemoteTls;
 import io.systole.daemons.runtime.EventLoop;
 import io.systole.daemons.runtime.LogRotation;
@@ -21,7 +22,6 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.Optional;
-import java.util.concurrent.Semaphore;
 import java.util.logging.Level;
 
 /**
@@ -31,11 +31,8 @@ import java.util.logging.Level;
 public final class RemoteExecutorRole implements Role {
   public static final String NAME = "remote";
 
-  /** Connections that have not proved who they are. */
-  private static final int MAX_HANDSHAKES = 64;
-
   private final Runnable ended;
-  private final Semaphore handshakes = new Semaphore(MAX_HANDSHAKES);
+  private final PendingHandshakes<Socket> handshakes = new PendingHandshakes<>();
   private volatile Optional<Parts> parts = Optional.empty();
 
   private record Parts(RoleContext context, ServerSocket server, RemoteExecutor executor) {}
@@ -57,7 +54,8 @@ public final class RemoteExecutorRole implements Role {
       Handshake _ = RemoteTls.handshake(context.configuration().remoteNodes());
       PrivateFiles.folder(NodeAgents.memory(context));
       ServerSocket server =
-          new ServerSocket(self.port(), MAX_HANDSHAKES, InetAddress.getByName(self.address()));
+          new ServerSocket(
+              self.port(), PendingHandshakes.MAX_TOTAL, InetAddress.getByName(self.address()));
       Parts begun = new Parts(context, server, new RemoteExecutor(context, ended));
       parts = Optional.of(begun);
       LogRotation.begin(context);
@@ -91,8 +89,8 @@ public final class RemoteExecutorRole implements Role {
   private void listen(Parts p) {
     try {
       while (true) {
-        handshakes.acquireUninterruptibly();
         Socket socket = p.server().accept();
+        handshakes.add(socket.getInetAddress(), socket).ifPresent(oldest -> close(p, oldest));
         Thread.ofVirtual()
             .name("remote-reader")
             .start(() -> admit(p, socket).ifPresent(channel -> serve(p, channel)));
@@ -116,7 +114,7 @@ public final class RemoteExecutorRole implements Role {
       return Optional.empty();
     } finally {
       limit.cancel();
-      handshakes.release();
+      handshakes.remove(socket);
     }
   }
 

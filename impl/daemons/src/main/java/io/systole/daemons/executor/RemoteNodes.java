@@ -63,7 +63,7 @@ final class RemoteNodes {
       Optional<OperationOrder> order = resource.connection();
       if (order.isPresent()) {
         NodeName node = new NodeName(resource.id());
-        dial(hold(node, local.get().store().ofRemote(node), order.get()), order.get());
+        dial(hold(node, local.get().store().ofRemote(node), order.get()), order.get(), false);
       }
     }
   }
@@ -131,14 +131,14 @@ final class RemoteNodes {
     release(order.resource());
     try {
       Held node = holdAnew(new NodeName(order.resource()), order);
-      dial(node, order);
+      dial(node, order, order.operation().name().equals("start"));
       return node.agents().connected();
     } catch (RoleException e) {
       return done(OcfExitCode.ERROR, String.valueOf(e.getMessage()));
     }
   }
 
-  private void dial(Held node, OperationOrder order) {
+  private void dial(Held node, OperationOrder order, boolean starts) {
     Runnable lost =
         () -> {
           if (node.equals(held.get(order.resource()))) {
@@ -147,7 +147,8 @@ final class RemoteNodes {
         };
     node.agents()
         .connect(
-            new RemoteDialer(context, order), () -> context.loop().post("lost connection", lost));
+            new RemoteDialer(context, order, starts),
+            () -> context.loop().post("lost connection", lost));
   }
 
   private CompletableFuture<AgentResult> monitor(OperationOrder order) {

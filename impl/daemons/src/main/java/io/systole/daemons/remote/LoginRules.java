@@ -94,7 +94,7 @@ final class LoginRules {
   }
 
   /** A machine may have any address of its network in IPv6. */
-  private static InetAddress network(InetAddress from) {
+  static InetAddress network(InetAddress from) {
     if (!(from instanceof Inet6Address) || from.isLoopbackAddress()) {
       return from;
     }

@@ -167,12 +167,27 @@ public final class RemoteTls {
   /** The handshake with remote nodes. It reads the files anew, so that they can be replaced. */
   public static Handshake handshake(RemoteNodeTrust trust) throws Handshake.RejectedException {
     if (trust.certificates().isEmpty()) {
-      return SharedKeyHandshake.read(trust.keyFile());
+      Handshake shared = SharedKeyHandshake.read(trust.keyFile());
+      checkMode(trust.keyFile());
+      return shared;
     }
     try {
       return new CertificateHandshake(context(trust.certificates().get()));
     } catch (IOException | GeneralSecurityException e) {
       throw new Handshake.RejectedException("the certificates can't be used: " + e, e);
+    }
+  }
+
+  /** The key gives root on every remote node. */
+  private static void checkMode(Path key) throws Handshake.RejectedException {
+    Optional<String> exposure;
+    try {
+      exposure = PrivateFiles.exposure(key);
+    } catch (IOException e) {
+      throw new Handshake.RejectedException("the mode of the key " + key + " can't be read", e);
+    }
+    if (exposure.isPresent()) {
+      throw new Handshake.RejectedException("the key is not used, since " + exposure.get(), null);
     }
   }
 }

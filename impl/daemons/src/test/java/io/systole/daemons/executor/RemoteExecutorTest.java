@@ -10,6 +10,7 @@ import io.systole.daemons.messaging.Engines;
 import io.systole.daemons.remote.RemoteTls;
 import io.systole.daemons.remote.TestCertificates;
 import io.systole.daemons.runtime.NodeConfiguration;
+import io.systole.daemons.runtime.RoleException;
 import io.systole.daemons.runtime.RoleHost;
 import io.systole.kernel.AgentName;
 import io.systole.remote.CertificateHandshake;
@@ -19,6 +20,7 @@ import io.systole.remote.MessageChannel;
 import io.systole.remote.RemoteLink;
 import io.systole.remote.SharedKeyHandshake;
 import io.systole.xml.Element;
+import io.systole.xml.Xml;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -26,6 +28,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -77,7 +80,9 @@ class RemoteExecutorTest {
   }
 
   private Handshake key(String name) throws IOException {
-    return SharedKeyHandshake.read(Files.writeString(folder.resolve(name), name.repeat(20)));
+    Path file = Files.writeString(folder.resolve(name), name.repeat(20));
+    return SharedKeyHandshake.read(
+        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r-----")));
   }
 
   private RemoteLink connect(InetSocketAddress address, Handshake handshake) throws IOException {
@@ -97,6 +102,59 @@ class RemoteExecutorTest {
                     Element.of("attributes", "code", "7"),
                     RemoteLink.PATIENCE))
             .orElseThrow());
+  }
+
+  @Test
+  void aKeyThatEverybodyCanReadIsRefused() throws Exception {
+    Handshake _ = key("open");
+    Files.setPosixFilePermissions(
+        folder.resolve("open"), PosixFilePermissions.fromString("rw-r--r--"));
+
+    Exception refusal = assertThrows(RoleException.class, () -> serve("key-file='open'"));
+
+    assertTrue(String.valueOf(refusal.getMessage()).contains("chmod o-rwx"));
+  }
+
+  @Test
+  void silentConnectionsKeepNobodyOut() throws Exception {
+    Handshake right = key("right");
+    InetSocketAddress address = serve("key-file='right'");
+    for (int i = 0; i < 200; i++) {
+      Socket silent = new Socket();
+      open.add(silent);
+      silent.connect(address, 5000);
+    }
+
+    assertEquals(7, run(connect(address, right), "Exits").exitCode());
+  }
+
+  @Test
+  void aStartStateIsReadAndSetsStandby() throws Exception {
+    Handshake key = key("key");
+    try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      Thread.startVirtualThread(
+          new FutureTask<>(() -> {
+            Socket socket = server.accept();
+            MessageChannel channel = MessageChannel.open(socket, key.accept(socket));
+            Element welcome =
+                Element.of("lrmd_reply", "lrmd_rc", "0", "node_start_state", "standby");
+            channel.receive(
+                request -> channel.send("reply", request.attribute(Lrmd.ID, ""), welcome));
+            return true;
+          }));
+      RemoteLink link =
+          RemoteLink.connect(
+              (InetSocketAddress) server.getLocalSocketAddress(), key, RemoteLink.PATIENCE);
+      open.add(() -> link.close("the test is over"));
+      assertEquals("standby", link.register("test", _ -> {}));
+    }
+
+    Element first = RemoteStartState.entry(Element.of("configuration"), "far", "on");
+    Element listed = Element.of("configuration").plus(Element.of("nodes").plus(first));
+    assertEquals("remote", first.attribute("type", ""));
+    assertEquals(
+        Xml.write(first).replace("\"on\"", "\"off\""),
+        Xml.write(RemoteStartState.entry(listed, "far", "off")));
   }
 
   @Test

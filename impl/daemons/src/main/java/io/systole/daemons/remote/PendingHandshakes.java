@@ -1,0 +1,42 @@
+package io.systole.daemons.remote;
+
+import com.google.common.collect.LinkedListMultimap;
+import com.google.common.collect.ListMultimap;
+import java.net.InetAddress;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.Optional;
+
+/**
+ * The connections that have not proved who they are. A new one always gets a place: the oldest of
+ * the busiest address gives way. So silent connections cannot keep a cluster node out.
+ *
+ * @param <C> a connection
+ */
+public final class PendingHandshakes<C> {
+
+  public static final int MAX_TOTAL = 64;
+  static final int MAX_PER_ADDRESS = 8;
+
+  private final ListMultimap<InetAddress, C> pending = LinkedListMultimap.create();
+
+  /** Adds a connection, and returns the one that has to be closed for it, if any. */
+  public synchronized Optional<C> add(InetAddress from, C connection) {
+    InetAddress network = LoginRules.network(from);
+    pending.put(network, connection);
+    if (pending.get(network).size() > MAX_PER_ADDRESS) {
+      return Optional.of(pending.get(network).removeFirst());
+    }
+    if (pending.size() <= MAX_TOTAL) {
+      return Optional.empty();
+    }
+    InetAddress busiest =
+        Collections.max(pending.keySet(), Comparator.comparingInt(one -> pending.get(one).size()));
+    return Optional.of(pending.get(busiest).removeFirst());
+  }
+
+  /** The handshake has ended, in whichever way. */
+  public synchronized void remove(C connection) {
+    pending.values().remove(connection);
+  }
+}
