@@ -22,6 +22,7 @@ import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
@@ -97,7 +98,10 @@ public final class PrivateFiles {
     }
   }
 
-  /** Makes or replaces a file in one step, so that a reader sees all or nothing. */
+  /**
+   * Makes or replaces a file in one step, so that a reader sees all or nothing. The new content
+   * survives a loss of power once this returns.
+   */
   public static void replace(Path file, String text) throws IOException {
     replace(file, text, false);
   }
@@ -105,6 +109,29 @@ public final class PrivateFiles {
   /** As {@link #replace}, but the new file has the owner, group and mode of the old one. */
   public static void update(Path file, String text) throws IOException {
     replace(file, text, true);
+  }
+
+  /** Renames a file within its folder in one step, and writes the folder to the disk. */
+  public static void rename(Path from, Path to) throws IOException {
+    Files.move(from, to, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+    synchronise(Objects.requireNonNull(to.toAbsolutePath().getParent()));
+  }
+
+  /** Writes a file, or the names in a folder, to the disk. */
+  public static void synchronise(Path path) throws IOException {
+    try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
+      channel.force(true);
+    }
+  }
+
+  /** As {@link #folder}, and the folders that it makes survive a loss of power. */
+  public static void durableFolder(Path folder) throws IOException {
+    Path above = folder.toAbsolutePath().getParent();
+    if (above != null && !Files.isDirectory(folder)) {
+      durableFolder(above);
+      folder(folder);
+      synchronise(above);
+    }
   }
 
   /**
@@ -128,7 +155,8 @@ public final class PrivateFiles {
       if (alike && Files.exists(old)) {
         resemble(fresh, view(old).readAttributes());
       }
-      Files.move(fresh, old, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+      synchronise(fresh);
+      rename(fresh, old);
     } finally {
       Files.deleteIfExists(fresh);
     }

@@ -1,15 +1,19 @@
 package io.systole.daemons.runtime;
 
+import com.google.common.collect.ImmutableSetMultimap;
 import com.google.common.collect.ImmutableSortedMap;
 import io.systole.posix.PrivateFiles;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -77,51 +81,84 @@ public final class Secrets {
 
   /** The value, whether its digest is right or not; empty if there is none. */
   public Optional<String> get(String resource, String parameter) throws SecretException {
-    try {
-      String stored = Files.readString(file(resource, parameter));
-      // Pacemaker ends the file with a line feed that is no part of the value or its digest.
-      String bare = stored.replaceFirst("\\n\\z", "");
-      Path sign = sign(resource, parameter);
-      return Optional.of(
-          Files.exists(sign) && Files.readString(sign).strip().equals(digest(bare))
-              ? bare
-              : stored);
-    } catch (NoSuchFileException e) {
-      return Optional.empty();
-    } catch (IOException e) {
-      throw unreadable(resource, parameter, e);
-    }
+    return read(resource, parameter).map(Stored::value);
   }
 
   /** The value, if it is the one that was set. */
   public String checked(String resource, String parameter) throws SecretException {
-    Optional<String> value = get(resource, parameter);
-    if (value.isEmpty()) {
-      throw new SecretException(
-          "parameter "
-              + parameter
-              + " of "
-              + resource
-              + " is a secret that this node does not have");
+    String subject = "parameter " + parameter + " of " + resource + " is a secret ";
+    Stored stored =
+        read(resource, parameter)
+            .orElseThrow(() -> new SecretException(subject + "that this node does not have"));
+    if (!stored.intact()) {
+      throw new SecretException(subject + "whose file is damaged");
     }
+    return stored.value();
+  }
+
+  private record Stored(String value, boolean intact) {}
+
+  /** Reads in the order that finds the value's digest at every moment of a {@link #set}. */
+  private Optional<Stored> read(String resource, String parameter) throws SecretException {
     try {
-      String sign = Files.readString(sign(resource, parameter)).strip();
-      if (!sign.equals(digest(value.get()))) {
-        throw new SecretException(
-            "parameter " + parameter + " of " + resource + " is a secret whose file is damaged");
-      }
+      Optional<String> before = content(sign(resource, parameter));
+      Optional<String> stored = content(file(resource, parameter));
+      Optional<String> next = content(nextSign(resource, parameter));
+      List<String> digests =
+          Stream.of(before, next, content(sign(resource, parameter)))
+              .flatMap(Optional::stream)
+              .map(String::strip)
+              .toList();
+      // Pacemaker ends the file with a line feed that is no part of the value or its digest.
+      return stored.map(text ->
+          Stream.of(text, text.replaceFirst("\\n\\z", ""))
+              .filter(value -> digests.contains(digest(value)))
+              .map(value -> new Stored(value, true))
+              .findFirst()
+              .orElse(new Stored(text, false)));
     } catch (IOException e) {
       throw unreadable(resource, parameter, e);
     }
-    return value.get();
   }
 
-  /** Keeps a value, readable by this user alone. */
+  private static Optional<String> content(Path file) throws IOException {
+    try {
+      return Optional.of(Files.readString(file));
+    } catch (NoSuchFileException e) {
+      return Optional.empty();
+    }
+  }
+
+  /** The names of the secrets that this node has, as parameters by resource. */
+  public ImmutableSetMultimap<String, String> names() throws SecretException {
+    if (!Files.isDirectory(folder)) {
+      return ImmutableSetMultimap.of();
+    }
+    try (Stream<Path> files = Files.walk(folder, 2, FileVisitOption.FOLLOW_LINKS)) {
+      return files
+          .map(folder::relativize)
+          .filter(path -> path.getNameCount() == 2 && !path.toString().endsWith(SIGN))
+          .filter(path -> path.toString().matches(NAME + "/" + NAME))
+          .sorted()
+          .collect(
+              ImmutableSetMultimap.toImmutableSetMultimap(
+                  path -> path.getName(0).toString(), path -> path.getName(1).toString()));
+    } catch (IOException | UncheckedIOException e) {
+      throw new SecretException("the secrets in " + folder + " are out of reach: " + e);
+    }
+  }
+
+  /**
+   * Keeps a value on the disk, readable by this user alone. The new digest waits under another name
+   * until the value is replaced, so neither a reader nor a crash finds a value without its digest.
+   */
   public void set(String resource, String parameter, String value) throws SecretException {
     try {
-      PrivateFiles.folder(ofResource(resource));
-      PrivateFiles.replace(sign(resource, parameter), digest(value));
+      Path next = nextSign(resource, parameter);
+      PrivateFiles.durableFolder(ofResource(resource));
+      PrivateFiles.replace(next, digest(value));
       PrivateFiles.replace(file(resource, parameter), value);
+      PrivateFiles.rename(next, sign(resource, parameter));
     } catch (IOException e) {
       throw unreadable(resource, parameter, e);
     }
@@ -132,6 +169,7 @@ public final class Secrets {
     try {
       Files.deleteIfExists(file(resource, parameter));
       Files.deleteIfExists(sign(resource, parameter));
+      Files.deleteIfExists(nextSign(resource, parameter));
       Path directory = ofResource(resource);
       if (Files.isDirectory(directory) && isEmpty(directory)) {
         Files.delete(directory);
@@ -155,7 +193,8 @@ public final class Secrets {
     return ofResource(resource).resolve(checkedName(parameter));
   }
 
-  private static String checkedName(String name) throws SecretException {
+  /** The name of a resource or parameter, if a file can have it. */
+  public static String checkedName(String name) throws SecretException {
     if (!name.matches(NAME)) {
       throw new SecretException("'" + name + "' can't be the name of a secret's file");
     }
@@ -166,6 +205,10 @@ public final class Secrets {
     return file(resource, parameter).resolveSibling(parameter + SIGN);
   }
 
+  private Path nextSign(String resource, String parameter) throws SecretException {
+    return file(resource, parameter).resolveSibling("." + parameter + SIGN);
+  }
+
   private static SecretException unreadable(String resource, String parameter, IOException e) {
     SecretException told =
         new SecretException(
@@ -174,7 +217,8 @@ public final class Secrets {
     return told;
   }
 
-  private static String digest(String value) {
+  /** The content of the file beside a value. */
+  public static String digest(String value) {
     try {
       MessageDigest md5 = MessageDigest.getInstance("MD5");
       return HexFormat.of().formatHex(md5.digest(value.getBytes(StandardCharsets.UTF_8)));

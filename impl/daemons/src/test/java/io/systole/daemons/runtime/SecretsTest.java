@@ -30,6 +30,17 @@ final class SecretsTest {
   }
 
   @Test
+  void aChangeThatWasCutOffLeavesAUsableSecret() throws Exception {
+    secrets.set("power", "passwd", "old");
+    Path files = folder.resolve("state/secrets/power");
+
+    Files.writeString(files.resolve(".passwd.sign"), Secrets.digest("new"));
+    assertEquals("old", secrets.checked("power", "passwd"));
+    Files.writeString(files.resolve("passwd"), "new");
+    assertEquals("new", secrets.checked("power", "passwd"));
+  }
+
+  @Test
   void aSecretTakesThePlaceOfWhatSaysThatItIsElsewhere() throws Exception {
     secrets.set("power", "passwd", "s3cret");
     ImmutableSortedMap<String, String> told =

@@ -90,7 +90,7 @@ record Journal(Manager to, Journal.Step next, String id, boolean maintenance, El
       if (next == Journal.Step.DONE) {
         Files.deleteIfExists(FILE);
       } else {
-        PrivateFiles.folder(FOLDER);
+        PrivateFiles.durableFolder(FOLDER);
         PrivateFiles.replace(
             FILE,
             Xml.writeIndented(
