@@ -2,6 +2,7 @@ package io.systole.cib;
 
 import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableList;
+import java.util.regex.Pattern;
 
 /** Tells by its name whether a parameter holds a secret. Agents do not say it of all of theirs. */
 public final class SecretNames {
@@ -24,6 +25,12 @@ public final class SecretNames {
       ImmutableList.of(
           "passw", "passphrase", "secret", "token", "apikey", "api_key", "community", "credential");
 
+  /**
+   * Too short to count anywhere in a name: {@code db_pass} and {@code dbPass}, not {@code bypass}.
+   */
+  private static final Pattern WORDS =
+      Pattern.compile("(?i:pwd)|(?<![A-Za-z])(?i:pass)(?![a-z])|(?<=[a-z])Pass(?![a-z])");
+
   private SecretNames() {}
 
   /** Whether the value of a parameter with this name is not for people to read. */
@@ -34,6 +41,6 @@ public final class SecretNames {
         return true;
       }
     }
-    return false;
+    return WORDS.matcher(name).find();
   }
 }

@@ -16,6 +16,9 @@ final class Redaction {
 
   private static final Pattern SETTING =
       Pattern.compile("(?<![\\w-])([\\w-]++)=(\"[^\"]*\"|[^\\s,\"]+)");
+  private static final Pattern OPTION =
+      Pattern.compile(
+          "(?<![\\w-])(--[\\w-]++)([ \\t]++)('[^']*'|&quot;.*?&quot;|\"[^\"=<>]*\"|[^\\s\"-][^\\s\"]*)");
   private static final Pattern LOGIN = Pattern.compile("(?<=://)[^/@\\s:]+:[^/@\\s]+(?=@)");
 
   private final Set<String> values =
@@ -47,6 +50,14 @@ final class Redaction {
       open = open.replace(value, SecretNames.HIDDEN);
     }
     open = LOGIN.matcher(open).replaceAll(SecretNames.HIDDEN);
+    open =
+        OPTION
+            .matcher(open)
+            .replaceAll(option ->
+                Matcher.quoteReplacement(
+                    SecretNames.isSecret(option.group(1))
+                        ? option.group(1) + option.group(2) + SecretNames.HIDDEN
+                        : option.group()));
     return SETTING
         .matcher(open)
         .replaceAll(pair -> Matcher.quoteReplacement(setting(pair.group(1), pair.group(2))));

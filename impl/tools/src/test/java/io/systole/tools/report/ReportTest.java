@@ -47,6 +47,11 @@ final class ReportTest {
       strings = {
         "login with swordfish failed",
         "api_token=tuna",
+        "db_pass=tuna",
+        "dbPass=tuna",
+        "pwd=tuna",
+        "cmd=\"mysql --password tuna -e x\"",
+        "mysql --password \"a tuna\"",
         "https://ann:tuna@host/",
         "options=\"user=ann,password=tuna\""
       })
@@ -56,6 +61,12 @@ final class ReportTest {
         Xml.write(redaction.of(SampleCluster.cib("parameter passwd=swordfish")))
             + redaction.of(line);
     assertFalse(shown.matches("(?s).*(swordfish|tuna|op-digest).*"), shown);
+  }
+
+  @Test
+  void wordsThatOnlyContainPassStay() {
+    String line = "bypass=on passive=yes --passive mode";
+    assertEquals(line, new Redaction().of(line));
   }
 
   @Test
