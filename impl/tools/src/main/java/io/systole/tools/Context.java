@@ -119,12 +119,31 @@ public final class Context implements AutoCloseable {
         : AgentSettings.standard(Image.home().resolve("agents"));
   }
 
-  /** This node's daemons. */
-  public ClusterClient cluster() throws ToolException {
-    if (!environment(CibAccess.PORT_VARIABLE).isEmpty()) {
+  /** Fails if the environment names a shadow copy, a file or a server in place of the cluster. */
+  public void requireOwnCluster() throws ToolException {
+    Optional<String> variable = CibAccess.redirection(this);
+    if (variable.isPresent()) {
       throw ToolException.usage(
-          "this needs the daemons of a node, but CIB_port names a server",
-          "Run it on a node, without CIB_port.");
+          "this needs the daemons of a node, but "
+              + variable.get()
+              + (CibAccess.isOfFile(this) ? " names a copy of the CIB" : " names a server"),
+          "Nothing was changed. Run it on a node, without " + variable.get() + ".");
+    }
+  }
+
+  /** This node's daemons, unless the environment names another CIB than theirs. */
+  public ClusterClient cluster() throws ToolException {
+    requireOwnCluster();
+    return daemons();
+  }
+
+  /**
+   * This node's daemons, also while a copy of the CIB is in use. It is for the original of a shadow
+   * copy and for questions about membership, which front ends ask meanwhile.
+   */
+  public ClusterClient daemons() throws ToolException {
+    if (!environment(CibAccess.PORT_VARIABLE).isEmpty()) {
+      requireOwnCluster();
     }
     ClusterClient client =
         new ClusterClient(

@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.DefaultParser;
 import org.apache.commons.cli.Option;
@@ -17,8 +18,14 @@ public final class Systole {
 
   private final CommandTable table;
   private final Terminal terminal;
+  private final UnaryOperator<String> environment;
 
   Systole(CommandTable table, Terminal terminal) {
+    this(table, terminal, Context::ofProcess);
+  }
+
+  Systole(CommandTable table, Terminal terminal, UnaryOperator<String> environment) {
+    this.environment = environment;
     this.table = table;
     this.terminal = terminal;
   }
@@ -109,7 +116,10 @@ public final class Systole {
       terminal.out().print(Help.of(command));
       return ExitCode.OK;
     }
-    try (Context context = Context.of(line, terminal)) {
+    try (Context context = Context.of(line, terminal, environment, "")) {
+      if (!RedirectableCommands.contains(command.usage().words())) {
+        context.requireOwnCluster();
+      }
       return command.run(context, line);
     }
   }

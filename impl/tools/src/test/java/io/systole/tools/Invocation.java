@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /** Runs a command line of {@code systole} in this process. */
 public final class Invocation {
@@ -31,10 +32,16 @@ public final class Invocation {
 
   /** What becomes of a command line. */
   public static Answer answer(String... args) {
+    return answer(Context::ofProcess, args);
+  }
+
+  /** The same in another environment. */
+  public static Answer answer(UnaryOperator<String> environment, String... args) {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     PrintStream printer = new PrintStream(out, true, StandardCharsets.UTF_8);
     ExitCode code =
-        new Systole(CommandTable.all(), new Terminal(printer, printer, false)).run(List.of(args));
+        new Systole(CommandTable.all(), new Terminal(printer, printer, false), environment)
+            .run(List.of(args));
     return new Answer(code, out.toString(StandardCharsets.UTF_8));
   }
 

@@ -6,6 +6,7 @@ import io.systole.xml.Element;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The CIB that a command of Pacemaker works on: the cluster's, or one in a file. */
 public interface CibAccess {
@@ -24,6 +25,11 @@ public interface CibAccess {
 
   /** Makes {@code <change>} and tells the version that results. */
   Element change(Element change) throws ToolException;
+
+  /** Merges a fragment into a section. It may be applied twice, so it must count nothing up. */
+  default void modify(String section, Element fragment) throws ToolException {
+    edit(Element.of("modify", "section", section, "create", "true").plus(fragment));
+  }
 
   /** Gives a node an attribute that it loses when it leaves, or takes it away. */
   default void setTransient(String node, String name, Optional<String> value) throws ToolException {
@@ -69,6 +75,13 @@ public interface CibAccess {
     return ShadowCopy.active(context).isPresent() || !context.environment(FILE_VARIABLE).isEmpty();
   }
 
+  /** The variable that names another CIB than that of this node's cluster, if one is set. */
+  static Optional<String> redirection(Context context) {
+    return Stream.of(ShadowCopy.NAME_VARIABLE, FILE_VARIABLE, PORT_VARIABLE)
+        .filter(variable -> !context.environment(variable).isEmpty())
+        .findFirst();
+  }
+
   /** As {@link #of}, but what a shadow copy is a copy of. */
   static CibAccess ofCluster(Context context) throws ToolException {
     String file = context.environment(FILE_VARIABLE);
@@ -80,7 +93,7 @@ public interface CibAccess {
     }
     String user = context.environment(USER_VARIABLE);
     return file.isEmpty()
-        ? new LiveCib(context.cluster(), user, context)
+        ? new LiveCib(context.daemons(), user, context)
         : new FileCib(Path.of(file), user);
   }
 }

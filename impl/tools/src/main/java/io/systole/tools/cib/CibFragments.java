@@ -8,6 +8,8 @@ import io.systole.cib.CibException;
 import io.systole.cib.EditResult;
 import io.systole.cib.resources.NodeDefinition;
 import io.systole.cib.xpath.CibXPath;
+import io.systole.kernel.NodeName;
+import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
 import io.systole.tools.ToolException;
 import io.systole.xml.Element;
@@ -50,8 +52,24 @@ public final class CibFragments {
                     Element.of("node", "id", node.id(), "uname", node.name(), "type", "remote")));
   }
 
+  /** The node of that name, in any letter case. */
   public static Optional<Element> node(Element cib, String name) {
-    return nodes(cib).filter(node -> node.attribute("uname", node.id()).equals(name)).findFirst();
+    return nodes(cib)
+        .filter(node -> NodeName.same(node.attribute("uname", node.id()), name))
+        .findFirst();
+  }
+
+  /** A node's name as the CIB spells it, or as it is given if the CIB has no such node. */
+  public static String spelling(Element cib, String name) {
+    return node(cib, name).map(node -> node.attribute("uname", node.id())).orElse(name);
+  }
+
+  /** A node's name as the CIB spells it. Fails if the CIB has no such node. */
+  public static String knownNode(Context context, Element cib, String name) throws ToolException {
+    if (node(cib, name).isEmpty()) {
+      throw context.noSuch("node", name, nodeNames(cib));
+    }
+    return spelling(cib, name);
   }
 
   /** Whether a node has an attribute that lasts until it leaves, and counts more than others. */

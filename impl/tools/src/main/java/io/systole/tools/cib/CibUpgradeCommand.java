@@ -45,7 +45,8 @@ final class CibUpgradeCommand implements Command {
   @Override
   public ExitCode run(Context context, CommandLine line) throws ToolException {
     context.noArguments(line);
-    Element cib = context.cluster().query("");
+    CibAccess access = CibAccess.of(context);
+    Element cib = access.query("");
     Upgraded upgraded = Upgrading.upgrade("the cluster's CIB", cib);
     Upgrading.tell(upgraded, context.terminal());
     if (!upgraded.isChanged() || line.hasOption("dry-run")) {
@@ -62,7 +63,7 @@ final class CibUpgradeCommand implements Command {
         // Changes of the status meanwhile do not matter: it stays as it is.
         Element.of("change", "if-version", configuration(cib) + ".0")
             .plus(Element.of("replace", "section", "").plus(upgraded.result()));
-    Element changed = context.cluster().change(change);
+    Element changed = access.change(change);
     context.terminal().line("version " + changed.attribute("version", "unknown"));
     context.terminal().line("the original is kept in " + kept);
     return ExitCode.OK;

@@ -37,6 +37,15 @@ record LiveCib(ClusterClient cluster, String user, Context context) implements C
   }
 
   @Override
+  public void modify(String section, Element fragment) throws ToolException {
+    if (user.isEmpty()) {
+      Element _ = cluster.modify(section, fragment);
+    } else {
+      CibAccess.super.modify(section, fragment);
+    }
+  }
+
+  @Override
   public void setTransient(String node, String name, Optional<String> value) throws ToolException {
     if (!user.isEmpty()) {
       // The attribute manager knows only the user of this process.

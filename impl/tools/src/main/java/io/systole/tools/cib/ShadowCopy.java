@@ -24,7 +24,7 @@ import java.util.Optional;
 public record ShadowCopy(String name, Path file) {
 
   /** Names the copy to work on. */
-  private static final String NAME_VARIABLE = "CIB_shadow";
+  static final String NAME_VARIABLE = "CIB_shadow";
 
   /** Names the folder of the copies. */
   private static final String FOLDER_VARIABLE = "CIB_shadow_dir";

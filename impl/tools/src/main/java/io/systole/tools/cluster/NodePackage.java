@@ -3,17 +3,20 @@ package io.systole.tools.cluster;
 import static com.google.common.base.Strings.lenientFormat;
 
 import com.google.common.hash.Hashing;
+import com.google.common.io.ByteSource;
 import com.google.common.io.MoreFiles;
 import io.systole.tools.ExitCode;
 import io.systole.tools.InputFiles;
 import io.systole.tools.ToolException;
 import io.systole.tools.shell.NodeShell;
 import io.systole.tools.shell.Shell;
+import io.systole.tools.shell.Steps;
 import java.io.IOException;
 import java.nio.file.Path;
 
 /** A Debian package or an RPM, as nodes receive and install it. */
 record NodePackage(Path file, String digest) {
+  private static final String NAME = "systole";
   private static final String FOLDER = "/var/cache/systole";
 
   static NodePackage read(String name) throws ToolException {
@@ -21,17 +24,41 @@ record NodePackage(Path file, String digest) {
       throw ToolException.usage("--with names no package", "Name a .deb or .rpm file.");
     }
     try {
-      return new NodePackage(
-          Path.of(name), MoreFiles.asByteSource(Path.of(name)).hash(Hashing.sha256()).toString());
+      Path file = Path.of(name);
+      NodePackage read =
+          new NodePackage(file, MoreFiles.asByteSource(file).hash(Hashing.sha256()).toString());
+      read.checkName();
+      return read;
     } catch (IOException e) {
       throw new ToolException(
           ExitCode.NO_INPUT, "cannot read " + name + ": " + InputFiles.reason(e), "");
     }
   }
 
+  /** Any other package would cost a restart of every node, and update nothing. */
+  private void checkName() throws ToolException {
+    String path = Shell.quoted(file.toAbsolutePath().toString());
+    Shell.Result answer =
+        NodeShell.local(NodeShell.BRIEF)
+            .run(
+                isDebian()
+                    ? "dpkg-deb --field " + path + " Package"
+                    : "rpm --query --package --nomanifest --queryformat '%{NAME}' " + path,
+                ByteSource.empty());
+    String name = answer.out().strip();
+    if (answer.status() != 0 || !name.equals(NAME)) {
+      throw new ToolException(
+          ExitCode.DATA,
+          answer.status() == 0
+              ? file + " is the package '" + name + "', not " + NAME
+              : file + " cannot be read as a package: " + answer.err().strip(),
+          "Nothing was changed. Name a package of Systole with --with.");
+    }
+  }
+
   /** Copies it, and fails unless the node could install it. */
-  void send(Shell node) throws ToolException {
-    String _ = node.must(NodeShell.toTheEnd("mkdir -p " + FOLDER));
+  void send(Steps steps, Shell node) throws ToolException {
+    steps.run(node, "mkdir -p " + FOLDER);
     String _ =
         node.must(
             lenientFormat(
@@ -41,15 +68,14 @@ record NodePackage(Path file, String digest) {
   }
 
   /** Stops Systole, installs, and starts whichever version is there then. */
-  void install(Shell node) throws ToolException {
-    String _ =
-        node.must(
-            NodeShell.toTheEnd(
-                "systemctl stop systole; status=0; "
-                    + installer("")
-                    + " || status=$?; systemctl start systole; rm "
-                    + copy()
-                    + "; exit $status"));
+  void install(Steps steps, Shell node) throws ToolException {
+    steps.run(
+        node,
+        "systemctl stop systole; status=0; "
+            + installer("")
+            + " || status=$?; systemctl start systole; rm "
+            + copy()
+            + "; exit $status");
   }
 
   private String installer(String option) {

@@ -1,16 +1,18 @@
 package io.systole.tools.cluster;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.kernel.NodeName;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
-import io.systole.tools.ClusterClient;
 import io.systole.tools.Command;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
 import io.systole.tools.LongOptions;
 import io.systole.tools.ToolException;
+import io.systole.tools.cib.CibAccess;
 import io.systole.tools.node.Drain;
 import io.systole.tools.shell.NodeShell;
+import io.systole.tools.shell.Steps;
 import io.systole.tools.status.Services;
 import java.util.Comparator;
 import java.util.List;
@@ -54,17 +56,18 @@ final class UpdateCommand implements Command {
     NodePackage software = NodePackage.read(line.getOptionValue("with", ""));
     String self = context.configuration().node().value();
     // An earlier run may have been killed while this node was being updated.
-    String _ = NodeShell.local(NodeShell.LONG).must(NodeShell.toTheEnd("true"));
+    Steps steps = new Steps(context.terminal());
+    steps.run(NodeShell.local(NodeShell.LONG), "true");
     List<Node> open =
         Services.present(context.cluster().query("")).nodes().stream()
             .filter(node -> node.isMember() && !is(node, software.digest()))
             .sorted(
                 Comparator.comparing((Node node) -> !is(node, DRAINED))
-                    .thenComparing(node -> node.name().equals(self)))
+                    .thenComparing(node -> NodeName.same(node.name(), self)))
             .toList();
     for (Node node : open) {
       context.terminal().line(node.name() + ": copying");
-      software.send(NodeShell.of(node.name(), self, NodeShell.LONG));
+      software.send(steps, NodeShell.of(node.name(), self, NodeShell.LONG));
     }
     for (Node node : open) {
       update(
@@ -95,6 +98,7 @@ final class UpdateCommand implements Command {
     }
     context.terminal().line(node.name() + ": installing");
     software.install(
+        new Steps(context.terminal()),
         NodeShell.of(node.name(), context.configuration().node().value(), NodeShell.LONG));
     context.terminal().line(node.name() + ": returning");
     ClusterState _ = drain.await(state -> state.online() && !state.pending() && !state.shutdown());
@@ -109,8 +113,7 @@ final class UpdateCommand implements Command {
   }
 
   private static void note(Drain drain, String progress) throws ToolException {
-    try (ClusterClient cluster = drain.context().cluster()) {
-      cluster.modify("nodes", drain.attribute(cluster.query(""), PROGRESS, progress));
-    }
+    CibAccess access = CibAccess.of(drain.context());
+    access.modify("nodes", drain.attribute(access.query(""), PROGRESS, progress));
   }
 }

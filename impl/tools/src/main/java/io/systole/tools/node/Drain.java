@@ -15,6 +15,7 @@ import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
 import io.systole.tools.ToolException;
 import io.systole.tools.WaitForIdle;
+import io.systole.tools.cib.CibAccess;
 import io.systole.tools.cib.CibFragments;
 import io.systole.tools.status.Services;
 import io.systole.xml.Element;
@@ -73,7 +74,7 @@ public record Drain(Context context, String node, Duration limit) {
   /** Puts the node in standby or ends that, waits, and fails if a service has stopped working. */
   public void set(boolean drained, boolean force) throws ToolException {
     Element cib = context.cluster().query("");
-    context.cluster().modify("nodes", standby(cib, drained));
+    CibAccess.of(context).modify("nodes", standby(cib, drained));
     if (CibFragments.isSetUntilReboot(cib, listed(cib).id(), "standby")) {
       context.cluster().clearAttribute(node, "standby");
     }

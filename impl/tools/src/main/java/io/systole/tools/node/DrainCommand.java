@@ -6,6 +6,7 @@ import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
 import io.systole.tools.LongOptions;
 import io.systole.tools.ToolException;
+import io.systole.tools.cib.CibFragments;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Options;
 
@@ -43,7 +44,8 @@ record DrainCommand(boolean drains) implements Command {
 
   @Override
   public ExitCode run(Context context, CommandLine line) throws ToolException {
-    String node = NodeCommands.named(context, line);
+    String named = NodeCommands.named(context, line);
+    String node = CibFragments.knownNode(context, context.cluster().query(""), named);
     Drain drain = new Drain(context, node, context.seconds(line, "timeout", Drain.DEFAULT_LIMIT));
     if (drains) {
       Drain.Outlook outlook = drain.outlook();

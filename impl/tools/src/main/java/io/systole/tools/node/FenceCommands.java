@@ -2,6 +2,7 @@ package io.systole.tools.node;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
+import io.systole.kernel.NodeName;
 import io.systole.protocol.fencing.Conclusion;
 import io.systole.tools.Command;
 import io.systole.tools.Context;
@@ -44,22 +45,20 @@ public final class FenceCommands {
 
   /** Sends a {@code <fence>} request, and gives the result when the cluster knows it. */
   public static Element fence(Context context, Element request) throws ToolException {
-    checkTarget(context, request);
-    return succeeded(request, context.cluster().fenceKnownToAll(request));
+    Element known = withKnownTarget(context, request);
+    return succeeded(known, context.cluster().fenceKnownToAll(known));
   }
 
   /** The same, as soon as the devices have done it. */
   public static void fenceAtOnce(Context context, Element request) throws ToolException {
-    checkTarget(context, request);
-    succeeded(request, context.cluster().fencer(request));
+    Element known = withKnownTarget(context, request);
+    succeeded(known, context.cluster().fencer(known));
   }
 
-  private static void checkTarget(Context context, Element request) throws ToolException {
+  private static Element withKnownTarget(Context context, Element request) throws ToolException {
     String target = request.attribute("target", "");
     Element cib = context.cluster().query("");
-    if (CibFragments.node(cib, target).isEmpty()) {
-      throw context.noSuch("node", target, CibFragments.nodeNames(cib));
-    }
+    return request.with("target", CibFragments.knownNode(context, cib, target));
   }
 
   private static Element succeeded(Element request, Element fenced) throws ToolException {
@@ -88,7 +87,7 @@ public final class FenceCommands {
   /** Prints what was fenced, a line an operation, of one node or of all. */
   public static void showHistory(Context context, String target) throws ToolException {
     for (Element operation : context.cluster().fenceHistory().children()) {
-      if (!target.isEmpty() && !operation.attribute("target", "").equals(target)) {
+      if (!target.isEmpty() && !NodeName.same(operation.attribute("target", ""), target)) {
         continue;
       }
       context

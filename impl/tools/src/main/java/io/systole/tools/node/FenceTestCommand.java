@@ -91,10 +91,7 @@ final class FenceTestCommand implements Command {
       testAll(context, line, cluster, cib);
       return ExitCode.OK;
     }
-    String target = context.oneArgument(line, "NODE");
-    if (CibFragments.node(cib, target).isEmpty()) {
-      throw context.noSuch("node", target, CibFragments.nodeNames(cib));
-    }
+    String target = CibFragments.knownNode(context, cib, context.oneArgument(line, "NODE"));
     if (!test(context, line, cluster, cib, target)) {
       throw new ToolException(
           ExitCode.ERROR,

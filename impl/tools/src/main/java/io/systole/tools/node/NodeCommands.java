@@ -5,9 +5,11 @@ import io.systole.tools.Command;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
 import io.systole.tools.ToolException;
+import io.systole.tools.cib.CibAccess;
 import io.systole.tools.cib.CibFragments;
 import io.systole.tools.status.ClusterStatus;
 import io.systole.xml.Element;
+import java.util.Optional;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Options;
 
@@ -44,7 +46,7 @@ public final class NodeCommands {
     @Override
     public ExitCode run(Context context, CommandLine line) throws ToolException {
       context.noArguments(line);
-      ClusterStatus status = ClusterStatus.of(context.cluster().query(""));
+      ClusterStatus status = ClusterStatus.of(CibAccess.of(context).query(""));
       status
           .nodes()
           .values()
@@ -137,18 +139,17 @@ public final class NodeCommands {
 
     @Override
     public ExitCode run(Context context, CommandLine line) throws ToolException {
-      String name = named(context, line);
-      Element cib = context.cluster().query("");
-      Element node =
-          CibFragments.node(cib, name)
-              .orElseThrow(() -> context.noSuch("node", name, CibFragments.nodeNames(cib)));
+      CibAccess access = CibAccess.of(context);
+      Element cib = access.query("");
+      String name = CibFragments.knownNode(context, cib, named(context, line));
+      Element node = CibFragments.node(cib, name).orElseThrow();
       Element owner = node.withChildren(ImmutableList.of());
       Element set = attributeOf(node);
-      context.cluster().modify("nodes", owner.plus(set));
+      access.modify("nodes", owner.plus(set));
       for (String passing : ImmutableList.of(attribute, "fencing-hold")) {
         boolean released = passing.equals(attribute) || word.equals("unstandby");
         if (released && CibFragments.isSetUntilReboot(cib, node.id(), passing)) {
-          context.cluster().clearAttribute(name, passing);
+          access.setTransient(name, passing, Optional.empty());
         }
       }
       context.terminal().line(name + ": " + attribute + "=" + value);

@@ -12,6 +12,7 @@ import io.systole.tools.ExitCode;
 import io.systole.tools.ToolException;
 import io.systole.tools.WaitForIdle;
 import io.systole.tools.cib.CibAccess;
+import io.systole.tools.cib.CibFragments;
 import io.systole.xml.Element;
 import java.util.Comparator;
 import java.util.List;
@@ -58,12 +59,12 @@ final class AdminTool implements PacemakerCommand {
     Answer answer = new Answer(context, line);
     String asked = PacemakerOptions.theOne(line, "dc_lookup", "nodes", "status");
     if (asked.equals("status")) {
-      return status(context.cluster(), line, answer);
+      return status(context.daemons(), line, answer);
     }
     if (asked.equals("nodes")) {
       return nodes(context, line, answer);
     }
-    String dc = context.cluster().controllerState().attribute("dc", "");
+    String dc = context.daemons().controllerState().attribute("dc", "");
     if (dc.isEmpty()) {
       throw new ToolException(
           ExitCode.ERROR, "there is no coordinator at present", "Try again in a moment.");
@@ -76,7 +77,7 @@ final class AdminTool implements PacemakerCommand {
 
   private static ExitCode status(ClusterClient cluster, CommandLine line, Answer answer)
       throws ToolException {
-    String node = line.getOptionValue("status");
+    String node = CibFragments.spelling(cluster.query(""), line.getOptionValue("status"));
     Element controller = cluster.controllerState();
     boolean runs =
         controller.children("node").stream()

@@ -3,6 +3,7 @@ package io.systole.tools.pacemaker;
 import static com.google.common.base.Strings.lenientFormat;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.kernel.NodeName;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
 import io.systole.tools.ToolException;
@@ -71,7 +72,7 @@ record AttributeHome(
 
   private static Element known(Element cib, String name) throws ToolException {
     return CibFragments.nodes(cib)
-        .filter(node -> node.attribute("uname", "").equals(name) || node.id().equals(name))
+        .filter(node -> NodeName.same(node.attribute("uname", ""), name) || node.id().equals(name))
         .findFirst()
         .orElseThrow(() ->
             ToolException.terse(

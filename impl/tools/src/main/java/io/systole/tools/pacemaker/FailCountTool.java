@@ -40,7 +40,7 @@ final class FailCountTool implements PacemakerCommand {
     String id = PacemakerOptions.needed(line, "resource");
     ResourceRequest request = ResourceRequest.read(context, line, new Answer(context, line));
     Node node = request.node(LocalNode.orNamed(context, line.getOptionValue("node", "")));
-    ResourceCleanup failures = new ResourceCleanup(request);
+    ResourceCleanup failures = new ResourceCleanup(request, request.primitives());
     if (line.hasOption("delete")) {
       failures.clean(node, false);
     } else {

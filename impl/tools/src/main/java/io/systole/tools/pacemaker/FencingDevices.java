@@ -40,7 +40,11 @@ final class FencingDevices {
   void list(String target) throws ToolException {
     Element question = timed("fence-devices");
     List<String> names =
-        known(target.isEmpty() ? question : question.with("target", target)).stream()
+        known(
+                target.isEmpty()
+                    ? question
+                    : question.with("target", LocalNode.spelling(context, target)))
+            .stream()
             .map(Element::id)
             .toList();
     output.list(REGISTERED, names);
@@ -145,7 +149,7 @@ final class FencingDevices {
   private List<String> nodes(String target) throws ToolException {
     int assign = target.indexOf('=');
     if (!target.startsWith("@") && assign < 1) {
-      return List.of(target);
+      return List.of(LocalNode.spelling(context, target));
     }
     Predicate<Element> meant =
         target.startsWith("@")

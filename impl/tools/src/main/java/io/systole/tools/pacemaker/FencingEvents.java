@@ -2,6 +2,7 @@ package io.systole.tools.pacemaker;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Lists;
+import io.systole.kernel.NodeName;
 import io.systole.tools.pacemaker.FencingOutput.Kind;
 import io.systole.xml.Element;
 import java.time.Instant;
@@ -33,7 +34,7 @@ final class FencingEvents {
     this.output = output;
     this.operations =
         operations.stream()
-            .filter(o -> target.equals("*") || o.attribute("target", "").equals(target))
+            .filter(o -> target.equals("*") || NodeName.same(o.attribute("target", ""), target))
             .collect(ImmutableList.toImmutableList());
   }
 

@@ -3,6 +3,7 @@ package io.systole.tools.pacemaker;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
 import io.systole.agents.FenceDevice;
+import io.systole.kernel.NodeName;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
 import io.systole.tools.OutputFormat;
@@ -173,7 +174,7 @@ final class FencingTool implements PacemakerCommand {
     return context.cluster().fenceHistory().children().stream()
         .anyMatch(o ->
             o.attribute("status", "").equals("ok")
-                && o.attribute("target", "").equals(node)
+                && NodeName.same(o.attribute("target", ""), node)
                 && o.attribute("action", "").equals(action)
                 && Long.parseLong(o.attribute("finished", "0")) >= since);
   }
@@ -196,7 +197,10 @@ final class FencingTool implements PacemakerCommand {
     String node = line.getOptionValue("history");
     if (line.hasOption("cleanup")) {
       Element clear = Element.of("clear-fence-history");
-      context.cluster().fencer(node.equals("*") ? clear : clear.with("target", node));
+      context
+          .cluster()
+          .fencer(
+              node.equals("*") ? clear : clear.with("target", LocalNode.spelling(context, node)));
       output.done();
       return;
     }

@@ -1,7 +1,11 @@
 package io.systole.tools.pacemaker;
 
+import io.systole.kernel.NodeName;
 import io.systole.tools.Context;
+import io.systole.tools.ExitCode;
 import io.systole.tools.ToolException;
+import io.systole.tools.cib.CibFragments;
+import io.systole.xml.Element;
 
 /** Which node a command means that names none. */
 final class LocalNode {
@@ -18,5 +22,23 @@ final class LocalNode {
     }
     String host = context.environment(HOST);
     return host.isEmpty() ? context.configuration().node().value() : host;
+  }
+
+  /** A node's name as the daemons spell it. The name of this node needs no request. */
+  static String spelling(Context context, String name) throws ToolException {
+    String self = context.configuration().node().value();
+    if (NodeName.same(name, self)) {
+      return self;
+    }
+    try {
+      return CibFragments.spelling(
+          Element.of("cib").plus(context.cluster().query("configuration")), name);
+    } catch (ToolException e) {
+      // The fencer and the attribute manager also serve while the CIB can't be read.
+      if (e.code() == ExitCode.UNAVAILABLE || e.code() == ExitCode.NOT_ALLOWED) {
+        return name;
+      }
+      throw e;
+    }
   }
 }

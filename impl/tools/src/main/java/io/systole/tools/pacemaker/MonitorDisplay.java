@@ -1,6 +1,7 @@
 package io.systole.tools.pacemaker;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.cib.upgrade.EffectiveCib;
 import io.systole.scheduler.Origin;
 import io.systole.scheduler.display.Bullets;
 import io.systole.scheduler.display.ClusterDisplay;
@@ -48,7 +49,8 @@ record MonitorDisplay(Format format, ClusterDisplay.Request request, String titl
     Origin origin = source.live() ? Origin.LIVE : Origin.SAVED;
     ClusterDisplay display =
         new ClusterDisplay(
-            ClusterState.readPresent(cib, System.currentTimeMillis() / 1000, origin),
+            ClusterState.readPresent(
+                EffectiveCib.of(cib), System.currentTimeMillis() / 1000, origin),
             request,
             source);
     switch (format) {

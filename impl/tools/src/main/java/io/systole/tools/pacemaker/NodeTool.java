@@ -1,6 +1,7 @@
 package io.systole.tools.pacemaker;
 
 import io.systole.cib.NodeState;
+import io.systole.kernel.NodeName;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
 import io.systole.tools.Terminal;
@@ -57,24 +58,24 @@ final class NodeTool implements PacemakerCommand {
       case "remove" -> remove(context, line);
       case "quorum" ->
           out.line(
-              context.cluster().controllerState().attribute("quorate", "").equals("true")
+              context.daemons().controllerState().attribute("quorate", "").equals("true")
                   ? "1"
                   : "0");
       case "partition" ->
           out.line(
-              context.cluster().controllerState().children("node").stream()
+              context.daemons().controllerState().children("node").stream()
                   .map(node -> node.attribute("name", "?"))
                   .collect(Collectors.joining(" ")));
-      default -> list(context, context.cluster().controllerState());
+      default -> list(context, context.daemons().controllerState());
     }
     return ExitCode.OK;
   }
 
   private static Element node(Context context, String attribute, String value)
       throws ToolException {
-    List<Element> nodes = context.cluster().query("nodes").children("node");
+    List<Element> nodes = context.daemons().query("nodes").children("node");
     return nodes.stream()
-        .filter(node -> node.attribute(attribute, "").equals(value))
+        .filter(node -> NodeName.same(node.attribute(attribute, ""), value))
         .findFirst()
         .orElseThrow(() ->
             context.noSuch(
@@ -93,7 +94,8 @@ final class NodeTool implements PacemakerCommand {
             .query("")
             .descendants()
             .filter(entry -> entry.is("node") || entry.is("node_state"))
-            .filter(entry -> entry.id().equals(given) || entry.attribute("uname", "").equals(given))
+            .filter(entry ->
+                entry.id().equals(given) || NodeName.same(entry.attribute("uname", ""), given))
             .toList();
     if (entries.stream()
         .filter(entry -> entry.is("node_state"))
@@ -115,7 +117,7 @@ final class NodeTool implements PacemakerCommand {
   }
 
   private static void list(Context context, Element state) throws ToolException {
-    for (Element node : context.cluster().query("nodes").children("node")) {
+    for (Element node : context.daemons().query("nodes").children("node")) {
       String name = node.attribute("uname", node.id());
       boolean member =
           state.children("node").stream().anyMatch(n -> n.attribute("name", "").equals(name));

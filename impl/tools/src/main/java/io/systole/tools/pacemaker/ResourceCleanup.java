@@ -10,23 +10,28 @@ import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.HistoryEntry;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
+import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
 import io.systole.tools.ToolException;
 import io.systole.tools.cib.CibFragments;
 import io.systole.xml.Element;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import org.apache.commons.cli.CommandLine;
+import org.apache.commons.cli.DefaultParser;
+import org.apache.commons.cli.ParseException;
 
 /**
- * {@code crm_resource --cleanup} and {@code --refresh}. The cluster probes a resource whose history
- * is gone before it does anything else with it.
+ * {@code systole resource cleanup}, {@code crm_resource --cleanup} and {@code --refresh}. The
+ * cluster probes a resource whose history is gone before it does anything else with it.
  */
-final class ResourceCleanup {
+public final class ResourceCleanup {
 
   /** The paths of one change have a common budget. */
   private static final int PATHS_PER_CHANGE = 50;
@@ -41,10 +46,43 @@ final class ResourceCleanup {
 
   private final Optional<String> operation;
 
-  ResourceCleanup(ResourceRequest request) throws ToolException {
+  private int clearedAttributes;
+
+  /**
+   * Cleans up a resource, on one node or on all.
+   *
+   * @return how many fail counts and times of failures were removed
+   */
+  public static int run(Context context, String resource, Optional<String> node)
+      throws ToolException {
+    List<String> words = new ArrayList<>(List.of("--resource=" + resource));
+    node.ifPresent(name -> words.add("--node=" + name));
+    try {
+      CommandLine line =
+          new DefaultParser().parse(new ResourceTool().options(), words.toArray(String[]::new));
+      ResourceCleanup cleanup = of(ResourceRequest.read(context, line, new Answer(context, line)));
+      cleanup.clean(false);
+      return cleanup.clearedAttributes;
+    } catch (ParseException e) {
+      throw new IllegalStateException("crm_resource does not know " + words, e);
+    }
+  }
+
+  /** A member stands for its whole group, clone or bundle, unless {@code --force} is given. */
+  static ResourceCleanup of(ResourceRequest request) throws ToolException {
+    if (!request.has("resource")) {
+      return new ResourceCleanup(request, request.cluster().resources());
+    }
+    return new ResourceCleanup(
+        request,
+        request.has("force")
+            ? request.primitives()
+            : ResourceRequest.primitives(request.resource().top()).toList());
+  }
+
+  ResourceCleanup(ResourceRequest request, List<Resource> meant) throws ToolException {
     this.request = request;
-    for (Resource resource :
-        request.has("resource") ? request.primitives() : request.cluster().resources()) {
+    for (Resource resource : meant) {
       // Nothing would probe, and so stop, a resource that is not configured.
       if (resource.isPrimitive() && (!resource.orphan() || resource.status().running().isEmpty())) {
         ids.add(resource.uniqueInstance() ? resource.id() : resource.configId());
@@ -98,6 +136,7 @@ final class ResourceCleanup {
           FailCountKey.ofCount(name).or(() -> FailCountKey.ofTime(name)).filter(this::isMeant);
       if (key.isPresent()) {
         probed.add(key.get().resource());
+        clearedAttributes++;
         request.access().setTransient(node.name(), name, Optional.empty());
       }
     }

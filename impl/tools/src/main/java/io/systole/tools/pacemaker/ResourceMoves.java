@@ -6,6 +6,7 @@ import com.google.common.collect.ImmutableList;
 import io.systole.cib.rules.Dates;
 import io.systole.cib.rules.Moment;
 import io.systole.cib.rules.Span;
+import io.systole.kernel.NodeName;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 import io.systole.tools.ExitCode;
@@ -85,7 +86,8 @@ record ResourceMoves(ResourceRequest request) {
     return location
         .descendants()
         .anyMatch(part ->
-            part.attribute(part.is("expression") ? "value" : "node", "").equals(node.name()));
+            NodeName.same(
+                part.attribute(part.is("expression") ? "value" : "node", ""), node.name()));
   }
 
   private boolean isExpired(Element location) {

@@ -1,5 +1,6 @@
 package io.systole.tools.pacemaker;
 
+import io.systole.cib.upgrade.EffectiveCib;
 import io.systole.scheduler.Origin;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
@@ -34,7 +35,8 @@ record ResourceRequest(
           line,
           answer,
           access,
-          ClusterState.readPresent(access.query(""), System.currentTimeMillis() / 1000, origin));
+          ClusterState.readPresent(
+              EffectiveCib.of(access.query("")), System.currentTimeMillis() / 1000, origin));
     } catch (ToolException e) {
       if (e.code() != ExitCode.NOT_ALLOWED) {
         throw e;

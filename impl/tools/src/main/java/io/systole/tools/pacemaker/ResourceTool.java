@@ -147,7 +147,7 @@ final class ResourceTool implements PacemakerCommand {
       case "move" -> new ResourceMoves(request).move();
       case "ban" -> new ResourceMoves(request).ban();
       case "clear" -> new ResourceMoves(request).clear();
-      case "cleanup", "refresh" -> new ResourceCleanup(request).clean(what.equals("refresh"));
+      case "cleanup", "refresh" -> ResourceCleanup.of(request).clean(what.equals("refresh"));
       case "restart" ->
           new ResourceRestart(request, timeout(request.line()).orElse(LONGEST_WAIT)).run();
       default -> throw new IllegalStateException("nothing carries out --" + what);

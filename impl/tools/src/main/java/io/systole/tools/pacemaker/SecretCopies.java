@@ -1,127 +1,182 @@
 package io.systole.tools.pacemaker;
 
-import com.google.common.collect.ImmutableList;
+import com.google.common.base.Splitter;
 import com.google.common.net.InetAddresses;
+import io.systole.cib.resources.NodeDefinition;
 import io.systole.daemons.runtime.ConfigurationException;
 import io.systole.daemons.runtime.NodeConfiguration;
 import io.systole.daemons.runtime.Secrets;
 import io.systole.kernel.NodeName;
-import io.systole.posix.PrivateFiles;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
 import io.systole.tools.ToolException;
-import java.io.IOException;
+import io.systole.tools.shell.NodeShell;
+import io.systole.tools.shell.Shell;
+import io.systole.xml.Element;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Objects;
 
 /**
- * Brings this node's secrets to other nodes, by ssh as Pacemaker's command does: the cluster's own
- * messages are not for secrets. What another node has is replaced as a whole. Nodes of a cluster on
- * one machine, such as a demo, have no host names; they get a copy without ssh.
+ * The secrets on the other nodes. They travel by ssh, as with Pacemaker: the cluster's own messages
+ * are not for secrets. Nodes of a cluster on one machine, such as a demo, have no host names and
+ * are reached without ssh.
  */
 final class SecretCopies {
 
   /** Names the program that is called in place of ssh. */
   private static final String PROGRAM_VARIABLE = "CIBSECRET_SSH";
 
-  /** Sends the first argument's content to the program that the others name. */
-  private static final String SEND = "folder=$1; shift; tar -C \"$folder\" -cf - . | \"$@\"";
+  private static final String PREPARE =
+      """
+      umask 077; mkdir -p "$folder"; cd "$folder"; test -w .
+      sync . .. ../..
+      """;
 
-  /** What the other side does with it; FOLDER is quoted already. */
+  /**
+   * Reads one secret per line, and writes it in the order of {@link Secrets#set}. It is a script
+   * because a remote node may run Pacemaker. No value becomes an argument of a process.
+   */
   private static final String RECEIVE =
       """
-      umask 077; folder=FOLDER
-      rm -rf "$folder.new" && mkdir -p "$folder.new" &&
-      tar -C "$folder.new" -xpf - && rm -rf "$folder.old" &&
-      { [ ! -d "$folder" ] || mv "$folder" "$folder.old"; } &&
-      mv "$folder.new" "$folder" && rm -rf "$folder.old"
+      while read -r resource name digest value; do
+        mkdir -p "$resource"; next=$resource/.$name.sign; new=$resource/.$name.new
+        printf %s "$digest" >"$next"
+        printf %s "$value" | base64 -d >"$new"
+        sync "$next" "$new" "$resource" .
+        mv -f "$new" "$resource/$name"; sync "$resource"
+        mv -f "$next" "$resource/$name.sign"; sync "$resource"
+      done
+      """;
+
+  /** Removes the files whose secret is not among the lines of {@code $kept}. */
+  private static final String PRUNE =
+      """
+      for file in */*; do
+        printf '%s\\n' "$kept" | grep -qxF -- "${file%.sign}" || rm -f -- "$file"
+      done
+      find . -mindepth 1 -type d -empty -delete
+      """;
+
+  private static final String REMOVE =
+      """
+      rm -f "$resource/$name" "$resource/$name.sign" "$resource/.$name.sign"
+      [ ! -d "$resource" ] || rmdir --ignore-fail-on-non-empty "$resource"
       """;
 
   private final Context context;
   private final NodeConfiguration self;
+  private final List<String> nodes;
 
-  SecretCopies(Context context, NodeConfiguration self) {
+  /** A parameter's value, under names that {@link Secrets#checkedName} has accepted. */
+  record Secret(String resource, String parameter, String value) {
+    private String line() {
+      String encoded = Base64.getEncoder().encodeToString(value.getBytes(StandardCharsets.UTF_8));
+      return String.join(" ", resource, parameter, Secrets.digest(value), encoded) + "\n";
+    }
+  }
+
+  /** The copies on all other nodes of a CIB. The replicas of a bundle are no machines. */
+  SecretCopies(Context context, NodeConfiguration self, Element cib) {
     this.context = context;
     this.self = self;
+    this.nodes =
+        cib.child("configuration").stream()
+            .flatMap(configuration -> NodeDefinition.all(configuration).stream())
+            .filter(node -> node.bundle().isEmpty())
+            .map(NodeDefinition::name)
+            .filter(name -> !NodeName.same(name, self.node().value()))
+            .toList();
   }
 
-  /** Sends all of a folder to the same place on these nodes; whether all have it. */
-  boolean send(Path folder, List<String> nodes) throws ToolException {
-    boolean all = true;
-    try {
-      if (!nodes.isEmpty()) {
-        PrivateFiles.folder(folder);
-      }
-      for (String node : nodes) {
-        all &= sent(folder, node);
-      }
-      return all;
-    } catch (IOException e) {
-      throw new ToolException(
-          ExitCode.ERROR, "the secrets can't be sent: " + e, "Install tar and ssh.");
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      return false;
-    }
+  /** Fails unless every node answers and can store secrets. */
+  void checkReach() throws ToolException {
+    onAll(
+        "",
+        "",
+        "Nothing was changed. Every node must be reachable by ssh without a password. Repeat the"
+            + " command then, or remove a node that is gone for good.");
   }
 
-  private boolean sent(Path folder, String node) throws IOException, InterruptedException {
-    if (!NodeName.isValid(node) || !new NodeName(node).isHostName()) {
-      return failed(node, "this can't be the name of a machine; copy them there by hand");
-    }
-    if (isOnThisMachine(node)) {
-      Path own = Objects.requireNonNull(self.file().toAbsolutePath().getParent());
-      Path file = own.resolveSibling(node).resolve("systole.xml");
+  /** Returns when every node has the secret on its disk. */
+  void send(Secret secret) throws ToolException {
+    onAll(RECEIVE, secret.line(), "The CIB was not changed. Repeat the command.");
+  }
+
+  /** Gives every node that can be reached these secrets, and takes all others away. */
+  void replaceAll(List<Secret> secrets) throws ToolException {
+    List<String> kept = secrets.stream().map(s -> s.resource() + "/" + s.parameter()).toList();
+    onAll(
+        RECEIVE + assignment("kept", String.join("\n", kept)) + PRUNE,
+        String.join("", secrets.stream().map(Secret::line).toList()),
+        "Run cibsecret sync again when all nodes can be reached.");
+  }
+
+  void remove(String resource, String parameter) throws ToolException {
+    onAll(
+        assignment("resource", resource) + assignment("name", parameter) + REMOVE,
+        "",
+        "The CIB no longer names the secret. Run cibsecret sync to remove the remaining files.");
+  }
+
+  private void onAll(String script, String input, String remedy) throws ToolException {
+    List<String> failures = new ArrayList<>();
+    for (String node : nodes) {
       try {
-        Path there = Secrets.of(NodeConfiguration.read(file)).folder();
-        return run(folder, ImmutableList.of("/bin/sh", "-c", receive(there)))
-            || failed(node, "see above");
-      } catch (ConfigurationException e) {
-        return failed(node, "it runs on this machine too, and its configuration is not " + file);
+        run(node, script, input);
+      } catch (ToolException e) {
+        failures.add(node + " did not get the secrets; " + e.getMessage());
       }
     }
-    String named = context.environment(PROGRAM_VARIABLE);
-    ImmutableList<String> ssh =
-        ImmutableList.of(
-            named.isEmpty() ? "ssh" : named,
-            "-oBatchMode=yes",
-            "-o",
-            "ConnectTimeout=5",
-            "--",
-            node,
-            receive(folder));
-    return run(folder, ssh) || failed(node, "run cibsecret sync when it is there");
+    if (!failures.isEmpty()) {
+      throw new ToolException(ExitCode.ERROR, String.join("\n", failures), remedy);
+    }
   }
 
-  private boolean failed(String node, String why) {
-    context.terminal().err().println("cibsecret: " + node + " did not get the secrets; " + why);
-    return false;
+  private void run(String node, String script, String input) throws ToolException {
+    boolean local = isOnThisMachine(node);
+    Path folder = Secrets.of(local ? neighbour(node) : self).folder();
+    Shell.Result result =
+        (local ? NodeShell.local(NodeShell.BRIEF) : remote(node))
+            .run(assignment("folder", folder.toString()) + PREPARE + script, Shell.bytes(input));
+    if (result.status() != 0) {
+      List<String> lines = Splitter.on('\n').omitEmptyStrings().splitToList(result.err());
+      throw new ToolException(
+          ExitCode.ERROR, lines.isEmpty() ? "status " + result.status() : lines.getLast(), "");
+    }
+  }
+
+  private NodeShell remote(String node) throws ToolException {
+    String named = context.environment(PROGRAM_VARIABLE);
+    return NodeShell.over(named.isEmpty() ? "ssh" : named, node, NodeShell.BRIEF);
+  }
+
+  private NodeConfiguration neighbour(String node) throws ToolException {
+    Path own = Objects.requireNonNull(self.file().toAbsolutePath().getParent());
+    Path file = own.resolveSibling(node).resolve("systole.xml");
+    try {
+      return NodeConfiguration.read(file);
+    } catch (ConfigurationException e) {
+      throw new ToolException(
+          ExitCode.CONFIGURATION,
+          "it runs on this machine too, and its configuration is not " + file,
+          "");
+    }
   }
 
   /** A loopback address is of use to nodes of one machine alone. */
   private boolean isOnThisMachine(String node) {
     return self.engine().members().stream()
-        .filter(member -> member.node().value().equals(node))
+        .filter(member -> NodeName.same(member.node().value(), node))
         .anyMatch(member ->
             InetAddresses.isInetAddress(member.address())
                 && InetAddresses.forString(member.address()).isLoopbackAddress());
   }
 
-  private static String receive(Path folder) {
-    return RECEIVE.replace("FOLDER", "'" + folder.toString().replace("'", "'\\''") + "'");
-  }
-
-  private static boolean run(Path folder, List<String> receiver)
-      throws IOException, InterruptedException {
-    return new ProcessBuilder(
-                ImmutableList.<String>builder()
-                    .add("/bin/sh", "-c", SEND, "sh", folder.toString())
-                    .addAll(receiver)
-                    .build())
-            .inheritIO()
-            .start()
-            .waitFor()
-        == 0;
+  private static String assignment(String variable, String value) {
+    return variable + "=" + Shell.quoted(value) + "\n";
   }
 }

@@ -7,10 +7,15 @@ import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
 import io.systole.tools.SecretInput;
 import io.systole.tools.ToolException;
+import io.systole.tools.WaitForIdle;
 import io.systole.tools.cib.CibAccess;
 import io.systole.tools.cib.CibFragments;
 import io.systole.xml.Element;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Options;
@@ -19,6 +24,8 @@ import org.apache.commons.cli.Options;
 final class SecretTool implements PacemakerCommand {
 
   private static final String SET = "instance_attributes";
+
+  private static final Duration LONGEST_WAIT = Duration.ofMinutes(10);
 
   /** In the place of a value. */
   private static final String FROM_INPUT = "-";
@@ -62,43 +69,36 @@ final class SecretTool implements PacemakerCommand {
     NodeConfiguration node = context.configuration();
     Secrets secrets = Secrets.of(node);
     boolean cibToo = !line.hasOption("no-cib");
-    if (command.equals("sync")) {
-      return sync(context, node, secrets);
-    }
-    Work work = new Work(context, node, secrets, cibToo, words.get(1), words.get(2));
     try {
-      return carryOut(work, command, words);
+      if (command.equals("sync")) {
+        sync(context, node, secrets);
+      } else {
+        String resource = Secrets.checkedName(words.get(1));
+        String parameter = Secrets.checkedName(words.get(2));
+        carryOut(new Work(context, node, secrets, cibToo, resource, parameter), command, words);
+      }
+      return ExitCode.OK;
     } catch (Secrets.SecretException e) {
       throw new ToolException(ExitCode.NO_SUCH, String.valueOf(e.getMessage()), "");
     }
   }
 
-  private static ExitCode carryOut(Work work, String command, List<String> words)
+  private static void carryOut(Work work, String command, List<String> words)
       throws ToolException, Secrets.SecretException {
     switch (command) {
-      case "get" -> {
-        work.context().terminal().document(value(work) + "\n");
-        return ExitCode.OK;
-      }
+      case "get" -> work.context().terminal().document(value(work) + "\n");
       case "check" -> {
         String _ = work.secrets().checked(work.resource(), work.parameter());
-        return ExitCode.OK;
       }
       case "set" -> set(work, newValue(words));
       case "stash" -> stash(work);
       case "unstash" -> unstash(work);
-      case "delete" -> {
-        work.secrets().delete(work.resource(), work.parameter());
-        if (work.cibToo()) {
-          removeFromCib(work);
-        }
-      }
+      case "delete" -> delete(work);
       default ->
           throw ToolException.usage(
               "there is no command '" + command + "'",
               "There are: set, get, check, stash, unstash, delete, sync.");
     }
-    return work.cibToo() ? sync(work.context(), work.node(), work.secrets()) : ExitCode.OK;
   }
 
   private static String newValue(List<String> words) throws ToolException {
@@ -117,21 +117,18 @@ final class SecretTool implements PacemakerCommand {
                 "Set it, or copy the secrets of another node by cibsecret sync there."));
   }
 
-  /** The file first: what the CIB says to be elsewhere has to be there. */
   private static void set(Work work, String value) throws ToolException, Secrets.SecretException {
-    if (work.cibToo()) {
-      String now = inCib(work).orElse(Secrets.ELSEWHERE);
-      if (!now.equals(Secrets.ELSEWHERE)) {
-        throw new ToolException(
-            ExitCode.EXISTS,
-            work.parameter() + " of " + work.resource() + " has a value in the CIB",
-            "Move it out of the CIB with cibsecret stash, and set it then.");
-      }
+    if (!work.cibToo()) {
+      work.secrets().set(work.resource(), work.parameter(), value);
+      return;
     }
-    work.secrets().set(work.resource(), work.parameter(), value);
-    if (work.cibToo()) {
-      putIntoCib(work, Secrets.ELSEWHERE);
+    if (!inCib(work).orElse(Secrets.ELSEWHERE).equals(Secrets.ELSEWHERE)) {
+      throw new ToolException(
+          ExitCode.EXISTS,
+          work.parameter() + " of " + work.resource() + " has a value in the CIB",
+          "Move it out of the CIB with cibsecret stash, and set it then.");
     }
+    hide(work, value);
   }
 
   private static void stash(Work work) throws ToolException, Secrets.SecretException {
@@ -142,7 +139,14 @@ final class SecretTool implements PacemakerCommand {
           work.parameter() + " of " + work.resource() + " is a secret already",
           "");
     }
-    work.secrets().set(work.resource(), work.parameter(), now);
+    hide(work, now);
+  }
+
+  /** Any node may run the agent as soon as the CIB names the secret, so the CIB comes last. */
+  private static void hide(Work work, String value) throws ToolException, Secrets.SecretException {
+    SecretCopies copies = reachAll(work);
+    work.secrets().set(work.resource(), work.parameter(), value);
+    copies.send(new SecretCopies.Secret(work.resource(), work.parameter(), value));
     putIntoCib(work, Secrets.ELSEWHERE);
   }
 
@@ -151,8 +155,51 @@ final class SecretTool implements PacemakerCommand {
       throw new ToolException(
           ExitCode.NO_SUCH, work.parameter() + " of " + work.resource() + " is no secret", "");
     }
-    putIntoCib(work, work.secrets().checked(work.resource(), work.parameter()));
+    String value = work.secrets().checked(work.resource(), work.parameter());
+    SecretCopies copies = reachAll(work);
+    putIntoCib(work, value);
+    removeFiles(work, copies);
+  }
+
+  private static void delete(Work work) throws ToolException, Secrets.SecretException {
+    if (!work.cibToo()) {
+      work.secrets().delete(work.resource(), work.parameter());
+      return;
+    }
+    SecretCopies copies = reachAll(work);
+    removeFromCib(work);
+    removeFiles(work, copies);
+  }
+
+  /** Monitors and the stop use the old parameters until the cluster has acted on the change. */
+  private static void removeFiles(Work work, SecretCopies copies)
+      throws ToolException, Secrets.SecretException {
+    if (CibAccess.of(work.context()).isLive()) {
+      try {
+        WaitForIdle.await(work.context().cluster(), LONGEST_WAIT);
+      } catch (ToolException e) {
+        throw new ToolException(
+            e.code(),
+            "the CIB is changed, but the files of the secret stay: " + e.getMessage(),
+            "When the cluster is idle, remove them: cibsecret -C delete, then cibsecret sync.");
+      }
+    }
     work.secrets().delete(work.resource(), work.parameter());
+    copies.remove(work.resource(), work.parameter());
+  }
+
+  private static SecretCopies reachAll(Work work) throws ToolException {
+    SecretCopies copies = copies(work.context(), work.node());
+    copies.checkReach();
+    return copies;
+  }
+
+  /** The files are those of this node's cluster, so no other CIB may decide about them. */
+  private static SecretCopies copies(Context context, NodeConfiguration node) throws ToolException {
+    if (!CibAccess.isOfFile(context) || Files.exists(node.socket("cib"))) {
+      context.requireOwnCluster();
+    }
+    return new SecretCopies(context, node, CibAccess.of(context).query(""));
   }
 
   private static String needed(Work work) throws ToolException {
@@ -179,8 +226,13 @@ final class SecretTool implements PacemakerCommand {
     change(work, Element.of("modify", "section", "resources", "create", "true").plus(fragment));
   }
 
-  private static void removeFromCib(Work work) throws ToolException {
-    Optional<Element> pair = CibFragments.pair(resource(work, cib(work)), SET, work.parameter());
+  private static void removeFromCib(Work work) throws ToolException, Secrets.SecretException {
+    // The files of a resource that was deleted can still be removed.
+    Optional<Element> pair =
+        work.secrets().names().containsKey(work.resource())
+            ? CibFragments.resource(cib(work), work.resource())
+                .flatMap(resource -> CibFragments.pair(resource, SET, work.parameter()))
+            : CibFragments.pair(resource(work, cib(work)), SET, work.parameter());
     if (pair.isPresent()) {
       change(
           work,
@@ -206,14 +258,25 @@ final class SecretTool implements PacemakerCommand {
     return work.context().noSuch("resource", work.resource(), known);
   }
 
-  private static ExitCode sync(Context context, NodeConfiguration node, Secrets secrets)
-      throws ToolException {
-    ImmutableList<String> others =
-        CibFragments.nodeNames(CibAccess.of(context).query("")).stream()
-            .filter(name -> !name.equals(node.node().value()))
-            .collect(ImmutableList.toImmutableList());
-    return new SecretCopies(context, node).send(secrets.folder(), others)
-        ? ExitCode.OK
-        : ExitCode.ERROR;
+  /** A node that lacks a secret, such as a new one, must not take it from the others. */
+  private static void sync(Context context, NodeConfiguration node, Secrets secrets)
+      throws ToolException, Secrets.SecretException {
+    SecretCopies copies = copies(context, node);
+    Element cib = CibAccess.of(context).query("");
+    for (Element primitive : cib.descendants().filter(e -> e.is("primitive")).toList()) {
+      for (Element set : primitive.children(SET)) {
+        for (Element pair : set.children("nvpair")) {
+          if (pair.attribute("value", "").equals(Secrets.ELSEWHERE)) {
+            String _ = secrets.checked(primitive.id(), pair.attribute("name", ""));
+          }
+        }
+      }
+    }
+    List<SecretCopies.Secret> all = new ArrayList<>();
+    for (Map.Entry<String, String> name : secrets.names().entries()) {
+      String value = secrets.checked(name.getKey(), name.getValue());
+      all.add(new SecretCopies.Secret(name.getKey(), name.getValue(), value));
+    }
+    copies.replaceAll(all);
   }
 }

@@ -72,7 +72,7 @@ final class UpdaterTool implements PacemakerCommand {
       throw ToolException.usage(
           "nothing was asked for", "Give one of --update, --query, --delete.");
     }
-    String node = LocalNode.orNamed(context, line.getOptionValue("node", ""));
+    String node = node(context, line);
     for (String name : changed(context, line, node)) {
       if (value == null) {
         context.cluster().clearAttribute(node, name);
@@ -81,6 +81,10 @@ final class UpdaterTool implements PacemakerCommand {
       }
     }
     return ExitCode.OK;
+  }
+
+  private static String node(Context context, CommandLine line) throws ToolException {
+    return LocalNode.spelling(context, LocalNode.orNamed(context, line.getOptionValue("node", "")));
   }
 
   private static ExitCode updateDelay(Context context, CommandLine line) throws ToolException {
@@ -132,7 +136,7 @@ final class UpdaterTool implements PacemakerCommand {
 
   private static ExitCode query(Context context, CommandLine line) throws ToolException {
     boolean all = line.hasOption("all");
-    String node = all ? "" : LocalNode.orNamed(context, line.getOptionValue("node", ""));
+    String node = all ? "" : node(context, line);
     ImmutableList<Element> found = known(context, line, node);
     if (found.isEmpty()) {
       throw new ToolException(

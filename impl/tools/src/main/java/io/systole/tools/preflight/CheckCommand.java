@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableList;
 import io.systole.cib.values.Values;
 import io.systole.cluster.corosync.CorosyncConf;
 import io.systole.daemons.runtime.NodeConfiguration;
+import io.systole.kernel.NodeName;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.tools.Command;
 import io.systole.tools.Context;
@@ -96,7 +97,7 @@ public final class CheckCommand implements Command {
     for (CorosyncConf.Node other : conf.nodes()) {
       other
           .name()
-          .filter(name -> !local && !name.equals(self))
+          .filter(name -> !local && !NodeName.same(name, self))
           .flatMap(name -> ofOther(name, self, whole))
           .ifPresent(nodes::add);
     }
@@ -119,7 +120,7 @@ public final class CheckCommand implements Command {
     fencing.check(conf.nodes().size());
     new ResourceChecks(cluster, out).check(conf.nodes());
     try {
-      if (!CibAccess.isOfFile(context)) {
+      if (CibAccess.redirection(context).isEmpty()) {
         fencing.ask(new RunningFencer(context.cluster(), cluster));
       }
     } catch (ToolException e) {

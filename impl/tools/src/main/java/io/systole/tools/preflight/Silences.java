@@ -4,6 +4,7 @@ import io.systole.cib.rules.Dates;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.tools.Context;
 import io.systole.tools.ToolException;
+import io.systole.tools.cib.CibAccess;
 import io.systole.xml.Element;
 import java.time.Instant;
 import java.util.Arrays;
@@ -30,8 +31,7 @@ final class Silences {
     }
     String value = Instant.ofEpochSecond(until.getAsLong()) + " " + line.getOptionValue("reason");
     Element pair = Element.of("nvpair", "id", PREFIX + id, "name", PREFIX + id, "value", value);
-    context
-        .cluster()
+    CibAccess.of(context)
         .modify(
             "crm_config",
             Element.of("cluster_property_set", "id", "cib-bootstrap-options").plus(pair));

@@ -2,6 +2,7 @@ package io.systole.tools.rehearse;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.cib.CibEdit;
+import io.systole.cib.upgrade.EffectiveCib;
 import io.systole.cib.values.Values;
 import io.systole.scheduler.Origin;
 import io.systole.scheduler.simulate.Injections;
@@ -38,7 +39,7 @@ final class Stage {
                 .filter(millis -> millis > 0)
                 .forEach(millis ->
                     recorded.merge(entry.attribute("operation_key", ""), millis, Math::max)));
-    ClusterState given = ClusterState.read(cib, now, Origin.LIVE);
+    ClusterState given = ClusterState.read(EffectiveCib.of(cib), now, Origin.LIVE);
     boolean cold = given.nodes().stream().noneMatch(Node::online);
     Injections up =
         new Injections(

@@ -5,6 +5,7 @@ import static com.google.common.base.Strings.lenientFormat;
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.primitives.Doubles;
+import io.systole.kernel.NodeName;
 import io.systole.tools.Context;
 import io.systole.tools.LongOptions;
 import io.systole.tools.ToolException;
@@ -71,7 +72,7 @@ record ClusterReport(TimeSpan span, ImmutableSortedMap<String, Element> nodes) {
       try {
         nodes.put(
             name,
-            name.equals(self)
+            NodeName.same(name, self)
                 ? NodeReport.collect(context, span, share)
                 : shell.document(
                     "systole report --part -S --max-size " + share / 1e6 + " " + span.arguments()));

@@ -66,6 +66,7 @@ public final class ReportCommand implements Command, PacemakerCommand {
 
   @Override
   public ExitCode run(Context context, CommandLine line) throws ToolException {
+    context.requireOwnCluster();
     String name =
         line.getArgList().isEmpty()
             ? line.getOptionValue("dest", "systole-report-" + Instant.now().getEpochSecond())

@@ -1,6 +1,7 @@
 package io.systole.tools.resource;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.cib.upgrade.EffectiveCib;
 import io.systole.scheduler.Origin;
 import io.systole.scheduler.Plan;
 import io.systole.scheduler.state.Node;
@@ -21,12 +22,12 @@ public final class Placements {
 
   /** Makes a resource prefer a node above all. */
   public static void move(Context context, String resource, String node) throws ToolException {
-    make(context, ManualConstraint.lasting(false, resource, node));
+    make(context, false, resource, node);
   }
 
   /** Keeps a resource away from a node. */
   public static void ban(Context context, String resource, String node) throws ToolException {
-    make(context, ManualConstraint.lasting(true, resource, node));
+    make(context, true, resource, node);
   }
 
   /** Removes all constraints that were made so for a resource. */
@@ -56,16 +57,18 @@ public final class Placements {
         .flatMap(all -> all.children("rsc_location").stream());
   }
 
-  private static void make(Context context, ManualConstraint constraint) throws ToolException {
+  private static void make(Context context, boolean ban, String resource, String node)
+      throws ToolException {
     CibAccess access = CibAccess.of(context);
     Element cib = access.query("");
-    ResourceCommands.resource(context, cib, constraint.resource());
-    if (CibFragments.node(cib, constraint.node()).isEmpty()) {
-      throw context.noSuch("node", constraint.node(), CibFragments.nodeNames(cib));
-    }
+    ResourceCommands.resource(context, cib, resource);
+    ManualConstraint constraint =
+        ManualConstraint.lasting(ban, resource, CibFragments.knownNode(context, cib, node));
     constraint.make(access, cib);
     context.terminal().line("made constraint " + constraint.id());
-    Plan plan = Plan.explained(access.query(""), Instant.now().getEpochSecond(), Origin.LIVE);
+    Plan plan =
+        Plan.explained(
+            EffectiveCib.of(access.query("")), Instant.now().getEpochSecond(), Origin.LIVE);
     Resource moved = Why.find(plan, constraint.resource());
     if (moved != null) {
       Node wanted = constraint.ban() ? null : plan.cluster().node(constraint.node());

@@ -1,12 +1,13 @@
 package io.systole.tools.resource;
 
 import com.google.common.collect.ImmutableList;
-import io.systole.cib.FailCountKey;
 import io.systole.tools.Command;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
 import io.systole.tools.ToolException;
+import io.systole.tools.cib.CibAccess;
 import io.systole.tools.cib.CibFragments;
+import io.systole.tools.pacemaker.ResourceCleanup;
 import io.systole.tools.status.ClusterStatus;
 import io.systole.tools.status.ClusterStatus.Resource;
 import io.systole.xml.Element;
@@ -58,7 +59,7 @@ public final class ResourceCommands {
     @Override
     public ExitCode run(Context context, CommandLine line) throws ToolException {
       context.noArguments(line);
-      ClusterStatus status = ClusterStatus.of(context.cluster().query(""));
+      ClusterStatus status = ClusterStatus.of(CibAccess.of(context).query(""));
       for (Resource top : status.resources()) {
         for (Resource primitive : top.primitives()) {
           context
@@ -93,7 +94,7 @@ public final class ResourceCommands {
     @Override
     public ExitCode run(Context context, CommandLine line) throws ToolException {
       String id = context.oneArgument(line, "RESOURCE");
-      Element resource = resource(context, context.cluster().query(""), id);
+      Element resource = resource(context, CibAccess.of(context).query(""), id);
       context.terminal().document(Xml.writeIndented(resource));
       return ExitCode.OK;
     }
@@ -115,9 +116,10 @@ public final class ResourceCommands {
     @Override
     public ExitCode run(Context context, CommandLine line) throws ToolException {
       String id = context.oneArgument(line, "RESOURCE");
-      Element cib = context.cluster().query("");
+      CibAccess access = CibAccess.of(context);
+      Element cib = access.query("");
       Element setting = CibFragments.metaAttribute(resource(context, cib, id), "target-role", role);
-      context.cluster().modify("resources", CibFragments.around(cib, id, setting).orElseThrow());
+      access.modify("resources", CibFragments.around(cib, id, setting).orElseThrow());
       context.terminal().line(id + " is asked to be " + role);
       return ExitCode.OK;
     }
@@ -182,7 +184,8 @@ public final class ResourceCommands {
           "resource cleanup",
           "RESOURCE [NODE]",
           "Forget a resource's failures",
-          "Sets its fail counts to nothing, on one node or on all, so that it may run there again.",
+          "Removes its fail counts and failed operations, on one node or on all, and probes it again."
+              + " The whole group or clone is cleaned up, as by crm_resource --cleanup.",
           ImmutableList.of(
               new Example("systole resource cleanup web node2", "forgets web's failures on node2")),
           new Options());
@@ -196,33 +199,13 @@ public final class ResourceCommands {
             "See: systole help resource cleanup");
       }
       String id = line.getArgList().getFirst();
-      Element cib = context.cluster().query("");
-      resource(context, cib, id);
-      int cleared = 0;
-      for (Element state : cib.child("status").map(Element::children).orElse(ImmutableList.of())) {
-        String node = state.attribute("uname", "");
-        if (line.getArgList().size() == 2 && !line.getArgList().get(1).equals(node)) {
-          continue;
-        }
-        cleared += cleanup(context, state, node, id);
+      resource(context, CibAccess.of(context).query(""), id);
+      int cleared =
+          ResourceCleanup.run(context, id, line.getArgList().stream().skip(1).findFirst());
+      if (cleared > 0) {
+        context.terminal().line("cleared " + cleared + " failure attributes of " + id);
       }
-      context.terminal().line("cleared " + cleared + " failure attributes of " + id);
       return ExitCode.OK;
-    }
-
-    private static int cleanup(Context context, Element state, String node, String id)
-        throws ToolException {
-      ImmutableList<String> names =
-          state.child("transient_attributes").stream()
-              .flatMap(Element::descendants)
-              .filter(e -> e.is("nvpair"))
-              .map(pair -> pair.attribute("name", ""))
-              .filter(name -> FailCountKey.isAbout(name, id))
-              .collect(ImmutableList.toImmutableList());
-      for (String name : names) {
-        context.cluster().clearAttribute(node, name);
-      }
-      return names.size();
     }
   }
 }

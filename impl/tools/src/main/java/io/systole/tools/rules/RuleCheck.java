@@ -6,6 +6,7 @@ import io.systole.cib.rules.Explanation;
 import io.systole.cib.rules.RuleInput;
 import io.systole.cib.rules.RuleReasons;
 import io.systole.cib.rules.RuleStatus;
+import io.systole.cib.upgrade.EffectiveCib;
 import io.systole.scheduler.Origin;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
@@ -44,7 +45,7 @@ public final class RuleCheck {
 
   public RuleCheck(Element cib, long nowEpochSeconds) {
     this.cib = cib;
-    this.cluster = ClusterState.read(cib, nowEpochSeconds, Origin.SAVED);
+    this.cluster = ClusterState.read(EffectiveCib.of(cib), nowEpochSeconds, Origin.SAVED);
   }
 
   public ClusterState cluster() {

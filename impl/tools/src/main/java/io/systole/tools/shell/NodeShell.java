@@ -39,9 +39,13 @@ public record NodeShell(String node, ImmutableList<String> launcher, Duration li
 
   /** The shell of a node, as the node {@code self} reaches it. */
   public static NodeShell of(String node, String self, Duration limit) throws ToolException {
-    if (node.equals(self)) {
-      return new NodeShell(node, local(limit).launcher, limit);
-    }
+    return NodeName.same(node, self)
+        ? new NodeShell(node, local(limit).launcher, limit)
+        : over("ssh", node, limit);
+  }
+
+  /** The shell of another node, through a program that takes the arguments of ssh. */
+  public static NodeShell over(String ssh, String node, Duration limit) throws ToolException {
     if (!NodeName.isValid(node) || !new NodeName(node).isHostName()) {
       throw new ToolException(
           ExitCode.DATA,
@@ -51,20 +55,8 @@ public record NodeShell(String node, ImmutableList<String> launcher, Duration li
     return new NodeShell(
         node,
         ImmutableList.of(
-            "ssh", "-oBatchMode=yes", "-oConnectTimeout=5", "-oServerAliveInterval=10", "--", node),
+            ssh, "-oBatchMode=yes", "-oConnectTimeout=5", "-oServerAliveInterval=10", "--", node),
         limit);
-  }
-
-  /**
-   * A script that ends although its caller is killed, and before the next such script begins. So a
-   * command that is repeated never meets half a step.
-   */
-  public static String toTheEnd(String script) {
-    return "log=$(mktemp); status=0; setsid -w flock -o /run/systole-step.lock sh"
-        + " -ec "
-        + Shell.quoted(script)
-        + " </dev/null >$log 2>&1 || status=$?; tail -n 20 $log; rm $log; exit"
-        + " $status";
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.systole.tools.simulate;
 
+import io.systole.cib.upgrade.EffectiveCib;
 import io.systole.scheduler.Origin;
 import io.systole.scheduler.Plan;
 import io.systole.tools.ExitCode;
@@ -33,7 +34,7 @@ final class Profile {
       Element cib = CibSource.file(file.toString());
       long start = System.nanoTime();
       for (int i = 0; i < repetitions; i++) {
-        Plan.of(cib, clock, Origin.SAVED);
+        Plan.of(EffectiveCib.of(cib), clock, Origin.SAVED);
       }
       String seconds = String.format(Locale.ROOT, "%.2f", (System.nanoTime() - start) / 1e9);
       if (!xml) {

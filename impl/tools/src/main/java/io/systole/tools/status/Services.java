@@ -1,6 +1,7 @@
 package io.systole.tools.status;
 
 import com.google.common.collect.ImmutableSortedMap;
+import io.systole.cib.upgrade.EffectiveCib;
 import io.systole.scheduler.Origin;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Resource;
@@ -17,7 +18,8 @@ public final class Services {
 
   /** The state of a running cluster now. */
   public static ClusterState present(Element cib) {
-    return ClusterState.readPresent(cib, Instant.now().getEpochSecond(), Origin.LIVE);
+    return ClusterState.readPresent(
+        EffectiveCib.of(cib), Instant.now().getEpochSecond(), Origin.LIVE);
   }
 
   /** Whether each service works, of those that an administrator has not stopped. */

@@ -9,6 +9,7 @@ import io.systole.tools.ExitCode;
 import io.systole.tools.OutputFormat;
 import io.systole.tools.Terminal;
 import io.systole.tools.ToolException;
+import io.systole.tools.cib.CibAccess;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import java.time.ZoneId;
@@ -52,10 +53,12 @@ public final class StatusCommand implements Command {
       }
       return watch(context);
     }
-    ClusterClient cluster = context.cluster();
-    Element cib = cluster.query("");
+    Element cib = CibAccess.of(context).query("");
     ClusterStatus status = ClusterStatus.of(cib);
-    ImmutableList<Element> alerts = AlertResults.of(cluster, cib);
+    ImmutableList<Element> alerts =
+        CibAccess.redirection(context).isPresent()
+            ? ImmutableList.of()
+            : AlertResults.of(context.cluster(), cib);
     Terminal terminal = context.terminal();
     if (xml) {
       terminal.document(Xml.writeIndented(StatusXml.of(status, alerts)));

@@ -6,6 +6,7 @@ import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.Multimaps;
 import io.systole.cib.options.ClusterOption;
+import io.systole.cib.upgrade.EffectiveCib;
 import io.systole.scheduler.Origin;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.tools.status.ClusterStatus.Condition;
@@ -30,7 +31,7 @@ final class StatusSummary {
 
   StatusSummary(Element cib, long nowEpochSeconds) {
     this.cib = cib;
-    this.cluster = ClusterState.readPresent(cib, nowEpochSeconds, Origin.LIVE);
+    this.cluster = ClusterState.readPresent(EffectiveCib.of(cib), nowEpochSeconds, Origin.LIVE);
     this.instances =
         Multimaps.index(cluster.resources(), io.systole.scheduler.state.Resource::configId);
   }

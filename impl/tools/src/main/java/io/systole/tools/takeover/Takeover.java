@@ -14,6 +14,7 @@ import io.systole.tools.ToolException;
 import io.systole.tools.cluster.Setup;
 import io.systole.tools.shell.NodeShell;
 import io.systole.tools.shell.Shell;
+import io.systole.tools.shell.Steps;
 import io.systole.tools.status.Services;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
@@ -132,7 +133,7 @@ record Takeover(Terminal terminal, Shell here, ImmutableList<NodeShell> nodes, b
 
   private void onAll(UnaryOperator<String> scriptOfNode) throws ToolException {
     for (NodeShell node : nodes) {
-      String _ = node.must(NodeShell.toTheEnd(scriptOfNode.apply(node.node())));
+      new Steps(terminal).run(node, scriptOfNode.apply(node.node()));
     }
   }
 

@@ -3,6 +3,7 @@ package io.systole.tools.takeover;
 import com.google.common.collect.Sets;
 import io.systole.cib.Finding;
 import io.systole.cib.options.ClusterOption;
+import io.systole.cib.upgrade.EffectiveCib;
 import io.systole.scheduler.Origin;
 import io.systole.scheduler.Plan;
 import io.systole.scheduler.simulate.PlanDifference;
@@ -65,7 +66,7 @@ final class TakeoverChecks {
     Element thawed =
         withOptions(cib, pair -> isMaintenance(pair) ? pair.with("value", "false") : pair);
     return PlanDifference.lines(
-            Plan.of(thawed, Instant.now().getEpochSecond(), Origin.LIVE),
+            Plan.of(EffectiveCib.of(thawed), Instant.now().getEpochSecond(), Origin.LIVE),
             resource -> !resource.isFenceDevice())
         .stream()
         .filter(line -> !line.contains("blocked") && !line.startsWith("Fence (on)"))

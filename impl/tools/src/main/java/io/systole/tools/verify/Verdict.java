@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableList;
 import io.systole.cib.Finding;
 import io.systole.cib.check.ConfigurationLinter;
 import io.systole.cib.schema.CibSchemas;
+import io.systole.cib.upgrade.EffectiveCib;
 import io.systole.tools.InputFiles;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
@@ -11,6 +12,8 @@ import io.systole.xml.XmlException;
 import io.systole.xml.XmlLimits;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * What is to be said of one file.
@@ -44,10 +47,33 @@ public record Verdict(String file, String schema, ImmutableList<Finding> finding
     return new Verdict(
         file,
         schema,
-        ImmutableList.<Finding>builder()
-            .addAll(byGrammar)
-            .addAll(ConfigurationLinter.check(document))
-            .build());
+        ImmutableList.<Finding>builder().addAll(byGrammar).addAll(lint(document)).build());
+  }
+
+  /** An old configuration is judged as it is planned, with the lines of the document itself. */
+  private static List<Finding> lint(Element document) {
+    List<Finding> written = ConfigurationLinter.check(document);
+    Element effective = EffectiveCib.of(document);
+    if (effective.equals(document)) {
+      return written;
+    }
+    return Stream.concat(
+            CibSchemas.shared().judge(effective).stream(),
+            ConfigurationLinter.check(effective).stream())
+        .map(found ->
+            written.stream()
+                .filter(
+                    own -> own.where().equals(found.where()) && own.reason().equals(found.reason()))
+                .findFirst()
+                .orElse(
+                    new Finding(
+                        found.severity(),
+                        0,
+                        0,
+                        found.where(),
+                        found.reason() + " (after the upgrade of its schema)",
+                        found.remedy())))
+        .toList();
   }
 
   private static Verdict unreadable(

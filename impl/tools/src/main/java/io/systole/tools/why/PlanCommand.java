@@ -7,6 +7,7 @@ import io.systole.cib.CibEditCodec;
 import io.systole.cib.CibEdits;
 import io.systole.cib.CibException;
 import io.systole.cib.EditResult;
+import io.systole.cib.upgrade.EffectiveCib;
 import io.systole.scheduler.Plan;
 import io.systole.scheduler.simulate.PlanDifference;
 import io.systole.tools.Command;
@@ -56,13 +57,15 @@ public final class PlanCommand implements Command {
     context.noArguments(line);
     Element cib = CibSource.named(context, line);
     long now = Clocks.now(cib);
-    Plan before = Plan.of(cib, now, CibSource.origin(line));
+    Plan before = Plan.of(EffectiveCib.of(cib), now, CibSource.origin(line));
     String file = line.getOptionValue("with");
     if (file == null) {
       context.terminal().out().print(PlanDifference.of(before));
       return ExitCode.OK;
     }
-    Plan after = Plan.of(changed(cib, CibSource.file(file), file), now, CibSource.origin(line));
+    Plan after =
+        Plan.of(
+            EffectiveCib.of(changed(cib, CibSource.file(file), file)), now, CibSource.origin(line));
     context.terminal().out().print(PlanDifference.of(before, after));
     return ExitCode.OK;
   }

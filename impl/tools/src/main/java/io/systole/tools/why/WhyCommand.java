@@ -1,6 +1,7 @@
 package io.systole.tools.why;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.cib.upgrade.EffectiveCib;
 import io.systole.scheduler.Plan;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
@@ -59,7 +60,7 @@ public final class WhyCommand implements Command {
           "Write: systole why RESOURCE, or: systole why RESOURCE on NODE");
     }
     Element cib = CibSource.named(context, line);
-    Plan plan = Plan.explained(cib, Clocks.now(cib), CibSource.origin(line));
+    Plan plan = Plan.explained(EffectiveCib.of(cib), Clocks.now(cib), CibSource.origin(line));
     String name = words.getFirst();
     Node on = onNode ? node(context, plan, words.get(2)) : null;
     Resource resource = Why.find(plan, name);

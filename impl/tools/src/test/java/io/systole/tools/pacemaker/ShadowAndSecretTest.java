@@ -135,24 +135,92 @@ final class ShadowAndSecretTest {
   }
 
   @Test
-  void secretsAreSentToTheOtherNodes() throws Exception {
+  void aSecretIsOnTheOtherNodesWheneverTheCibNamesIt() throws Exception {
+    Path far = secondNode();
+
+    assertEquals(0, run("cibsecret", "stash", "p", "passwd"), said(err));
+    assertEquals("s3cret", Files.readString(far.resolve("p/passwd")));
+    assertEquals(
+        Files.readString(folder.resolve("state/secrets/p/passwd.sign")),
+        Files.readString(far.resolve("p/passwd.sign")));
+    assertEquals(0, run("cibsecret", "unstash", "p", "passwd"), said(err));
+    assertEquals(0, run("cibsecret", "set", "p", "token", "two\nlines 'n $quotes"), said(err));
+    assertEquals("two\nlines 'n $quotes", Files.readString(far.resolve("p/token")));
+    assertEquals(0, run("cibsecret", "delete", "p", "token"), said(err));
+
+    assertFalse(Files.exists(far.resolve("p")));
+    assertFalse(Files.exists(folder.resolve("missed")));
+  }
+
+  @Test
+  void aNodeThatIsNotReachedStopsTheCommandBeforeAnyChange() throws Exception {
+    Path _ = secondNode();
+    assertEquals(0, run("cibsecret", "set", "p", "token", "old"), said(err));
+    String before = Files.readString(folder.resolve("cib.xml"));
+    environment.put("CIBSECRET_SSH", "/bin/false");
+
+    for (String line :
+        List.of("stash p passwd", "set p token new", "unstash p token", "delete p token", "sync")) {
+      assertEquals(1, run(("cibsecret " + line).split(" ", -1)), line);
+      assertTrue(said(err).contains("n2 did not get the secrets"));
+      assertEquals(before, Files.readString(folder.resolve("cib.xml")));
+      assertEquals("old", Files.readString(folder.resolve("state/secrets/p/token")));
+      assertFalse(Files.exists(folder.resolve("state/secrets/p/passwd")));
+    }
+  }
+
+  @Test
+  void aNodeThatLacksASecretDoesNotTakeItFromTheOthers() throws Exception {
+    Path far = secondNode();
+    assertEquals(0, run("cibsecret", "stash", "p", "passwd"), said(err));
+    assertEquals(0, run("cibsecret", "-C", "delete", "p", "passwd"));
+
+    assertEquals(105, run("cibsecret", "sync"));
+    assertEquals(0, run("cibsecret", "set", "p", "token", ""), said(err));
+    assertEquals("s3cret", Files.readString(far.resolve("p/passwd")));
+
+    assertEquals(0, run("cibsecret", "-C", "set", "p", "passwd", "again"));
+    Files.writeString(far.resolve("p/stale"), "");
+    assertEquals(0, run("cibsecret", "sync"), said(err));
+    assertEquals("again", Files.readString(far.resolve("p/passwd")));
+    assertTrue(Files.exists(far.resolve("p/token.sign")));
+    assertFalse(Files.exists(far.resolve("p/stale")));
+  }
+
+  @Test
+  void commandsThatWouldActOnTheClusterRefuseACopy() {
+    for (String line :
+        List.of(
+            "attrd_updater -n a -U 1",
+            "stonith_admin --reboot n1",
+            "stonith_admin --confirm n1",
+            "stonith_admin -D d",
+            "pacemakerd --shutdown",
+            "crm_report --from 1h")) {
+      assertEquals(64, run(line.split(" ", -1)), line);
+      assertTrue(said(err).contains("CIB_file names a copy"), said(err));
+    }
+  }
+
+  /** Adds a node whose ssh works in another folder, and notes a secret that is named but absent. */
+  private Path secondNode() throws IOException {
     Files.writeString(folder.resolve("cib.xml"), CIB.formatted("<node id='2' uname='n2'/>"));
-    Path ssh = folder.resolve("ssh");
-    Files.writeString(
-        ssh,
-        "#!/bin/sh\nprintf '%s\\n' \"$5\" >>"
-            + folder
-            + "/asked; tar -tf - >>"
-            + folder
-            + "/got\n");
+    Path ssh =
+        Files.writeString(
+            folder.resolve("ssh"),
+            """
+            #!/bin/sh
+            cd '%s'
+            check() { ! grep -q lrm:// cib.xml || ls far/secrets/p/* >/dev/null || touch missed; }
+            for script; do :; done
+            check
+            sh -c "$(printf %%s "$script" | sed s,/state/,/far/,)" || exit
+            check
+            """
+                .formatted(folder));
     Files.setPosixFilePermissions(ssh, PosixFilePermissions.fromString("rwx------"));
     environment.put("CIBSECRET_SSH", ssh.toString());
-    assertEquals(0, run("cibsecret", "stash", "p", "passwd"));
-    assertEquals("n2\n", Files.readString(folder.resolve("asked")));
-    assertTrue(Files.readString(folder.resolve("got")).contains("./p/passwd.sign\n"));
-    environment.put("CIBSECRET_SSH", "/bin/false");
-    assertEquals(1, run("cibsecret", "sync"));
-    assertTrue(said(err).contains("n2 did not get the secrets"));
+    return folder.resolve("far/secrets");
   }
 
   /** Anything but ssh itself would see the option that the name pretends to be. */

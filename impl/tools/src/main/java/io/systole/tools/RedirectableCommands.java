@@ -1,0 +1,68 @@
+package io.systole.tools;
+
+import com.google.common.collect.ImmutableSet;
+
+/**
+ * The commands that may run while the environment names a shadow copy, a file or a server. Every
+ * other command is refused then, so a new one cannot change the running cluster by mistake.
+ */
+final class RedirectableCommands {
+
+  /** They read and change the CIB through {@link io.systole.tools.cib.CibAccess} alone. */
+  static final ImmutableSet<String> ON_ANY_CIB =
+      ImmutableSet.of(
+          "cib create",
+          "cib delete",
+          "cib modify",
+          "cib query",
+          "cib replace",
+          "cib upgrade",
+          "cluster check",
+          "node list",
+          "node maintenance",
+          "node ready",
+          "node standby",
+          "node unstandby",
+          "plan",
+          "rehearse",
+          "resource ban",
+          "resource cleanup",
+          "resource clear",
+          "resource create",
+          "resource list",
+          "resource move",
+          "resource show",
+          "resource start",
+          "resource stop",
+          "rule",
+          "simulate",
+          "status",
+          "why");
+
+  /** They use neither the CIB of a cluster nor its nodes and resources. */
+  static final ImmutableSet<String> WITHOUT_CIB =
+      ImmutableSet.of(
+          "agent list",
+          "agent show",
+          "cluster status",
+          "commit",
+          "elect",
+          "lock",
+          "options",
+          "ready",
+          "remote account",
+          "trace conform",
+          "trace diagram",
+          "trace record",
+          "trace replay",
+          "trace validate",
+          "upgrade",
+          "verify",
+          "watch");
+
+  private RedirectableCommands() {}
+
+  static boolean contains(String words) {
+    return ON_ANY_CIB.contains(words) || WITHOUT_CIB.contains(words);
+  }
+}

@@ -1,0 +1,36 @@
+package io.systole.tools.shell;
+
+import io.systole.tools.Terminal;
+import io.systole.tools.ToolException;
+import java.nio.file.Path;
+
+/**
+ * Runs the steps of an update or a takeover. A step ends although its caller is killed, and before
+ * the next step on its node begins. So a command that is repeated never meets half a step.
+ *
+ * @param lock the file that a step locks on its node. Its output is kept beside it, because {@code
+ *     /tmp} may be read-only
+ */
+public record Steps(Terminal terminal, Path lock) {
+
+  public Steps(Terminal terminal) {
+    this(terminal, Path.of("/run/systole-step.lock"));
+  }
+
+  /** Runs a script that has to succeed. */
+  public void run(Shell node, String script) throws ToolException {
+    String file = Shell.quoted(lock.toString());
+    // Every user who can open the file can hold the lock. Earlier versions left it readable.
+    String prepare = "(umask 077; : >>" + file + "); chmod 600 " + file + "; ";
+    if (node.must(prepare + "flock -n " + file + " true || echo held").contains("held")) {
+      terminal.line(node + ": waiting for an earlier step, which holds " + lock);
+    }
+    String _ =
+        node.must(
+            prepare
+                + ("log=$(mktemp " + file + ".XXXXXX); status=0; ")
+                + ("setsid -w flock -o " + file + " sh -ec " + Shell.quoted(script))
+                + " </dev/null >\"$log\" 2>&1 || status=$?;"
+                + " tail -n 20 \"$log\"; rm \"$log\"; exit $status");
+  }
+}
