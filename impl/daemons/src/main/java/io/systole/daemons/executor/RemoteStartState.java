@@ -36,7 +36,8 @@ final class RemoteStartState {
             .log()
             .warning(
                 node
-                    + " has a PCMK_node_start_state other than standby, online or default; it is ignored");
+                    + " has a PCMK_node_start_state other than standby, online or default;"
+                    + " it is ignored");
       }
       return;
     }

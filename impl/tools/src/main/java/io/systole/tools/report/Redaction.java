@@ -18,7 +18,8 @@ final class Redaction {
       Pattern.compile("(?<![\\w-])([\\w-]++)=(\"[^\"]*\"|[^\\s,\"]+)");
   private static final Pattern OPTION =
       Pattern.compile(
-          "(?<![\\w-])(--[\\w-]++)([ \\t]++)('[^']*'|&quot;.*?&quot;|\"[^\"=<>]*\"|[^\\s\"-][^\\s\"]*)");
+          "(?<![\\w-])(--[\\w-]++)([ \\t]++)"
+              + "('[^']*'|&quot;.*?&quot;|\"[^\"=<>]*\"|[^\\s\"-][^\\s\"]*)");
   private static final Pattern LOGIN = Pattern.compile("(?<=://)[^/@\\s:]+:[^/@\\s]+(?=@)");
 
   private final Set<String> values =

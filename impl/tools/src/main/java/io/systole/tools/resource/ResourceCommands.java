@@ -184,8 +184,8 @@ public final class ResourceCommands {
           "resource cleanup",
           "RESOURCE [NODE]",
           "Forget a resource's failures",
-          "Removes its fail counts and failed operations, on one node or on all, and probes it again."
-              + " The whole group or clone is cleaned up, as by crm_resource --cleanup.",
+          "Removes its fail counts and failed operations, on one node or on all, and probes it"
+              + " again. The whole group or clone is cleaned up, as by crm_resource --cleanup.",
           ImmutableList.of(
               new Example("systole resource cleanup web node2", "forgets web's failures on node2")),
           new Options());
