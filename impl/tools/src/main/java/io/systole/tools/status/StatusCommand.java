@@ -64,7 +64,9 @@ public final class StatusCommand implements Command {
       terminal.document(Xml.writeIndented(StatusXml.of(status, alerts)));
     } else {
       new StatusText(terminal).lines(status).forEach(terminal::line);
-      FailingFencings.of(cluster, cib).forEach(terminal::line);
+      if (CibAccess.redirection(context).isEmpty()) {
+        FailingFencings.of(context.cluster(), cib).forEach(terminal::line);
+      }
       AlertResults.lines(alerts, terminal, ZoneId.systemDefault()).forEach(terminal::line);
       strangers(context)
           .forEach(
