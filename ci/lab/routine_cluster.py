@@ -5,7 +5,7 @@ from contextlib import contextmanager
 from typing import NamedTuple
 
 from newcomer_nodes import BOOT_SECONDS, Failure, Node
-from upgrades_cluster import INSTALL, TABLE, WEB, Cluster, primitive
+from upgrades_cluster import INSTALL, WEB, Cluster, primitive
 
 LEDGER = "ocf:lab:Ledger"
 PREPARE = f"""
@@ -116,7 +116,3 @@ class Shop(Cluster):
             time.sleep(0.2)
         node.power("on")
         node.await_boot()
-
-    def address(self, node: Node) -> tuple[str, str]:
-        """The addresses of a machine and of its power switch."""
-        return next((own, switch) for name, own, switch in TABLE if name == node.name)

@@ -175,7 +175,10 @@ def remote(shop: Shop) -> None:
             raise Failure("the web server is not on the remote node")
         leave(shop, command)
     with shop.work("the remote node's end", WEB_GROUP):
-        shop.run(f"systole resource stop {far.name}")
+        shop.run(f"systole resource clear web; systole resource stop {far.name};"
+                 "crm_resource --wait; cibadmin --delete -X '<rsc_location id=\"ban\"/>';"
+                 f"crm_resource --delete -r {far.name} -t primitive; crm_resource --wait;"
+                 f"crm_node --remove {far.name} --force")
     far.run("systemctl disable --now systole-remote")
 
 
@@ -191,3 +194,27 @@ def embedded(shop: Shop) -> None:
         "[ $(systemctl is-active corosync) = inactive ]; systemctl restart corosync;"
         "systemctl stop corosync; systemctl is-active systole;"
         "[ $(systemctl show -P InvocationID systole) = $before ]; systemctl stop systole")
+
+
+@step
+def replace(shop: Shop) -> None:
+    """The spare machine replaces the second node, and gets its id. Corosync only reloads."""
+    if len(shop.nodes) == len(shop.machines):
+        return
+    first, old, new = shop.machines
+    with shop.work("a node is removed", shop.moved_from(old)):
+        old.run("systole cluster stop; systemctl disable systole corosync")
+        shop.nodes = [first]
+        shop.write_nodes([first])
+        first.run(f"corosync-cfgtool -R; crm_node --remove {old.name} --force")
+    with shop.work("a node with the same id is added", [f"db@{new.name}"]):
+        new.run("rm -rf /var/lib/systole/*")
+        shop.write_nodes([first, new])
+        first.run("corosync-cfgtool -R; sleep 6; crm_attribute -t rsc_defaults -n priority -v 1;"
+                  f"scp -qpr /var/lib/systole/secrets {new.name}:/var/lib/systole")
+        if f"power-{new.name}" not in first.run("crm_resource --list-raw"):
+            shop.create_device(new.name, shop.address(new)[1])
+        new.run("systole cluster start")
+        shop.nodes = [first, new]
+    shop.expect("cibadmin -Q -o nodes", f'<node id="2" type="member" uname="{new.name}"')
+    handover(shop)

@@ -68,15 +68,23 @@ class Cluster:
 
     def form(self, unit: str) -> None:
         """A new cluster with fence devices."""
-        table = TABLE[:len(self.nodes)]
-        places = ",".join(f"{name}={address}" for name, address, _ in table)
-        self.each("printf %0256d 1 >key; systole cluster setup --name shop --token 5000 --force"
-                  f" --key key --nodes {places}; systemctl restart corosync;"
-                  f"systemctl enable --now {unit}")
+        self.write_nodes(self.nodes)
+        self.each(f"systemctl restart corosync; systemctl enable --now {unit}")
         self.await_members()
         self.run("crm_attribute -t rsc_defaults -n resource-stickiness -v 100")
-        for name, _, switch in table:
-            self.create_device(name, switch)
+        for node in self.nodes:
+            self.create_device(node.name, self.address(node)[1])
+
+    def write_nodes(self, nodes: Sequence[Node]) -> None:
+        """Writes the files of a cluster of these nodes on each of them. Ids follow their order."""
+        places = ",".join(f"{node.name}={self.address(node)[0]}" for node in nodes)
+        for node in nodes:
+            node.run("printf %0256d 1 >key; systole cluster setup --name shop --token 5000 --force"
+                     f" --key key --nodes {places}")
+
+    def address(self, node: Node) -> tuple[str, str]:
+        """The addresses of a machine and of its power switch."""
+        return next((own, switch) for name, own, switch in TABLE if name == node.name)
 
     def await_members(self) -> None:
         self.until("cibadmin -Q | grep '<node_state .* join=.member' | grep -c crmd=.online"

@@ -120,8 +120,8 @@ public enum ClusterOption implements CibOption {
           .atLeast(1)
           .since("1.1.17")
           .means(
-              "After so many failed fencings of one node in a row, the pause before the next attempt"
-                  + " grows to 5 minutes instead of 1 minute.")),
+              "After so many failed fencings of one node in a row, the pause before the next"
+                  + " attempt grows to 5 minutes instead of 1 minute.")),
   FENCING_HOLD_LIMIT(
       number("fencing-hold-limit", 3)
           .since("Systole 1.0")

@@ -14,7 +14,6 @@ import io.systole.ipc.IpcRequest;
 import io.systole.ipc.Peer;
 import io.systole.kernel.Cause;
 import io.systole.kernel.MessageId;
-import io.systole.kernel.NodeName;
 import io.systole.kernel.Step;
 import io.systole.protocol.controller.Controller;
 import io.systole.protocol.controller.ControllerConstants;
@@ -32,7 +31,6 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /**
  * Runs the controller's machine: events from the engine, from the node's daemons and from timers go
@@ -48,6 +46,7 @@ final class ControllerShell implements AutoCloseable {
   private final DaemonClients services;
   private final ControllerGroups groups;
   private final VoteFile votes;
+  private final NodeListReader nodeList;
   private final AlertSender alerts;
   private final KeyedTimers<Timer> timers;
   private final List<IpcRequest> leaving = new ArrayList<>();
@@ -70,7 +69,7 @@ final class ControllerShell implements AutoCloseable {
     ControllerConstants constants =
         new ControllerConstants(
             context.node(),
-            nodes(context),
+            NodeListReader.of(context.configuration()).nodes(),
             uuid(context),
             context
                 .configuration()
@@ -90,18 +89,11 @@ final class ControllerShell implements AutoCloseable {
                 ControllerState.initial(context.node(), votes.load()),
                 ControllerInvariants.of(context.node())),
             this::perform);
+    this.nodeList = new NodeListReader(context, this::happened);
     this.alerts = new AlertSender(context);
     this.services = new DaemonClients(context, this::happened, alerts);
     this.groups = new ControllerGroups(context, this::happened);
     services.open();
-  }
-
-  private static ImmutableSortedMap<NodeName, String> nodes(RoleContext context) {
-    TreeMap<NodeName, String> nodes = new TreeMap<>();
-    for (NodeConfiguration.Member member : context.configuration().engine().members()) {
-      nodes.put(member.node(), Integer.toString(member.id()));
-    }
-    return ImmutableSortedMap.copyOf(nodes);
   }
 
   /** Node and incarnation in the form that Pacemaker gives to a coordinator's name. */
@@ -160,6 +152,7 @@ final class ControllerShell implements AutoCloseable {
     services.close();
     alerts.close();
     votes.close();
+    nodeList.close();
   }
 
   /** Takes a step for an event, and for those that its effects bring about. */
@@ -175,6 +168,9 @@ final class ControllerShell implements AutoCloseable {
       Step<ControllerState, ControllerEffect> _ = machine.step(next.event(), next.cause());
       alerts.stepped(before, next.event(), machine.state());
       followUp(next.event());
+      if (next.event() instanceof ControllerEvent.ViewChanged changed) {
+        nodeList.viewChanged(changed.view());
+      }
     }
     stepping = false;
   }

@@ -79,6 +79,7 @@ public final class Controller
           step.stepJoin(new JoinEvent.SynchroniseFailed(failed.epoch()));
       case ControllerEvent.CibRoundRefused refused ->
           step.stepJoin(new JoinEvent.RoundRefused(refused.epoch()));
+      case ControllerEvent.NodesListed listed -> NodeList.read(step, listed.list());
       case ControllerEvent.VotesStored stored -> VoteHandover.stored(step, stored.votes());
       case ControllerEvent.VotesNotStored _ -> VoteHandover.notStored(step);
       case ControllerEvent.ChangesHeld held -> DeviceCorrection.held(step, held.cib());

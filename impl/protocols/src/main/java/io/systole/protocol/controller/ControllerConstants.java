@@ -6,7 +6,7 @@ import io.systole.kernel.NodeName;
 import java.time.Duration;
 
 /**
- * What a controller is told once.
+ * The settings with which a controller starts. Only the {@link NodeList} can change later.
  *
  * @param nodes all nodes that the cluster is configured to have, with their ids
  * @param uuid names this run of the controller in transition keys
@@ -38,6 +38,11 @@ public record ControllerConstants(
   public ControllerConstants(
       NodeName self, ImmutableSortedMap<NodeName, String> nodes, String uuid) {
     this(self, nodes, uuid, Duration.ZERO);
+  }
+
+  ControllerConstants with(NodeList list) {
+    return new ControllerConstants(
+        self, list.nodes(), uuid, watchdogTimeout, facts, list.minorityQuorum());
   }
 
   /** Whether a node that leaves in order hands its vote over. */

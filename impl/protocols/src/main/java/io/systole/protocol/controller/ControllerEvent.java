@@ -64,6 +64,9 @@ public sealed interface ControllerEvent {
   /** This node's replica does not take part in a round, since it has done so before. */
   record CibRoundRefused(Epoch epoch) implements ControllerEvent {}
 
+  /** The engine's list of nodes was read anew. */
+  record NodesListed(NodeList list) implements ControllerEvent {}
+
   /** The votes of {@link ControllerEffect.StoreVotes} are on stable storage. */
   record VotesStored(Votes votes) implements ControllerEvent {}
 

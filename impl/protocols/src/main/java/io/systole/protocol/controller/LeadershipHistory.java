@@ -17,6 +17,7 @@ import java.util.Optional;
  * @param keepers of the last round of this DC, if it has named any
  * @param quorateOnce whether this controller has ever been in a quorate view
  * @param ledger the votes
+ * @param listed the nodes of the cluster, if they have changed since this controller was started
  */
 public record LeadershipHistory(
     boolean inStep,
@@ -24,7 +25,8 @@ public record LeadershipHistory(
     Optional<Epoch> forPart,
     Optional<Keepers> keepers,
     boolean quorateOnce,
-    VoteLedger ledger) {
+    VoteLedger ledger,
+    Optional<NodeList> listed) {
 
   /** Nothing is remembered. */
   public static final LeadershipHistory NONE =
@@ -34,30 +36,38 @@ public record LeadershipHistory(
           Optional.empty(),
           Optional.empty(),
           false,
-          VoteLedger.of(Optional.of(Votes.NONE)));
+          VoteLedger.of(Optional.of(Votes.NONE)),
+          Optional.empty());
 
   /** Spec: LeadershipNode!AckHeard. */
   public LeadershipHistory acknowledged(boolean allTookPart) {
     return new LeadershipHistory(
-        inStep || allTookPart, ledIn, forPart, keepers, quorateOnce, ledger);
+        inStep || allTookPart, ledIn, forPart, keepers, quorateOnce, ledger, listed);
   }
 
   /** The replica takes changes of the configuration in its view. */
   public LeadershipHistory leadingIn(ViewId replicas) {
     return new LeadershipHistory(
-        inStep, Optional.of(replicas), forPart, keepers, quorateOnce, ledger);
+        inStep, Optional.of(replicas), forPart, keepers, quorateOnce, ledger, listed);
   }
 
   LeadershipHistory ordered(Epoch round, Mandate mandate) {
     Optional<Epoch> part = mandate.obstacle().map(_ -> round);
-    return new LeadershipHistory(inStep, ledIn, part, mandate.keepers(), quorateOnce, ledger);
+    return new LeadershipHistory(
+        inStep, ledIn, part, mandate.keepers(), quorateOnce, ledger, listed);
   }
 
   LeadershipHistory seeing(boolean quorate) {
-    return new LeadershipHistory(inStep, ledIn, forPart, keepers, quorateOnce || quorate, ledger);
+    return new LeadershipHistory(
+        inStep, ledIn, forPart, keepers, quorateOnce || quorate, ledger, listed);
   }
 
   LeadershipHistory with(VoteLedger next) {
-    return new LeadershipHistory(inStep, ledIn, forPart, keepers, quorateOnce, next);
+    return new LeadershipHistory(inStep, ledIn, forPart, keepers, quorateOnce, next, listed);
+  }
+
+  LeadershipHistory listing(NodeList next) {
+    return new LeadershipHistory(
+        inStep, ledIn, forPart, keepers, quorateOnce, ledger, Optional.of(next));
   }
 }

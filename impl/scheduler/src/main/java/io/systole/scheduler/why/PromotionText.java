@@ -18,7 +18,7 @@ final class PromotionText {
           instance.id() + " is chosen for promotion; its promotion score is " + score + ".";
       case HELD ->
           instance.id()
-              + " stays promoted: it was found so, and its agent has given no promotion score since.";
+              + " stays promoted: it was found so, and its agent has given no score since.";
       case LIMITED -> {
         evidence.addMeta(instance, "target-role");
         yield not + "its target-role, or a failure, allows it to run unpromoted only.";

@@ -1,0 +1,46 @@
+package io.systole.protocol.controller;
+
+import static io.systole.protocol.controller.TestCluster.node;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.common.collect.ImmutableSortedMap;
+import io.systole.kernel.Epoch;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** The engine's list of nodes changes while the controllers run. */
+class NodeListTest {
+
+  private static final ControllerEvent FIRST_AND_FOURTH =
+      new ControllerEvent.NodesListed(
+          new NodeList(ImmutableSortedMap.of(node(1), "1", node(4), "2"), false));
+
+  private static String counted(TestCluster cluster) {
+    return cluster.at(1).state().standing().listed().orElseThrow().nodes().toString();
+  }
+
+  @Test
+  void theViewDecidesWhenAddedAndRemovedNodesCount() {
+    TestCluster cluster = new TestCluster(3).start(1, 2, 3);
+    cluster.crash(2);
+    cluster.happen(1, FIRST_AND_FOURTH);
+    assertEquals("{n1=1, n3=3}", counted(cluster));
+    cluster.crash(3);
+    cluster.reachable.add(node(4));
+    cluster.formView();
+    cluster.happen(1, FIRST_AND_FOURTH);
+    assertEquals("{n1=1, n4=2}", counted(cluster));
+  }
+
+  @Test
+  void aChangedListOpensOneRound() {
+    TestCluster cluster = new TestCluster(3).start(1, 2, 3);
+    cluster.crash(2);
+    Epoch before = cluster.at(1).state().seen();
+    cluster.happen(3, FIRST_AND_FOURTH);
+    assertTrue(cluster.at(1).state().seen().compareTo(before) > 0);
+    assertEquals(
+        Optional.of(ControllerRefusal.NOTHING_TO_DO), cluster.at(3).happen(FIRST_AND_FOURTH));
+  }
+}
