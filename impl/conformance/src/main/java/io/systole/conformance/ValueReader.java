@@ -11,6 +11,7 @@ import io.systole.cib.CibException;
 import io.systole.cib.CibVersion;
 import io.systole.cib.graph.TransitionGraph;
 import io.systole.kernel.NodeName;
+import io.systole.kernel.OmittedIfEmpty;
 import io.systole.kernel.trace.Canonical;
 import io.systole.kernel.trace.Json;
 import io.systole.protocol.fencing.FenceDevice;
@@ -124,7 +125,11 @@ final class ValueReader {
       String name = components[i].getName();
       try {
         Json value = Types.isWrapper(type) ? json : members(json).get(name);
-        values[i] = read(value, components[i].getGenericType());
+        boolean omittedNumber =
+            components[i].getType() == long.class
+                && components[i].isAnnotationPresent(OmittedIfEmpty.class)
+                && !isThere(value);
+        values[i] = omittedNumber ? (Object) 0L : read(value, components[i].getGenericType());
       } catch (IllegalArgumentException e) {
         throw new IllegalArgumentException(name + ": " + e.getMessage(), e);
       }

@@ -9,12 +9,13 @@ import java.util.Optional;
  * Names a view. Two views that differ in anything have different ids, on whichever side of a
  * partition they arose.
  *
- * @param era how often the number has passed the range of a {@code long}. Only Corosync's ring
- *     sequence, which has 64 bits itself, gets so far
  * @param number grows from view to view on each node, within an era
  * @param creator the node that formed the view, which tells apart the sides of a partition
+ * @param era how often the number has passed the range of a {@code long}. Only Corosync's ring
+ *     sequence, which has 64 bits itself, gets so far
  */
-public record ViewId(long era, long number, NodeName creator) implements Comparable<ViewId> {
+public record ViewId(long number, NodeName creator, @OmittedIfEmpty long era)
+    implements Comparable<ViewId> {
 
   private static final Comparator<ViewId> ORDER =
       Comparator.comparingLong(ViewId::era)
@@ -28,7 +29,7 @@ public record ViewId(long era, long number, NodeName creator) implements Compara
 
   /** An id of the first era. */
   public ViewId(long number, NodeName creator) {
-    this(0, number, creator);
+    this(number, creator, 0);
   }
 
   /** Reads what {@link #digits} has written; empty if the text is no such number. */
@@ -41,9 +42,9 @@ public record ViewId(long era, long number, NodeName creator) implements Compara
     BigInteger whole = new BigInteger(digits);
     return Optional.of(
         new ViewId(
-            whole.shiftRight(NUMBER_BITS).longValue(),
             whole.longValue() & Long.MAX_VALUE,
-            creator));
+            creator,
+            whole.shiftRight(NUMBER_BITS).longValue()));
   }
 
   /** Era and number as one decimal number. In the first era it is the number itself. */

@@ -18,9 +18,9 @@ final class RingViews {
 
   static ViewId id(RingId ring, long change) {
     return new ViewId(
-        Long.divideUnsigned(ring.sequence(), RINGS_PER_ERA),
         Long.remainderUnsigned(ring.sequence(), RINGS_PER_ERA) * VIEWS_A_RING + change,
-        ring.creator());
+        ring.creator(),
+        Long.divideUnsigned(ring.sequence(), RINGS_PER_ERA));
   }
 
   static boolean isOf(ViewId id, RingId ring) {
@@ -47,7 +47,7 @@ final class RingViews {
     ImmutableSortedSet<NodeName> nodes = kept(view.nodes(), stayed);
     long first = view.id().number() / VIEWS_A_RING * VIEWS_A_RING;
     return new View(
-        new ViewId(view.id().era(), first, self),
+        new ViewId(first, self, view.id().era()),
         nodes,
         kept(view.members(), stayed),
         view.quorum(),

@@ -92,8 +92,7 @@ final class RecordShape {
 
   /** Whether a trace leaves a component with this value out. */
   boolean omits(int index, @Nullable Object value) {
-    return value instanceof Optional<?> optional
-        && optional.isEmpty()
+    return (Optional.empty().equals(value) || Long.valueOf(0).equals(value))
         && components[index].isAnnotationPresent(OmittedIfEmpty.class);
   }
 
