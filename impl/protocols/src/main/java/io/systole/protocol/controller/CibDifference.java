@@ -8,6 +8,7 @@ import io.systole.cib.Cib;
 import io.systole.kernel.NodeName;
 import io.systole.xml.Element;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -20,7 +21,8 @@ import java.util.stream.IntStream;
  * @param tickets whether the state of a ticket is another
  * @param connected whether the connection to a remote node was started
  * @param attributes nodes whose transient attributes are others
- * @param forgotten nodes of whose history something is gone
+ * @param forgotten nodes of whose history something is gone, other than the monitors of a stopped
+ *     resource
  * @param results entries of histories that are new or other than they were
  */
 record CibDifference(
@@ -49,7 +51,8 @@ record CibDifference(
       Changed resources = Changed.children(resources(then), resources(now));
       TreeMap<String, SeenResult> had = history(node, resources.before());
       TreeMap<String, SeenResult> has = history(node, resources.after());
-      if (!has.keySet().containsAll(had.keySet())) {
+      if (had.entrySet().stream()
+          .anyMatch(e -> !has.containsKey(e.getKey()) && !endedByStop(e.getValue(), had, has))) {
         forgotten.add(node);
       }
       has.forEach((id, result) -> {
@@ -65,6 +68,21 @@ record CibDifference(
         attributes.build(),
         forgotten.build(),
         results.build());
+  }
+
+  /** A stop takes the entries of the resource's monitors with it. The plan has foreseen that. */
+  private static boolean endedByStop(
+      SeenResult gone, Map<String, SeenResult> had, Map<String, SeenResult> has) {
+    String last = key(gone.resource(), gone.resource() + "_last_0");
+    SeenResult now = has.get(last);
+    return MemberOperations.recurs(gone.operation())
+        && now != null
+        && now.name().equals("stop")
+        && !now.equals(had.get(last));
+  }
+
+  private static String key(String resource, String entry) {
+    return resource + " " + entry;
   }
 
   /** The entries of histories that are gone, of the nodes whose {@code <node_state>} is wanted. */
@@ -138,7 +156,7 @@ record CibDifference(
     for (Element resource : resources) {
       for (Element operation : resource.children("lrm_rsc_op")) {
         history.put(
-            resource.id() + " " + operation.id(), new SeenResult(node, resource.id(), operation));
+            key(resource.id(), operation.id()), new SeenResult(node, resource.id(), operation));
       }
     }
     return history;

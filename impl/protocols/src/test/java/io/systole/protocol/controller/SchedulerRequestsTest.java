@@ -8,6 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.xml.Element;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -77,6 +79,21 @@ class SchedulerRequestsTest {
     cluster.finish(host, (ControllerEffect.Execute) host.heldBack.removeFirst(), 0);
     cluster.run();
     assertEquals(finished, cluster.story.contains("n3 executes web_start_0"));
+  }
+
+  @Test
+  void theStopOfAMonitoredResourceDoesNotEndItsTransition() {
+    TestCluster cluster = new TestCluster(3).start(1, 2, 3);
+    Deque<Element> plans = new ArrayDeque<>();
+    plans.add(
+        graph(
+            operation(1, "db", "monitor", 3, "CRM_meta_interval", "10000"),
+            operation(2, "db", "stop", 3),
+            operation(3, "db", "start", 2),
+            operation(4, "web", "start", 2)));
+    cluster.scheduler = cib -> plans.isEmpty() ? graph() : plans.remove();
+    ControllerTest.change(cluster, "crm_config", options("stop-all-resources", "false"));
+    assertTrue(cluster.story.contains("n2 executes web_start_0"), cluster.story::toString);
   }
 
   @Test
