@@ -1,5 +1,6 @@
 package io.systole.tools.node;
 
+import io.systole.cib.upgrade.EffectiveCib;
 import io.systole.daemons.runtime.NodeConfiguration;
 import io.systole.scheduler.Origin;
 import io.systole.scheduler.Plan;
@@ -91,7 +92,7 @@ final class LeaveWatch {
         return obstacles(state, name());
       }
       if (print) {
-        print(Plan.of(cib, state.now(), Origin.LIVE));
+        print(Plan.of(EffectiveCib.of(cib), state.now(), Origin.LIVE));
       }
       return List.of();
     } catch (ToolException e) {

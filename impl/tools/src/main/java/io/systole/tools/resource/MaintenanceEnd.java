@@ -1,14 +1,17 @@
 package io.systole.tools.resource;
 
+import io.systole.cib.upgrade.EffectiveCib;
 import io.systole.scheduler.Origin;
 import io.systole.scheduler.Plan;
 import io.systole.scheduler.simulate.PlanDifference;
 import io.systole.scheduler.state.ClusterState;
+import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 import io.systole.tools.status.Services;
 import io.systole.xml.Element;
 import java.util.List;
-import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -33,8 +36,7 @@ public final class MaintenanceEnd {
    */
   public static List<String> warning(Element before, Element after) {
     ClusterState was = Services.present(before);
-    List<String> unmanaged =
-        was.resources().stream().filter(one -> !one.status().managed()).map(Resource::id).toList();
+    Set<String> unmanaged = unmanaged(was);
     if (unmanaged.isEmpty()) {
       return List.of();
     }
@@ -43,11 +45,8 @@ public final class MaintenanceEnd {
         after
             .withoutChildren(child -> child.is("status"))
             .plus(before.child("status").orElseGet(() -> Element.of("status")));
-    Plan plan = Plan.of(handedBack, was.now(), Origin.LIVE);
-    boolean ended =
-        unmanaged.stream()
-            .flatMap(id -> Optional.ofNullable(plan.cluster().resource(id)).stream())
-            .anyMatch(one -> one.status().managed());
+    Plan plan = Plan.of(EffectiveCib.of(handedBack), was.now(), Origin.LIVE);
+    boolean ended = !unmanaged(plan.cluster()).containsAll(unmanaged);
     List<String> steps = ended ? PlanDifference.lines(plan, _ -> true) : List.of();
     if (steps.isEmpty()) {
       return steps;
@@ -60,5 +59,13 @@ public final class MaintenanceEnd {
             Stream.of("warning: resources are managed again, and the cluster will now do this:"),
             Stream.concat(steps.stream().limit(MOST_LINES), more).map(step -> "  " + step))
         .toList();
+  }
+
+  /** The resources that are unmanaged, and the nodes in maintenance. */
+  private static Set<String> unmanaged(ClusterState cluster) {
+    return Stream.concat(
+            cluster.resources().stream().filter(one -> !one.status().managed()).map(Resource::id),
+            cluster.nodes().stream().filter(Node::maintenance).map(node -> "node " + node.name()))
+        .collect(Collectors.toSet());
   }
 }
