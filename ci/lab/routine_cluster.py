@@ -82,7 +82,7 @@ class Shop(Cluster):
     def settle(self) -> None:
         """Waits until all nodes have joined, everything runs and nothing is left to do."""
         self.await_members()
-        self.until("crm_resource --wait && crm_mon -1 | grep Promoted:")
+        self.until("crm_resource --wait && crm_mon -1 | grep -w Promoted")
         for resource in (*WEB_GROUP, "db"):
             self.holder(resource)
 

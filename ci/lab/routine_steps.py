@@ -43,9 +43,9 @@ def await_remote(shop: Shop, far: Node, since: int) -> None:
         raise Failure(f"the group has waited for {far.name}")
 
 
-def undisturbed(shop: Shop, node: Node, command: str) -> None:
+def undisturbed(shop: Shop, node: Node, command: str, what: str = "") -> None:
     """Runs a command that must change no resource. Two monitors of the unit fall into the time."""
-    with shop.work(command):
+    with shop.work(what or command):
         node.run(f"{command}; sleep 5")
 
 
@@ -149,7 +149,8 @@ def handover(shop: Shop) -> None:
 @step
 def shadow(shop: Shop) -> None:
     undisturbed(shop, shop.nodes[0], "crm_shadow --create x --batch --force; export CIB_shadow=x;"
-                "systole resource stop web; systole node standby; crm_shadow --diff | grep Stopped")
+                "systole resource stop web; systole node standby; crm_shadow --diff | grep Stopped",
+                "changes of a shadow copy")
 
 
 @step

@@ -119,8 +119,10 @@ class Cluster:
         command = ["ip", "netns", "exec", self.nodes[0].network, sys.executable, "-c", CLIENT]
         with subprocess.Popen(
                 command, text=True, stdin=subprocess.PIPE, stdout=subprocess.PIPE) as client:
-            yield
-            asked, failed, outage = client.communicate()[0].split()
+            try:
+                yield
+            finally:
+                asked, failed, outage = client.communicate()[0].split()
         say(f"{what}: {time.monotonic() - begun:.0f} s, {asked} requests, {failed} failed,"
             f" longest outage {float(outage):.1f} s")
         if float(outage) > allowed_outage or cuts != self.power_cuts():
