@@ -32,6 +32,7 @@ public final class OneNodeCib {
             </transient_attributes>
             <lrm id="1"><lrm_resources><lrm_resource id="db" class="ocf" provider="t" type="D">
               <lrm_rsc_op id="db_last_0" call-id="2" op-status="0" interval="0" %s
+                op-digest="f2317cad3d54cec5d7d7aa7d0bf35cf8"
                 transition-key="1:1:0:00000000-0000-0000-0000-000000000000"/>
             </lrm_resource></lrm_resources></lrm>
           </node_state></status></cib>
