@@ -3,6 +3,7 @@ package io.systole.tools.pacemaker;
 import com.google.common.base.Splitter;
 import com.google.common.net.InetAddresses;
 import io.systole.cib.resources.NodeDefinition;
+import io.systole.cib.resources.NodeKind;
 import io.systole.daemons.runtime.ConfigurationException;
 import io.systole.daemons.runtime.NodeConfiguration;
 import io.systole.daemons.runtime.Secrets;
@@ -38,7 +39,7 @@ final class SecretCopies {
 
   /**
    * Reads one secret per line, and writes it in the order of {@link Secrets#set}. It is a script
-   * because a remote node may run Pacemaker. No value becomes an argument of a process.
+   * because the other node may run an older version. No value becomes an argument of a process.
    */
   private static final String RECEIVE =
       """
@@ -79,14 +80,14 @@ final class SecretCopies {
     }
   }
 
-  /** The copies on all other nodes of a CIB. The replicas of a bundle are no machines. */
+  /** The copies on the other cluster nodes. Remote nodes receive values with each operation. */
   SecretCopies(Context context, NodeConfiguration self, Element cib) {
     this.context = context;
     this.self = self;
     this.nodes =
         cib.child("configuration").stream()
             .flatMap(configuration -> NodeDefinition.all(configuration).stream())
-            .filter(node -> node.bundle().isEmpty())
+            .filter(node -> node.kind() == NodeKind.MEMBER)
             .map(NodeDefinition::name)
             .filter(name -> !NodeName.same(name, self.node().value()))
             .toList();
