@@ -54,7 +54,7 @@ class Cluster:
 
     def each(self, command: str) -> list[str]:
         with ThreadPoolExecutor() as pool:
-            return list(pool.map(Node.run, self.nodes, [command] * len(self.nodes)))
+            return list(pool.map(lambda node: node.run(command), self.nodes))
 
     def until(self, command: str) -> None:
         self.run(f"timeout 120 sh -c {shlex.quote(f'until {command}; do sleep 0.3; done')}"
