@@ -216,10 +216,9 @@ final class FakeSystemd implements Manager, AutoCloseable {
     return job;
   }
 
-  /** Ends the bus. Its socket stays, as under systemd. */
+  /** Ends the bus, and with it the connection. Its socket stays, as under systemd. */
   void killBus() {
     var _ = bus.destroyForcibly().onExit().join();
-    connection.disconnect();
   }
 
   @Override
