@@ -32,17 +32,25 @@ record LiveCib(ClusterClient cluster, String user, Context context) implements C
     if (advice) {
       ChangeWarnings.print(context, before, after);
     }
-    MaintenanceEnd.warning(before, after).forEach(context.terminal().err()::println);
+    warnOfPlan(before, after);
     return changed;
   }
 
   @Override
   public void modify(String section, Element fragment) throws ToolException {
-    if (user.isEmpty()) {
-      Element _ = cluster.modify(section, fragment);
-    } else {
+    if (!user.isEmpty()) {
       CibAccess.super.modify(section, fragment);
+    } else if (MaintenanceEnd.isPossible(fragment)) {
+      Element before = query("");
+      Element _ = cluster.modify(section, fragment);
+      warnOfPlan(before, query(""));
+    } else {
+      Element _ = cluster.modify(section, fragment);
     }
+  }
+
+  private void warnOfPlan(Element before, Element after) {
+    MaintenanceEnd.warning(before, after).forEach(context.terminal().err()::println);
   }
 
   @Override
