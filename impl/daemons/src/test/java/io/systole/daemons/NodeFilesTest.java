@@ -40,7 +40,8 @@ class NodeFilesTest {
   private static final ImmutableSortedMap<String, String> OTHER_MODES =
       ImmutableSortedMap.of(
           "run", "rwxr-xr-x",
-          "run/agents", "rwxr-xr-x");
+          "run/agents", "rwxr-xr-x",
+          "run/sbin", "rwxr-xr-x");
 
   private static final String CONFIGURATION =
       """
@@ -113,6 +114,10 @@ class NodeFilesTest {
   private static String wanted(String name, PosixFileAttributes file) {
     if (file.isOther()) {
       return "rw-rw----";
+    }
+    if (file.isSymbolicLink() && name.startsWith("run/sbin/")) {
+      // A link has no mode of its own.
+      return "rwxrwxrwx";
     }
     return OTHER_MODES.getOrDefault(name, file.isDirectory() ? "rwx------" : "rw-------");
   }
