@@ -188,6 +188,7 @@ def embedded(shop: Shop) -> None:
     """The spare machine runs the embedded engine, which has nothing to do with Corosync."""
     if len(shop.nodes) == len(shop.machines):
         return
+    shop.write_nodes(shop.machines[-1:])
     shop.machines[-1].run(
         f"cd /etc/systole; echo \"{EMBEDDED}\" >systole.xml;"
         "install -m 600 <(printf %064d 3) cluster.key;"
