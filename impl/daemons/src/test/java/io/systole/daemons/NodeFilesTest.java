@@ -24,6 +24,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -80,7 +81,10 @@ class NodeFilesTest {
       await(
           "it is in the history", () -> Files.exists(folder.resolve("state/cib-history/2.xml.gz")));
       await("the resource is probed", () -> journal().contains("db"));
-      assertEquals("", wrongModes());
+      // The marks of running agents come and go, and a walk fails if one is gone.
+      AtomicReference<String> wrong = new AtomicReference<>();
+      await("all files are seen", () -> wrong.compareAndSet(null, wrongModes()));
+      assertEquals("", wrong.get());
       assertFalse(traces().contains(SECRET), "a trace has a password");
       assertTrue(traces().contains("(hidden)"), "no trace has the parameter at all");
     } finally {
