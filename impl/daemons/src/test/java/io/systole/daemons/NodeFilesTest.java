@@ -12,6 +12,7 @@ import io.systole.ipc.IpcException;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
@@ -20,11 +21,12 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -82,9 +84,9 @@ class NodeFilesTest {
           "it is in the history", () -> Files.exists(folder.resolve("state/cib-history/2.xml.gz")));
       await("the resource is probed", () -> journal().contains("db"));
       // The marks of running agents come and go, and a walk fails if one is gone.
-      AtomicReference<String> wrong = new AtomicReference<>();
-      await("all files are seen", () -> wrong.compareAndSet(null, wrongModes()));
-      assertEquals("", wrong.get());
+      List<String> wrong = new ArrayList<>();
+      await("all files are seen", () -> wrong.add(wrongModes()));
+      assertEquals(List.of(""), wrong);
       assertFalse(traces().contains(SECRET), "a trace has a password");
       assertTrue(traces().contains("(hidden)"), "no trace has the parameter at all");
     } finally {
@@ -213,7 +215,7 @@ class NodeFilesTest {
         if (condition.call()) {
           return;
         }
-      } catch (IpcException | IOException e) {
+      } catch (IpcException | IOException | UncheckedIOException e) {
         last = e.toString();
       }
       LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(100));

@@ -74,11 +74,13 @@ final class Observer implements Trace {
     duties.stepped(step).ifPresent(this::unfaithful);
     boolean misread =
         node.hadOtherBuild() && step.event() instanceof CibEvent.Delivered(_, CibMessage.Propose _);
-    if (!node.handovers().isOffered(step.event()) || !(misread || cluster.wire().isAsSent(step))) {
+    boolean offered =
+        node.handovers().isOffered(step.event()) || cluster.wire().isRelayed(step.event());
+    if (!offered || !(misread || cluster.wire().isAsSent(step))) {
       unfaithful("takes what nobody has handed on in that form: " + step.event());
     }
     node.handovers().offer(step);
-    cluster.wire().sent(step);
+    cluster.wire().sent(node.name(), step);
     switch (step.post()) {
       case CibState replica -> replica(step, replica);
       case FencingState fencer -> fencer(step, fencer);

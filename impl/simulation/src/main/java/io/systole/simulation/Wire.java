@@ -2,6 +2,7 @@ package io.systole.simulation;
 
 import io.systole.kernel.Cause;
 import io.systole.kernel.MessageId;
+import io.systole.kernel.NodeName;
 import io.systole.kernel.Sends;
 import io.systole.kernel.Trace;
 import io.systole.protocol.attributes.AttributesEffect;
@@ -21,11 +22,20 @@ final class Wire {
 
   private final Map<MessageId, Object> sent = new HashMap<>();
 
-  void sent(Trace.TracedStep step) {
+  /** Requests of controllers for their own fencing, which their fencers pass on to a peer. */
+  private final Handovers ownFencings = new Handovers();
+
+  boolean isRelayed(Object event) {
+    return event instanceof FencingEvent.FenceRequested && ownFencings.isOffered(event);
+  }
+
+  void sent(NodeName node, Trace.TracedStep step) {
     Iterator<MessageId> ids = step.sends().iterator();
     for (Object effect : step.effects()) {
       if (effect instanceof Sends) {
         sent.put(ids.next(), message(effect));
+      } else if (effect instanceof ControllerEffect.Fence fence && fence.target().equals(node)) {
+        ownFencings.offerEffect(fence);
       }
     }
   }

@@ -84,7 +84,7 @@ class ShrinkerTest {
         () -> shrunk.broken().getMessage());
   }
 
-  private static final long PLANTED = 4;
+  private static final long PLANTED = 1;
 
   private static ImmutableList<Integer> numbers(int count) {
     return IntStream.range(0, count).boxed().collect(ImmutableList.toImmutableList());
