@@ -11,6 +11,9 @@ NOTHING_LEFT = ("test ! -e /usr/lib/systole; test ! -L /usr/sbin/crm_mon;"
 
 def run(cluster: Cluster, rounds: list[bool]) -> None:
     build = cluster.run("dpkg-deb -x new.deb new; cat new/usr/lib/systole/build-id").strip()
+    # Beside Pacemaker, the package would leave the commands to it.
+    cluster.each("systemctl disable --now pacemaker;"
+                 "apt-get remove -y -qq pacemaker pacemaker-cli-utils")
     for kills in rounds:
         cluster.each(f"{INSTALL} ./old.deb")
         cluster.start("systole")
