@@ -127,7 +127,7 @@ public record ClusterStatus(
       String result,
       String reason) {
 
-    /** What an operation that returned nothing readable is taken for. */
+    /** The result that counts if an operation returned nothing readable. */
     private static final int OCF_ERROR = 1;
 
     /** A failure as the scheduler has read it. */
