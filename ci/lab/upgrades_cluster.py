@@ -54,7 +54,8 @@ class Cluster:
 
     def each(self, command: str) -> list[str]:
         with ThreadPoolExecutor() as pool:
-            return list(pool.map(lambda node: node.run(command), self.nodes))
+            runs = [pool.submit(node.run, command) for node in self.nodes]
+            return [run.result() for run in runs]
 
     def until(self, command: str) -> None:
         self.run(f"timeout 120 sh -c {shlex.quote(f'until {command}; do sleep 0.3; done')}"
