@@ -15,7 +15,7 @@ conf=/var/lib/pacemaker/systole.xml # the lab gives a node this folder for itsel
 
 configure() {
   mkdir -p /var/lib/pacemaker/systole /var/log/pacemaker/systole /run/systole
-  cat >"$conf" <<X
+  cat >/run/systole.xml.new <<X
 <systole cluster="lab" node="$(hostname)" state="/var/lib/pacemaker/systole" run="/run/systole"
     log="/var/log/pacemaker/systole"${SYSTOLE_TRACE:+ trace=\"$SYSTOLE_TRACE\"}>
   <engine type="corosync"/>
@@ -24,6 +24,7 @@ configure() {
   ${SYSTOLE_ELEMENTS:-}
 </systole>
 X
+  cmp -s /run/systole.xml.new "$conf" || cp /run/systole.xml.new "$conf" # the disk may be full
 }
 
 running() {
@@ -31,7 +32,11 @@ running() {
 }
 
 case $1 in
-boot) corosync && "$0" start ;;
+boot)
+  disk=$here/disks/$(hostname).device # ci/faults gives each node a file system of its own
+  [ ! -e "$disk" ] || mount "$(cat "$disk")" /var/lib/pacemaker || exit
+  corosync && "$0" start
+  ;;
 start)
   running && exit 0
   configure

@@ -8,6 +8,7 @@ from campaign import cluster, evidence, results
 from campaign.__main__ import Campaign
 from campaign.actions import Actions, Undo
 from campaign.lab import Failure, wait_until
+from campaign.lasting_faults import KEEP_THE_VOTE, LASTING
 from campaign.options import Options, parse
 from campaign.plan import Planned, draw_faults, kinds_for, may_follow
 from campaign.registry import FAULTS, Fault
@@ -39,18 +40,18 @@ class OptionsTest(unittest.TestCase):
 class FaultsTest(unittest.TestCase):
     def test_a_seed_gives_the_same_faults(self) -> None:
         # A change of this list makes the seeds in bug reports useless.
-        options = Options()
+        options = Options(lasting=0)
         drawn = [[fault.kind for fault in draw_faults(options, kinds_for(options), number)]
                  for number in range(1, 6)]
         self.assertEqual(
-            [["slow_fence", "monitor_fails"], ["cut_dc"], ["kill_role"], ["slow_fence"],
-             ["slow_network", "kill_corosync"]], drawn)
+            [["slow_fence", "full_disk"], ["cut_dc"], ["kill_role"], ["slow_fence"],
+             ["slow_network", "full_disk"]], drawn)
 
     def test_a_pair_has_the_same_first_fault_and_the_same_choices(self) -> None:
         kinds = kinds_for(Options())
         for number in range(1, 50):
-            alone, = draw_faults(Options(pairs=0), kinds, number)
-            one, two = (draw_faults(Options(pairs=1), kinds, number) for _ in range(2))
+            alone, = draw_faults(Options(pairs=0, lasting=0), kinds, number)
+            one, two = (draw_faults(Options(pairs=1, lasting=0), kinds, number) for _ in range(2))
             self.assertEqual(alone.kind, one[0].kind)
             self.assertEqual([fault.kind for fault in one], [fault.kind for fault in two])
             self.assertEqual([fault.draw.random() for fault in one],
@@ -58,10 +59,24 @@ class FaultsTest(unittest.TestCase):
 
     def test_about_a_third_are_pairs(self) -> None:
         kinds = kinds_for(Options())
-        pairs = sum(len(draw_faults(Options(), kinds, number)) - 1 for number in range(1, 1001))
+        pairs = sum(len(draw_faults(Options(lasting=0), kinds, n)) - 1 for n in range(1, 1001))
         self.assertTrue(250 < pairs < 420, pairs)
         two = Options(nodes=2)
         self.assertEqual({1}, {len(draw_faults(two, kinds_for(two), n)) for n in range(1, 101)})
+
+    def test_about_a_third_stay_while_others_come_and_go(self) -> None:
+        drawn = [[fault.kind for fault in draw_faults(Options(), kinds_for(Options()), number)]
+                 for number in range(1, 1001)]
+        lasting = [kinds for kinds in drawn if kinds[0] in LASTING]
+        self.assertTrue(280 < len(lasting) < 390, len(lasting))
+        self.assertEqual(set(LASTING), {kinds[0] for kinds in lasting})
+        self.assertEqual({2, 3}, set(map(len, lasting)))
+        self.assertEqual(KEEP_THE_VOTE, {kinds[0] for kinds in lasting if "power" in kinds})
+
+    def test_a_fault_without_effect_fails_the_campaign(self) -> None:
+        actions = Campaign(Options(bound=0), []).actions
+        with self.assertRaisesRegex(Failure, "effect: waited 0 s in vain for a write to fail"):
+            actions.prove(lambda: False, "a write to fail")
 
     def test_the_second_fault_begins_before_the_first_one_ends(self) -> None:
         steps: list[str] = []
@@ -93,7 +108,7 @@ class FaultsTest(unittest.TestCase):
         self.assertNotIn("power_two", kinds_for(Options(nodes=2)))
 
     def test_an_unknown_kind_is_refused(self) -> None:
-        with self.assertRaisesRegex(ValueError, "no fault flood here; the faults are c"):
+        with self.assertRaisesRegex(ValueError, "no fault flood here; the faults are a"):
             kinds_for(Options(kinds=["power", "flood"]))
 
 
@@ -131,19 +146,23 @@ class ResultsTest(unittest.TestCase):
         lanes = []
         with tempfile.TemporaryDirectory() as folder:
             for number, kind in enumerate(("cut", "power"), start=1):
-                lane = Results(seed=5, pairs=1, asked=10, acknowledged=8)
+                lane = Results(seed=5, pairs=1, asked=10, acknowledged=8, overtaken=1,
+                               served={"disk_hangs": [3, 4 * number]})
                 lane.kinds[kind] += number
                 lane.add(number / 2, number, kind)
                 lane.write(f"{folder}/{number}")
                 lanes.append(results.read(f"{folder}/{number}"))
         self.assertEqual("3 faults, 2 pairs, seed 5: cut 1, power 2\n"
                          "longest time to recover: 1.0 s (fault 2, power)\n"
-                         "changes: 20 sent, 16 acknowledged", results.report(lanes))
+                         "changes: 20 sent, 16 acknowledged\n"
+                         "actions that a loss of power has overtaken: 2\n"
+                         "beside disk_hangs: served again after at most 8.0 s",
+                         results.report(lanes))
 
 
 class DocumentsTest(unittest.TestCase):
     def test_the_configuration_is_xml(self) -> None:
-        self.assertEqual(4, len(ET.fromstring(cluster.cluster_options())))
+        self.assertEqual(4, len(ET.fromstring(cluster.cluster_options(Options(watchdog=True)))))
         resources = ET.fromstring(cluster.resources(wire(["node1", "node2", "node3"])))
         self.assertEqual(4, len(resources.findall(".//nvpair[@value='unfencing']"))
                          - len(resources.findall(".//nvpair[@name='provides']")))

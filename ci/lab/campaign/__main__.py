@@ -1,6 +1,7 @@
 """Runs a campaign, or adds up the results of several. ci/faults calls it on a deployed stack."""
 import os
 import random
+import signal
 import sys
 import time
 
@@ -10,14 +11,19 @@ from campaign.attributes import Attributes
 from campaign.client import Client
 from campaign.equipment import Equipment
 from campaign.lab import EQUIPMENT_LOG, POWER_LOG, Failure, wait_until
+from campaign.lasting_faults import LASTING
 from campaign.nodes import Nodes
 from campaign.options import Options
 from campaign.plan import PAIRS, Planned, draw_faults, kinds_for
 from campaign.registry import FAULTS
 from campaign.results import Results
+from campaign.sick_node import sick_node, time_to_serve
 from campaign.switchboard import Switchboard, power_switch
 from campaign.wiring import wire
 from campaign.witness import current_spans
+
+# How much longer a recovery may take beside a sick node: the others wait before they give it up.
+SICK_NODE_SECONDS = 120
 
 
 class Campaign:
@@ -25,14 +31,20 @@ class Campaign:
         self.options = chosen
         self.kinds = kinds
         self.nodes = Nodes(chosen.nodes)
-        self.equipment = Equipment(wire(self.nodes.names), power_switch)
+        self.equipment = Equipment(wire(self.nodes.names), self.switch)
         self.switchboard = Switchboard(self.equipment, EQUIPMENT_LOG)
         self.actions = Actions(self.nodes, self.switchboard, chosen.bound)
         self.client = Client(self.nodes, random.Random(f"{chosen.seed} client"))
         self.results = Results(chosen.seed)
         self.number = 0  # of the fault under way; 0 is the start of the cluster
 
+    def switch(self, verb: str, node: str) -> None:
+        with self.actions.disks[node].answering():
+            power_switch(verb, node)
+
     def run(self) -> None:
+        for disk in self.actions.disks.values():
+            disk.create()
         cluster.start(self.nodes, self.switchboard, self.options)
         self.client.start()
         for self.number in self.options.numbers():
@@ -44,20 +56,24 @@ class Campaign:
 
     def inject(self) -> None:
         planned = draw_faults(self.options, self.kinds, self.number)
+        lasts = planned[0].kind in LASTING
         kinds = " with ".join(fault.kind for fault in planned)
         self.results.kinds.update(fault.kind for fault in planned)
-        self.results.pairs += len(planned) > 1 or planned[0].kind in PAIRS
+        self.results.pairs += not lasts and (len(planned) > 1 or planned[0].kind in PAIRS)
         print(f"fault {self.number}: {kinds}", flush=True)
         attributes = Attributes(self.nodes, self.number)
-        self.overlap(planned)
+        if lasts:
+            self.outlast(planned[0], planned[1:])
+        else:
+            self.overlap(planned)
         begin = time.time()
         wait_until(self.actions.all_rebooted, self.options.bound,
                    "the nodes without power to be switched on")
-        repaired = any(fault.kind.endswith("_disk") for fault in planned)
+        repaired = lasts or any(fault.kind.endswith("_disk") for fault in planned)
         seconds = cluster.recovery_time(self.nodes, self.options, begin, repaired)
         self.switchboard.set_trouble(None)
         self.results.add(seconds, self.number, kinds)
-        guarantees.check(self.nodes, self.client, self.equipment, self.options.clock)
+        guarantees.check(self.nodes, self.client, self.equipment, self.options)
         attributes.check(self.equipment.all_losses())
         print(f"    recovered in {seconds:.1f} s,"
               f" {len(self.client.acknowledged)} changes acknowledged", flush=True)
@@ -71,7 +87,19 @@ class Campaign:
             undo()
         self.actions.restore_quorum()
 
+    def outlast(self, lasting: Planned, passing: list[Planned]) -> None:
+        """The healthy nodes have to do their work after the lasting fault, and after each other."""
+        self.actions.begun = time.time()
+        times = self.results.served.setdefault(lasting.kind, [])
+        limit = self.options.bound + SICK_NODE_SECONDS
+        with sick_node(self.actions, lasting):
+            times.append(time_to_serve(self.actions, limit))
+            for fault in passing:
+                self.overlap([fault])
+                times.append(time_to_serve(self.actions, limit))
+
     def finish(self) -> None:
+        self.results.overtaken = self.actions.overtaken
         self.results.asked = self.client.asked
         self.results.acknowledged = len(self.client.acknowledged)
         if self.options.share:
@@ -89,6 +117,7 @@ def main(arguments: list[str]) -> int:
     except ValueError as error:
         print(error, file=sys.stderr)
         return 64
+    signal.signal(signal.SIGTERM, lambda *_: sys.exit(143))
     try:
         campaign.run()
     except Failure as failure:
@@ -105,6 +134,9 @@ def main(arguments: list[str]) -> int:
     else:
         print("\nnone failed")
         status = 0
+    finally:
+        for disk in campaign.actions.disks.values():
+            disk.remove()
     campaign.finish()
     return status
 

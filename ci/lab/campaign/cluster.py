@@ -5,7 +5,7 @@ import subprocess
 import time
 from pathlib import Path
 
-from campaign import fence_devices
+from campaign import fence_devices, watchdogs
 from campaign.lab import CLONE, EQUIPMENT_SOCKET, LAB, RESOURCES, WITNESS, Failure, wait_until
 from campaign.nodes import Nodes
 from campaign.options import Options
@@ -26,15 +26,18 @@ def start(nodes: Nodes, switchboard: Switchboard, options: Options) -> None:
     for agent in ("fence_outlet", "fence_storage"):
         shutil.copy(Path(__file__).parent.parent / "fence_equipment", f"{LAB}/stack/fence/{agent}")
     switchboard.serve(EQUIPMENT_SOCKET)
+    if options.watchdog:
+        watchdogs.install(nodes, switchboard.equipment)
     subprocess.run([os.environ["LAB_FOLDER"] + "/cluster.sh", "up", str(options.nodes)],
                    check=True, stdout=subprocess.DEVNULL,
                    env=os.environ | {"LAB_TOKEN": str(options.token),
                                      "LAB_LINKS": str(options.links)})
     wait_until(lambda: all_online(nodes), 180, "the first start")
-    configure(nodes, "crm_config", cluster_options(), "--modify", "--allow-create")
+    configure(nodes, "crm_config", cluster_options(options), "--modify", "--allow-create")
     wiring = switchboard.equipment.wiring
-    configure(nodes, "resources", resources(wiring), "--replace")
-    configure(nodes, "fencing-topology", fence_devices.topology(wiring), "--replace")
+    configure(nodes, "resources", resources(None if options.watchdog else wiring), "--replace")
+    if not options.watchdog:
+        configure(nodes, "fencing-topology", fence_devices.topology(wiring), "--replace")
     wait_until(lambda: all_running(nodes), 60, "the first start of resources")
 
 
@@ -44,19 +47,19 @@ def configure(nodes: Nodes, section: str, text: str, *verb: str) -> None:
         raise Failure(f"the configuration was refused: {out.stdout}")
 
 
-def cluster_options() -> str:
-    # Faults hit the same node again and again, and no administrator would release it.
-    values = {"stonith-enabled": "true", "stonith-timeout": "60s", "no-quorum-policy": "stop",
-              "fencing-hold-limit": "0"}
+def cluster_options(options: Options) -> str:
+    values = {"stonith-enabled": "true", "stonith-timeout": "60s", "no-quorum-policy": "stop"}
+    if options.watchdog:
+        values["fencing-watchdog-timeout"] = f"{2 * watchdogs.TIMEOUT_SECONDS}s"
     pairs = (f"<nvpair id='o-{name}' name='{name}' value='{value}'/>"
              for name, value in values.items())
     return f"<cluster_property_set id='o'>{''.join(pairs)}</cluster_property_set>"
 
 
-def resources(wiring: Wiring) -> str:
+def resources(wiring: Wiring | None) -> str:
     """The devices, resources that need the storage, and a clone that does not need it."""
-    return ("<resources>" + fence_devices.devices(wiring)
-            + "".join(primitive(name, "unfencing") for name in RESOURCES)
+    return ("<resources>" + (fence_devices.devices(wiring) if wiring else "")
+            + "".join(primitive(name, "unfencing" if wiring else "fencing") for name in RESOURCES)
             + f"<clone id='{CLONE}-clone'>{primitive(CLONE, 'fencing')}</clone></resources>")
 
 
@@ -87,12 +90,22 @@ def has_joined(nodes: Nodes, node: str) -> bool:
                                       for state in answer.iter("controller-state"))
 
 
+def run_once(nodes: Nodes) -> bool:
+    return all(len(nodes.places(name)) == 1 for name in RESOURCES)
+
+
 def all_running(nodes: Nodes) -> bool:
     """Whether the agents' state files are on the nodes where they have to be."""
-    def places(name: str) -> int:
-        return sum(os.path.exists(f"{LAB}/nodes/{node}/state/{name}.state") for node in nodes.names)
+    return run_once(nodes) and nodes.places(CLONE) == nodes.names
 
-    return all(places(name) == 1 for name in RESOURCES) and places(CLONE) == len(nodes.names)
+
+def release(nodes: Nodes) -> None:
+    """Releases the nodes that are held back, as an administrator does once the services run."""
+    status = nodes.status()
+    for state in [] if status is None else status.iter("node_state"):
+        if state.find(".//nvpair[@name='fencing-hold']") is not None:
+            node = str(state.get("uname"))
+            nodes.exec(node, "systole", "node", "unstandby", node)
 
 
 def recovery_time(nodes: Nodes, options: Options, begin: float, clean_up: bool = False) -> float:
@@ -112,6 +125,8 @@ def recovery_time(nodes: Nodes, options: Options, begin: float, clean_up: bool =
             any(nodes.exec(node, "crm_resource", "--cleanup").returncode == 0
                 for node in nodes.up())
             cleaned = time.time()
+        if missing and run_once(nodes):
+            release(nodes)
         if missing and time.time() > begin + options.bound:
             raise Failure(f"recovered: waited {options.bound:.0f} s in vain for {missing}")
         time.sleep(0.1)

@@ -5,7 +5,7 @@ import time
 from pathlib import Path
 
 from campaign.actions import Actions, Undo
-from campaign.lab import LAB, RESOURCES, WITNESS, wait_until
+from campaign.lab import RESOURCES, WITNESS, wait_until
 from campaign.registry import fault
 
 # Bytes that a file may have: enough for the lock of a socket, too few for a journal. With none
@@ -22,10 +22,9 @@ def kill_executor_on_full_disk(on: Actions, draw: random.Random) -> Undo:
     The start goes on when the resource runs elsewhere, unless the cluster has ended it.
     """
     name = draw.choice(RESOURCES)
-    states = {node: Path(LAB, "nodes", node, "state", f"{name}.state") for node in on.nodes.names}
 
     def places() -> list[str]:
-        return [node for node, state in states.items() if state.exists()]
+        return on.nodes.places(name)
 
     on.anywhere("crm_resource", "--wait")
     wait_until(lambda: bool(places()), on.bound, f"{name} to run")
@@ -36,13 +35,11 @@ def kill_executor_on_full_disk(on: Actions, draw: random.Random) -> Undo:
     if early:
         on.limit_files(node, room)
     hold.touch()
-    with open(f"{WITNESS}/log", "a") as log:
-        log.write(f"{time.time():.6f} {node} stop {name}\n")
-    states[node].unlink(missing_ok=True)
+    on.crash_resource(node, name)
     wait_until(lambda: held.exists() or bool(places()), on.bound, f"a start of {name}")
     hold.unlink(missing_ok=True)
     on.limit_files(node, room)
-    on.signal(node, "executor", "KILL")
+    on.kill(node, "executor")
     if room == 0 and held.exists():
         on.mark(f"no executor can start on {node}")
         time.sleep(WITHOUT_EXECUTOR)

@@ -6,6 +6,7 @@ from typing import NamedTuple
 from campaign.equipment import Loss
 from campaign.lab import Failure
 from campaign.nodes import Nodes
+from campaign.witness import Span
 
 
 class Fencing(NamedTuple):
@@ -31,6 +32,16 @@ def check_fenced(fencings: Iterable[Fencing], losses: list[Loss]) -> None:
                    and loss.overlaps(fencing.started, fencing.finished + 1) for loss in losses):
             raise Failure(f"fenced: {fencing.id} counts {fencing.target} as fenced, which had power"
                           f" and storage from {fencing.started} to {fencing.finished}")
+
+
+def check_ended(fencings: Iterable[Fencing], spans: list[Span]) -> None:
+    """Fails if a resource ran through a fencing of its node. A watchdog may act before that."""
+    for fencing in fencings:
+        for span in spans:
+            if (span.node == fencing.target and span.begin < fencing.started
+                    and span.end > fencing.finished + 1):
+                raise Failure(f"fenced: {fencing.id} counts {fencing.target} as fenced at"
+                              f" {fencing.finished}, where {span.resource} ran on")
 
 
 def current_successes(nodes: Nodes) -> set[Fencing]:

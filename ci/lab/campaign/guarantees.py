@@ -7,24 +7,31 @@
   alike      all nodes have the same CIB
   history    all nodes report the same completed fencings
   recovered  all nodes are online and all resources run (see campaign.cluster)
+  served     beside a sick node, crashed resources run again and changes are taken
+             (see campaign.sick_node)
+  effect     each injected fault took effect (see campaign.actions)
   attributes a reboot ends transient attributes, a split does not (see campaign.attributes)
 """
-import os
 import xml.etree.ElementTree as ET
 
 from campaign.client import Client
 from campaign.equipment import Equipment
-from campaign.fencings import check_fenced, current_successes
+from campaign.fencings import check_ended, check_fenced, current_successes
 from campaign.lab import LAB, RESOURCES, WITNESS, Failure, run, wait_until
 from campaign.nodes import Nodes
+from campaign.options import Options
 from campaign.witness import check_once, current_spans
 
 
-def check(nodes: Nodes, client: Client, equipment: Equipment, clock: bool) -> None:
+def check(nodes: Nodes, client: Client, equipment: Equipment, options: Options) -> None:
     losses = equipment.all_losses()
     check_once(current_spans(losses))
-    if not clock:  # else the times in the history are not the observer's
-        check_fenced(current_successes(nodes), equipment.all_losses())
+    # With --clock the times in the history are not the observer's.
+    fencings = set() if options.clock else current_successes(nodes)
+    if options.watchdog:
+        check_ended(fencings, current_spans(equipment.all_losses()))
+    else:
+        check_fenced(fencings, equipment.all_losses())
     wait_until(lambda: can_use_storage(nodes, equipment), 30, "the resources to have their storage",
                "storage")
     with client.turn:
@@ -40,8 +47,7 @@ def check(nodes: Nodes, client: Client, equipment: Equipment, clock: bool) -> No
 
 
 def can_use_storage(nodes: Nodes, equipment: Equipment) -> bool:
-    return all(equipment.has_storage(node) for node in nodes.names for name in RESOURCES
-               if os.path.exists(f"{LAB}/nodes/{node}/state/{name}.state"))
+    return all(equipment.has_storage(node) for name in RESOURCES for node in nodes.places(name))
 
 
 class Comparison:

@@ -1,10 +1,16 @@
 """The nodes as an observer outside of the cluster reaches them."""
 import subprocess
 import xml.etree.ElementTree as ET
+from pathlib import Path
 
 import ask  # the example client of docs/clients
 
 from campaign.lab import LAB, lab
+
+
+def state_file(node: str, resource: str) -> Path:
+    """The file that exists while the agent Witness runs a resource."""
+    return Path(LAB, "nodes", node, "state", f"{resource}.state")
 
 
 class Nodes:
@@ -28,6 +34,14 @@ class Nodes:
 
     def up(self) -> list[str]:
         return [node for node in self.names if self.pid(node)]
+
+    def places(self, resource: str) -> list[str]:
+        return [node for node in self.up() if state_file(node, resource).exists()]
+
+    def has_manager(self, node: str) -> bool:
+        """Whether the node runs Systole, or is about to start it."""
+        script = "[ ! -e /run/systole/keeper.pid ] || kill -0 $(cat /run/systole/keeper.pid)"
+        return self.exec(node, "sh", "-c", script).returncode == 0
 
     def ask(self, node: str, role: str, body: str, timeout: float = 10) -> ET.Element | None:
         """What a daemon of a node answers, or None if it refuses or cannot be reached.

@@ -13,6 +13,8 @@ class Options:
     links: int = 1
     kinds: list[str] = field(default_factory=list)
     pairs: float = 1 / 3
+    lasting: float = 1 / 3
+    watchdog: bool = False
     token: int = 1000
     bound: float = 90
     mode: str = "node"
@@ -36,6 +38,8 @@ class Options:
                  f"--links {self.links} --token {self.token}"]
         words += [f"--kinds {','.join(self.kinds)}"] if self.kinds else []
         words += [f"--pairs {self.pairs}"] if self.pairs != Options.pairs else []
+        words += [f"--lasting {self.lasting}"] if self.lasting != Options.lasting else []
+        words += ["--watchdog"] if self.watchdog else []
         words += ["--clock"] if self.clock else []
         words += ["--traced"] if self.traced else []
         return " ".join(words)
@@ -68,6 +72,8 @@ def parse(arguments: list[str]) -> Options:
     add("--links", type=int, choices=[1, 2], help="network links per node (1)")
     add("--kinds", type=lambda text: text.split(","), help="only these kinds: power,cut,...")
     add("--pairs", type=share, help="share of the faults that a second one joins, 0 to 1 (1/3)")
+    add("--lasting", type=share, help="share of the faults that stay, 0 to 1 (1/3)")
+    add("--watchdog", action="store_true", help="watchdogs fence the nodes, not devices")
     add("--token", type=int, help="Corosync's token timeout in milliseconds (1000)")
     add("--bound", type=float, help="seconds within which the cluster has to recover (90)")
     add("--mode", choices=["node", "supervisor", "compact"], help="the argument of systoled")

@@ -34,10 +34,12 @@ class Switchboard:
         self.log = log
         self.lock = threading.Lock()
         self.trouble: Trouble | None = None
+        self.met = 0  # how many orders have met the last trouble
 
     def set_trouble(self, trouble: Trouble | None) -> None:
         with self.lock:
             self.trouble = trouble
+            self.met = 0
 
     def take_trouble(self, device: str, order: str) -> Trouble | None:
         """The trouble that this order meets."""
@@ -45,6 +47,7 @@ class Switchboard:
             trouble = self.trouble
             if trouble is None or device not in trouble.devices or order not in trouble.orders:
                 return None
+            self.met += 1
             if trouble.once:
                 self.trouble = None
             return trouble
