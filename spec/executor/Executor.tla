@@ -1,7 +1,7 @@
 ------------------------------ MODULE Executor ------------------------------
 (***************************************************************************)
 (* Promise 1 for one resource, in terms of processes. One node has an      *)
-(* executor that may be killed at any time, a disk that may be full, and   *)
+(* executor that may be killed at any time, a journal without room, and    *)
 (* agents that outlive their executor. All other nodes are one variable.   *)
 (* While no executor runs, an administrator starts and stops the service.  *)
 (*                                                                         *)
@@ -17,7 +17,7 @@ CONSTANTS Epochs, MostOrders
 VARIABLES
   executor,   \* None while no process runs
   journal,    \* the state that the next process begins with
-  full,       \* whether the disk is full
+  full,       \* whether the journal's folder is full; it is memory, so it never hangs
   agent,      \* None, or the operation of the agent that this executor waits for
   orphans,    \* the operations of agents that earlier executors have left
   active,     \* whether the service runs on this node

@@ -1,6 +1,7 @@
 package io.systole.daemons;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.daemons.executor.ExecutorRole;
 import io.systole.daemons.executor.OrderlyStop;
 import io.systole.daemons.executor.RemoteExecutorRole;
 import io.systole.daemons.executor.ResourceHalt;
@@ -22,7 +23,6 @@ import io.systole.daemons.supervisor.Launcher;
 import io.systole.daemons.supervisor.ProcessLayout;
 import io.systole.daemons.supervisor.SupervisorRole;
 import io.systole.kernel.PlainText;
-import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -71,6 +71,7 @@ public final class Systoled {
     NextBuild nextBuild = new NextBuild(() -> Launcher.thisProgram(main, given));
     Systoled program = new Systoled(registry, Launcher.ofThisProgram(main), nextBuild, System.err);
     Exit exit = program.run(given);
+    Logs.flush();
     if (exit == Exit.NEW_BUILD) {
       nextBuild.begin();
     }
@@ -93,7 +94,7 @@ public final class Systoled {
       NodeConfiguration configuration = NodeConfiguration.read(options.config());
       logging(options, configuration);
       Optional<String> refusal =
-          StateFormat.refusal(configuration.state())
+          formatRefusal(options.role(), configuration)
               .or(() -> mismatch(options.role(), configuration));
       if (refusal.isPresent()) {
         log().severe(refusal.get());
@@ -107,18 +108,23 @@ public final class Systoled {
     } catch (ConfigurationException e) {
       err.println("systoled: " + said(e));
       return Exit.CONFIGURATION;
-    } catch (IOException e) {
-      err.println("systoled: the log can't be written: " + PlainText.line(e.toString()));
-      return Exit.UNAVAILABLE;
     }
+  }
+
+  /**
+   * The executor stores nothing in the state folder, and has to start when that disk has failed.
+   */
+  private static Optional<String> formatRefusal(String role, NodeConfiguration configuration) {
+    return role.equals(ExecutorRole.NAME)
+        ? StateFormat.knownRefusal(configuration.state(), log())
+        : StateFormat.refusal(configuration.state());
   }
 
   private static String said(Exception e) {
     return PlainText.lines(String.valueOf(e.getMessage()));
   }
 
-  private static void logging(SystoledOptions options, NodeConfiguration configuration)
-      throws IOException {
+  private static void logging(SystoledOptions options, NodeConfiguration configuration) {
     String name = options.role().equals(NODE) ? SupervisorRole.NAME : options.role();
     Optional<Path> file =
         options.logFile()
@@ -226,6 +232,7 @@ public final class Systoled {
     try {
       return work.get();
     } finally {
+      Logs.flush();
       stopped.countDown();
     }
   }
@@ -295,6 +302,7 @@ public final class Systoled {
   private static void die(Throwable cause) {
     log().severe("the process stops because of " + cause);
     boolean misconfigured = cause instanceof RoleException e && e.isMisconfigured();
+    Logs.flush();
     Runtime.getRuntime().halt((misconfigured ? Exit.CONFIGURATION : Exit.INTERNAL).status());
   }
 }

@@ -129,7 +129,7 @@ class NodeFilesTest {
   }
 
   private String journal() throws IOException {
-    return Files.readString(folder.resolve("state/executor/journal"));
+    return Files.readString(folder.resolve("run/executor/journal"));
   }
 
   private String traces() throws IOException {

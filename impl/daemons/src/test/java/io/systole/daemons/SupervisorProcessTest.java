@@ -207,7 +207,7 @@ class SupervisorProcessTest {
     try (TestNode node = new TestNode(folder, PATIENT)) {
       Process compact = node.start("compact");
       Element _ = node.awaitState(TestNode::allRun);
-      Path journal = Files.createDirectories(folder.resolve("state/executor")).resolve("journal");
+      Path journal = Files.createDirectories(folder.resolve("run/executor")).resolve("journal");
       Files.writeString(journal, "<run/>\n");
       compact.destroy();
       int _ = TestNode.awaitExit(compact);

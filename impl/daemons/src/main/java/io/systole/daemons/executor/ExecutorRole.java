@@ -22,7 +22,6 @@ import io.systole.protocol.executor.OperationOrder;
 import io.systole.xml.Element;
 import io.systole.xml.XmlException;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -66,10 +65,10 @@ public final class ExecutorRole implements Role {
 
   @Override
   public void start(RoleContext context) throws RoleException {
-    Path folder = context.configuration().state().resolve(NAME);
     Platform platform = context.platform();
     ExecutorStore store =
-        ExecutorStore.open(platform.disk(), folder, platform.runId(), context.log());
+        ExecutorStore.ofNode(
+            platform.disk(), context.configuration(), platform.runId(), context.log());
     ExecutorState state =
         store.recall(
             ExecutorState.initial(
@@ -79,7 +78,7 @@ public final class ExecutorRole implements Role {
         new OpenCalls(
             platform.disk(),
             context.configuration().run().resolve("calls"),
-            Operations.markPrefix(folder),
+            Operations.markPrefix(context.configuration()),
             context.incarnation());
     killLeftovers(agents, open, state);
     AgentDescriptions descriptions = new AgentDescriptions(agents, context);
@@ -200,7 +199,9 @@ public final class ExecutorRole implements Role {
           remote.isEmpty() ? parts().local() : parts().remote().executorFor(remote.get(), order);
       shell.execute(request, order);
     } catch (RoleException e) {
-      request.fail(new IpcError("no-journal", String.valueOf(e.getMessage()), "repair the disk"));
+      request.fail(
+          new IpcError(
+              "no-journal", String.valueOf(e.getMessage()), "make room in the run folder"));
     }
   }
 

@@ -1,8 +1,10 @@
 package io.systole.daemons.executor;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSortedMap;
 import io.systole.cib.store.FileLayer;
 import io.systole.daemons.runtime.Disk;
+import io.systole.daemons.runtime.NodeConfiguration;
 import io.systole.daemons.runtime.RoleException;
 import io.systole.kernel.NodeName;
 import io.systole.protocol.executor.ExecutorJournalCodec;
@@ -15,6 +17,8 @@ import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 
@@ -23,22 +27,26 @@ import java.util.logging.Logger;
  * thing remembered, of which the last of its kind counts.
  *
  * <p>It must outlive the process and not the machine, since a machine that was restarted runs
- * nothing of what is remembered. So a line is kept once it is written; it need not be on the disk.
+ * nothing of what is remembered. So it is in the run folder, which is memory, and a disk that fails
+ * or hangs does not stop the executor (ADR 44).
  *
- * <p>On a full disk nothing is remembered rather than something outdated: the journal is emptied,
+ * <p>In a full folder nothing is remembered rather than something outdated: the journal is emptied,
  * which needs no room, and written anew when there is some. A restart in between forgets, and the
  * cluster probes.
  */
 final class ExecutorStore implements AutoCloseable {
 
-  private static final String JOURNAL = "journal";
+  static final String JOURNAL = "journal";
   private static final String NEW = "journal.new";
 
   /** Not {@code lock}, which others could read once: they may hold a lock on it still. */
-  private static final String LOCK = "in-use";
+  static final String LOCK = "in-use";
+
+  /** Begins the name of the folder for a remote node. */
+  static final String REMOTE = "remote-";
 
   private static final String DAMAGED = "journal.damaged";
-  private static final String RUN = "run";
+  static final String RUN = "run";
 
   /** A journal of more than this and twice its size when it was last written whole is rewritten. */
   private static final long SMALL_BYTES = 1 << 20;
@@ -49,6 +57,7 @@ final class ExecutorStore implements AutoCloseable {
   private final Logger log;
   private final Disk.OpenFile lock;
   private Disk.OpenFile journal;
+  private Optional<Disk.OpenFile> stateLock = Optional.empty();
   private long rewriteAt;
   private boolean broken;
 
@@ -62,10 +71,46 @@ final class ExecutorStore implements AutoCloseable {
     this.lock = disk.open(folder.resolve(LOCK));
     if (!lock.tryLock()) {
       lock.close();
-      throw new RoleException(
-          "another executor uses " + folder + "; stop it, or give this node a state folder");
+      throw inUse(folder);
     }
     this.journal = disk.open(folder.resolve(JOURNAL));
+  }
+
+  static RoleException inUse(Path folder) {
+    return new RoleException(
+        "another executor uses " + folder + "; stop it, or give this node folders of its own");
+  }
+
+  /** Opens the store of a node, with the history that an earlier version has left. */
+  static ExecutorStore ofNode(Disk disk, NodeConfiguration node, String mark, Logger log)
+      throws RoleException {
+    Path folder = node.run().resolve(ExecutorRole.NAME);
+    boolean first = !disk.exists(folder.resolve(JOURNAL));
+    ExecutorStore store = open(disk, folder, mark, log);
+    FormerJournals former = new FormerJournals(disk, node.state().resolve(ExecutorRole.NAME), log);
+    try {
+      ImmutableSortedMap<String, byte[]> journals = former.read(mark);
+      store.stateLock = former.lock();
+      store.takeOver(journals, first);
+      former.empty();
+      return store;
+    } catch (RoleException e) {
+      store.close();
+      throw e;
+    }
+  }
+
+  /** If both versions have written in this run of the node, either journal may be outdated. */
+  private void takeOver(ImmutableSortedMap<String, byte[]> journals, boolean first) {
+    try {
+      // The node's own journal is last: it refers to those of its remote nodes.
+      for (Map.Entry<String, byte[]> former : journals.descendingMap().entrySet()) {
+        disk.folder(folder.resolve(former.getKey()))
+            .write(JOURNAL, first ? former.getValue() : new byte[0]);
+      }
+    } catch (IOException e) {
+      abandon(e);
+    }
   }
 
   /**
@@ -119,7 +164,7 @@ final class ExecutorStore implements AutoCloseable {
   ExecutorStore ofRemote(NodeName node) throws RoleException {
     return open(
         disk,
-        folder.resolve("remote-" + URLEncoder.encode(node.value(), StandardCharsets.UTF_8)),
+        folder.resolve(REMOTE + URLEncoder.encode(node.value(), StandardCharsets.UTF_8)),
         mark,
         log);
   }
@@ -143,6 +188,9 @@ final class ExecutorStore implements AutoCloseable {
     try {
       journal.close();
       lock.close();
+      if (stateLock.isPresent()) {
+        stateLock.get().close();
+      }
     } catch (IOException e) {
       log.log(Level.WARNING, "closing the history in " + folder + " failed", e);
     }
@@ -197,7 +245,7 @@ final class ExecutorStore implements AutoCloseable {
       broken = true;
       log.log(
           Level.SEVERE,
-          "the history of the resources can''t be kept in {0}; make room on that disk. Until then"
+          "the history of the resources can''t be kept in {0}; make room there. Until then"
               + " nothing is started or promoted on this node: {1}",
           new Object[] {folder, cause});
     }

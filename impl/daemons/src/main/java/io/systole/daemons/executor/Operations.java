@@ -10,13 +10,13 @@ import io.systole.agents.Command;
 import io.systole.agents.OcfExitCode;
 import io.systole.agents.OperationStatus;
 import io.systole.daemons.runtime.AgentSecrets;
+import io.systole.daemons.runtime.NodeConfiguration;
 import io.systole.daemons.runtime.Platform;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.daemons.runtime.Secrets;
 import io.systole.protocol.executor.Call;
 import io.systole.protocol.executor.OperationOrder;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -66,18 +66,14 @@ final class Operations {
   Operations(Site site, RoleContext context, Listener listener) {
     this.site = site;
     this.platform = context.platform();
-    this.secrets = Secrets.of(context.configuration());
+    this.secrets = Secrets.remembered(context.configuration());
     this.log = context.log();
     this.listener = listener;
   }
 
-  /**
-   * What the names of all calls of a node have in common and those of other nodes have not.
-   *
-   * @param folder where the node's executor keeps its history
-   */
-  static String markPrefix(Path folder) {
-    return folder + "#";
+  /** What the names of all calls of a node have in common and those of other nodes have not. */
+  static String markPrefix(NodeConfiguration configuration) {
+    return configuration.state().resolve(ExecutorRole.NAME) + "#";
   }
 
   /**
@@ -153,7 +149,9 @@ final class Operations {
     return AgentResult.notRun(
         OperationStatus.ERROR,
         OcfExitCode.ERROR,
-        "the executor could not keep track of it: " + why + "; repair the disk, then clean up");
+        "the executor could not keep track of it: "
+            + why
+            + "; make room in the run folder, then clean up");
   }
 
   /** What this node lacks another may have, so this is told as a fault of the node. */

@@ -1,12 +1,12 @@
 package io.systole.daemons.executor;
 
+import java.nio.file.Files;
+import java.io.IOException;
 import io.systole.daemons.runtime.LocalDisk;
 import io.systole.daemons.runtime.NodeAgents;
 import io.systole.daemons.runtime.NodeConfiguration;
 import io.systole.daemons.runtime.RoleException;
 import io.systole.daemons.runtime.RunMark;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 
@@ -17,16 +17,29 @@ public final class OrderlyStop {
 
   /** Empties the journal, after the executor has ended. The cluster then probes all resources. */
   public static void forgetResources(NodeConfiguration configuration, Logger log) {
-    Path folder = configuration.state().resolve(ExecutorRole.NAME);
-    if (Files.notExists(folder)) {
+    if (!hasFolder(configuration, log)) {
       return;
     }
     try (ExecutorStore store =
-        ExecutorStore.open(
-            new LocalDisk(), folder, RunMark.of(NodeAgents.memory(configuration), log), log)) {
+        ExecutorStore.ofNode(
+            new LocalDisk(),
+            configuration,
+            RunMark.of(NodeAgents.memory(configuration), log),
+            log)) {
       store.forget();
     } catch (RoleException e) {
       log.log(Level.WARNING, "the history of the resources stays until the next start", e);
+    }
+  }
+
+  /** Returns whether an executor of this version or of an earlier one has run. */
+  private static boolean hasFolder(NodeConfiguration configuration, Logger log) {
+    try {
+      return Files.exists(configuration.run().resolve(ExecutorRole.NAME))
+          || new LocalDisk().inTime(() -> Files.exists(configuration.state().resolve(ExecutorRole.NAME)));
+    } catch (IOException e) {
+      log.warning("can't read " + configuration.state() + ": " + e);
+      return true;
     }
   }
 }

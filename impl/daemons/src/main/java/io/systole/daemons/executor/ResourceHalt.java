@@ -21,7 +21,6 @@ import io.systole.protocol.executor.ExecutorState;
 import io.systole.protocol.executor.ManagedResource;
 import io.systole.protocol.executor.OperationOrder;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -38,13 +37,13 @@ import java.util.logging.Logger;
 public final class ResourceHalt {
 
   private final NodeConfiguration configuration;
-  private final Path folder;
+  private final Secrets secrets;
   private final ProcessGroups groups = new ProcessGroups();
   private final Logger log;
 
   private ResourceHalt(NodeConfiguration configuration, Logger log) {
     this.configuration = configuration;
-    this.folder = configuration.state().resolve(ExecutorRole.NAME);
+    this.secrets = Secrets.remembered(configuration);
     this.log = log;
   }
 
@@ -56,7 +55,7 @@ public final class ResourceHalt {
   }
 
   private void killProcesses() {
-    String prefix = Operations.markPrefix(folder);
+    String prefix = Operations.markPrefix(configuration);
     try {
       ImmutableSet<String> marks =
           groups.marks(AgentCall.MARK).stream()
@@ -71,8 +70,11 @@ public final class ResourceHalt {
 
   private void stopResources() {
     try (ExecutorStore store =
-        ExecutorStore.open(
-            new LocalDisk(), folder, RunMark.of(NodeAgents.memory(configuration), log), log)) {
+        ExecutorStore.ofNode(
+            new LocalDisk(),
+            configuration,
+            RunMark.of(NodeAgents.memory(configuration), log),
+            log)) {
       ExecutorState known =
           store.recall(ExecutorState.initial(new Epoch(0, configuration.node()), 1));
       AgentRunner agents =
@@ -99,9 +101,9 @@ public final class ResourceHalt {
             order.agent(),
             order.resource(),
             "stop",
-            Operations.forStop(Secrets.of(configuration), order, log),
+            Operations.forStop(secrets, order, log),
             Command.Limits.of(Duration.ofMillis(order.timeoutMillis())),
-            Operations.markPrefix(folder) + "halt");
+            Operations.markPrefix(configuration) + "halt");
     return agents
         .start(call)
         .result()

@@ -71,7 +71,7 @@ final class DeviceAgents implements AutoCloseable {
   private DeviceAgents(RoleContext context, Agents agents, Told told) {
     this.context = context;
     this.agents = agents;
-    this.secrets = Secrets.of(context.configuration());
+    this.secrets = Secrets.remembered(context.configuration());
     this.agentLog = new AgentLog(context.log());
     this.told = told;
   }

@@ -3,6 +3,7 @@ package io.systole.daemons.health;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.daemons.runtime.RoleLink;
 import io.systole.ipc.IpcException;
+import io.systole.posix.PrivateFiles;
 import io.systole.xml.Element;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,6 +24,9 @@ public final class NodeHealth implements AutoCloseable {
 
   private static final Duration INTERVAL = Duration.ofSeconds(10);
   private static final String ATTRIBUTES = "attributes";
+
+  /** A node runs its resources without a log, so this check is never red. */
+  private static final String LOGS = "logs";
 
   private final RoleContext context;
   private final Map<String, HealthCheck> checks = new TreeMap<>();
@@ -51,6 +55,11 @@ public final class NodeHealth implements AutoCloseable {
   private void begin() {
     ClockJumps clock = new ClockJumps();
     add("disk", () -> Examinations.disk(context.configuration().state().resolve("health")));
+    add(
+        LOGS,
+        () ->
+            Examinations.disk(
+                PrivateFiles.folder(context.configuration().log()).resolve(".systole-health")));
     add("users", Examinations::users);
     add("systemd", Examinations::systemd);
     add("memory", () -> Examinations.memory(Files.readString(Path.of("/proc/meminfo"))));
@@ -69,7 +78,12 @@ public final class NodeHealth implements AutoCloseable {
     if (link.isEmpty()) {
       begin();
     }
-    checks.forEach((name, check) -> publish(name, check.look()));
+    checks.forEach((name, check) ->
+        publish(
+            name,
+            name.equals(LOGS)
+                ? check.look().flatMap(found -> Symptom.yellow(found.reason()))
+                : check.look()));
   }
 
   /**
@@ -86,17 +100,10 @@ public final class NodeHealth implements AutoCloseable {
       attributes.request(update("health-reason-" + name, symptom.map(Symptom::reason)), listener);
     }
     if (isNew && symptom.isPresent()) {
-      // Not on the loop: the log may be on the disk that hangs.
-      threads.execute(() ->
-          context
-              .log()
-              .warning(
-                  "health of "
-                      + name
-                      + " is "
-                      + symptom.get().color()
-                      + ": "
-                      + symptom.get().reason()));
+      context
+          .log()
+          .warning(
+              "health of " + name + " is " + symptom.get().color() + ": " + symptom.get().reason());
     }
   }
 

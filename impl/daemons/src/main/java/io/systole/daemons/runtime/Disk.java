@@ -16,6 +16,21 @@ public interface Disk {
   /** Opens a file in a folder that exists, and makes the file if it is not there. */
   OpenFile open(Path file) throws IOException;
 
+  /**
+   * Does work on a disk that may hang, for a caller that must go on.
+   *
+   * @throws IOException also if the work does not end in time. It may still be done later
+   */
+  default <T> T inTime(Work<T> work) throws IOException {
+    return work.run();
+  }
+
+  /** Reads or writes files. */
+  @FunctionalInterface
+  interface Work<T> {
+    T run() throws IOException;
+  }
+
   /** A file that stays the same when it is renamed. */
   interface OpenFile extends Closeable {
 

@@ -2,6 +2,8 @@ package io.systole.daemons.runtime;
 
 import io.systole.kernel.PlainText;
 import io.systole.posix.PrivateFiles;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -12,14 +14,12 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.logging.ConsoleHandler;
 import java.util.logging.Formatter;
 import java.util.logging.Handler;
 import java.util.logging.Level;
 import java.util.logging.LogManager;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
-import java.util.logging.StreamHandler;
 import org.jspecify.annotations.Nullable;
 
 /** Where a process's log goes, and how a line of it looks. */
@@ -39,23 +39,22 @@ public final class Logs {
     }
   }
 
-  /**
-   * Sends all records to standard error and, if given, to the end of a file.
-   *
-   * @throws IOException if the file can't be written
-   */
-  public static void configure(Optional<Path> file, Level level) throws IOException {
+  /** Sends all records to standard error and, if given, to the end of a file. */
+  public static void configure(Optional<Path> file, Level level) {
     Logger root = Logger.getLogger("");
     for (Handler handler : root.getHandlers()) {
       root.removeHandler(handler);
     }
-    add(root, new ConsoleHandler(), level);
-    if (file.isPresent()) {
-      Path path = file.get();
-      PrivateFiles.log(path);
-      add(root, new Appender(Files.newOutputStream(path, StandardOpenOption.APPEND)), level);
-    }
+    add(root, new LogWriter(() -> new FileOutputStream(FileDescriptor.err)), level);
+    file.ifPresent(path -> add(root, new LogWriter(() -> append(path)), level));
     root.setLevel(level);
+  }
+
+  /** Gives lines that are late a last chance, before the process ends. */
+  public static void flush() {
+    for (Handler handler : Logger.getLogger("").getHandlers()) {
+      handler.flush();
+    }
   }
 
   /** The log of one role of one node. */
@@ -64,23 +63,13 @@ public final class Logs {
   }
 
   private static void add(Logger root, Handler handler, Level level) {
-    handler.setFormatter(new Line());
     handler.setLevel(level);
     root.addHandler(handler);
   }
 
-  /** Every record is in the file at once; the JDK's own handler leaves a lock file behind. */
-  private static final class Appender extends StreamHandler {
-
-    Appender(OutputStream file) {
-      super(file, new Line());
-    }
-
-    @Override
-    public void publish(@Nullable LogRecord record) {
-      super.publish(record);
-      flush();
-    }
+  private static OutputStream append(Path file) throws IOException {
+    PrivateFiles.log(file);
+    return Files.newOutputStream(file, StandardOpenOption.APPEND);
   }
 
   /**

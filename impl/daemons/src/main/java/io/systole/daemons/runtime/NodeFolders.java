@@ -34,7 +34,7 @@ public final class NodeFolders {
    */
   public static void correct(NodeConfiguration configuration, Logger log) {
     try {
-      for (String failure : corrected(configuration)) {
+      for (String failure : new LocalDisk().inTime(() -> corrected(configuration))) {
         log.warning("others may read or change " + failure + "; correct its owner and mode");
       }
     } catch (IOException e) {

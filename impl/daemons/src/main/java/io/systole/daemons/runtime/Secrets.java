@@ -37,6 +37,13 @@ public final class Secrets {
   private static final String NAME = "[A-Za-z0-9_][A-Za-z0-9_.:-]*";
 
   private final Path folder;
+  private final Reader reader;
+
+  /** Returns the text of a file, or nothing if there is no such file. */
+  @FunctionalInterface
+  interface Reader {
+    Optional<String> content(Path file) throws IOException;
+  }
 
   /** Something that a secret is not: there, whole, or nameable. */
   public static final class SecretException extends Exception {
@@ -48,13 +55,19 @@ public final class Secrets {
     }
   }
 
-  private Secrets(Path folder) {
-    this.folder = folder;
+  private Secrets(NodeConfiguration configuration, Reader reader) {
+    this.folder = configuration.state().resolve("secrets");
+    this.reader = reader;
   }
 
   /** Those of a node. */
   public static Secrets of(NodeConfiguration configuration) {
-    return new Secrets(configuration.state().resolve("secrets"));
+    return new Secrets(configuration, Secrets::content);
+  }
+
+  /** The same for a daemon, which must monitor, stop and fence also when the disk has failed. */
+  public static Secrets remembered(NodeConfiguration configuration) {
+    return new Secrets(configuration, new RememberedFiles(Secrets::content));
   }
 
   /** Where they are. */
@@ -101,11 +114,11 @@ public final class Secrets {
   /** Reads in the order that finds the value's digest at every moment of a {@link #set}. */
   private Optional<Stored> read(String resource, String parameter) throws SecretException {
     try {
-      Optional<String> before = content(sign(resource, parameter));
-      Optional<String> stored = content(file(resource, parameter));
-      Optional<String> next = content(nextSign(resource, parameter));
+      Optional<String> before = reader.content(sign(resource, parameter));
+      Optional<String> stored = reader.content(file(resource, parameter));
+      Optional<String> next = reader.content(nextSign(resource, parameter));
       List<String> digests =
-          Stream.of(before, next, content(sign(resource, parameter)))
+          Stream.of(before, next, reader.content(sign(resource, parameter)))
               .flatMap(Optional::stream)
               .map(String::strip)
               .toList();

@@ -18,19 +18,33 @@ public final class StateFormat {
 
   /** Why this version must not touch the folder; empty if it may. */
   public static Optional<String> refusal(Path state) {
-    Path file = state.resolve("format");
     try {
-      String format = Files.exists(file) ? Files.readString(file).strip() : "";
-      return format.isEmpty() || format.equals(Integer.toString(CURRENT))
-          ? Optional.empty()
-          : Optional.of(
-              lenientFormat(
-                  "%s has format %s, and this version reads format %s; nothing was"
-                      + " changed. Install the version that wrote it",
-                  state, format, CURRENT));
+      return read(state);
     } catch (IOException e) {
-      return Optional.of(file + " can't be read: " + e);
+      return Optional.of(state.resolve("format") + " can't be read: " + e);
     }
+  }
+
+  /** As {@link #refusal}, but a disk that fails or hangs is only a warning. */
+  public static Optional<String> knownRefusal(Path state, Logger log) {
+    try {
+      return new LocalDisk().inTime(() -> read(state));
+    } catch (IOException e) {
+      log.warning("the format of " + state + " can't be read: " + e);
+      return Optional.empty();
+    }
+  }
+
+  private static Optional<String> read(Path state) throws IOException {
+    Path file = state.resolve("format");
+    String format = Files.exists(file) ? Files.readString(file).strip() : "";
+    return format.isEmpty() || format.equals(Integer.toString(CURRENT))
+        ? Optional.empty()
+        : Optional.of(
+            lenientFormat(
+                "%s has format %s, and this version reads format %s; nothing was"
+                    + " changed. Install the version that wrote it",
+                state, format, CURRENT));
   }
 
   /** Writes the number. A disk that is full does not keep a node from starting. */

@@ -23,7 +23,8 @@ public interface Launcher {
     return (role, configuration) ->
         thisProgram(
             main,
-            ImmutableList.of(role, "--config", configuration.file().toString(), "--no-log-file"));
+            ImmutableList.of(
+                role, "--config", configuration.file().toString(), RoleProcess.NO_LOG_FILE));
   }
 
   /** The command that runs this program with {@code arguments}, as it is installed by then. */

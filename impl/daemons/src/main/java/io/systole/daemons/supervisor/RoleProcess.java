@@ -3,14 +3,17 @@ package io.systole.daemons.supervisor;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import io.systole.daemons.Exit;
+import io.systole.daemons.runtime.LocalDisk;
 import io.systole.posix.PrivateFiles;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.logging.Logger;
 
 /**
  * A process that serves a role: a child of this one, or one that an earlier supervisor started and
@@ -37,9 +40,32 @@ final class RoleProcess {
     this.child = child;
   }
 
-  /** Starts a process whose output goes to the end of {@code log}. */
+  /** The argument by which a daemon leaves its log file to its supervisor. */
+  static final String NO_LOG_FILE = "--no-log-file";
+
+  /**
+   * Starts a process whose output goes to the end of {@code log}. If that disk fails or hangs, the
+   * process shares the supervisor's output, and opens the file itself when the disk works again.
+   */
   static RoleProcess launch(ImmutableList<String> command, Path log) throws IOException {
-    PrivateFiles.log(log);
+    try {
+      Path _ =
+          new LocalDisk()
+              .inTime(() -> {
+                PrivateFiles.log(log);
+                return log;
+              });
+    } catch (IOException e) {
+      Logger.getLogger("io.systole.supervisor").warning("can't open " + log + ": " + e);
+      return launch(
+          command.stream().filter(word -> !word.equals(NO_LOG_FILE)).toList(),
+          ProcessBuilder.Redirect.INHERIT);
+    }
+    return launch(command, ProcessBuilder.Redirect.appendTo(log.toFile()));
+  }
+
+  private static RoleProcess launch(List<String> command, ProcessBuilder.Redirect output)
+      throws IOException {
     ImmutableList.Builder<String> line = ImmutableList.builder();
     if (Files.isExecutable(SETSID)) {
       // A session of its own: an interrupt from the terminal is for the supervisor alone, which
@@ -50,7 +76,7 @@ final class RoleProcess {
         new ProcessBuilder(line.addAll(command).build())
             .redirectInput(new File("/dev/null"))
             .redirectErrorStream(true)
-            .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
+            .redirectOutput(output)
             .start();
     return new RoleProcess(process.toHandle(), Optional.of(process));
   }

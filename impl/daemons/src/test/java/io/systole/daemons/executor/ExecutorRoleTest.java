@@ -298,7 +298,7 @@ final class ExecutorRoleTest {
       node.limitFiles("0");
       node.order(node.order("b", "monitor", 0));
       assertEquals("b_monitor_0 0:7", node.next());
-      assertEquals(0, Files.size(folder.resolve("state/executor/journal")));
+      assertEquals(0, Files.size(folder.resolve("run/executor/journal")));
       node.crash();
       assertTrue(Collections.disjoint(agents, node.living()), "the start goes on unwatched");
     }
@@ -318,6 +318,56 @@ final class ExecutorRoleTest {
       node.order(node.order("a", "start", 0));
       assertEquals("a_start_0 0:0", node.next());
     }
+  }
+
+  /** A pipe that nobody opens stands for a file on a disk that hangs. */
+  @Test
+  void resourcesAreMonitoredAndStoppedWhileTheDisksHang() throws Exception {
+    try (ExecutorNode node = ExecutorNode.start(folder)) {
+      Path state = folder.resolve("hidden-place");
+      Secrets.of(NodeConfiguration.read(folder.resolve("systole.xml")))
+          .set("a", "state", state.toString());
+      node.order(node.order("a", "start", 0, "state", Secrets.ELSEWHERE));
+      assertEquals("a_start_0 0:0", node.next());
+      hang("state/secrets/a/state");
+      node.order(node.order("a", "stop", 0, "state", Secrets.ELSEWHERE));
+      assertEquals("a_stop_0 0:0", node.next());
+      assertFalse(Files.exists(state), "the stop had its secret");
+
+      node.order(node.order("b", "start", 0));
+      assertEquals("b_start_0 0:0", node.next());
+      node.order(node.order("b", "monitor", 200));
+      assertEquals("b_monitor_200 0:0", node.next());
+      hang("state/executor/in-use");
+      hang("log/executor.log");
+      node.crash();
+      Files.delete(node.stateOf("b"));
+      assertEquals("b_monitor_200 0:7", node.next());
+      node.order(node.order("b", "stop", 0));
+      assertEquals("b_stop_0 0:0", node.next());
+    }
+  }
+
+  @Test
+  void theExecutorStartsWhereNoStateAndNoLogCanBeWritten() throws Exception {
+    Files.createFile(folder.resolve("state"));
+    Files.createFile(folder.resolve("log"));
+    try (ExecutorNode node = ExecutorNode.start(folder)) {
+      node.order(node.order("a", "start", 0));
+      assertEquals("a_start_0 0:0", node.next());
+      Files.delete(folder.resolve("log"));
+      node.order(node.order("a", "stop", 0));
+      assertEquals("a_stop_0 0:0", node.next());
+      while (!Files.exists(folder.resolve("log/executor.log"))
+          || !Files.readString(folder.resolve("log/executor.log")).contains("were lost")) {
+        LockSupport.parkNanos(10_000_000);
+      }
+    }
+  }
+
+  private void hang(String file) throws Exception {
+    Files.delete(folder.resolve(file));
+    assertEquals(0, new ProcessBuilder("mkfifo", folder + "/" + file).start().waitFor());
   }
 
   @Test

@@ -8,6 +8,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
 import io.systole.cib.graph.TransitionKey;
 import io.systole.daemons.runtime.LocalDisk;
+import io.systole.daemons.runtime.NodeConfiguration;
 import io.systole.daemons.runtime.RoleException;
 import io.systole.kernel.AgentName;
 import io.systole.kernel.Epoch;
@@ -109,6 +110,60 @@ final class ExecutorStoreTest {
         store.remember(all, state);
       }
       assertTrue(Files.size(folder.resolve("journal")) < 2 << 20);
+    }
+  }
+
+  private ExecutorStore ofNode() throws Exception {
+    Path file =
+        Files.writeString(
+            folder.resolve("systole.xml"),
+            """
+            <systole cluster="test" node="node1" state="state" run="run" log="log">
+              <engine type="jgroups">
+                <member node="node1" id="1" address="127.0.0.1" port="7999"/>
+              </engine>
+            </systole>
+            """);
+    return ExecutorStore.ofNode(new LocalDisk(), NodeConfiguration.read(file), "run", LOG);
+  }
+
+  /** Earlier versions kept the same journals in the state folder. */
+  private void leaveInStateFolder(String mark, ExecutorState state) throws RoleException {
+    try (ExecutorStore own =
+            ExecutorStore.open(new LocalDisk(), folder.resolve("state/executor"), mark, LOG);
+        ExecutorStore remote = own.ofRemote(NODE)) {
+      assertEquals(state, own.recall(state));
+      assertEquals(state, remote.recall(state));
+    }
+  }
+
+  @Test
+  void theJournalsOfAnEarlierVersionAreTakenOverOnce() throws Exception {
+    ExecutorState state = some(NOTHING, 1);
+    leaveInStateFolder("run", state);
+    for (int start = 0; start < 2; start++) {
+      try (ExecutorStore own = ofNode();
+          ExecutorStore remote = own.ofRemote(NODE)) {
+        assertEquals(state, own.recall(NOTHING));
+        assertEquals(state, remote.recall(NOTHING));
+      }
+      assertEquals(0, Files.size(folder.resolve("state/executor/journal")));
+    }
+  }
+
+  @Test
+  void noJournalIsTrustedIfTwoVersionsHaveOneOfThisRun() throws Exception {
+    ExecutorState state = some(NOTHING, 1);
+    try (ExecutorStore own = ofNode()) {
+      assertEquals(state, own.recall(state));
+    }
+    leaveInStateFolder("earlier run", state);
+    try (ExecutorStore own = ofNode()) {
+      assertEquals(state, own.recall(NOTHING));
+    }
+    leaveInStateFolder("run", state);
+    try (ExecutorStore own = ofNode()) {
+      assertEquals(NOTHING, own.recall(NOTHING));
     }
   }
 

@@ -3,9 +3,13 @@ package io.systole.daemons.runtime;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.ByteArrayOutputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.concurrent.Semaphore;
 import java.util.logging.Level;
 import java.util.logging.LogRecord;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 final class LogsTest {
 
@@ -31,6 +35,27 @@ final class LogsTest {
     entry.setThrown(new IllegalStateException("agent said \u009b31m\nERROR"));
     String text = new Logs.Line().format(entry);
     assertTrue(text.contains("agent said \\u009b31m\\nERROR\n"), text);
+  }
+
+  @Test
+  @Timeout(30)
+  void aLogThatHangsStopsNobodyAndReportsItsLoss() {
+    ByteArrayOutputStream file = new ByteArrayOutputStream();
+    Semaphore disk = new Semaphore(0);
+    LogWriter writer =
+        new LogWriter(() -> {
+          disk.acquireUninterruptibly();
+          return file;
+        });
+    String third = "x".repeat(LogWriter.MAX_WAITING_BYTES / 3);
+    for (int i = 0; i < 200; i++) {
+      writer.publish(new LogRecord(Level.INFO, i < 5 ? third : "short"));
+    }
+    disk.release();
+    while (!file.toString(StandardCharsets.UTF_8).contains("short")) {
+      writer.flush();
+    }
+    assertTrue(file.toString(StandardCharsets.UTF_8).contains(": 3 lines of this log were lost"));
   }
 
   @Test
