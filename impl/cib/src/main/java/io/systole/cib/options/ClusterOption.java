@@ -127,8 +127,9 @@ public enum ClusterOption implements CibOption {
           .since("Systole 1.0")
           .means(
               "How often the cluster has to fence a node within fencing-hold-period until the node"
-                  + " is held back: it joins in standby, and runs nothing until an administrator"
-                  + " releases it (systole node unstandby NODE). 0 holds no node back.")),
+                  + " is held back: it joins in standby, and runs only what no other node can,"
+                  + " until an administrator releases it (systole node unstandby NODE). 0"
+                  + " holds no node back.")),
   FENCING_HOLD_PERIOD(
       time("fencing-hold-period", "10min")
           .since("Systole 1.0")

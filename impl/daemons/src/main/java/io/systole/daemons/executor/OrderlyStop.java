@@ -1,12 +1,12 @@
 package io.systole.daemons.executor;
 
-import java.nio.file.Files;
-import java.io.IOException;
 import io.systole.daemons.runtime.LocalDisk;
 import io.systole.daemons.runtime.NodeAgents;
 import io.systole.daemons.runtime.NodeConfiguration;
 import io.systole.daemons.runtime.RoleException;
 import io.systole.daemons.runtime.RunMark;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 
@@ -36,7 +36,8 @@ public final class OrderlyStop {
   private static boolean hasFolder(NodeConfiguration configuration, Logger log) {
     try {
       return Files.exists(configuration.run().resolve(ExecutorRole.NAME))
-          || new LocalDisk().inTime(() -> Files.exists(configuration.state().resolve(ExecutorRole.NAME)));
+          || new LocalDisk()
+              .inTime(() -> Files.exists(configuration.state().resolve(ExecutorRole.NAME)));
     } catch (IOException e) {
       log.warning("can't read " + configuration.state() + ": " + e);
       return true;

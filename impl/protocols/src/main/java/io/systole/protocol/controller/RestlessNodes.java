@@ -1,11 +1,8 @@
 package io.systole.protocol.controller;
 
-import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
 import io.systole.cib.options.ClusterOption;
-import io.systole.cib.resources.ResolvedConfiguration;
-import io.systole.cib.values.Values;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.SortedCollections;
 import java.time.Duration;
@@ -15,7 +12,7 @@ import java.util.Set;
 /**
  * Holds back nodes that had to be fenced several times in a short while: whatever brings them down
  * would do so again as soon as they run something. Such a node joins, and votes, and is in standby
- * until an administrator lets it work again.
+ * until an administrator lets it work again. The scheduler still uses it as the last choice.
  */
 final class RestlessNodes {
 
@@ -46,34 +43,17 @@ final class RestlessNodes {
     change(step, still);
   }
 
-  /**
-   * As the DC of a complete round, has the nodes held back that have come back too often. If no
-   * other node could work then, they work on: a service that is interrupted now and then is better
-   * than none.
-   */
+  /** As the DC of a complete round, has the nodes held back that have come back too often. */
   static void holdBack(StepContext step, DcState dc) {
     long limit = step.state().daemons().options().number(ClusterOption.FENCING_HOLD_LIMIT);
     ImmutableSortedMap<NodeName, Integer> recent = recent(step);
     ImmutableSortedSet<NodeName> restless =
         SortedCollections.only(
             dc.members(), node -> limit > 0 && recent.getOrDefault(node, 0) >= limit);
-    if (restless.isEmpty()
-        || dc.members().stream()
-            .noneMatch(node -> !restless.contains(node) && mayWork(step, node))) {
-      return;
-    }
     for (NodeName node : restless) {
       attribute(step, node, ATTRIBUTE, Integer.toString(recent.getOrDefault(node, 0)));
       attribute(step, node, STANDBY, "on");
     }
-  }
-
-  private static boolean mayWork(StepContext step, NodeName node) {
-    LocalDaemons daemons = step.state().daemons();
-    ImmutableMap<String, String> attributes =
-        ResolvedConfiguration.of(daemons.cib().root(), daemons.cibAtSeconds())
-            .attributesOf(node.value());
-    return !Values.isTrue(attributes.getOrDefault(STANDBY, "false"));
   }
 
   /** The scheduler is asked only once it can see the attribute. */

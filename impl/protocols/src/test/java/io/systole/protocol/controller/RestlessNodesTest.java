@@ -77,12 +77,9 @@ class RestlessNodesTest {
   }
 
   @Test
-  void theLastNodeThatWorksIsNotHeldBack() {
+  void aNodeIsHeldBackWhateverTheOthersDo() {
     standby(1, "on");
     standby(3, "true");
-    comeAndGo(Duration.ZERO, MINUTE, MINUTE);
-    assertFalse(attributes().containsKey("standby"), cluster.story::toString);
-    standby(3, "off");
     comeAndGo(Duration.ZERO, MINUTE, MINUTE);
     assertEquals("on", attributes().get("standby"));
   }

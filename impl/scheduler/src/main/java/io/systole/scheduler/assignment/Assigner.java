@@ -11,6 +11,7 @@ import io.systole.scheduler.state.Options;
 import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.state.Role;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Assigns resources to nodes, what others depend on before those. */
@@ -30,9 +31,10 @@ final class Assigner {
   private final UtilizationRule utilization;
   private int depth;
 
-  Assigner(ClusterState cluster, Preferences preferences, boolean traced) {
+  Assigner(ClusterState cluster, Preferences preferences, Set<Resource> admitted, boolean traced) {
     this.cluster = cluster;
     this.assignment = new AssignmentBuilder(cluster, preferences, traced);
+    assignment.closeHeldNodes(admitted);
     this.order = new NodeOrder(assignment);
     this.colocations = new Colocations(preferences);
     this.colocationScores = new ColocationScores(assignment, colocations);
@@ -246,7 +248,8 @@ final class Assigner {
               && table.has(prefer.index())
               && table.get(prefer.index()) >= table.get(best.index())
               && table.get(prefer.index()) >= 0
-              && assignment.available(prefer);
+              && assignment.available(prefer)
+              && prefer.held() == best.held();
       chosen = preferable ? prefer : settle(resource, table, best);
     }
     // What runs in a container ends with it, and is not first moved out of it.
@@ -267,7 +270,8 @@ final class Assigner {
             && running != null
             && table.has(running.index())
             && table.get(running.index()) == table.get(best.index())
-            && assignment.available(running);
+            && assignment.available(running)
+            && running.held() == best.held();
     return stays && running != null ? running : best;
   }
 }

@@ -92,12 +92,12 @@ public final class Assignment {
   }
 
   public static Assignment of(ClusterState cluster, Preferences preferences) {
-    return new Assigner(cluster, preferences, false).assign();
+    return HeldNodes.assign(cluster, preferences, false);
   }
 
   /** The same assignment, which also keeps what it did to scores and why. */
   public static Assignment explained(ClusterState cluster, Preferences preferences) {
-    return new Assigner(cluster, preferences, true).assign();
+    return HeldNodes.assign(cluster, preferences, true);
   }
 
   /** What decided the role of an instance of a promotable clone that has a node. */

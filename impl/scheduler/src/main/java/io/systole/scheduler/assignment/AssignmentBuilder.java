@@ -12,6 +12,7 @@ import io.systole.scheduler.state.Role;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The assignment while it is being made. */
@@ -133,6 +134,19 @@ final class AssignmentBuilder {
 
   Node node(int index) {
     return cluster.nodes().get(index);
+  }
+
+  /** Closes the nodes that are held back to all but these outermost resources. */
+  void closeHeldNodes(Set<Resource> admitted) {
+    for (Node node : cluster.nodes().stream().filter(Node::held).toList()) {
+      for (Resource resource : cluster.resources()) {
+        if (!admitted.contains(resource.top()) && scores(resource).has(node.index())) {
+          Scores seen = snapshot(resource);
+          scores(resource).set(node.index(), -Score.INFINITY);
+          recordChange(resource, seen, "", "the node is held back, and using it saves no service");
+        }
+      }
+    }
   }
 
   /** Whether a node may run resources at all. */

@@ -10,6 +10,9 @@ import org.jspecify.annotations.Nullable;
 /** Sorts nodes, the best first. */
 final class NodeOrder {
 
+  /** Ranks each node that can run a resource before all nodes that are held back. */
+  private static final int BEFORE_HELD = Score.INFINITY + 1;
+
   private final AssignmentBuilder assignment;
   private final boolean minimal;
   private final boolean balanced;
@@ -39,7 +42,7 @@ final class NodeOrder {
     int greatest = Integer.MIN_VALUE;
     for (int i = 0; i < scores.size(); i++) {
       // Most nodes lose by their score alone.
-      if (scores.has(i) && scores.get(i) >= greatest) {
+      if (scores.has(i) && scores.get(i) + BEFORE_HELD >= greatest) {
         Node node = assignment.node(i);
         if (best == null || compare(scores, active, node, best) < 0) {
           best = node;
@@ -74,6 +77,7 @@ final class NodeOrder {
   }
 
   private int effective(Scores scores, Node node) {
-    return assignment.available(node) ? scores.get(node.index()) : -Score.INFINITY;
+    int score = assignment.available(node) ? scores.get(node.index()) : -Score.INFINITY;
+    return score >= 0 && !node.held() ? score + BEFORE_HELD : score;
   }
 }

@@ -10,6 +10,7 @@ import io.systole.scheduler.state.Options;
 import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.state.Role;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
@@ -311,7 +312,26 @@ final class PromotionRule {
       }
     }
     instances.sort(this::compare);
+    if (instances.stream().anyMatch(this::isOnHeldNode)
+        && colocations.withThisInRole(clone).stream().noneMatch(this::needsHeldNode)) {
+      instances.sort(Comparator.comparing(this::isOnHeldNode));
+    }
     assignment.sorted[clone.index()] = instances;
+  }
+
+  private boolean isOnHeldNode(Resource instance) {
+    Node node = assignment.location(instance);
+    Node host = node == null ? null : assignment.physicalNode(node);
+    return host != null && host.held() && assignment.managed(instance);
+  }
+
+  /** Whether a dependent of the promoted role can run only on nodes that are held back. */
+  private boolean needsHeldNode(Colocation colocation) {
+    Scores table = assignment.scores(colocation.dependent());
+    return colocation.primaryRole() == Role.PROMOTED
+        && assignment.cluster.nodes().stream()
+            .filter(node -> assignment.available(node) && table.get(node.index()) >= 0)
+            .allMatch(Node::held);
   }
 
   /** The scores with what those wish that are colocated with the promoted role. */

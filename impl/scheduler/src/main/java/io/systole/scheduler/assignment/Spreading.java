@@ -31,7 +31,8 @@ final class Spreading {
     for (Node node : assignment.cluster.nodes()) {
       counts[node.index()] = 0;
       boolean usable = assignment.scores(clone).has(node.index()) && assignment.available(node);
-      available += usable ? 1 : 0;
+      boolean closed = node.held() && assignment.scores(clone).get(node.index()) < 0;
+      available += usable && !closed ? 1 : 0;
     }
     int share = available == 0 ? 1 : Math.max(1, total / available);
     List<Resource> instances = List.copyOf(assignment.children(clone));

@@ -26,6 +26,7 @@ public final class Node {
   boolean unseen = true;
   boolean standby;
   boolean standbyOnFail;
+  boolean standbyByHold;
   boolean maintenance;
   boolean remoteMaintenance;
   boolean remoteWasFenced;
@@ -122,6 +123,11 @@ public final class Node {
 
   public boolean standby() {
     return standby;
+  }
+
+  /** Whether it is in standby only because it was fenced too often. It is the last choice then. */
+  public boolean held() {
+    return standbyByHold && !standbyOnFail && !pending;
   }
 
   public boolean standbyOnFail() {

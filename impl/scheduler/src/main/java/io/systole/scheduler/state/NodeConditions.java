@@ -93,9 +93,13 @@ public final class NodeConditions {
     return fenceReasons[node.index];
   }
 
-  /** Whether resources may be run there at all. */
+  /** Whether resources may be run there at all. A node that is held back counts. */
   public boolean available(Node node) {
     int i = node.index;
-    return online[i] && !shutdown[i] && !unclean[i] && !node.standby && !node.maintenance;
+    return online[i]
+        && !shutdown[i]
+        && !unclean[i]
+        && (!node.standby || node.held())
+        && !node.maintenance;
   }
 }

@@ -74,7 +74,12 @@ final class StatusReader {
       node.remoteWasFenced = !state.attribute("node_fenced", "0").equals("0");
       return;
     }
+    boolean configuredStandby = Values.isTrue(node.attributes.getOrDefault("standby", "false"));
     readAttributes(node, state);
+    node.standbyByHold =
+        !configuredStandby
+            && node.attributes.containsKey("fencing-hold")
+            && node.attributes.getOrDefault("standby", "").equals("on");
     node.standby |= Values.isTrue(node.attributes.getOrDefault("standby", "false"));
     node.maintenance |= Values.isTrue(node.attributes.getOrDefault("maintenance", "false"));
     node.unclean = false;

@@ -25,14 +25,14 @@ final class Conditions {
     if (node.shutdown()) {
       return "is being shut down";
     }
-    if (node.standby() && node.attribute("fencing-hold").isPresent()) {
+    if (node.held() && !node.maintenance()) {
       return "is held back, since it was fenced "
-          + node.attribute("fencing-hold").get()
-          + " times in a short while; 'systole node unstandby "
+          + node.attribute("fencing-hold").orElseThrow()
+          + " times in a short while, and runs only what no other node can; 'systole node unstandby "
           + node.name()
           + "' releases it";
     }
-    if (node.standby()) {
+    if (node.standby() && !node.held()) {
       return node.standbyOnFail() ? "is in standby, since something failed there" : "is in standby";
     }
     return node.maintenance() ? "is in maintenance" : "";

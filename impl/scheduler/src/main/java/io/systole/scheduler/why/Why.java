@@ -132,7 +132,7 @@ public final class Why {
       evidence.add(asked);
     }
     if (chosen != null && !forcedToStay(resource)) {
-      answer.add(whyThere(table, chosen));
+      answer.add(isHeld(chosen) ? lastChoice(table, chosen) : whyThere(table, chosen));
       evidence.add(chosen);
     }
     if (chosen == null && !wantedStopped(resource)) {
@@ -158,11 +158,27 @@ public final class Why {
     return row.allowed() && row.condition().isEmpty() && row.total() >= 0;
   }
 
-  private static String whyThere(Explanation.Table table, Explanation.Row chosen) {
+  private boolean isHeld(Explanation.Row row) {
+    Node node = plan.cluster().node(row.node());
+    return node != null && node.held() && plan.assignment().conditions().available(node);
+  }
+
+  private String lastChoice(Explanation.Table table, Explanation.Row chosen) {
+    List<String> others =
+        table.rows().stream().filter(row -> !row.chosen()).map(this::obstacle).toList();
+    return chosen.node()
+        + " is held back, and is the last choice for "
+        + table.resource()
+        + (others.isEmpty() ? "" : ": " + String.join("; ", others))
+        + ".";
+  }
+
+  private String whyThere(Explanation.Table table, Explanation.Row chosen) {
     List<Explanation.Row> others =
         table.rows().stream().filter(r -> !r.chosen() && usable(r)).toList();
     if (others.isEmpty()) {
-      return chosen.node() + " is the only node that can run " + table.resource() + ".";
+      String held = table.rows().stream().anyMatch(this::isHeld) ? " and is not held back" : "";
+      return chosen.node() + " is the only node that can run " + table.resource() + held + ".";
     }
     Explanation.Row next = others.getFirst();
     if (next.total() == chosen.total()) {
@@ -232,19 +248,17 @@ public final class Why {
         return;
       }
     }
-    StringBuilder sentence =
-        new StringBuilder("No node can run ").append(resource.id()).append(": ");
-    List<String> reasons = new ArrayList<>();
-    for (Explanation.Row row : table.rows()) {
-      if (!row.condition().isEmpty()) {
-        reasons.add(row.node() + " " + row.condition());
-      } else if (!row.allowed()) {
-        reasons.add(row.node() + " is not allowed by any location constraint");
-      } else {
-        reasons.add(row.node() + ": " + forbidden(row));
-      }
-      evidence.add(row);
+    List<String> reasons = table.rows().stream().map(this::obstacle).toList();
+    answer.add("No node can run " + resource.id() + ": " + String.join("; ", reasons) + ".");
+  }
+
+  private String obstacle(Explanation.Row row) {
+    evidence.add(row);
+    if (!row.condition().isEmpty() && !(isHeld(row) && row.total() < 0)) {
+      return row.node() + " " + row.condition();
     }
-    answer.add(sentence.append(String.join("; ", reasons)).append('.').toString());
+    return row.allowed()
+        ? row.node() + ": " + forbidden(row)
+        : row.node() + " is not allowed by any location constraint";
   }
 }

@@ -12,6 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.common.collect.ImmutableSet;
 import io.systole.cib.values.Score;
 import io.systole.scheduler.Plan;
 import io.systole.scheduler.preferences.Scores;
@@ -44,7 +45,7 @@ class AssignmentStepsTest {
   @ValueSource(strings = {"a", "g"})
   void whatHasANodeAnswersWithItAgain(String id) {
     Plan plan = nodes("n").resources(group("g", primitive("a"))).explained();
-    Assigner assigner = new Assigner(plan.cluster(), plan.preferences(), false);
+    Assigner assigner = new Assigner(plan.cluster(), plan.preferences(), ImmutableSet.of(), false);
     var _ = assigner.assign();
 
     assertSame(node(plan, "n"), assigner.assign(resource(plan, id), null, true));

@@ -1,0 +1,237 @@
+package io.systole.scheduler.assignment;
+
+import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.LinkedHashMultimap;
+import com.google.common.collect.SetMultimap;
+import com.google.common.graph.Traverser;
+import io.systole.cib.options.ResourceOption;
+import io.systole.scheduler.preferences.Colocation;
+import io.systole.scheduler.preferences.OrderConstraint;
+import io.systole.scheduler.preferences.Preferences;
+import io.systole.scheduler.state.ClusterState;
+import io.systole.scheduler.state.Node;
+import io.systole.scheduler.state.Resource;
+import io.systole.scheduler.state.Role;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/**
+ * Makes the nodes that are held back the last choice. The first assignment does not use them. Each
+ * service that is then incomplete is admitted to them, with all that mandatory constraints tie to
+ * it. An admission stays only if more of a service runs by it. An admitted resource still prefers
+ * each other node: see {@link NodeOrder}.
+ */
+final class HeldNodes {
+
+  /** Clones that are tested for whether they are needed. Each test costs one assignment. */
+  private static final int MAX_TESTED_CLONES = 32;
+
+  private final ClusterState cluster;
+  private final Preferences preferences;
+  private final SetMultimap<Resource, Resource> ties = LinkedHashMultimap.create();
+  private final Set<Resource> admitted = new LinkedHashSet<>();
+
+  /** For each incomplete service: how much of it runs without its admission. */
+  private final Map<Resource, Integer> without = new LinkedHashMap<>();
+
+  private HeldNodes(ClusterState cluster, Preferences preferences) {
+    this.cluster = cluster;
+    this.preferences = preferences;
+  }
+
+  static Assignment assign(ClusterState cluster, Preferences preferences, boolean traced) {
+    Set<Resource> admitted =
+        cluster.nodes().stream().anyMatch(node -> node.held() && node.online())
+            ? new HeldNodes(cluster, preferences).admit()
+            : ImmutableSet.of();
+    return new Assigner(cluster, preferences, admitted, traced).assign();
+  }
+
+  private Set<Resource> admit() {
+    findTies();
+    List<Set<Resource>> families = new ArrayList<>();
+    Assignment assignment = assignment();
+    // An admitted service may take the room of another, which then has its turn.
+    while (families.addAll(admitIncomplete(assignment))) {
+      assignment = assignment();
+    }
+    for (Set<Resource> family : families) {
+      if (!gains(family, assignment)) {
+        admitted.removeAll(family);
+      }
+    }
+    if (!admitted.isEmpty()) {
+      dismissClones();
+    }
+    return admitted;
+  }
+
+  private void findTies() {
+    for (Resource resource : cluster.resources()) {
+      for (Colocation colocation : preferences.dependsOn(resource)) {
+        if (colocation.mandatory()) {
+          tie(colocation.dependent(), colocation.primary());
+        }
+      }
+    }
+    for (OrderConstraint order : preferences.orders()) {
+      Resource first = order.first().resource();
+      Resource then = order.then().resource();
+      if (first != null && then != null && needsLocalInstance(then, first)) {
+        tie(first, then);
+      }
+    }
+  }
+
+  private void tie(Resource one, Resource other) {
+    ties.put(one.top(), other.top());
+    ties.put(other.top(), one.top());
+  }
+
+  private List<Set<Resource>> admitIncomplete(Assignment assignment) {
+    List<Resource> incomplete =
+        cluster.topLevel().stream()
+            .filter(service -> !admitted.contains(service))
+            .filter(service -> new Coverage(service).isLacking(assignment))
+            .toList();
+    List<Set<Resource>> families = new ArrayList<>();
+    for (Resource service : incomplete) {
+      without.put(service, new Coverage(service).in(assignment));
+      if (!admitted.contains(service)) {
+        families.add(
+            ImmutableSet.copyOf(Traverser.<Resource>forGraph(ties::get).breadthFirst(service)));
+        admitted.addAll(families.getLast());
+      }
+    }
+    return families;
+  }
+
+  private boolean gains(Set<Resource> family, Assignment assignment) {
+    return family.stream()
+        .anyMatch(service ->
+            new Coverage(service).in(assignment)
+                > without.getOrDefault(service, Integer.MAX_VALUE));
+  }
+
+  /** A clone fills each node that is open to it, also where nothing needs its instance. */
+  private void dismissClones() {
+    Assignment all = assignment();
+    List<Resource> clones =
+        admitted.stream()
+            .filter(service -> isCollective(service) && !without.containsKey(service))
+            .filter(clone -> !precedesIncomplete(clone))
+            .limit(MAX_TESTED_CLONES)
+            .toList();
+    for (Resource clone : clones) {
+      admitted.remove(clone);
+      Assignment fewer = assignment();
+      if (cluster.topLevel().stream()
+          .map(Coverage::new)
+          .anyMatch(service -> service.in(fewer) < service.in(all))) {
+        admitted.add(clone);
+      }
+    }
+  }
+
+  /** An assignment does not show what orderings prevent. */
+  private boolean precedesIncomplete(Resource clone) {
+    return preferences.orders().stream()
+        .anyMatch(order -> {
+          Resource first = order.first().resource();
+          Resource then = order.then().resource();
+          return first != null
+              && then != null
+              && first.top() == clone
+              && then.top() != clone
+              && admitted.contains(then.top())
+              && needsLocalInstance(then, first);
+        });
+  }
+
+  private static boolean needsLocalInstance(Resource then, Resource first) {
+    return isCollective(first.top())
+        && (then.top().isBundle() || (then.top().isClone() && then.top().interleave()));
+  }
+
+  private static boolean isCollective(Resource resource) {
+    return resource.isClone() || resource.isBundle();
+  }
+
+  /** The content of a bundle has its node also if the container has none. */
+  private static boolean runs(Resource primitive, Assignment assignment) {
+    Node node = assignment.node(primitive);
+    Resource connection = node == null ? null : node.connection();
+    Resource container = connection == null ? null : connection.container();
+    return node != null && (container == null || assignment.location(container) != null);
+  }
+
+  private Assignment assignment() {
+    return new Assigner(cluster, preferences, admitted, false).assign();
+  }
+
+  /** Measures how much of a service an assignment runs. Further anonymous instances add nothing. */
+  private final class Coverage {
+
+    /** A promoted instance counts more than one that may become it. */
+    private static final int PROMOTED = 2;
+
+    private final Resource whole;
+    private final List<Resource> instances;
+    private final int needed;
+    private final boolean promotes;
+
+    Coverage(Resource service) {
+      Resource content = service.isBundle() ? service.content() : null;
+      whole = content == null ? service : content;
+      instances = isCollective(whole) ? whole.instances() : List.of(whole);
+      needed =
+          whole.isClone() && whole.unique() && content == null
+              ? whole.cloneMax()
+              : Math.max(1, service.metaNumber(ResourceOption.CLONE_MIN));
+      promotes =
+          whole.promotable()
+              && whole.promotedMax() > 0
+              && !cluster.promotionForbidden().contains(whole)
+              && !whole
+                  .meta("target-role")
+                  .flatMap(Role::parse)
+                  .equals(Optional.of(Role.UNPROMOTED));
+    }
+
+    boolean isLacking(Assignment assignment) {
+      return in(assignment) < members(_ -> true) + (promotes ? PROMOTED : 0);
+    }
+
+    int in(Assignment assignment) {
+      return members(member -> runs(member, assignment)) + (promotes ? promotion(assignment) : 0);
+    }
+
+    private int members(Predicate<Resource> counts) {
+      return instances.stream()
+          .map(instance -> instance.isGroup() ? instance.children() : List.of(instance))
+          .map(members -> (int) members.stream().filter(counts).count())
+          .sorted(Comparator.reverseOrder())
+          .limit(needed)
+          .reduce(0, Integer::sum);
+    }
+
+    /** An agent gives a promotion score only after its start, so a start is a gain already. */
+    private int promotion(Assignment assignment) {
+      if (instances.stream().anyMatch(one -> assignment.nextRole(one) == Role.PROMOTED)) {
+        return PROMOTED;
+      }
+      return whole.top().instances().stream()
+              .map(assignment::location)
+              .anyMatch(node -> node != null && node.held())
+          ? 1
+          : 0;
+    }
+  }
+}

@@ -1,0 +1,142 @@
+package io.systole.scheduler.assignment;
+
+import static io.systole.scheduler.Constraints.at;
+import static io.systole.scheduler.Constraints.ban;
+import static io.systole.scheduler.Constraints.order;
+import static io.systole.scheduler.Constraints.with;
+import static io.systole.scheduler.TinyCib.bundle;
+import static io.systole.scheduler.TinyCib.cloned;
+import static io.systole.scheduler.TinyCib.group;
+import static io.systole.scheduler.TinyCib.needing;
+import static io.systole.scheduler.TinyCib.primitive;
+import static io.systole.scheduler.assignment.Places.places;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.systole.scheduler.Plan;
+import io.systole.scheduler.TinyCib;
+import io.systole.scheduler.why.Why;
+import java.util.List;
+import java.util.Objects;
+import org.junit.jupiter.api.Test;
+
+/** The node h is held back, and n is healthy. */
+class HeldNodesTest {
+
+  private static TinyCib held(String... resources) {
+    return TinyCib.nodes("h", "n")
+        .status("h", "standby", "on")
+        .status("h", "fencing-hold", "3")
+        .resources(resources);
+  }
+
+  private static TinyCib two() {
+    return held(primitive("a"), primitive("b"));
+  }
+
+  private static TinyCib promotable() {
+    return held(cloned("c", primitive("a"), "promotable=true"));
+  }
+
+  @Test
+  void noScoreDrawsAResourceToAHeldNode() {
+    assertEquals("a=n b=n", places(two().constraints(at("a", "h"), with("b", "a", "-500"))));
+    assertEquals(
+        "a=n b=n", places(two().set("a", "resource-stickiness=INFINITY").ran("h", "a", "start=0")));
+  }
+
+  @Test
+  void itRunsWhatNoOtherNodeCan() {
+    assertEquals("a=h b=h", places(two().fencing().lost("n")));
+    assertEquals("a=h b=h", places(two().attribute("n", "standby", "on")));
+    assertEquals("a=h b=n", places(two().constraints(ban("a", "n"), at("b", "h"))));
+    assertEquals("a=h b=n", places(two().status("n", "fail-count-a#start_0", "INFINITY")));
+    assertEquals("a=n b=h", places(two().constraints(with("b", "a", "-INFINITY"))));
+  }
+
+  @Test
+  void itTakesWhatDoesNotFitElsewhere() {
+    TinyCib cib =
+        held(needing(primitive("a"), "cpu=2"), needing(primitive("b"), "cpu=2"))
+            .option("placement-strategy", "balanced")
+            .room("n", "cpu=3")
+            .room("h", "cpu=9");
+    assertEquals("a=n b=h", places(cib));
+  }
+
+  @Test
+  void aStandbyOfTheAdministratorHolds() {
+    assertEquals(
+        "a=- b=n", places(two().attribute("h", "standby", "on").constraints(ban("a", "n"))));
+  }
+
+  @Test
+  void groupsAndColocationsMoveTogether() {
+    assertEquals(
+        "a=h b=h",
+        places(held(group("g", primitive("a"), primitive("b"))).constraints(ban("b", "n"))));
+    assertEquals("a=h b=h", places(two().constraints(with("b", "a"), ban("b", "n"))));
+    assertEquals("a=h b=h", places(two().constraints(with("b", "a"), ban("a", "n"))));
+    assertEquals(
+        "a=n b=-",
+        places(two().constraints(with("b", "a"), at("a", "h"), ban("b", "n"), ban("b", "h"))));
+  }
+
+  @Test
+  void aCloneUsesItOnlyIfAnInstanceIsNeededThere() {
+    String clone = cloned("c", primitive("a"));
+    assertEquals("a:0=n a:1=-", places(held(clone)));
+    assertEquals("a:0=h a:1=-", places(held(clone).constraints(ban("c", "n"))));
+    assertEquals("a:0=n a:1=h", places(held(clone).set("c", "clone-min=2")));
+    TinyCib cib =
+        held(clone, primitive("b"), cloned("d", primitive("e")), primitive("f"))
+            .constraints(
+                with("b", "c"), ban("b", "n"), with("d", "c"), with("f", "c"), at("f", "h", "9"));
+    assertEquals("a:0=n a:1=h b=h e:0=n e:1=- f=n", places(cib));
+    TinyCib interleaved =
+        held(clone, cloned("d", primitive("e"), "interleave=true"))
+            .constraints(order("c", "d"), ban("d", "n"));
+    assertEquals("a:0=n a:1=h e:0=h e:1=-", places(interleaved));
+  }
+
+  @Test
+  void itIsPromotedOnlyIfNoOtherNodeCanBe() {
+    assertEquals(
+        "a:0=n! a:1=-",
+        places(promotable().status("n", "master-a", "1").status("h", "master-a", "9")));
+    assertEquals("a:0=n a:1=h", places(promotable()));
+    assertEquals("a:0=n a:1=h!", places(promotable().status("h", "master-a", "9")));
+  }
+
+  @Test
+  void aBundleUsesItAsTheLastChoice() {
+    String bundle = bundle("u", primitive("a"), "replicas=1");
+    assertFalse(places(held(bundle).constraints(at("u", "h"))).contains("=h"));
+    String last = places(held(bundle).constraints(ban("u", "n")));
+    assertTrue(last.contains("=h") && !last.contains("=-"), last);
+  }
+
+  @Test
+  void aResourceStaysThereAndIsReconfiguredThere() {
+    TinyCib cib = two().constraints(ban("a", "n")).running();
+    assertEquals(List.of(), cib.explained().graph().synapses());
+    assertFalse(cib.parameter("a", "x=1").explained().graph().synapses().isEmpty());
+  }
+
+  @Test
+  void whyExplainsBothChoices() {
+    Plan plan = two().constraints(ban("a", "n")).explained();
+    String a = why(plan, "a");
+    assertTrue(a.contains("h is held back, and is the last choice for a: n: "), a);
+    assertTrue(a.contains("a-at-n"), a);
+    String b = why(plan, "b");
+    assertTrue(b.contains("runs only what no other node can"), b);
+  }
+
+  private static String why(Plan plan, String resource) {
+    return Why.of(plan, Objects.requireNonNull(Why.find(plan, resource)), plan.cluster().node("h"))
+        .answer()
+        .toString();
+  }
+}
