@@ -4,14 +4,14 @@ import com.google.common.collect.ImmutableList;
 import io.systole.cib.graph.GraphDocument.Synapse;
 import io.systole.scheduler.Plan;
 import io.systole.scheduler.state.ClusterState;
+import io.systole.scheduler.state.Node;
 import io.systole.xml.Element;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
@@ -65,19 +65,14 @@ public record Playthrough(ClusterState cluster, ImmutableList<Timed> steps, bool
   private static Execution.Result execute(Plan plan, Conditions conditions, List<Timed> steps) {
     long begin = steps.stream().mapToLong(Timed::toMillis).max().orElse(0);
     Map<Integer, Long> ends = new TreeMap<>();
-    Set<String> fenced = new TreeSet<>();
+    List<Element> fencings = new ArrayList<>();
     Predicate<Synapse> possible =
         synapse -> {
           Element action = synapse.action();
           String task = action.attribute("operation", "");
           String node = action.attribute("on_node", "");
-          boolean fencing =
-              action.is("crm_event")
-                  && task.equals("stonith")
-                  && !action
-                      .child("attributes")
-                      .flatMap(given -> given.attribute("CRM_meta_stonith_action"))
-                      .equals(Optional.of("on"));
+          boolean byDevice = action.is("crm_event") && task.equals("stonith");
+          boolean fencing = byDevice && !isUnfencing(action);
           if (fencing && !conditions.canFence(plan.cluster(), node)) {
             return false;
           }
@@ -99,26 +94,40 @@ public record Playthrough(ClusterState cluster, ImmutableList<Timed> steps, bool
                     from,
                     to));
           }
-          if (fencing) {
-            fenced.add(node);
+          if (byDevice) {
+            fencings.add(action);
           }
           return true;
         };
     Execution.Result result = Execution.of(plan, conditions.failures(), possible);
     return new Execution.Result(
-        recorded(plan.cluster(), result.cib(), fenced), result.executed(), result.end());
+        recorded(plan.cluster(), result.cib(), fencings), result.executed(), result.end());
   }
 
-  /**
-   * What the controller writes of fenced remote nodes, and a single transition's display does not
-   * need.
-   */
-  private static Element recorded(ClusterState cluster, Element cib, Set<String> fenced) {
+  /** Adds the controller's records of fencings, which the display of one transition omits. */
+  private static Element recorded(ClusterState cluster, Element cib, List<Element> fencings) {
     StatusDraft draft = new StatusDraft(cib);
-    cluster.nodes().stream()
-        .filter(node -> node.isRemote() && fenced.contains(node.name()))
-        .forEach(node -> draft.node(node.name(), node.id()).set("node_fenced", "1"));
+    for (Element action : fencings) {
+      Node node = Objects.requireNonNull(cluster.node(action.attribute("on_node", "")));
+      if (isUnfencing(action)) {
+        StatusDraft.NodeDraft state = draft.node(node.name(), node.id());
+        state.setAttribute("#node-unfenced", Long.toString(Math.max(1, cluster.now())));
+        meta(action, "digests_all").ifPresent(all -> state.setAttribute("#digests-all", all));
+        meta(action, "digests_secure")
+            .ifPresent(open -> state.setAttribute("#digests-secure", open));
+      } else if (node.isRemote()) {
+        draft.node(node.name(), node.id()).set("node_fenced", "1");
+      }
+    }
     return draft.build();
+  }
+
+  private static boolean isUnfencing(Element action) {
+    return meta(action, "stonith_action").equals(Optional.of("on"));
+  }
+
+  private static Optional<String> meta(Element action, String name) {
+    return action.child("attributes").flatMap(given -> given.attribute("CRM_meta_" + name));
   }
 
   private static ClusterState read(ClusterState before, Element cib) {

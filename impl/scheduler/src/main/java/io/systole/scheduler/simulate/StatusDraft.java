@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -118,6 +119,38 @@ final class StatusDraft {
     /** Puts a child in the place of one of the same name. */
     void replace(Element child) {
       state = state.withoutChildren(c -> c.is(child.name())).plus(child);
+    }
+
+    /** Returns a transient attribute. */
+    Optional<String> attribute(String name) {
+      return attributes().children().getFirst().children("nvpair").stream()
+          .filter(pair -> pair.attribute("name", "").equals(name))
+          .map(pair -> pair.attribute("value", "0"))
+          .findFirst();
+    }
+
+    /** Sets a transient attribute. */
+    void setAttribute(String name, String value) {
+      Element attributes = attributes();
+      Element set = attributes.children().getFirst();
+      Element changed =
+          set.withoutChildren(pair -> pair.attribute("name", "").equals(name))
+              .plus(
+                  Element.of("nvpair", "id", set.id() + "-" + name, "name", name, "value", value));
+      state =
+          state
+              .withoutChildren(c -> c.is(attributes.name()))
+              .plus(attributes.withChild(0, changed));
+    }
+
+    private Element attributes() {
+      Element attributes =
+          state
+              .child("transient_attributes")
+              .orElse(Element.of("transient_attributes", "id", id()));
+      return attributes.children().isEmpty()
+          ? attributes.plus(Element.of("instance_attributes", "id", "status-" + id()))
+          : attributes;
     }
 
     Element state() {

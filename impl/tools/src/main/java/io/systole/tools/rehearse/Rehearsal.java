@@ -1,8 +1,10 @@
 package io.systole.tools.rehearse;
 
+import com.google.common.base.Suppliers;
 import com.google.common.collect.HashMultimap;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Lists;
+import com.google.common.collect.Maps;
 import com.google.common.collect.SetMultimap;
 import io.systole.cib.CibEdit;
 import io.systole.tools.status.Services;
@@ -15,8 +17,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.IntConsumer;
+import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -31,6 +35,8 @@ final class Rehearsal {
   private final SetMultimap<Breakage, String> stoppedAlone = HashMultimap.create();
   private final Map<List<Object>, Stoppage> stoppages = new LinkedHashMap<>();
   private final Map<String, Outage> outages = new TreeMap<>();
+  private final Groups groups = new Groups();
+  private final Supplier<Stage> complete;
   private Optional<Worst> worst = Optional.empty();
 
   /**
@@ -55,7 +61,9 @@ final class Rehearsal {
       long possible,
       List<String> warnings,
       List<Stoppage> stoppages,
-      List<Outage> outages) {
+      List<Outage> outages,
+      List<String> absent,
+      List<Group> groups) {
     boolean hasSinglePoint() {
       return stoppages.stream().anyMatch(one -> one.failures().size() == 1);
     }
@@ -71,6 +79,7 @@ final class Rehearsal {
   Rehearsal(Element cib, long now) {
     this.cib = cib;
     this.stage = new Stage(cib, now);
+    this.complete = Suppliers.memoize(stage::complete);
   }
 
   /**
@@ -97,7 +106,9 @@ final class Rehearsal {
         possible + all.size(),
         warnings(),
         List.copyOf(stoppages.values()),
-        List.copyOf(outages.values()));
+        List.copyOf(outages.values()),
+        stage.absent(),
+        groups.all());
   }
 
   Optional<Worst> worst() {
@@ -108,15 +119,33 @@ final class Rehearsal {
     Trial.Result result = stage.play(failures);
     List<String> words = failures.stream().map(Breakage::text).toList();
     boolean single = failures.size() == 1;
-    for (String service : result.stopped()) {
-      if (failures.stream().noneMatch(failure -> stoppedAlone.containsEntry(failure, service))) {
-        stoppages.compute(
-            List.of(service, single ? failures : result.causes()),
-            (_, known) ->
-                known == null
-                    ? new Stoppage(service, words, 0, result.causes(), remedies(service, failures))
-                    : new Stoppage(
-                        service, known.failures, known.similar + 1, known.causes, known.remedies));
+    List<String> stopped =
+        result.stopped().stream()
+            .filter(service ->
+                failures.stream().noneMatch(one -> stoppedAlone.containsEntry(one, service)))
+            .toList();
+    Set<String> evenWithAllNodes =
+        stopped.isEmpty() || stage.absent().isEmpty()
+            ? result.stopped()
+            : complete.get().play(failures).stopped();
+    for (String service : stopped) {
+      Stoppage stoppage =
+          stoppages.compute(
+              List.of(service, single ? failures : result.causes()),
+              (_, known) ->
+                  known == null
+                      ? new Stoppage(
+                          service, words, 0, result.causes(), remedies(service, failures))
+                      : new Stoppage(
+                          service,
+                          known.failures,
+                          known.similar + 1,
+                          known.causes,
+                          known.remedies));
+      if (evenWithAllNodes.contains(service)) {
+        groups.add(stoppage, words);
+      } else {
+        groups.addForAbsence(stoppage, words, stage.absent());
       }
     }
     result
@@ -164,13 +193,15 @@ final class Rehearsal {
     if (!stage.isAtRest()) {
       warnings.add("the cluster does not come to rest; look for a cycle in the constraints");
     }
-    Services.working(stage.cluster())
-        .forEach((service, works) -> {
-          if (!works) {
-            warnings.add(
-                service + " does not run even without a failure; see systole why " + service);
-          }
-        });
+    List<String> down =
+        List.copyOf(Maps.filterValues(Services.working(stage.cluster()), works -> !works).keySet());
+    if (!down.isEmpty()) {
+      warnings.add(
+          String.join(", ", down)
+              + (down.size() == 1 ? " does" : " do")
+              + " not run even without a failure; see systole why "
+              + down.getFirst());
+    }
     return warnings;
   }
 }

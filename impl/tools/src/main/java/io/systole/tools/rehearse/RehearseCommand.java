@@ -24,6 +24,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import net.jqwik.api.Example;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Options;
 
@@ -111,15 +112,11 @@ public final class RehearseCommand implements Command {
     section(
         terminal,
         "Single points of failure",
-        found.stoppages().stream()
-            .filter(one -> one.failures().size() == 1)
-            .flatMap(RehearseCommand::lines));
+        found.groups().stream().filter(Group::single).flatMap(one -> one.lines().stream()));
     section(
         terminal,
         "Pairs of failures that stop a service",
-        found.stoppages().stream()
-            .filter(one -> one.failures().size() > 1)
-            .flatMap(RehearseCommand::lines));
+        found.groups().stream().filter(one -> !one.single()).flatMap(one -> one.lines().stream()));
     section(
         terminal,
         "Longest outages that end by themselves",
@@ -130,21 +127,6 @@ public final class RehearseCommand implements Command {
                     + seconds(one.millis())
                     + " if "
                     + String.join(", then ", one.failures())));
-  }
-
-  private static Stream<String> lines(Rehearsal.Stoppage one) {
-    String head =
-        one.service()
-            + " stays down if "
-            + String.join(", then ", one.failures())
-            + (one.similar() == 0 ? "" : " (and " + one.similar() + " more)");
-    return Stream.concat(
-        Stream.of(head),
-        Stream.concat(
-            one.causes().stream().map("  cause: "::concat),
-            one.remedies().isEmpty()
-                ? Stream.of("  none of the tested changes helps")
-                : one.remedies().stream().map("  helps: "::concat)));
   }
 
   private static void section(Terminal terminal, String title, Stream<String> lines) {

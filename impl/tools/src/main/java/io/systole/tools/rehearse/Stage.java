@@ -69,6 +69,26 @@ final class Stage {
     return new Stage(changed, cluster().now(), false);
   }
 
+  /** The names of the cluster nodes that are away before any failure. */
+  List<String> absent() {
+    return cluster().nodes().stream()
+        .filter(node -> node.isMember() && !node.online())
+        .map(Node::name)
+        .toList();
+  }
+
+  /** The cluster right after the return of its absent nodes. */
+  Stage complete() {
+    ImmutableList<Injections.NodeChange> up =
+        absent().stream()
+            .map(name -> new Injections.NodeChange(Presence.UP, name))
+            .collect(ImmutableList.toImmutableList());
+    return with(
+        Playthrough.inject(
+                cluster(), new Injections("1", "", up, ImmutableList.of(), ImmutableList.of()))
+            .cib());
+  }
+
   ClusterState cluster() {
     return settled.cluster();
   }

@@ -10,6 +10,7 @@ import io.systole.scheduler.simulate.Presence;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Operation;
+import io.systole.scheduler.state.Options;
 import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.state.Role;
 import io.systole.tools.status.Services;
@@ -175,11 +176,16 @@ final class Trial implements Playthrough.Conditions {
                 ImmutableList.of(name + "_monitor_" + noticedMillis + "@" + node + "=1")));
   }
 
-  /** Each node has one vote, and one of two is enough. */
-  private static ClusterState voted(ClusterState now) {
+  /**
+   * Each node has one vote, and one of two is enough. The quorum of the CIB holds until a node is
+   * lost, since a quorum device may give it.
+   */
+  private ClusterState voted(ClusterState now) {
     List<Node> members = now.nodes().stream().filter(Node::isMember).toList();
     long online = members.stream().filter(Node::online).count();
-    return 2 * online > members.size() || (members.size() == 2 && online == 1)
+    return online == members.size() - stage.absent().size()
+            || 2 * online > members.size()
+            || (members.size() == 2 && online == 1)
         ? now
         : ClusterState.read(now.cib().with("have-quorum", "0"), now.now(), now.origin());
   }
@@ -216,7 +222,7 @@ final class Trial implements Playthrough.Conditions {
 
   private ImmutableList<String> causes(Playthrough played) {
     ImmutableList.Builder<String> causes = ImmutableList.builder();
-    if (cluster.quorate()) {
+    if (cluster.quorate() || cluster.noQuorumPolicy() == Options.NoQuorumPolicy.IGNORE) {
       cluster.nodes().stream()
           .filter(Node::unclean)
           .forEach(node -> causes.add(node.name() + " cannot be fenced"));

@@ -1,6 +1,7 @@
 package io.systole.tools.rehearse;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.kernel.trace.Json;
@@ -81,6 +82,53 @@ class RehearseCommandTest {
             .distinct()
             .toList(),
         answer.text());
+  }
+
+  @Test
+  void unfencingIsNoCycle() throws Exception {
+    String provides =
+        "<meta_attributes id='u'><nvpair id='v' name='provides' value='unfencing'/></meta_attributes>";
+    Invocation.Answer answer =
+        rehearse(
+            SOUND.replace("</instance_attributes>", "</instance_attributes>" + provides),
+            "--pairs=0");
+    assertEquals(ExitCode.OK, answer.code(), answer.text());
+    assertFalse(answer.text().contains("Warning"), answer.text());
+  }
+
+  /** The cluster with further nodes that have left in order. */
+  private static String withAbsent(int... numbers) {
+    String state =
+        "<node_state id='%d' uname='n%<d' in_ccm='%s' crmd='%s' join='%s' expected='%<s'/>";
+    StringBuilder nodes = new StringBuilder();
+    StringBuilder status = new StringBuilder("<status>");
+    for (int number = 1; number <= 3; number++) {
+      status.append(state.formatted(number, true, "online", "member"));
+    }
+    for (int number : numbers) {
+      nodes.append("<node id='%d' uname='n%<d'/>".formatted(number));
+      status.append(state.formatted(number, false, "offline", "down"));
+    }
+    return SOUND
+        .replace("<cib ", "<cib have-quorum='1' ")
+        .replace("</nodes>", nodes + "</nodes>")
+        .replace("<status/>", status + "</status>");
+  }
+
+  @Test
+  void anAbsentNodeIsNamedOnceAsTheCause() throws Exception {
+    String text = rehearse(withAbsent(4), "--pairs=20").text();
+    assertEquals(
+        List.of("    cause: n4 is absent already"),
+        text.lines().filter(line -> line.contains("n4") || line.contains("cause")).toList(),
+        text);
+    assertEquals(2, text.lines().filter(line -> line.contains("down if")).count(), text);
+  }
+
+  @Test
+  void aCrashDoesNotTakeTheQuorumThatTheCibHas() throws Exception {
+    String text = rehearse(withAbsent(4, 5, 6), "--pairs=0").text();
+    assertTrue(text.contains("db: 8.0 s if pg crashes"), text);
   }
 
   @Test
