@@ -140,7 +140,7 @@ final class AssignmentBuilder {
   void closeHeldNodes(Set<Resource> admitted) {
     for (Node node : cluster.nodes().stream().filter(Node::held).toList()) {
       for (Resource resource : cluster.resources()) {
-        if (!admitted.contains(resource.top()) && scores(resource).has(node.index())) {
+        if (!admitted.contains(resource.outermost()) && scores(resource).has(node.index())) {
           Scores seen = snapshot(resource);
           scores(resource).set(node.index(), -Score.INFINITY);
           recordChange(resource, seen, "", "the node is held back, and using it saves no service");

@@ -91,8 +91,8 @@ final class HeldNodes {
   }
 
   private void tie(Resource one, Resource other) {
-    ties.put(one.top(), other.top());
-    ties.put(other.top(), one.top());
+    ties.put(one.outermost(), other.outermost());
+    ties.put(other.outermost(), one.outermost());
   }
 
   private List<Set<Resource>> admitIncomplete(Assignment assignment) {
@@ -148,16 +148,17 @@ final class HeldNodes {
           Resource then = order.then().resource();
           return first != null
               && then != null
-              && first.top() == clone
-              && then.top() != clone
-              && admitted.contains(then.top())
+              && first.outermost() == clone
+              && then.outermost() != clone
+              && admitted.contains(then.outermost())
               && needsLocalInstance(then, first);
         });
   }
 
   private static boolean needsLocalInstance(Resource then, Resource first) {
-    return isCollective(first.top())
-        && (then.top().isBundle() || (then.top().isClone() && then.top().interleave()));
+    return isCollective(first.outermost())
+        && (then.outermost().isBundle()
+            || (then.outermost().isClone() && then.outermost().interleave()));
   }
 
   private static boolean isCollective(Resource resource) {
@@ -227,7 +228,7 @@ final class HeldNodes {
       if (instances.stream().anyMatch(one -> assignment.nextRole(one) == Role.PROMOTED)) {
         return PROMOTED;
       }
-      return whole.top().instances().stream()
+      return whole.outermost().instances().stream()
               .map(assignment::location)
               .anyMatch(node -> node != null && node.held())
           ? 1

@@ -409,6 +409,12 @@ public final class Resource {
     return here;
   }
 
+  /** As {@link #top}, but the parts of a bundle have the bundle. */
+  public Resource outermost() {
+    Resource bundle = top().parent;
+    return bundle == null ? top() : bundle;
+  }
+
   /** Whether {@code other} is this resource or around it. */
   public boolean isWithin(Resource other) {
     Resource here = this;
