@@ -54,7 +54,8 @@ public record Playthrough(ClusterState cluster, ImmutableList<Timed> steps, bool
       int before = steps.size();
       Execution.Result result = execute(Plan.of(cluster), conditions, steps);
       cluster = read(cluster, result.cib());
-      if (steps.size() == before) {
+      // A stop that is blocked sends its notifications in each transition.
+      if (steps.stream().skip(before).allMatch(step -> step.task().equals("notify"))) {
         return new Playthrough(
             cluster, ImmutableList.copyOf(steps), result.end() == GraphRunner.End.COMPLETE);
       }

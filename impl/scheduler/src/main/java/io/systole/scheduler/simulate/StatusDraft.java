@@ -137,10 +137,7 @@ final class StatusDraft {
           set.withoutChildren(pair -> pair.attribute("name", "").equals(name))
               .plus(
                   Element.of("nvpair", "id", set.id() + "-" + name, "name", name, "value", value));
-      state =
-          state
-              .withoutChildren(c -> c.is(attributes.name()))
-              .plus(attributes.withChild(0, changed));
+      replace(attributes.withChild(0, changed));
     }
 
     private Element attributes() {

@@ -39,7 +39,7 @@ final class Stage {
                 .filter(millis -> millis > 0)
                 .forEach(millis ->
                     recorded.merge(entry.attribute("operation_key", ""), millis, Math::max)));
-    ClusterState given = ClusterState.read(EffectiveCib.of(cib), now, Origin.LIVE);
+    ClusterState given = ClusterState.read(withoutPending(EffectiveCib.of(cib)), now, Origin.LIVE);
     boolean cold = given.nodes().stream().noneMatch(Node::online);
     Injections up =
         new Injections(
@@ -113,6 +113,16 @@ final class Stage {
     Trial trial = new Trial(this, cluster());
     failures.subList(0, failures.size() - 1).forEach(trial::suffer);
     return trial.suffer(failures.getLast());
+  }
+
+  /** No executor will end these operations here. The scheduler plans them anew. */
+  private static Element withoutPending(Element element) {
+    return element.is("lrm_resource")
+        ? element.withoutChildren(entry -> entry.attribute("op-status", "").equals("-1"))
+        : element.withChildren(
+            element.children().stream()
+                .map(child -> child.is("configuration") ? child : withoutPending(child))
+                .toList());
   }
 
   /** Agents set these. Where none has, each instance may be promoted. */

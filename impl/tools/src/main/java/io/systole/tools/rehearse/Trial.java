@@ -92,7 +92,7 @@ final class Trial implements Playthrough.Conditions {
     stopped.addAll(unnoticed);
     Map<String, Long> outages = new TreeMap<>();
     for (Resource service : cluster.topLevel()) {
-      if (!stopped.contains(service.id()) && !service.isFenceDevice()) {
+      if (!stopped.contains(service.id()) && !Services.isFencing(service)) {
         outage(service, hit.contains(service.id()), played.steps())
             .ifPresent(millis -> outages.put(service.id(), millis));
       }

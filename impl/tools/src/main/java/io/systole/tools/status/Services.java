@@ -35,10 +35,17 @@ public final class Services {
   public static List<String> lost(ClusterState before, ClusterState after) {
     ImmutableSortedMap<String, Boolean> later = working(after);
     return before.topLevel().stream()
-        .filter(service -> works(service) && !service.isFenceDevice())
+        .filter(service -> works(service) && !isFencing(service))
         .map(Resource::id)
         .filter(id -> !later.getOrDefault(id, true))
         .toList();
+  }
+
+  /** Whether a resource is a fence device, or a group or clone of nothing else. */
+  public static boolean isFencing(Resource resource) {
+    return resource.isPrimitive()
+        ? resource.isFenceDevice()
+        : resource.children().stream().allMatch(Services::isFencing);
   }
 
   private static boolean isDisabled(Resource resource) {

@@ -96,6 +96,16 @@ class RehearseCommandTest {
     assertFalse(answer.text().contains("Warning"), answer.text());
   }
 
+  @Test
+  void aGroupOfFenceDevicesIsNoService() throws Exception {
+    String grouped =
+        SOUND
+            .replace("<primitive id=\"power\"", "<group id='devices'><primitive id='power'")
+            .replace("</resources>", "</group></resources>");
+    String text = rehearse(grouped, "--pairs=0").text();
+    assertTrue(text.contains("web: ") && !text.contains("devices"), text);
+  }
+
   /** The cluster with further nodes that have left in order. */
   private static String withAbsent(int... numbers) {
     String state =
@@ -116,6 +126,21 @@ class RehearseCommandTest {
   }
 
   @Test
+  void aPendingOperationIsNoCycle() throws Exception {
+    String pending =
+        """
+        expected='member'><lrm id='1'><lrm_resources>
+          <lrm_resource id='web' class='ocf' provider='t' type='D'>
+            <lrm_rsc_op id='web_start_0' operation='start' interval='0' call-id='-1' rc-code='193'
+              op-status='-1' transition-key='1:1:0:x' transition-magic='-1:193;1:1:0:x'/>
+          </lrm_resource></lrm_resources></lrm></node_state>
+        """;
+    String text =
+        rehearse(withAbsent().replaceFirst("expected='member'/>", pending), "--pairs=0").text();
+    assertTrue(text.contains("web: ") && !text.contains("Warning"), text);
+  }
+
+  @Test
   void anAbsentNodeIsNamedOnceAsTheCause() throws Exception {
     String text = rehearse(withAbsent(4), "--pairs=20").text();
     assertEquals(
@@ -128,7 +153,7 @@ class RehearseCommandTest {
   @Test
   void aCrashDoesNotTakeTheQuorumThatTheCibHas() throws Exception {
     String text = rehearse(withAbsent(4, 5, 6), "--pairs=0").text();
-    assertTrue(text.contains("db: 8.0 s if pg crashes"), text);
+    assertTrue(text.contains("db: 11.0 s if pg crashes"), text);
   }
 
   @Test
