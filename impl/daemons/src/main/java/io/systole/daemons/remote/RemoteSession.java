@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.Socket;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -26,6 +27,9 @@ import java.util.logging.Logger;
  * opens two, one for commands and one for news, and tells each the name that the other was given.
  */
 final class RemoteSession implements Peer {
+
+  /** How long a client that has ended its requests may take to read the answers. */
+  private static final Duration LAST_ANSWERS = Duration.ofSeconds(60);
 
   /** Commands of one connection that are not answered yet; more are not read. */
   private static final int MAX_IN_FLIGHT = 64;
@@ -103,7 +107,10 @@ final class RemoteSession implements Peer {
           closed.accept(this);
           outgoing.add(new Outgoing.End());
         }
-        writer.join();
+        if (!writer.join(LAST_ANSWERS)) {
+          log.log(Level.INFO, "{0} does not read its last answers and is closed", this);
+          socket.close();
+        }
       }
     } catch (IOException e) {
       log.log(Level.INFO, "{0} ended: {1}", new Object[] {this, e});

@@ -105,6 +105,16 @@ public final class EventLoop implements Executor {
     return timer;
   }
 
+  /** Does work on the caller's thread. If that takes too long, {@code overdue} runs on the loop. */
+  public void limit(Duration limit, Runnable work, Runnable overdue) {
+    Timer timer = after(limit, "time limit", overdue);
+    try {
+      work.run();
+    } finally {
+      timer.cancel();
+    }
+  }
+
   /** Ends the loop after the event that is being handled. Returns at once. */
   public void stop() {
     stopping = true;

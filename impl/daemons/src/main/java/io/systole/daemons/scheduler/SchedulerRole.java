@@ -12,6 +12,7 @@ import io.systole.cib.values.Values;
 import io.systole.daemons.runtime.Platform;
 import io.systole.daemons.runtime.Role;
 import io.systole.daemons.runtime.RoleContext;
+import io.systole.daemons.runtime.RoleException;
 import io.systole.ipc.IpcError;
 import io.systole.ipc.IpcRequest;
 import io.systole.ipc.Peer;
@@ -20,6 +21,7 @@ import io.systole.scheduler.Plan;
 import io.systole.scheduler.simulate.PlanDifference;
 import io.systole.xml.Digest;
 import io.systole.xml.Element;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
@@ -41,6 +43,9 @@ public final class SchedulerRole implements Role {
           "other-cib",
           "the scheduler does not have the CIB that this patchset is for",
           "send the whole CIB");
+
+  /** Pings do not pass through the worker, so they do not notice a plan that never ends. */
+  private static final Duration PLAN_LIMIT = Duration.ofMinutes(5);
 
   /** Of one configuration no more is told. */
   private static final int MAX_WARNINGS = 100;
@@ -97,7 +102,7 @@ public final class SchedulerRole implements Role {
     if (Values.isTrue(body.attribute("keep", ""))) {
       keepers.add(request.peer().number());
     }
-    worker.orElseThrow().execute(() -> schedule(request, given.get(), now));
+    worker.orElseThrow().execute(() -> inTime(() -> schedule(request, given.get(), now)));
   }
 
   @Override
@@ -112,6 +117,21 @@ public final class SchedulerRole implements Role {
   public void stop() {
     stopped = true;
     worker.ifPresent(Platform.Worker::close);
+  }
+
+  /** A thread cannot be stopped, so the process ends. The supervisor starts another. */
+  private void inTime(Runnable planning) {
+    RoleContext here = context.orElseThrow();
+    here.loop()
+        .limit(
+            PLAN_LIMIT,
+            planning,
+            () ->
+                here.fatal(
+                    new RoleException(
+                        "a plan has not ended within "
+                            + PLAN_LIMIT.toMinutes()
+                            + " min; report this with the CIB")));
   }
 
   private void schedule(IpcRequest request, Element given, long now) {

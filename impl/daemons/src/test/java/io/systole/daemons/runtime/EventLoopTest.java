@@ -11,6 +11,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
 import java.util.logging.Handler;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
@@ -28,6 +29,18 @@ class EventLoopTest {
   @AfterEach
   void stop() {
     loop.stop();
+  }
+
+  @Test
+  @Timeout(30)
+  void workBesideTheLoopHasALimit() {
+    LoopThread own = new LoopThread("limit");
+    EventLoop limited = new EventLoop("limit", own, _ -> {});
+    own.start();
+    Semaphore overdue = new Semaphore(0);
+    limited.limit(Duration.ofMillis(1), overdue::acquireUninterruptibly, overdue::release);
+    limited.stop();
+    assertEquals(0, overdue.availablePermits());
   }
 
   @Test
