@@ -66,7 +66,7 @@ public record Playthrough(ClusterState cluster, ImmutableList<Timed> steps, bool
   private static Execution.Result execute(Plan plan, Conditions conditions, List<Timed> steps) {
     long begin = steps.stream().mapToLong(Timed::toMillis).max().orElse(0);
     Map<Integer, Long> ends = new TreeMap<>();
-    List<Element> fencings = new ArrayList<>();
+    List<Element> done = new ArrayList<>();
     Predicate<Synapse> possible =
         synapse -> {
           Element action = synapse.action();
@@ -95,22 +95,27 @@ public record Playthrough(ClusterState cluster, ImmutableList<Timed> steps, bool
                     from,
                     to));
           }
-          if (byDevice) {
-            fencings.add(action);
+          if (byDevice || (counts && task.equals("start"))) {
+            done.add(action);
           }
           return true;
         };
     Execution.Result result = Execution.of(plan, conditions.failures(), possible);
     return new Execution.Result(
-        recorded(plan.cluster(), result.cib(), fencings), result.executed(), result.end());
+        recorded(plan.cluster(), result.cib(), done), result.executed(), result.end());
   }
 
-  /** Adds the controller's records of fencings, which the display of one transition omits. */
-  private static Element recorded(ClusterState cluster, Element cib, List<Element> fencings) {
+  /** Adds the controller's records of fencings and starts that one transition's display omits. */
+  private static Element recorded(ClusterState cluster, Element cib, List<Element> done) {
     StatusDraft draft = new StatusDraft(cib);
-    for (Element action : fencings) {
+    for (Element action : done) {
       Node node = Objects.requireNonNull(cluster.node(action.attribute("on_node", "")));
-      if (isUnfencing(action)) {
+      if (action.is("rsc_op")) {
+        // The start may follow a change of the agent.
+        Element primitive = action.child("primitive").orElseThrow();
+        Optional.ofNullable(draft.node(node.name(), node.id()).history(primitive.id()))
+            .ifPresent(history -> history.takeAgent(primitive));
+      } else if (isUnfencing(action)) {
         StatusDraft.NodeDraft state = draft.node(node.name(), node.id());
         state.setAttribute("#node-unfenced", Long.toString(Math.max(1, cluster.now())));
         meta(action, "digests_all").ifPresent(all -> state.setAttribute("#digests-all", all));

@@ -204,7 +204,7 @@ final class StatusDraft {
   /** One resource's history on one node. */
   static final class HistoryDraft {
 
-    private final Element history;
+    private Element history;
     private final Map<String, Element> entries = new LinkedHashMap<>();
     private int lastCall;
 
@@ -217,6 +217,16 @@ final class StatusDraft {
 
     String resource() {
       return history.id();
+    }
+
+    /** The history belongs to the agent of this {@code <primitive>} from now on. */
+    void takeAgent(Element primitive) {
+      for (String part : List.of("class", "provider", "type")) {
+        history =
+            primitive.has(part)
+                ? history.with(part, primitive.attribute(part, ""))
+                : history.without(part);
+      }
     }
 
     /** The number for the next operation. */

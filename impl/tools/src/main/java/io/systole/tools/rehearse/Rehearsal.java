@@ -199,7 +199,11 @@ final class Rehearsal {
       warnings.add(
           String.join(", ", down)
               + (down.size() == 1 ? " does" : " do")
-              + " not run even without a failure; see systole why "
+              + " not run even without a failure"
+              + (stage.cluster().quorate() || stage.absent().isEmpty()
+                  ? ""
+                  : ", and there is no quorum without " + String.join(", ", stage.absent()))
+              + "; see systole why "
               + down.getFirst());
     }
     return warnings;

@@ -126,13 +126,17 @@ class RehearseCommandTest {
   }
 
   @Test
-  void aPendingOperationIsNoCycle() throws Exception {
+  void aPendingOperationOrAChangedAgentIsNoCycle() throws Exception {
     String pending =
         """
         expected='member'><lrm id='1'><lrm_resources>
           <lrm_resource id='web' class='ocf' provider='t' type='D'>
             <lrm_rsc_op id='web_start_0' operation='start' interval='0' call-id='-1' rc-code='193'
               op-status='-1' transition-key='1:1:0:x' transition-magic='-1:193;1:1:0:x'/>
+          </lrm_resource>
+          <lrm_resource id='power' class='stonith' type='fence_former'>
+            <lrm_rsc_op id='power_last_0' operation='start' interval='0' call-id='1' rc-code='0'
+              op-status='0' transition-key='2:1:0:x' transition-magic='0:0;2:1:0:x'/>
           </lrm_resource></lrm_resources></lrm></node_state>
         """;
     String text =
