@@ -19,4 +19,7 @@
   <request id="10"><clear-fence-history target="node2"/></request>
   <reply id="10" status="ok"><accepted/></reply>
   <event><fenced id="18@node1" target="node2" action="off" status="failed" client-node="node1" client="controller" started="1767225700" epoch="4" coordinator="node1" reason="no device" finished="1767225701"/></event>
+  <reply id="39" status="ok"><known-devices node="node1"><watchdog-refusal id="two-node" targets="node1 node2" reason="watchdog fencing is refused (two-node): each of two nodes has quorum alone" remedy="use a fence device, or add a third vote"/></known-devices></reply>
+  <request id="40"><watchdog-lease/></request>
+  <reply id="40" status="ok"><lease status="granted" millis="7500"/></reply>
 </examples>

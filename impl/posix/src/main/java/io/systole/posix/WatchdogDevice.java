@@ -17,7 +17,8 @@ import java.time.Duration;
 
 /**
  * A watchdog of the kernel: it resets the machine when nothing was written to its device for some
- * time. A file or a pipe may stand in its place; it has no timeout to set.
+ * time. To open it, to set its timeout and to close it without the magic character feed it too. A
+ * file or a pipe may stand in its place; it has no timeout to set.
  *
  * <p>Source: the kernel's documentation, {@code watchdog-api}.
  */
@@ -25,6 +26,13 @@ public final class WatchdogDevice {
 
   /** {@code _IOWR('W', 6, int)}: sets the timeout in seconds, and returns the one that holds. */
   private static final long WDIOC_SETTIMEOUT = 0xC004_5706L;
+
+  /** {@code _IOR('W', 0, struct watchdog_info)}. PowerPC has another bit for the direction. */
+  private static final long WDIOC_GETSUPPORT =
+      System.getProperty("os.arch", "").startsWith("ppc") ? 0x4028_5700L : 0x8028_5700L;
+
+  /** {@code struct watchdog_info}, which begins with the driver's options. */
+  private static final int INFO_BYTES = 40;
 
   private static final int O_WRONLY = 1;
   private static final int O_CLOEXEC = 0x80000;
@@ -65,8 +73,8 @@ public final class WatchdogDevice {
    * Opens a device, which counts from then on. A pipe is opened when it has a reader.
    *
    * @param timeout after which it resets the machine; whole seconds
-   * @throws PosixException if it is not there, if another process has it, or if it would wait
-   *     longer than {@code timeout}
+   * @throws PosixException if it is not there, if another process has it, if it would wait longer
+   *     than {@code timeout}, or if the end of this process would stop it
    */
   public static WatchdogDevice open(Path path, Duration timeout) throws PosixException {
     int descriptor =
@@ -83,6 +91,7 @@ public final class WatchdogDevice {
     try {
       if (isCharacterDevice(path)) {
         device.set(timeout);
+        WatchdogDriver.requireMagicClose(path, device.options(), WatchdogDriver.neverStops(path));
       }
       return device;
     } catch (PosixException e) {
@@ -122,6 +131,15 @@ public final class WatchdogDevice {
               + (failed < 0 ? "" : ", its next one is " + holds[0] + " s"),
           "set watchdog-timeout to one that it has");
     }
+  }
+
+  /** The options of the driver; none if it does not report them. */
+  private int options() {
+    return call(arena -> {
+      MemorySegment info = arena.allocate(INFO_BYTES, Integer.BYTES);
+      int result = (int) IOCTL.invokeExact(descriptor, WDIOC_GETSUPPORT, info);
+      return result < 0 ? 0 : info.get(JAVA_INT, 0);
+    });
   }
 
   private void write(byte what) throws PosixException {

@@ -113,6 +113,7 @@ public enum ClusterOption implements CibOption {
           .means(
               "How long a lost node is given until its watchdog has surely restarted it, where"
                   + " fencing is left to watchdogs: at least twice the time after which they do so."
+                  + " A node may need longer, and is then given that time."
                   + " 0 is not to trust in watchdogs; -1 is twice that time.")),
   FENCING_MAX_ATTEMPTS(
       number("fencing-max-attempts", 10)

@@ -66,17 +66,14 @@ final class ControllerShell implements AutoCloseable {
   ControllerShell(RoleContext context) throws RoleException {
     this.context = context;
     this.timers = new KeyedTimers<>(context.loop());
+    Duration watchdog = context.configuration().supervision().watchdogTimeout();
     ControllerConstants constants =
         new ControllerConstants(
             context.node(),
             NodeListReader.of(context.configuration()).nodes(),
             uuid(context),
-            context
-                .configuration()
-                .supervision()
-                .watchdog()
-                .map(NodeConfiguration.Watchdog::timeout)
-                .orElse(Duration.ZERO),
+            watchdog,
+            context.configuration().engine().quorum().times().resetTime(watchdog),
             facts(context),
             context.configuration().engine().minorityQuorum());
     this.votes = new VoteFile(context);

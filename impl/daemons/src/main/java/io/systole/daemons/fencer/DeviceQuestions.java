@@ -37,10 +37,12 @@ final class DeviceQuestions {
           FenceAction.MONITOR, FenceAction.STATUS, FenceAction.LIST, FenceAction.VALIDATE);
 
   private final DeviceAgents agents;
+  private final WatchdogPermits watchdogs;
   private final Supplier<FencingState> state;
 
-  DeviceQuestions(DeviceAgents agents, Supplier<FencingState> state) {
+  DeviceQuestions(DeviceAgents agents, WatchdogPermits watchdogs, Supplier<FencingState> state) {
     this.agents = agents;
+    this.watchdogs = watchdogs;
     this.state = state;
   }
 
@@ -65,6 +67,7 @@ final class DeviceQuestions {
           Element.builder("known-devices")
               .attribute("node", state.get().self().value())
               .children(all.stream().map(device -> described(device).build()).toList())
+              .children(watchdogs.report())
               .build());
       return;
     }
@@ -78,7 +81,7 @@ final class DeviceQuestions {
       ImmutableList<FenceDevice> all, Aim aim, Consumer<ImmutableList<FenceDevice>> found) {
     ImmutableList<FenceDevice> candidates =
         all.stream()
-            .filter(device -> device.can(aim.action()))
+            .filter(device -> device.can(aim.action()) && watchdogs.allows(device, aim.target()))
             .collect(ImmutableList.toImmutableList());
     if (candidates.isEmpty()) {
       found.accept(candidates);

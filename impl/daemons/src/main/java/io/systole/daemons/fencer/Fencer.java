@@ -1,5 +1,6 @@
 package io.systole.daemons.fencer;
 
+import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import io.systole.cib.EpochCodec;
 import io.systole.cluster.EngineListener;
@@ -37,6 +38,7 @@ import io.systole.protocol.fencing.FencingState;
 import io.systole.protocol.fencing.FencingTimer;
 import io.systole.protocol.fencing.MissedFencing;
 import io.systole.protocol.fencing.SelfFencing;
+import io.systole.protocol.watchdog.WatchdogTargets;
 import io.systole.xml.Element;
 import java.time.Duration;
 import java.util.HashMap;
@@ -56,6 +58,7 @@ final class Fencer {
   private final DeviceQuestions questions;
   private final FencerPeers peers;
   private final OwnFencingRelay relay;
+  private final FencerWatchdog watchdog;
   private final Subscribers subscribers = new Subscribers();
   private final KeyedTimers<FencingTimer> timers;
   private final EarlyRequests early;
@@ -80,11 +83,17 @@ final class Fencer {
                 FencingInvariants.ALL),
             this::perform);
     this.agents = DeviceAgents.of(context, this::local);
-    this.questions = new DeviceQuestions(agents, this::state);
+    this.watchdog = new FencerWatchdog(context, this::sendToWatchdogs, this::watchdogFinished);
+    this.questions = new DeviceQuestions(agents, watchdog.permits(), this::state);
     this.peers = new FencerPeers(context, this::asked, this::askPeers);
     this.relay = new OwnFencingRelay(context, peers, this::state);
-    this.engine =
-        EngineLink.open(context, ImmutableMap.of(GROUP, new Members(), FencerPeers.GROUP, peers));
+    ImmutableMap.Builder<String, EngineListener> groups = ImmutableMap.builder();
+    if (watchdog.isConfigured()) {
+      // This group comes first, so that its view is there when an order needs it.
+      groups.put(FencerWatchdog.GROUP, watchdog);
+    }
+    groups.put(GROUP, new Members()).put(FencerPeers.GROUP, peers);
+    this.engine = EngineLink.open(context, groups.buildOrThrow());
     this.epochs = EpochGroup.join(context, this::epochSeen);
   }
 
@@ -116,6 +125,7 @@ final class Fencer {
           request.reply(Element.of("accepted"));
         }
         case DeviceQuestions.DEVICES, DeviceQuestions.TEST -> peers.ask(body, Reply.to(request));
+        case "watchdog-lease" -> watchdog.lease(Reply.to(request));
         case "subscribe" -> {
           subscribers.add(request.peer());
           request.reply(Element.of("subscribed"));
@@ -144,6 +154,7 @@ final class Fencer {
       return;
     }
     configured = devices;
+    watchdog.permits().configured(read);
     AgentAbilities readWith = abilities;
     agents.learn(
         read,
@@ -219,7 +230,15 @@ final class Fencer {
   private void fence(Reply request, FenceRequest wish) {
     if (SelfFencing.isWanted(state(), wish)) {
       log("this node is alone and fences itself");
-      agents.runAll(SelfFencing.plan(state(), wish), () -> request.fail(FencerMessages.STILL_ON));
+      ImmutableList<SelfFencing.Use> plan = SelfFencing.plan(state(), wish);
+      agents.runAll(
+          plan.stream().filter(use -> !WatchdogPermits.isWatchdog(use.device())).toList(),
+          () -> {
+            if (plan.stream().anyMatch(use -> WatchdogPermits.isWatchdog(use.device()))) {
+              watchdog.fenceSelf();
+            }
+            request.fail(FencerMessages.STILL_ON);
+          });
     } else {
       relay.serve(wish, request, () -> openRound(request, wish));
     }
@@ -263,7 +282,11 @@ final class Fencer {
       }
       case FencingEffect.RunAgent run -> {
         log(run.device().id() + " does " + run.aim() + " for operation " + run.call().operation());
-        agents.run(run);
+        if (WatchdogPermits.isWatchdog(run.device())) {
+          watchdog.run(run);
+        } else {
+          agents.run(run);
+        }
       }
       case FencingEffect.AskDevice ask -> agents.ask(ask);
       case FencingEffect.DrawDelay draw -> {
@@ -309,6 +332,15 @@ final class Fencer {
     engine.multicast(FencerPeers.GROUP, message);
   }
 
+  private void sendToWatchdogs(Element message) {
+    engine.multicast(FencerWatchdog.GROUP, message);
+  }
+
+  private void watchdogFinished(FencingEvent.AgentFinished finished) {
+    tellTime();
+    local(finished, "watchdog");
+  }
+
   private void log(String line) {
     context.log().info(line);
   }
@@ -330,6 +362,11 @@ final class Fencer {
       } catch (IllegalArgumentException e) {
         context.log().warning(sender + " said something that is not understood: " + e.getMessage());
         return;
+      }
+      if (decoded instanceof FencingMessage.QueryReply reply) {
+        decoded = WatchdogTargets.withoutOldOffer(reply);
+      } else if (decoded instanceof FencingMessage.Execute order) {
+        watchdog.orderSeen(order);
       }
       tellTime();
       FencingState before = state();

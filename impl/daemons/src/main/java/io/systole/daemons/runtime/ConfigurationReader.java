@@ -182,7 +182,8 @@ final class ConfigurationReader {
           conf.twoNode(),
           Optional.empty(),
           all,
-          conf.minorityQuorum());
+          conf.minorityQuorum(),
+          EngineQuorum.of(conf));
     } catch (CorosyncConf.MalformedException e) {
       throw engine.error(String.valueOf(e.getMessage()));
     }

@@ -55,6 +55,7 @@ public record NodeConfiguration(
    * @param keyFile the cluster's secret, for authentication and encryption
    * @param members all nodes of the cluster, this one included; empty if the engine knows them
    * @param minorityQuorum whether the engine may give quorum to half of the nodes or fewer
+   * @param quorum the votes and times on which watchdog fencing relies
    */
   public record Engine(
       EngineType type,
@@ -62,7 +63,8 @@ public record NodeConfiguration(
       boolean twoNode,
       Optional<Path> keyFile,
       ImmutableList<Member> members,
-      boolean minorityQuorum) {
+      boolean minorityQuorum,
+      EngineQuorum quorum) {
 
     /** An engine that gives quorum to a majority only, or to one of two nodes. */
     public Engine(
@@ -71,7 +73,14 @@ public record NodeConfiguration(
         boolean twoNode,
         Optional<Path> keyFile,
         ImmutableList<Member> members) {
-      this(type, expectedVotes, twoNode, keyFile, members, twoNode);
+      this(
+          type,
+          expectedVotes,
+          twoNode,
+          keyFile,
+          members,
+          twoNode,
+          EngineQuorum.embedded(members.size(), expectedVotes, twoNode));
     }
   }
 
@@ -135,6 +144,11 @@ public record NodeConfiguration(
             Duration.ofMinutes(20),
             Optional.empty(),
             Optional.empty());
+
+    /** Zero without a watchdog. */
+    public Duration watchdogTimeout() {
+      return watchdog.map(Watchdog::timeout).orElse(Duration.ZERO);
+    }
   }
 
   /**

@@ -41,6 +41,7 @@ final class RequestRules {
           "fencer",
           ImmutableMap.<String, RequestRule>builder()
               .put("devices", DAEMONS)
+              .put("watchdog-lease", DAEMONS)
               .put("register-devices", new RequestRule(Senders.WRITERS, RequestRules::devices))
               .put("deregister-devices", new RequestRule(Senders.WRITERS, RequestRules::devices))
               .put("test-device", RequestRule.one(Senders.WRITERS, b -> device(b, "device")))

@@ -19,7 +19,15 @@ public final class RunMark {
   private static final Path BOOT_ID = Path.of("/proc/sys/kernel/random/boot_id");
   private static final String FILE = "run-id";
 
+  /** Begins a mark that lasts only as long as its process. */
+  private static final String UNKEPT = "unkept-";
+
   private RunMark() {}
+
+  /** Whether another mark than this one proves that the node has lost its power. */
+  public static boolean isKept(String mark) {
+    return !mark.startsWith(UNKEPT);
+  }
 
   /**
    * The mark of this run: the kernel's, and one in a folder that is lost with the node's power,
@@ -37,7 +45,7 @@ public final class RunMark {
               + " transient attributes and the history of its resources; make room or correct the"
               + " folder''s owner: {1}",
           new Object[] {memory, e});
-      return UUID.randomUUID().toString();
+      return UNKEPT + UUID.randomUUID();
     }
   }
 

@@ -2,58 +2,117 @@ package io.systole.daemons.supervisor;
 
 import com.google.common.collect.ImmutableSortedMap;
 import io.systole.kernel.SortedCollections;
+import java.util.Optional;
 
 /**
- * What a supervisor knows that decides whether the node's watchdog is fed; see {@link
- * WatchdogRules}. Times are of the supervisor's clock and not of its waking time: a supervisor that
- * was stopped for a while must not take an old answer for a new one.
+ * The facts that decide whether the node's watchdog is fed; see {@link WatchdogRules}. Times are of
+ * the supervisor's clock and not of its waking time: a supervisor that was stopped for a while must
+ * not take an old answer for a new one.
  *
  * @param timeout after which the device resets a node that does not feed it, in milliseconds; 0 if
  *     the node has no watchdog
- * @param armed whether the device was opened and not disarmed
- * @param quorate whether the controller's last answer said that its view is quorate
- * @param holding whether the node may hold resources
+ * @param quorate whether the view in the controller's last answer is quorate
+ * @param starved why the device was not fed at the last tick
  * @param answers when each role last answered
  */
 public record NodeWatchdog(
     long timeout,
-    boolean armed,
+    Device device,
     boolean quorate,
-    boolean holding,
+    Load load,
+    Lease lease,
+    Optional<Starvation> starved,
     ImmutableSortedMap<String, Long> answers) {
 
-  static NodeWatchdog closed(long timeout) {
-    return new NodeWatchdog(timeout, false, false, false, ImmutableSortedMap.of());
+  /** The state of the device. */
+  public enum Device {
+    /** It does not count. */
+    STOPPED,
+    /** An earlier supervisor has left it counting, and this one has not opened it. */
+    INHERITED,
+    /** This supervisor has it open. */
+    ARMED
   }
 
   /**
-   * How old an answer may be that still counts, in milliseconds. With half of the timeout the node
-   * is reset after one and a half timeouts at the latest, while its peers wait for two.
+   * The resources of the node.
+   *
+   * @param holding whether any may be active
+   * @param asked when the executor was asked for that
+   * @param left whether the cluster has let the node leave; unmanaged resources then do not count
    */
-  long patience() {
-    return timeout / 2;
+  public record Load(boolean holding, long asked, boolean left) {}
+
+  /**
+   * The fencer's permission to feed.
+   *
+   * @param until its last moment
+   * @param revoked whether the node is being fenced; this is final
+   */
+  public record Lease(long until, boolean revoked) {}
+
+  static NodeWatchdog closed(long timeout) {
+    return new NodeWatchdog(
+        timeout,
+        Device.STOPPED,
+        false,
+        new Load(false, 0, false),
+        new Lease(-1, false),
+        Optional.empty(),
+        ImmutableSortedMap.of());
+  }
+
+  public boolean armed() {
+    return device == Device.ARMED;
+  }
+
+  public boolean holding() {
+    return load.holding();
+  }
+
+  /** Whether an answer of that time still counts. */
+  boolean isRecent(long then, long now) {
+    return now - then <= timeout / 2;
   }
 
   /** Whether the role has answered lately. */
   boolean hears(String role, long now) {
     Long answer = answers.get(role);
-    return answer != null && now - answer <= patience();
+    return answer != null && isRecent(answer, now);
   }
 
-  NodeWatchdog armed(boolean newArmed) {
-    return new NodeWatchdog(timeout, newArmed, quorate, holding, answers);
+  NodeWatchdog with(Device newDevice) {
+    return new NodeWatchdog(timeout, newDevice, quorate, load, lease, starved, answers);
   }
 
   NodeWatchdog quorate(boolean newQuorate) {
-    return new NodeWatchdog(timeout, armed, newQuorate, holding, answers);
+    return new NodeWatchdog(timeout, device, newQuorate, load, lease, starved, answers);
   }
 
-  NodeWatchdog holding(boolean newHolding) {
-    return new NodeWatchdog(timeout, armed, quorate, newHolding, answers);
+  NodeWatchdog with(Load newLoad) {
+    return new NodeWatchdog(timeout, device, quorate, newLoad, lease, starved, answers);
+  }
+
+  /** The resources are not known, so they count as active. */
+  NodeWatchdog inDoubt() {
+    return with(new Load(true, load.asked(), false));
+  }
+
+  /** The cluster has let the node leave. */
+  NodeWatchdog left() {
+    return with(new Load(false, load.asked(), true));
+  }
+
+  NodeWatchdog with(Lease newLease) {
+    return new NodeWatchdog(timeout, device, quorate, load, newLease, starved, answers);
+  }
+
+  NodeWatchdog starved(Optional<Starvation> newStarved) {
+    return new NodeWatchdog(timeout, device, quorate, load, lease, newStarved, answers);
   }
 
   NodeWatchdog answered(String role, long now) {
     return new NodeWatchdog(
-        timeout, armed, quorate, holding, SortedCollections.with(answers, role, now));
+        timeout, device, quorate, load, lease, starved, SortedCollections.with(answers, role, now));
   }
 }

@@ -29,7 +29,8 @@ record RoleQuestions(Told told, LongSupplier now, boolean condition) {
     if (role.equals(SupervisorMachine.CONTROLLER)) {
       link.request(Element.of("controller-state"), new Answer(this::quorumTold));
     } else if (role.equals(SupervisorMachine.EXECUTOR)) {
-      link.request(Element.of("executor-state"), new Answer(this::holdingTold));
+      long asked = now.getAsLong();
+      link.request(Element.of("executor-state"), new Answer(state -> holdingTold(state, asked)));
     }
   }
 
@@ -44,9 +45,9 @@ record RoleQuestions(Told told, LongSupplier now, boolean condition) {
     told.step(new SupervisorEvent.QuorumTold(quorate, now.getAsLong()), "quorum");
   }
 
-  private void holdingTold(Element state) {
+  private void holdingTold(Element state, long asked) {
     boolean holding = !state.attribute("active", "").equals("0");
-    told.step(new SupervisorEvent.HoldingTold(holding, now.getAsLong()), "resources");
+    told.step(new SupervisorEvent.HoldingTold(holding, asked, now.getAsLong()), "resources");
   }
 
   /** Passes an answer on. Silence is what counts otherwise, and the machine counts it. */

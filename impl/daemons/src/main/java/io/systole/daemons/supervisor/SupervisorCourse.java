@@ -78,7 +78,8 @@ final class SupervisorCourse {
    */
   static Step<SupervisorState, SupervisorEffect> renew(
       SupervisorState state, SupervisorEffect report) {
-    boolean wouldBeReset = state.watchdog().armed() && state.watchdog().holding();
+    boolean wouldBeReset =
+        state.watchdog().device() != NodeWatchdog.Device.STOPPED && state.watchdog().holding();
     return state.phase() == NodePhase.LEAVING || wouldBeReset
         ? leave(state, Ending.NEW_BUILD, report)
         : Step.to(state.ending(NodePhase.STOPPING, Ending.NEW_BUILD, 0), report);

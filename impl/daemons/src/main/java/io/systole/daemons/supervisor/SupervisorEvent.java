@@ -62,8 +62,18 @@ public sealed interface SupervisorEvent {
   /** The controller has told whether its view of the cluster is quorate. */
   record QuorumTold(boolean quorate, long now) implements SupervisorEvent {}
 
-  /** The executor has told whether any resource may be active here. */
-  record HoldingTold(boolean holding, long now) implements SupervisorEvent {}
+  /**
+   * The executor has reported whether any resource may be active here.
+   *
+   * @param asked when the supervisor sent the request
+   */
+  record HoldingTold(boolean holding, long asked, long now) implements SupervisorEvent {}
+
+  /** The fencer has granted or revoked the lease that allows feeding. */
+  record LeaseTold(NodeWatchdog.Lease lease, long now) implements SupervisorEvent {}
+
+  /** An earlier supervisor has left the watchdog counting. */
+  record WatchdogInherited(long now) implements SupervisorEvent {}
 
   /** The watchdog's device could not be opened, set or fed. */
   record WatchdogFailed(String reason, long now) implements SupervisorEvent {}

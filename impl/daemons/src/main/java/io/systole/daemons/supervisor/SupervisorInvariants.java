@@ -74,7 +74,8 @@ public final class SupervisorInvariants {
   private static boolean endsArmedIfHolding(SupervisorState state) {
     return state.phase() != NodePhase.ENDED
         || !state.watchdog().armed()
-        || state.watchdog().holding();
+        || state.watchdog().holding()
+        || state.watchdog().lease().revoked();
   }
 
   private static boolean restartsAreBounded(SupervisorState state) {

@@ -64,6 +64,8 @@ public final class SupervisorMachine
           case SupervisorEvent.QuorumTold told ->
               Step.to(state.with(state.watchdog().quorate(told.quorate())));
           case SupervisorEvent.HoldingTold told -> WatchdogRules.holdingTold(state, told);
+          case SupervisorEvent.LeaseTold told -> WatchdogRules.leaseTold(state, told);
+          case SupervisorEvent.WatchdogInherited _ -> WatchdogRules.inherited(state);
           case SupervisorEvent.WatchdogFailed failed -> WatchdogRules.failed(state, failed);
         };
     return step.refusal().isPresent()
@@ -183,7 +185,7 @@ public final class SupervisorMachine
             role.phase() == RolePhase.RUNNING
                 && state.awake() - role.since() >= SupervisorLimits.MINUTE;
         yield exited.installed().equals(state.build())
-            ? SupervisorCourse.lost(state, role, !ranLong, alarm(what))
+            ? SupervisorCourse.lost(WatchdogRules.crashed(state, role), role, !ranLong, alarm(what))
             : replaced(state, role, what);
       }
     };
@@ -228,10 +230,7 @@ public final class SupervisorMachine
     }
     if (ended.left()) {
       return Step.to(
-          state
-              .withLeaveAsked(false)
-              .withPhase(NodePhase.STOPPING)
-              .with(state.watchdog().holding(false)),
+          state.withLeaveAsked(false).withPhase(NodePhase.STOPPING).with(state.watchdog().left()),
           report("nothing runs on this node any more"));
     }
     return Step.to(

@@ -40,6 +40,7 @@ public final class SupervisorRole implements Role {
   private final long epochNanos = System.nanoTime();
   private Optional<ServiceManager> manager = Optional.empty();
   private Optional<WatchdogFeeder> watchdog = Optional.empty();
+  private Optional<LeaseLink> leases = Optional.empty();
   private Optional<NodeHealth> health = Optional.empty();
   private boolean ready;
   private String toldStatus = "";
@@ -90,6 +91,10 @@ public final class SupervisorRole implements Role {
     manager = manager(context);
 
     watchdog = WatchdogFeeder.of(context, this::watchdogFailed);
+    if (watchdog.filter(WatchdogFeeder::isInherited).isPresent()) {
+      step(new SupervisorEvent.WatchdogInherited(now()), "watchdog");
+    }
+    leases = watchdog.map(_ -> new LeaseLink(context, this::step, this::now));
     step(new SupervisorEvent.Began(now()), "start");
     health = Optional.of(NodeHealth.watch(context));
     LogRotation.begin(context);
@@ -133,6 +138,7 @@ public final class SupervisorRole implements Role {
   @Override
   public void stop() {
     links.values().forEach(RoleLink::close);
+    leases.ifPresent(LeaseLink::close);
     health.ifPresent(NodeHealth::close);
   }
 
@@ -146,6 +152,7 @@ public final class SupervisorRole implements Role {
       lookAfter(entry.getKey(), entry.getValue());
     }
     step(new SupervisorEvent.Ticked(now()), "tick");
+    leases.ifPresent(LeaseLink::ask);
     if (!ready && state().roles().stream().allMatch(r -> r.phase() == RolePhase.RUNNING)) {
       ready = true;
       tellManager(ServiceManager.READY);

@@ -4,14 +4,18 @@ import io.systole.daemons.runtime.NodeConfiguration.Watchdog;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.daemons.runtime.RoleException;
 import io.systole.posix.WatchdogDevice;
+import io.systole.posix.WatchdogDriver;
+import io.systole.protocol.watchdog.EngineTimes;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 
 /**
  * The thread that uses the node's watchdog, in the order of the orders: a device that blocks must
@@ -21,7 +25,12 @@ final class WatchdogFeeder {
 
   private static final Duration PATIENCE = Duration.ofSeconds(2);
 
+  /** The file in the run folder that exists while the device counts. */
+  private static final String MARK = "watchdog-armed";
+
   private final Watchdog watchdog;
+  private final Path mark;
+  private final LongSupplier nanos;
   private final Consumer<String> failed;
   private final ExecutorService thread =
       Executors.newSingleThreadExecutor(Thread.ofPlatform().daemon().name("watchdog").factory());
@@ -29,7 +38,9 @@ final class WatchdogFeeder {
   /** For the thread alone. */
   private Optional<WatchdogDevice> device = Optional.empty();
 
-  private WatchdogFeeder(Watchdog watchdog, Consumer<String> failed) {
+  WatchdogFeeder(Watchdog watchdog, Path run, LongSupplier nanos, Consumer<String> failed) {
+    this.mark = run.resolve(MARK);
+    this.nanos = nanos;
     this.watchdog = watchdog;
     this.failed = failed;
   }
@@ -51,19 +62,40 @@ final class WatchdogFeeder {
               + " is not there or may not be written to; load its driver (without such hardware"
               + " softdog), or remove the attribute watchdog from <supervision>");
     }
-    return configured.map(device -> new WatchdogFeeder(device, failed));
+    configured
+        .filter(known -> WatchdogDriver.neverStops(known.device()))
+        .ifPresent(known ->
+            context
+                .log()
+                .warning(
+                    "the driver of "
+                        + known.device()
+                        + " has nowayout, so each stop of this node resets the machine; load it"
+                        + " with nowayout=0"));
+    Path run = context.configuration().run();
+    return configured.map(device -> new WatchdogFeeder(device, run, System::nanoTime, failed));
+  }
+
+  /** Whether an earlier supervisor has left the device counting. */
+  boolean isInherited() {
+    return Files.exists(mark);
   }
 
   void arm() {
     thread.execute(
-        guarded(() ->
-            device = Optional.of(WatchdogDevice.open(watchdog.device(), watchdog.timeout()))));
+        guarded(() -> {
+          device = Optional.of(WatchdogDevice.open(watchdog.device(), watchdog.timeout()));
+          Files.write(mark, new byte[0]);
+        }));
   }
 
+  /** An order that has waited for too long is dropped: the peers' wait does not allow for it. */
   void feed() {
+    long ordered = nanos.getAsLong();
     thread.execute(
         guarded(() -> {
-          if (device.isPresent()) {
+          boolean fresh = nanos.getAsLong() - ordered <= EngineTimes.FEED_DELAY.toNanos();
+          if (device.isPresent() && fresh) {
             device.get().feed();
           }
         }));
@@ -77,6 +109,7 @@ final class WatchdogFeeder {
     thread.execute(
         guarded(() -> {
           if (device.isPresent()) {
+            Files.deleteIfExists(mark);
             device.get().disarm();
             device = Optional.empty();
           }

@@ -1,47 +1,76 @@
 package io.systole.daemons.supervisor;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.daemons.supervisor.NodeWatchdog.Device;
+import io.systole.daemons.supervisor.NodeWatchdog.Lease;
+import io.systole.daemons.supervisor.NodeWatchdog.Load;
 import io.systole.kernel.Step;
+import java.util.Optional;
 
 /**
  * When a supervisor feeds the node's watchdog. The node's peers count on it: some time after they
- * have lost a node they start its resources, without any sign that it is down.
+ * have lost a node they start its resources, without any sign that it is down. Spec: {@code
+ * WatchdogNode}.
  *
  * <ol>
  *   <li>The device is opened when the executor has answered for the first time. Before that no
- *       resource can be started here. A device that an earlier supervisor has left armed runs on,
- *       and resets a node whose daemons do not come back.
- *   <li>It is fed while the node holds no resource.
- *   <li>It is fed while the view is quorate and every role has answered lately.
- *   <li>What an executor holds that does not answer is not known, so it counts as holding.
- *   <li>It is disarmed when the supervisor ends and the node holds no resource. Otherwise the node
- *       is reset: nobody would look after what it runs.
+ *       resource can be started here. To open it feeds it, so a device that an earlier supervisor
+ *       has left counting is opened only when it may be fed.
+ *   <li>It is never fed again once the cluster fences the node.
+ *   <li>A node that holds resources needs quorum, a lease, and recent answers of all roles.
+ *   <li>A node without resources needs a lease while its controller could be ordered to start one.
+ *   <li>An executor that is silent or has crashed counts as holding resources.
+ *   <li>The device is disarmed when the supervisor ends and the node holds no resource. Otherwise
+ *       the node is reset: nobody would look after its resources.
  * </ol>
  */
 final class WatchdogRules {
 
   private WatchdogRules() {}
 
-  /** The executor has told whether the node holds resources. */
+  /** An earlier supervisor has not disarmed the device, so resources may be active. */
+  static Step<SupervisorState, SupervisorEffect> inherited(SupervisorState state) {
+    return Step.to(state.with(state.watchdog().with(Device.INHERITED).inDoubt()));
+  }
+
+  /** The executor has reported whether the node holds resources. */
   static Step<SupervisorState, SupervisorEffect> holdingTold(
       SupervisorState state, SupervisorEvent.HoldingTold told) {
-    NodeWatchdog watchdog = state.watchdog().holding(told.holding());
-    boolean arms = watchdog.timeout() > 0 && !watchdog.armed() && state.phase() == NodePhase.UP;
+    if (state.watchdog().load().left() && state.phase() != NodePhase.UP) {
+      return Step.to(state);
+    }
+    NodeWatchdog watchdog = state.watchdog().with(new Load(told.holding(), told.asked(), false));
+    boolean arms =
+        watchdog.timeout() > 0
+            && watchdog.device() == Device.STOPPED
+            && state.phase() == NodePhase.UP;
     return arms
-        ? Step.to(
-            state.with(watchdog.armed(true)),
-            new SupervisorEffect.ArmWatchdog(watchdog.timeout()),
-            SupervisorMachine.report(
-                "the watchdog resets this node when it is not fed for "
-                    + watchdog.timeout()
-                    + " ms"))
+        ? Step.to(state.with(watchdog.with(Device.ARMED)), arm(watchdog))
         : Step.to(state.with(watchdog));
+  }
+
+  /** The fencer has answered. Answers can overtake each other, so a lease never shrinks. */
+  static Step<SupervisorState, SupervisorEffect> leaseTold(
+      SupervisorState state, SupervisorEvent.LeaseTold told) {
+    Lease before = state.watchdog().lease();
+    Lease lease =
+        new Lease(
+            Math.max(before.until(), told.lease().until()),
+            before.revoked() || told.lease().revoked());
+    return Step.to(state.with(state.watchdog().with(lease)));
+  }
+
+  /** A role has crashed. An executor may have started a resource since its last answer. */
+  static SupervisorState crashed(SupervisorState state, Watched role) {
+    return role.name().equals(SupervisorMachine.EXECUTOR) && takesOrders(state)
+        ? state.with(state.watchdog().inDoubt())
+        : state;
   }
 
   /** The device can't be used: its node would be trusted to end, and would not. */
   static Step<SupervisorState, SupervisorEffect> failed(
       SupervisorState state, SupervisorEvent.WatchdogFailed failed) {
-    SupervisorState without = state.with(state.watchdog().armed(false));
+    SupervisorState without = state.with(state.watchdog().with(Device.STOPPED));
     SupervisorEffect alarm = SupervisorMachine.alarm(failed.reason());
     return switch (state.phase()) {
       case UP, LEAVING ->
@@ -50,54 +79,108 @@ final class WatchdogRules {
     };
   }
 
-  /** Feeds the device, if this is deserved at the end of a tick. */
+  /** Feeds the device at the end of a tick, if it may. Spec: {@code WatchdogNode!Looked}. */
   static Step<SupervisorState, SupervisorEffect> feed(
       Step<SupervisorState, SupervisorEffect> tick) {
-    SupervisorState state = tick.state();
-    if (!state.watchdog().armed()) {
+    SupervisorState before = tick.state();
+    if (before.watchdog().device() == Device.STOPPED) {
       return tick;
     }
-    if (executorIsSilent(state)) {
-      state = state.with(state.watchdog().holding(true));
+    NodeWatchdog watchdog =
+        executorIsSilent(before) ? before.watchdog().inDoubt() : before.watchdog();
+    Optional<Starvation> starved = starvation(before.with(watchdog));
+    ImmutableList.Builder<SupervisorEffect> effects = ImmutableList.builder();
+    effects.addAll(tick.effects());
+    if (starved.isEmpty()) {
+      if (!watchdog.armed()) {
+        effects.addAll(arm(watchdog));
+      }
+      effects.add(new SupervisorEffect.FeedWatchdog());
+      watchdog = watchdog.with(Device.ARMED);
     }
-    return isSafe(state)
-        ? Step.to(
-            state, SupervisorMachine.plus(tick.effects(), new SupervisorEffect.FeedWatchdog()))
-        : Step.to(state, tick.effects());
+    if (!starved.equals(watchdog.starved())) {
+      effects.add(
+          starved
+              .map(why -> SupervisorMachine.alarm("the watchdog is not fed: " + why.reason()))
+              .orElse(SupervisorMachine.report("the watchdog is fed again")));
+    }
+    return Step.to(before.with(watchdog.starved(starved)), effects.build());
   }
 
-  private static boolean isSafe(SupervisorState state) {
+  private static Optional<Starvation> starvation(SupervisorState state) {
     NodeWatchdog watchdog = state.watchdog();
-    return !watchdog.holding()
-        || (watchdog.quorate()
-            && state.roles().stream().allMatch(role -> watchdog.hears(role.name(), state.clock())));
+    if (watchdog.lease().revoked()) {
+      return Optional.of(Starvation.FENCED);
+    }
+    if (watchdog.holding() && !watchdog.quorate()) {
+      return Optional.of(Starvation.NO_QUORUM);
+    }
+    if ((watchdog.holding() || takesOrders(state)) && state.clock() > watchdog.lease().until()) {
+      return Optional.of(Starvation.NO_SIGN_OF_LIFE);
+    }
+    boolean allAnswer =
+        state.roles().stream().allMatch(role -> watchdog.hears(role.name(), state.clock()));
+    return watchdog.holding() && !allAnswer
+        ? Optional.of(Starvation.SILENT_ROLE)
+        : Optional.empty();
+  }
+
+  /** Whether a DC could have a resource started here. */
+  private static boolean takesOrders(SupervisorState state) {
+    return state.watchdog().quorate()
+        && state
+            .role(SupervisorMachine.CONTROLLER)
+            .filter(role -> role.phase() == RolePhase.RUNNING || role.phase() == RolePhase.STUCK)
+            .isPresent();
   }
 
   /** An executor that ends in order, or that has not begun, starts nothing. */
   private static boolean executorIsSilent(SupervisorState state) {
-    return state
-        .role(SupervisorMachine.EXECUTOR)
-        .filter(role ->
-            switch (role.phase()) {
-              case RUNNING, STUCK, KILLED -> state.phase() != NodePhase.STOPPING;
-              case DOWN, SOUGHT, LAUNCHING, STARTING, FINISHING, STOPPING, RESTING -> false;
-            })
-        .filter(role -> !state.watchdog().hears(role.name(), state.clock()))
-        .isPresent();
+    NodeWatchdog watchdog = state.watchdog();
+    return !watchdog.isRecent(watchdog.load().asked(), state.clock())
+        && state
+            .role(SupervisorMachine.EXECUTOR)
+            .filter(role ->
+                switch (role.phase()) {
+                  case RUNNING, STUCK, KILLED -> state.phase() != NodePhase.STOPPING;
+                  case DOWN, SOUGHT, LAUNCHING, STARTING, FINISHING, STOPPING, RESTING -> false;
+                })
+            .isPresent();
   }
 
-  /** All processes have ended, and so does the supervisor. */
+  /** All processes have ended, and so does the supervisor. Spec: {@code WatchdogNode!Stopped}. */
   static Step<SupervisorState, SupervisorEffect> end(SupervisorState state, Ending why) {
     SupervisorState ended = state.withPhase(NodePhase.ENDED);
-    ImmutableList.Builder<SupervisorEffect> effects = ImmutableList.builder();
-    if (state.watchdog().armed() && !state.watchdog().holding()) {
-      ended = ended.with(state.watchdog().armed(false));
-      effects.add(new SupervisorEffect.DisarmWatchdog());
-    } else if (state.watchdog().armed()) {
-      effects.add(
-          SupervisorMachine.alarm(
-              "resources may still run here, so the watchdog is left to reset this node"));
+    // A node that gives up kills its executor, which may have begun a start since its last answer.
+    NodeWatchdog watchdog =
+        why == Ending.GIVE_UP && state.watchdog().quorate()
+            ? state.watchdog().inDoubt()
+            : state.watchdog();
+    SupervisorEffect end = new SupervisorEffect.End(why);
+    if (watchdog.device() == Device.STOPPED) {
+      return Step.to(ended, end);
     }
-    return Step.to(ended, effects.add(new SupervisorEffect.End(why)).build());
+    if (watchdog.holding() || watchdog.lease().revoked()) {
+      String reason =
+          watchdog.holding() ? "resources may still run here" : Starvation.FENCED.reason();
+      return Step.to(
+          ended.with(watchdog),
+          SupervisorMachine.alarm(reason + ", so the watchdog is left to reset this node"),
+          end);
+    }
+    ImmutableList.Builder<SupervisorEffect> effects = ImmutableList.builder();
+    if (!watchdog.armed()) {
+      effects.add(new SupervisorEffect.ArmWatchdog(watchdog.timeout()));
+    }
+    return Step.to(
+        ended.with(watchdog.with(Device.STOPPED)),
+        effects.add(new SupervisorEffect.DisarmWatchdog(), end).build());
+  }
+
+  private static ImmutableList<SupervisorEffect> arm(NodeWatchdog watchdog) {
+    return ImmutableList.of(
+        new SupervisorEffect.ArmWatchdog(watchdog.timeout()),
+        SupervisorMachine.report(
+            "the watchdog resets this node when it is not fed for " + watchdog.timeout() + " ms"));
   }
 }

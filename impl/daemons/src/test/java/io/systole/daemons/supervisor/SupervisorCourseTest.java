@@ -76,7 +76,7 @@ class SupervisorCourseTest {
         case 14, 15, 16, 17, 18 -> new SupervisorEvent.Launched(role.name(), ++lastPid, now);
         case 19, 20, 21, 22, 23, 24, 25, 26, 27, 28, 29, 30 ->
             new SupervisorEvent.Ponged(role.name(), role.pid(), build, now);
-        case 31, 32 -> new SupervisorEvent.HoldingTold(random.nextBoolean(), now);
+        case 31, 32 -> new SupervisorEvent.HoldingTold(random.nextBoolean(), now, now);
         case 33, 34 -> new SupervisorEvent.QuorumTold(random.nextBoolean(), now);
         case 35 ->
             random.nextInt(20) == 0

@@ -1,195 +1,219 @@
 package io.systole.daemons.supervisor;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
+import io.systole.daemons.supervisor.NodeWatchdog.Lease;
 import io.systole.kernel.Step;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** When the watchdog is armed, fed and disarmed, and how a fenced node ends. */
+/**
+ * Each row is a story of a supervisor whose roles run, and what it does to the device. The timeout
+ * is 10 s, so answers and leases count for 5 s. A number is a tick after so many milliseconds.
+ */
 class WatchdogRulesTest {
 
-  private static final long TIMEOUT = 10_000;
-  private static final SupervisorEffect FEED = new SupervisorEffect.FeedWatchdog();
-  private static final SupervisorEffect DISARM = new SupervisorEffect.DisarmWatchdog();
   private static final ImmutableList<String> ROLES =
       ImmutableList.of("messaging", "executor", "controller");
-  private static final SupervisorLimits LIMITS =
-      new SupervisorLimits(1_000, 30_000, 60_000, 10_000, 300_000, 3, TIMEOUT);
 
   private final SupervisorMachine machine = new SupervisorMachine();
-  private SupervisorState state = SupervisorState.initial(LIMITS, "b1", ROLES);
+  private final List<String> done = new ArrayList<>();
+  private final List<SupervisorEffect.Report> reports = new ArrayList<>();
+  private SupervisorState state = initial(10_000);
   private long now = 1;
 
-  @BeforeEach
-  void start() {
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          1000                                            | -
+          idle 1000 idle 1000                             | open feed feed
+          busy quorate lease 5000                         | open feed
+          busy quorate 0                                  | open NO_SIGN_OF_LIFE
+          busy lease 0                                    | open NO_QUORUM
+          busy quorate lease inquorate 0 quorate 0        | open NO_QUORUM feed
+          busy quorate lease 5000 pongs busy 1            | open feed NO_SIGN_OF_LIFE
+          busy quorate lease 6000 pongs busy lease 0      | open NO_SIGN_OF_LIFE feed
+          busy quorate lease late-lease 5000              | open feed
+          busy quorate late-lease 0                       | open NO_SIGN_OF_LIFE
+          busy quorate lease 5000 lease 1                 | open feed SILENT_ROLE
+          busy quorate 5001 lease busy executor controller 0 | open NO_SIGN_OF_LIFE SILENT_ROLE
+          idle quorate 0 lease 0                          | open NO_SIGN_OF_LIFE feed
+          idle quorate 6000 idle lease 0                  | open NO_SIGN_OF_LIFE feed
+          idle 5000 1 idle 0                              | open feed NO_QUORUM feed
+          idle 5000 pongs 1                               | open feed NO_QUORUM
+          late-idle 0                                     | open NO_QUORUM
+          busy quorate lease revoke 0 lease 0             | open FENCED FENCED
+          idle revoke 0                                   | open FENCED
+          idle quorate crash-controller 0                 | open feed
+          idle quorate crash-messaging lease 0            | open feed
+          idle quorate crash-executor 0                   | open NO_SIGN_OF_LIFE
+          idle quorate lease crash-executor 5000 lease 1  | open feed SILENT_ROLE
+          idle crash-executor 6000                        | open feed
+          inherited 0                                     | NO_QUORUM
+          inherited busy quorate 0                        | NO_SIGN_OF_LIFE
+          inherited busy quorate lease 0 0                | open feed feed
+          inherited idle 0                                | open feed
+          inherited idle revoke 0                         | FENCED
+          busy quorate lease stop 0                       | open feed
+          busy stop left busy 6000                        | open feed
+          idle force 6000                                 | open feed
+          stop idle 0                                     | -
+          idle fails 0                                    | open -
+          """)
+  void feeding(String story, String expected) {
+    play(story);
+    assertEquals(expected, String.join(" ", done));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          force exits                                     | STOP
+          busy stop left exits                            | open disarm STOP
+          busy quorate stop left busy exits               | open disarm STOP
+          idle force exits                                | open disarm STOP
+          idle force busy exits                           | open STOP
+          busy force exits                                | open STOP
+          idle revoke stop left exits                     | open STOP
+          inherited force exits                           | STOP
+          inherited idle force exits                      | open disarm STOP
+          idle fails exits                                | open MISCONFIGURED
+          idle force fails exits                          | open STOP
+          idle stop fails exits                           | open MISCONFIGURED
+          idle crash-controller crash-messaging exits     | open disarm GIVE_UP
+          idle quorate crash-controller crash-messaging exits | open GIVE_UP
+          idle update exits                               | open disarm NEW_BUILD
+          busy update left exits                          | open leave disarm NEW_BUILD
+          inherited update left exits                     | leave open disarm NEW_BUILD
+          """)
+  void ending(String story, String expected) {
+    play(story);
+    assertEquals(expected, String.join(" ", done));
+  }
+
+  @Test
+  void aNodeWithoutAWatchdogOpensNone() {
+    state = initial(0);
+    play("busy quorate 1000 force exits");
+    assertEquals(List.of("-", "STOP"), done);
+  }
+
+  @Test
+  void eachChangeOfTheFeedingIsReportedOnce() {
+    play("busy 0 0 quorate 0 lease 0 0 revoke force exits");
+    assertEquals(
+        List.of(
+            "false the watchdog resets this node when it is not fed for 10000 ms",
+            "true the watchdog is not fed: the node may run resources and has no quorum",
+            "true the watchdog is not fed: the engine has not returned a message of this node in"
+                + " time",
+            "false the watchdog is fed again",
+            "true resources may still run here, so the watchdog is left to reset this node"),
+        aboutTheWatchdog());
+  }
+
+  @Test
+  void anIdleNodeThatIsFencedReportsWhyItEndsArmed() {
+    play("idle revoke force exits");
+    assertEquals(
+        "true the cluster fences this node, so the watchdog is left to reset this node",
+        aboutTheWatchdog().getLast());
+  }
+
+  private List<String> aboutTheWatchdog() {
+    return reports.stream()
+        .filter(report -> report.text().contains("watchdog"))
+        .map(report -> report.alarming() + " " + report.text())
+        .toList();
+  }
+
+  private static SupervisorState initial(long timeout) {
+    return SupervisorState.initial(
+        new SupervisorLimits(1_000, 30_000, 60_000, 10_000, 300_000, 1, timeout), "b1", ROLES);
+  }
+
+  private void play(String story) {
     step(new SupervisorEvent.Began(now));
     for (String role : ROLES) {
+      step(new SupervisorEvent.Found(role, pid(role), now));
+      act(role);
+    }
+    Splitter.on(' ').split(story).forEach(this::act);
+  }
+
+  private void act(String word) {
+    switch (word) {
+      case "idle", "busy" -> step(new SupervisorEvent.HoldingTold(word.equals("busy"), now, now));
+      case "late-idle" -> step(new SupervisorEvent.HoldingTold(false, now - 5_001, now));
+      case "quorate" -> step(new SupervisorEvent.QuorumTold(true, now));
+      case "inquorate" -> step(new SupervisorEvent.QuorumTold(false, now));
+      case "lease" -> step(new SupervisorEvent.LeaseTold(new Lease(now + 5_000, false), now));
+      case "late-lease" -> step(new SupervisorEvent.LeaseTold(new Lease(now - 1, false), now));
+      case "revoke" -> step(new SupervisorEvent.LeaseTold(new Lease(now, true), now));
+      case "inherited" -> step(new SupervisorEvent.WatchdogInherited(now));
+      case "fails" -> step(new SupervisorEvent.WatchdogFailed("it is busy", now));
+      case "stop", "force" -> step(new SupervisorEvent.StopAsked(word.equals("stop"), now));
+      case "left" -> step(new SupervisorEvent.LeaveEnded(true, "", now));
+      case "pongs" -> ROLES.forEach(this::act);
+      case "messaging", "executor", "controller" ->
+          step(new SupervisorEvent.Ponged(word, pid(word), "b1", now));
+      case "crash-messaging", "crash-executor", "crash-controller" -> exit(word.substring(6), "b1");
+      case "update" -> exit("messaging", "b2");
+      case "exits" -> ROLES.reverse().forEach(role -> exit(role, state.installed()));
+      default -> tick(Long.parseLong(word));
+    }
+  }
+
+  private void exit(String role, String installed) {
+    Watched watched = state.role(role).orElseThrow();
+    if (watched.phase() == RolePhase.SOUGHT) {
       step(new SupervisorEvent.Missed(role, now));
-      step(new SupervisorEvent.Launched(role, pid(role), now));
-      pong(role);
+    } else if (watched.phase().hasProcess()) {
+      step(new SupervisorEvent.Exited(role, pid(role), installed, RoleEnd.of("it ended"), now));
     }
   }
 
-  @Test
-  void isArmedOnceTheExecutorHasAnswered() {
-    assertFalse(tick(1_000).contains(FEED));
-    assertTrue(holding(false).contains(new SupervisorEffect.ArmWatchdog(TIMEOUT)));
-    assertFalse(holding(false).contains(new SupervisorEffect.ArmWatchdog(TIMEOUT)));
-    assertTrue(tick(1_000).contains(FEED));
-  }
-
-  @Test
-  void aNodeWithoutResourcesIsFedWithoutQuorum() {
-    holding(false);
-    quorate(false);
-    assertTrue(tick(1_000).contains(FEED));
-  }
-
-  @Test
-  void aLostQuorumEndsTheFeedingOfANodeWithResources() {
-    holding(true);
-    quorate(true);
-    assertTrue(tick(1_000).contains(FEED));
-    quorate(false);
-    assertFalse(tick(1_000).contains(FEED));
-    quorate(true);
-    assertTrue(tick(1_000).contains(FEED));
-  }
-
-  @Test
-  void aRoleThatIsSilentForHalfTheTimeoutEndsTheFeeding() {
-    holding(true);
-    quorate(true);
-    for (int second = 1; second <= TIMEOUT / 2_000; second++) {
-      assertTrue(tickWithout("messaging").contains(FEED), "second " + second);
-    }
-    assertFalse(tickWithout("messaging").contains(FEED));
-  }
-
-  @Test
-  void whatASilentExecutorHoldsIsNotKnown() {
-    holding(false);
-    quorate(false);
-    for (int second = 1; second <= TIMEOUT / 2_000; second++) {
-      assertTrue(tickWithout("executor").contains(FEED), "second " + second);
-    }
-    assertFalse(tickWithout("executor").contains(FEED));
-    pong("executor");
-    holding(false);
-    assertTrue(tick(0).contains(FEED));
-  }
-
-  @Test
-  void aSupervisorThatWasStoppedDoesNotTakeOldAnswersForNewOnes() {
-    holding(true);
-    quorate(true);
-    assertTrue(tick(1_000).contains(FEED));
-    assertFalse(tick(TIMEOUT).contains(FEED));
-  }
-
-  @Test
-  void anOrderlyStopDisarms() {
-    holding(true);
-    quorate(true);
-    step(new SupervisorEvent.StopAsked(true, now));
-    step(new SupervisorEvent.LeaveEnded(true, "", now));
-    ImmutableList<SupervisorEffect> last = endAll();
-    assertEquals(ImmutableList.of(DISARM, new SupervisorEffect.End(Ending.STOP)), last);
-  }
-
-  @Test
-  void aNodeThatEndsWithResourcesIsLeftToTheWatchdog() {
-    holding(true);
-    step(new SupervisorEvent.StopAsked(false, now));
-    assertFalse(endAll().contains(DISARM));
-    assertTrue(state.watchdog().armed());
-  }
-
-  @Test
-  void aDeviceThatFailsEndsTheNode() {
-    holding(false);
-    step(new SupervisorEvent.WatchdogFailed("it is busy", now));
-    assertEquals(Optional.of(Ending.MISCONFIGURED), state.ending());
-  }
-
-  @Test
-  void aFencedNodeKillsAllItsRolesAtOnce() {
-    ImmutableList<SupervisorEffect> effects =
-        step(new SupervisorEvent.FencedAlive(false, "fenced", now));
-    for (String role : ROLES) {
-      assertTrue(effects.contains(new SupervisorEffect.Kill(role, pid(role))), role);
-    }
-    assertFalse(effects.contains(new SupervisorEffect.RestartMachine()));
-    assertTrue(exitAll().contains(new SupervisorEffect.End(Ending.FENCED)));
-  }
-
-  @Test
-  void panicRestartsTheMachineBeforeAllElse() {
-    ImmutableList<SupervisorEffect> effects =
-        step(new SupervisorEvent.FencedAlive(true, "fenced", now));
-    assertEquals(new SupervisorEffect.RestartMachine(), effects.getFirst());
-    assertTrue(effects.contains(new SupervisorEffect.Kill("executor", pid("executor"))));
-  }
-
-  private static long pid(String role) {
-    return 10L + ROLES.indexOf(role);
-  }
-
-  private void pong(String role) {
-    step(new SupervisorEvent.Ponged(role, pid(role), "b1", now));
-  }
-
-  private ImmutableList<SupervisorEffect> holding(boolean any) {
-    return step(new SupervisorEvent.HoldingTold(any, now));
-  }
-
-  private void quorate(boolean quorate) {
-    step(new SupervisorEvent.QuorumTold(quorate, now));
-  }
-
-  private ImmutableList<SupervisorEffect> tick(long millis) {
+  private void tick(long millis) {
     now += millis;
-    return step(new SupervisorEvent.Ticked(now));
-  }
-
-  /** A second in which all roles answer but one. */
-  private ImmutableList<SupervisorEffect> tickWithout(String silent) {
-    now += 1_000;
-    ROLES.stream().filter(role -> !role.equals(silent)).forEach(this::pong);
-    return step(new SupervisorEvent.Ticked(now));
-  }
-
-  /** The roles end one after another; returns the last step's effects that do something. */
-  private ImmutableList<SupervisorEffect> endAll() {
-    ImmutableList<SupervisorEffect> last = ImmutableList.of();
-    for (String role : ROLES.reverse()) {
-      last = exit(role);
+    int before = done.size();
+    // The roles are not killed for their silence: that would be another story.
+    state = state.withTime(now, state.awake());
+    step(new SupervisorEvent.Ticked(now));
+    if (done.size() == before) {
+      done.add(state.watchdog().starved().map(Starvation::name).orElse("-"));
     }
-    return last.stream()
-        .filter(effect -> !(effect instanceof SupervisorEffect.Report))
-        .collect(ImmutableList.toImmutableList());
   }
 
-  private ImmutableList<SupervisorEffect> exitAll() {
-    ImmutableList.Builder<SupervisorEffect> all = ImmutableList.builder();
-    ROLES.forEach(role -> all.addAll(exit(role)));
-    return all.build();
-  }
-
-  private ImmutableList<SupervisorEffect> exit(String role) {
-    return step(new SupervisorEvent.Exited(role, pid(role), "b1", RoleEnd.of("it ended"), now));
-  }
-
-  private ImmutableList<SupervisorEffect> step(SupervisorEvent event) {
+  private void step(SupervisorEvent event) {
     Step<SupervisorState, SupervisorEffect> step = machine.step(state, event);
     assertEquals(Optional.empty(), step.refusal(), event::toString);
     assertEquals(ImmutableList.of(), SupervisorInvariants.ALL.broken(step.state()));
     state = step.state();
-    return step.effects();
+    for (SupervisorEffect effect : step.effects()) {
+      switch (effect) {
+        case SupervisorEffect.ArmWatchdog _ -> done.add("open");
+        case SupervisorEffect.FeedWatchdog _ -> done.add("feed");
+        case SupervisorEffect.DisarmWatchdog _ -> done.add("disarm");
+        case SupervisorEffect.AskLeave _ when SupervisorCourse.isRenewing(state) ->
+            done.add("leave");
+        case SupervisorEffect.End(Ending why) -> done.add(why.name());
+        case SupervisorEffect.Report report -> reports.add(report);
+        default -> {}
+      }
+    }
+  }
+
+  private static long pid(String role) {
+    return 10L + ROLES.indexOf(role);
   }
 }

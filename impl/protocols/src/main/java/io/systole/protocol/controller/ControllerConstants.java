@@ -3,6 +3,7 @@ package io.systole.protocol.controller;
 import com.google.common.collect.ImmutableSortedMap;
 import io.systole.cib.options.ClusterOption;
 import io.systole.kernel.NodeName;
+import io.systole.protocol.watchdog.EngineTimes;
 import java.time.Duration;
 
 /**
@@ -11,6 +12,7 @@ import java.time.Duration;
  * @param nodes all nodes that the cluster is configured to have, with their ids
  * @param uuid names this run of the controller in transition keys
  * @param watchdogTimeout after which this node's watchdog resets it; zero if it has none
+ * @param watchdogResetTime how long the peers have to wait for that watchdog
  * @param facts the options that the cluster sets itself, such as {@code dc-version}
  * @param minorityQuorum whether the engine may give quorum to half of the nodes or fewer
  */
@@ -19,6 +21,7 @@ public record ControllerConstants(
     ImmutableSortedMap<NodeName, String> nodes,
     String uuid,
     Duration watchdogTimeout,
+    Duration watchdogResetTime,
     ImmutableSortedMap<ClusterOption, String> facts,
     boolean minorityQuorum) {
 
@@ -31,7 +34,14 @@ public record ControllerConstants(
       ImmutableSortedMap<NodeName, String> nodes,
       String uuid,
       Duration watchdogTimeout) {
-    this(self, nodes, uuid, watchdogTimeout, ImmutableSortedMap.of(), false);
+    this(
+        self,
+        nodes,
+        uuid,
+        watchdogTimeout,
+        new EngineTimes(Duration.ZERO, Duration.ZERO).resetTime(watchdogTimeout),
+        ImmutableSortedMap.of(),
+        false);
   }
 
   /** A node without a watchdog. */
@@ -42,7 +52,7 @@ public record ControllerConstants(
 
   ControllerConstants with(NodeList list) {
     return new ControllerConstants(
-        self, list.nodes(), uuid, watchdogTimeout, facts, list.minorityQuorum());
+        self, list.nodes(), uuid, watchdogTimeout, watchdogResetTime, facts, list.minorityQuorum());
   }
 
   /** Whether a node that leaves in order hands its vote over. */

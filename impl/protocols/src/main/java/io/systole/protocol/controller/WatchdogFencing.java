@@ -1,5 +1,6 @@
 package io.systole.protocol.controller;
 
+import com.google.common.collect.Comparators;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
 import io.systole.cib.CibEdit;
@@ -8,21 +9,19 @@ import io.systole.cib.options.ClusterOption;
 import io.systole.cib.values.Values;
 import io.systole.kernel.NodeName;
 import io.systole.protocol.controller.ProposalQueue.Purpose;
+import io.systole.protocol.watchdog.WatchdogRefusal;
+import io.systole.protocol.watchdog.WatchdogTargets;
 import io.systole.xml.Element;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Fencing by nobody but the target's own watchdog: once the option {@code fencing-watchdog-timeout}
- * has passed since a node was lost, its watchdog has reset it, and it counts as fenced.
+ * The controller's part in fencing by the target's own watchdog: it knows the watchdog of each
+ * node, and passes the fencer the time to wait for it. The fencer checks the engine's votes.
  *
- * <p>Each node with a watchdog says so by a node attribute, whose value is the watchdog's timeout.
- * The DC copies it into the configuration: the attributes of a lost node are forgotten, but then it
- * has to be known. Only nodes of which it is known can be fenced in this way, and only in clusters
- * of three nodes or more: of two nodes without a third vote both would be right to wait for the
- * other's end.
+ * <p>Each node with a watchdog reports it by node attributes. The DC copies them into the
+ * configuration: the attributes of a lost node are forgotten, but they are needed just then.
  *
  * <p>Source: <i>Pacemaker Explained</i>, cluster options, {@code fencing-watchdog-timeout}.
  */
@@ -31,36 +30,32 @@ final class WatchdogFencing {
   /** The node attribute that has the timeout of the node's watchdog, {@code 0} for none. */
   static final String ATTRIBUTE = "watchdog-timeout";
 
-  static final String DEVICE = "watchdog";
-  private static final String AGENT = "fence_watchdog";
-  private static final int FEWEST_NODES = 3;
+  /** The node attribute that has the longest time until the reset. Older versions lack it. */
+  static final String RESET_TIME = "watchdog-reset-time";
 
-  /** Any device that can switch the node off is faster and surer. */
-  private static final int LAST_RESORT = -1_000_000;
-
-  /** How much longer than its wait the device's agent may take. */
-  private static final Duration MARGIN = Duration.ofSeconds(10);
+  private static final String NONE = "0";
 
   private WatchdogFencing() {}
 
-  /**
-   * Has this node's attribute say what is true, once the attribute manager has told what it says.
-   */
+  /** Corrects this node's attributes, once the attribute manager has sent them. */
   static void announce(StepContext step) {
-    Optional<String> told =
-        step.state()
-            .daemons()
-            .attributes()
-            .flatMap(all -> Optional.ofNullable(all.get(step.self())))
-            .flatMap(own -> Optional.ofNullable(own.get(ATTRIBUTE)));
+    LocalDaemons daemons = step.state().daemons();
     Duration timeout = step.constants().watchdogTimeout();
-    boolean known = recorded(step.state().daemons()).containsKey(step.self());
-    if (timeout.isZero() && told.isEmpty() && !known) {
-      return;
+    if (timeout.isPositive()) {
+      announce(
+          step,
+          RESET_TIME,
+          Math.ceilDiv(step.constants().watchdogResetTime().toMillis(), 1000) + "s");
+      announce(step, ATTRIBUTE, timeout.toSeconds() + "s");
+    } else if (daemons.attributesOf(step.self()).containsKey(ATTRIBUTE)
+        || recorded(daemons, ATTRIBUTE).containsKey(step.self())) {
+      announce(step, ATTRIBUTE, NONE);
     }
-    String wanted = timeout.isZero() ? "0" : timeout.toSeconds() + "s";
-    if (!told.equals(Optional.of(wanted))) {
-      step.emit(new ControllerEffect.UpdateAttribute(step.self(), ATTRIBUTE, Optional.of(wanted)));
+  }
+
+  private static void announce(StepContext step, String name, String value) {
+    if (!value.equals(step.state().daemons().attributesOf(step.self()).get(name))) {
+      step.emit(new ControllerEffect.UpdateAttribute(step.self(), name, Optional.of(value)));
     }
   }
 
@@ -68,25 +63,34 @@ final class WatchdogFencing {
   static ImmutableList<CibEdit> missing(
       StepContext step, ImmutableSortedMap<NodeName, ImmutableSortedMap<String, String>> told) {
     LocalDaemons daemons = step.state().daemons();
-    ImmutableSortedMap<NodeName, String> recorded = recorded(daemons);
+    ImmutableSortedMap<NodeName, String> timeouts = recorded(daemons, ATTRIBUTE);
+    ImmutableSortedMap<NodeName, String> resetTimes = recorded(daemons, RESET_TIME);
     ImmutableList.Builder<CibEdit> edits = ImmutableList.builder();
     told.forEach((node, attributes) -> {
-      String value = attributes.get(ATTRIBUTE);
-      if (value != null && !value.equals(recorded.get(node))) {
-        edits.add(record(NodeIds.of(step, node), node, value));
+      String timeout = attributes.get(ATTRIBUTE);
+      if (timeout == null) {
+        return;
+      }
+      if (!timeout.equals(timeouts.get(node))) {
+        edits.add(record(NodeIds.of(step, node), node, ATTRIBUTE, timeout));
+      }
+      String resetTime = attributes.getOrDefault(RESET_TIME, NONE);
+      if (!resetTime.equals(resetTimes.getOrDefault(node, NONE))) {
+        edits.add(record(NodeIds.of(step, node), node, RESET_TIME, resetTime));
       }
     });
-    boolean any = !targets(daemons).isEmpty();
+    // A refusal does not clear the option: the scheduler would stop managing all resources.
+    boolean any =
+        timeouts.values().stream().anyMatch(value -> wait(daemons, duration(value)).isPresent());
     if (any != daemons.options().flag(ClusterOption.HAVE_WATCHDOG)) {
       edits.add(haveWatchdog(any));
     }
     return edits.build();
   }
 
-  private static CibEdit record(String id, NodeName node, String value) {
+  private static CibEdit record(String id, NodeName node, String name, String value) {
     Element pair =
-        Element.of(
-            "nvpair", "id", "nodes-" + id + "-" + ATTRIBUTE, "name", ATTRIBUTE, "value", value);
+        Element.of("nvpair", "id", "nodes-" + id + "-" + name, "name", name, "value", value);
     return new CibEdit.Modify(
         "nodes",
         Element.of("node", "id", id, "uname", node.value())
@@ -99,12 +103,12 @@ final class WatchdogFencing {
   }
 
   /** The node attribute as the configuration has it. */
-  private static ImmutableSortedMap<NodeName, String> recorded(LocalDaemons daemons) {
+  private static ImmutableSortedMap<NodeName, String> recorded(LocalDaemons daemons, String name) {
     TreeMap<NodeName, String> recorded = new TreeMap<>();
     for (Element node : daemons.cib().section(CibSection.NODES).children("node")) {
       node.children("instance_attributes").stream()
           .flatMap(set -> set.children("nvpair").stream())
-          .filter(pair -> pair.attribute("name", "").equals(ATTRIBUTE))
+          .filter(pair -> pair.attribute("name", "").equals(name))
           .findFirst()
           .ifPresent(pair ->
               recorded.put(new NodeName(node.attribute("uname", "")), pair.attribute("value", "")));
@@ -112,16 +116,38 @@ final class WatchdogFencing {
     return ImmutableSortedMap.copyOf(recorded);
   }
 
-  /** How long to wait for each node that can be fenced by its watchdog. */
-  static ImmutableSortedMap<NodeName, Duration> targets(LocalDaemons daemons) {
-    TreeMap<NodeName, Duration> targets = new TreeMap<>();
-    if (daemons.cib().section(CibSection.NODES).children("node").size() >= FEWEST_NODES) {
-      recorded(daemons)
-          .forEach((node, value) ->
-              wait(daemons, Values.strictDuration(value).orElse(Duration.ZERO))
-                  .ifPresent(wait -> targets.put(node, wait)));
+  /** The wait or the refusal for each node that has a watchdog, if the cluster relies on them. */
+  static WatchdogTargets targets(LocalDaemons daemons) {
+    if (!isAutomatic(daemons) && option(daemons).isZero()) {
+      return WatchdogTargets.NONE;
     }
-    return ImmutableSortedMap.copyOf(targets);
+    boolean ignored = daemons.options().choice(ClusterOption.NO_QUORUM_POLICY).equals("ignore");
+    ImmutableSortedMap<NodeName, String> resetTimes = recorded(daemons, RESET_TIME);
+    TreeMap<NodeName, Duration> waits = new TreeMap<>();
+    TreeMap<NodeName, WatchdogRefusal> refusals = new TreeMap<>();
+    recorded(daemons, ATTRIBUTE)
+        .forEach((node, timeout) -> {
+          if (!duration(timeout).isPositive()) {
+            return;
+          }
+          Optional<Duration> wait = wait(daemons, duration(timeout));
+          Duration resetTime = duration(resetTimes.getOrDefault(node, NONE));
+          if (ignored) {
+            refusals.put(node, WatchdogRefusal.QUORUM_IGNORED);
+          } else if (wait.isEmpty()) {
+            refusals.put(node, WatchdogRefusal.WATCHDOG_TIMEOUT);
+          } else if (!resetTime.isPositive()) {
+            refusals.put(node, WatchdogRefusal.OLD_TARGET);
+          } else {
+            waits.put(node, Comparators.max(wait.get(), resetTime));
+          }
+        });
+    return new WatchdogTargets(
+        ImmutableSortedMap.copyOf(waits), ImmutableSortedMap.copyOf(refusals));
+  }
+
+  private static Duration duration(String value) {
+    return Values.strictDuration(value).orElse(Duration.ZERO);
   }
 
   /** Whether the wait is twice the timeout of the watchdog, whatever that is. */
@@ -142,34 +168,9 @@ final class WatchdogFencing {
         : Optional.empty();
   }
 
-  /** The device that waits, for this node's fencer, if there is a node that it can fence. */
+  /** The device that waits, for this node's fencer, if a node has a watchdog. */
   static Optional<Element> device(LocalDaemons daemons) {
-    ImmutableSortedMap<NodeName, Duration> targets = targets(daemons);
-    Optional<Duration> longest = targets.values().stream().max(Comparator.naturalOrder());
-    if (longest.isEmpty()) {
-      return Optional.empty();
-    }
-    String patience = longest.get().plus(MARGIN).toSeconds() + "s";
-    ImmutableSortedMap<String, String> parameters =
-        ImmutableSortedMap.of(
-            "pcmk_host_list",
-            String.join(" ", targets.keySet().stream().map(NodeName::value).toList()),
-            "pcmk_off_timeout",
-            patience,
-            "pcmk_reboot_timeout",
-            patience,
-            "wait",
-            Long.toString(longest.get().toSeconds()));
-    Element.Builder device =
-        Element.builder("device")
-            .attribute("id", DEVICE)
-            .attribute("agent", AGENT)
-            .attribute("targets", "")
-            .attribute("priority", LAST_RESORT)
-            .attribute("verified", "false");
-    parameters.forEach(
-        (name, value) -> device.child(Element.of("param", "name", name, "value", value)));
-    return Optional.of(device.build());
+    return targets(daemons).device();
   }
 
   /** Why this node may not join as it is configured, in words for the administrator. */

@@ -99,6 +99,7 @@ final class TestCluster {
               ImmutableSortedMap.copyOf(ids),
               "run-" + name + "-" + incarnation,
               Duration.ZERO,
+              Duration.ZERO,
               ImmutableSortedMap.of(),
               lastManStanding);
       this.runner =

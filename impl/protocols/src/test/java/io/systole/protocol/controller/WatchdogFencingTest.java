@@ -5,8 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.options.ClusterOption;
+import io.systole.protocol.watchdog.WatchdogRefusal;
+import io.systole.protocol.watchdog.WatchdogTargets;
 import io.systole.xml.Element;
+import java.time.Duration;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -16,21 +20,38 @@ class WatchdogFencingTest {
 
   @ParameterizedTest
   @CsvSource({
-    "3, 30s, 30",
-    "3, 45s, 45",
-    "3, 29s, none",
-    "3, -1, 30",
-    "3, 0, none",
-    "2, 30s, none",
+    "30s, 39s, 39, true",
+    "45s, 39s, 45, true",
+    "-1, 39s, 39, true",
+    "29s, 39s, watchdog-timeout, false",
+    "0, 39s, no-watchdog, false",
+    "30s, , old-target, true",
   })
-  void aNodeIsLeftToItsWatchdogWhenTheWaitIsLongEnough(int nodes, String option, String wait) {
-    TestCluster cluster = watched(nodes);
+  void theWaitIsTheOptionOrTheResetTime(
+      String option, @Nullable String resetTime, String expected, boolean haveWatchdog) {
+    TestCluster cluster = watched(3);
+    report(cluster, WatchdogFencing.RESET_TIME, Optional.ofNullable(resetTime));
     set(cluster, option);
-    Optional<Element> device = WatchdogFencing.device(cluster.at(1).state().daemons());
-    assertEquals(wait, device.map(found -> parameter(found, "wait")).orElse("none"));
-    device.ifPresent(found -> assertEquals("n2", parameter(found, "pcmk_host_list")));
-    assertEquals(
-        !wait.equals("none"), cluster.cib.options(0).flag(ClusterOption.HAVE_WATCHDOG), "told");
+    assertEquals(expected, waitOrRefusal(cluster));
+    assertEquals(haveWatchdog, cluster.cib.options(0).flag(ClusterOption.HAVE_WATCHDOG));
+  }
+
+  @Test
+  void aNodeThatMayStartResourcesWithoutQuorumIsRefused() {
+    TestCluster cluster = watched(3);
+    set(cluster, "30s");
+    set(cluster, "no-quorum-policy", "ignore");
+    assertEquals("quorum-ignored", waitOrRefusal(cluster));
+  }
+
+  /**
+   * The fencer refuses by the engine's votes. The scheduler has to manage resources all the same.
+   */
+  @Test
+  void twoNodesHaveTheirWatchdogsRecorded() {
+    TestCluster cluster = watched(2);
+    set(cluster, "30s");
+    assertTrue(cluster.cib.options(0).flag(ClusterOption.HAVE_WATCHDOG));
   }
 
   /** The attributes of a lost node are forgotten, and its watchdog is needed just then. */
@@ -77,21 +98,31 @@ class WatchdogFencingTest {
     TestCluster cluster = new TestCluster(nodes);
     int[] all = nodes == 2 ? new int[] {1, 2} : new int[] {1, 2, 3};
     cluster.start(all);
-    cluster.happen(
-        1,
-        new ControllerEvent.AttributeChanged(
-            node(2), WatchdogFencing.ATTRIBUTE, Optional.of("15s")));
+    report(cluster, WatchdogFencing.RESET_TIME, Optional.of("39s"));
+    report(cluster, WatchdogFencing.ATTRIBUTE, Optional.of("15s"));
     return cluster;
   }
 
+  private static void report(TestCluster cluster, String name, Optional<String> value) {
+    cluster.happen(1, new ControllerEvent.AttributeChanged(node(2), name, value));
+  }
+
+  private static String waitOrRefusal(TestCluster cluster) {
+    WatchdogTargets targets = WatchdogFencing.targets(cluster.at(1).state().daemons());
+    long wait = targets.waits().getOrDefault(node(2), Duration.ZERO).toSeconds();
+    return targets.refusal(node(2)).map(WatchdogRefusal::id).orElse(Long.toString(wait));
+  }
+
   private static void set(TestCluster cluster, String value) {
+    set(cluster, "stonith-watchdog-timeout", value);
+  }
+
+  private static void set(TestCluster cluster, String name, String value) {
     ControllerTest.change(
         cluster,
         "crm_config",
         Element.of("cluster_property_set", "id", "cib-bootstrap-options")
-            .plus(
-                Element.of(
-                    "nvpair", "id", "wait", "name", "stonith-watchdog-timeout", "value", value)));
+            .plus(Element.of("nvpair", "id", name, "name", name, "value", value)));
   }
 
   private static String parameter(Element device, String name) {

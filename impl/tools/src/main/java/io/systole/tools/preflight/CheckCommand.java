@@ -17,6 +17,7 @@ import io.systole.tools.resource.AgentCatalog;
 import io.systole.tools.shell.NodeShell;
 import io.systole.tools.shell.Shell;
 import io.systole.tools.status.Services;
+import io.systole.tools.status.WatchdogRefusals;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import java.nio.file.Path;
@@ -122,6 +123,13 @@ public final class CheckCommand implements Command {
     try {
       if (CibAccess.redirection(context).isEmpty()) {
         fencing.ask(new RunningFencer(context.cluster(), cluster));
+        for (Element refusal : WatchdogRefusals.of(context.cluster(), cluster)) {
+          out.add(
+              Check.WATCHDOG_FENCING,
+              refusal.attribute("targets", "") + ": " + refusal.attribute("reason", ""),
+              "a watchdog that can fence",
+              refusal.attribute("remedy", ""));
+        }
       }
     } catch (ToolException e) {
       out.add(Check.NOT_CHECKED, "the devices are not looked at: " + e.getMessage(), "", "");

@@ -6,10 +6,12 @@ import com.google.common.base.Splitter;
 import io.systole.cib.options.ClusterOption;
 import io.systole.cib.values.Values;
 import io.systole.cluster.corosync.CorosyncConf;
+import io.systole.daemons.runtime.EngineQuorum;
 import io.systole.daemons.runtime.NodeConfiguration;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.tools.ToolException;
 import io.systole.tools.shell.Shell;
+import io.systole.tools.status.WatchdogRefusals;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,7 +23,11 @@ record WatchdogChecks(
     Shell shell, CorosyncConf conf, Optional<ClusterState> cluster, Findings out) {
   private static final int SBD_DEFAULT_SECONDS = 5;
 
-  void check(Optional<NodeConfiguration.Watchdog> own) throws ToolException {
+  void check(Optional<NodeConfiguration.Watchdog> own)
+      throws ToolException, CorosyncConf.MalformedException {
+    if (cluster.filter(WatchdogRefusals::isReliedOn).isPresent()) {
+      votes(own);
+    }
     Map<String, String> sbd =
         UnitChecks.settings(shell.ask("cat /etc/sysconfig/sbd || cat /etc/default/sbd").orElse(""));
     List<String> disks =
@@ -47,6 +53,22 @@ record WatchdogChecks(
               .orElse(sbd.getOrDefault("SBD_WATCHDOG_DEV", "/dev/watchdog")),
           used && own.isPresent());
     }
+  }
+
+  /** The file can differ from the running engine, whose refusals the fencer reports. */
+  private void votes(Optional<NodeConfiguration.Watchdog> own)
+      throws CorosyncConf.MalformedException {
+    EngineQuorum.of(conf)
+        .voting()
+        .refusal(
+            own.map(NodeConfiguration.Watchdog::timeout)
+                .orElse(NodeConfiguration.Watchdog.DEFAULT_TIMEOUT))
+        .ifPresent(refusal ->
+            out.add(
+                Check.WATCHDOG_FENCING,
+                "corosync.conf: " + refusal.finding(),
+                "quorum for one part at most",
+                refusal.remedy()));
   }
 
   private void settings(Map<String, String> sbd) throws ToolException {
@@ -133,6 +155,13 @@ record WatchdogChecks(
           "softdog is loaded beside real hardware",
           "the hardware alone",
           "modprobe -r softdog");
+    }
+    if (shell.ask("cat /sys/class/watchdog/*/nowayout").orElse("").lines().anyMatch("1"::equals)) {
+      out.add(
+          Check.WATCHDOG_DEVICE,
+          "a watchdog's driver has nowayout: each stop of the node resets the machine",
+          "a watchdog that can be stopped",
+          "load the driver with nowayout=0");
     }
     if (both || !shell.ask("systemctl show -P RuntimeWatchdogUSec").orElse("").matches("0?")) {
       out.add(

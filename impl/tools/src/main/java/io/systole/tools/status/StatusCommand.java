@@ -66,6 +66,7 @@ public final class StatusCommand implements Command {
       new StatusText(terminal).lines(status).forEach(terminal::line);
       if (CibAccess.redirection(context).isEmpty()) {
         FailingFencings.of(context.cluster(), cib).forEach(terminal::line);
+        WatchdogRefusals.lines(context.cluster(), cib).forEach(terminal::line);
       }
       AlertResults.lines(alerts, terminal, ZoneId.systemDefault()).forEach(terminal::line);
       strangers(context)

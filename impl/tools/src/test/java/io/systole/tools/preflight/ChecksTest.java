@@ -111,6 +111,9 @@ final class ChecksTest {
           WATCHDOG_TIMEOUT      | option stonith-watchdog-timeout=6s
           QDEVICE_TIMEOUT       | two_node: 1 -> device {, model: net, }
           WATCHDOG_DEVICE       | /dev/watchdog -> never
+          WATCHDOG_DEVICE       | timedatectl :: yes -> nowayout :: 1
+          WATCHDOG_FENCING      | option stonith-watchdog-timeout=30s
+          WATCHDOG_FENCING      | option stonith-watchdog-timeout=-1
           UNIT_ENABLED          | Dummy -> nginx & disabled -> enabled
           FSTAB                 | Dummy -> Filesystem & parameter directory=/srv/
           LEFTOVER_CONSTRAINT   | location cli-ban-web-on-b=-INFINITY

@@ -1,0 +1,207 @@
+package io.systole.daemons.fencer;
+
+import com.google.common.base.Ascii;
+import io.systole.cluster.EngineListener;
+import io.systole.daemons.runtime.KeyedTimers;
+import io.systole.daemons.runtime.NodeConfiguration;
+import io.systole.daemons.runtime.RoleContext;
+import io.systole.daemons.runtime.RoleException;
+import io.systole.daemons.runtime.RunMark;
+import io.systole.kernel.NodeName;
+import io.systole.kernel.Step;
+import io.systole.kernel.View;
+import io.systole.protocol.fencing.AgentOutcome;
+import io.systole.protocol.fencing.FencingAction;
+import io.systole.protocol.fencing.FencingEffect;
+import io.systole.protocol.fencing.FencingEvent;
+import io.systole.protocol.fencing.FencingMessage;
+import io.systole.protocol.watchdog.WatchdogEffect;
+import io.systole.protocol.watchdog.WatchdogEffect.Lease;
+import io.systole.protocol.watchdog.WatchdogEvent;
+import io.systole.protocol.watchdog.WatchdogMachine;
+import io.systole.protocol.watchdog.WatchdogMessage;
+import io.systole.protocol.watchdog.WatchdogRefusal;
+import io.systole.protocol.watchdog.WatchdogState;
+import io.systole.protocol.watchdog.WatchdogTargets;
+import io.systole.xml.Element;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.logging.Level;
+
+/** The shell of {@link WatchdogMachine}. For the fencer's event loop alone. */
+final class FencerWatchdog implements EngineListener {
+
+  /** Only fencers of nodes with a watchdog join it. */
+  static final String GROUP = "watchdog";
+
+  /** A hanging engine answers no request. Beyond this number the oldest gets no lease. */
+  static final int MAX_REQUESTS = 16;
+
+  private final RoleContext context;
+  private final Consumer<Element> multicast;
+  private final Consumer<FencingEvent.AgentFinished> finished;
+  private final WatchdogPermits permits;
+  private final WatchdogMachine machine = new WatchdogMachine();
+  private final KeyedTimers<Long> timers;
+  private final KeyedTimers<Long> limits;
+  private final TreeMap<Long, Reply> requests = new TreeMap<>();
+  private final TreeMap<Long, FencingEffect.RunAgent> orders = new TreeMap<>();
+  private final Optional<Path> resetMark;
+  private WatchdogState state;
+  private long numbers;
+
+  /**
+   * @param multicast sends to the group
+   * @param finished receives the end of each order
+   */
+  FencerWatchdog(
+      RoleContext context,
+      Consumer<Element> multicast,
+      Consumer<FencingEvent.AgentFinished> finished) {
+    this.context = context;
+    this.multicast = multicast;
+    this.finished = finished;
+    this.permits = new WatchdogPermits(context);
+    this.timers = new KeyedTimers<>(context.loop());
+    this.limits = new KeyedTimers<>(context.loop());
+    Optional<String> boot =
+        isConfigured()
+            ? Optional.of(context.platform().runId()).filter(RunMark::isKept)
+            : Optional.empty();
+    this.resetMark =
+        boot.map(known ->
+            context.configuration().run().resolve("watchdog-reset-" + known.replace('/', '-')));
+    boolean revoked = resetMark.filter(mark -> context.platform().disk().exists(mark)).isPresent();
+    this.state = WatchdogState.initial(context.node(), boot.orElse(""), revoked);
+  }
+
+  boolean isConfigured() {
+    return context.configuration().supervision().watchdog().isPresent();
+  }
+
+  WatchdogPermits permits() {
+    return permits;
+  }
+
+  /** The supervisor asks whether it may feed. */
+  void lease(Reply reply) {
+    if (requests.size() == MAX_REQUESTS) {
+      answer(requests.firstKey(), Lease.WITHHELD);
+    }
+    requests.put(++numbers, reply);
+    step(new WatchdogEvent.LeaseAsked(numbers));
+  }
+
+  /** Carries out an order for a device with the agent {@code fence_watchdog}. */
+  void run(FencingEffect.RunAgent order) {
+    NodeName target = order.aim().target();
+    long number = ++numbers;
+    orders.put(number, order);
+    Optional<WatchdogRefusal> refusal = permits.refusal(target);
+    if (refusal.isPresent()) {
+      end(number, refusal.map(WatchdogRefusal::message));
+      return;
+    }
+    Duration length = permits.waitFor(target);
+    context.log().info("waits " + length.toSeconds() + " s for the watchdog of " + target);
+    limits.start(
+        number, order.terms().timeout(), () -> step(new WatchdogEvent.LimitReached(number)));
+    step(new WatchdogEvent.WaitOrdered(number, target, length));
+  }
+
+  /** Looks at an order of the fencing protocol, which may concern this node. */
+  void orderSeen(FencingMessage.Execute order) {
+    if (order.device().equals(WatchdogTargets.DEVICE)
+        && order.aim().target().equals(context.node())
+        && order.aim().action() != FencingAction.ON) {
+      step(new WatchdogEvent.OrderSeen(order.executor()));
+    }
+  }
+
+  /** This node is alone, and no other device has switched it off. */
+  void fenceSelf() {
+    if (permits.refusal(context.node()).isEmpty()) {
+      step(new WatchdogEvent.SelfFenced());
+    }
+  }
+
+  @Override
+  public void viewChanged(View view) {
+    permits.viewChanged(view);
+    step(new WatchdogEvent.ViewChanged(view));
+  }
+
+  @Override
+  public void delivered(NodeName sender, Element message) {
+    WatchdogMessage.decode(message)
+        .ifPresentOrElse(
+            known -> step(new WatchdogEvent.MessageDelivered(sender, known)),
+            () -> context.log().warning(sender + " sent an unknown <" + message.name() + ">"));
+  }
+
+  @Override
+  public void disconnected(String reason) {
+    context.fatal(new RoleException("cut off from the other watchdogs: " + reason));
+  }
+
+  private void step(WatchdogEvent event) {
+    Step<WatchdogState, WatchdogEffect> step = machine.step(state, event);
+    state = step.state();
+    for (WatchdogEffect effect : step.effects()) {
+      switch (effect) {
+        case WatchdogEffect.Multicast(WatchdogMessage message) ->
+            multicast.accept(message.encode());
+        case WatchdogEffect.StoreReset() -> resetMark.ifPresent(this::storeReset);
+        case WatchdogEffect.AnswerLease(long number, Lease lease) -> answer(number, lease);
+        case WatchdogEffect.StartTimer(long number, Duration after) ->
+            timers.start(number, after, () -> step(new WatchdogEvent.TimerFired(number)));
+        case WatchdogEffect.EndWait(long number, Optional<String> failure) -> end(number, failure);
+      }
+    }
+  }
+
+  private void storeReset(Path mark) {
+    try {
+      context.platform().disk().open(mark).close();
+      multicast.accept(new WatchdogMessage.Acknowledged().encode());
+    } catch (IOException e) {
+      context.log().log(Level.WARNING, "the peers wait longer, since " + mark + " is not made", e);
+    }
+  }
+
+  private void answer(long number, Lease lease) {
+    Reply reply = requests.remove(number);
+    if (reply != null) {
+      NodeConfiguration node = context.configuration();
+      Duration length = node.engine().quorum().times().lease(node.supervision().watchdogTimeout());
+      reply.reply(
+          Element.builder("lease")
+              .attribute("status", Ascii.toLowerCase(lease.name()))
+              .attribute("millis", lease == Lease.GRANTED ? length.toMillis() : 0)
+              .build());
+    }
+  }
+
+  /** A refusal can change while the wait lasts, as after a reload of Corosync. */
+  private void end(long number, Optional<String> ownFailure) {
+    timers.cancel(number);
+    limits.cancel(number);
+    FencingEffect.RunAgent order = orders.remove(number);
+    if (order != null) {
+      Optional<String> failure =
+          ownFailure.or(() -> permits.refusal(order.aim().target()).map(WatchdogRefusal::message));
+      // The order has used up its time, so the fencing protocol does not repeat it.
+      FencingEvent.AgentFinished event =
+          new FencingEvent.AgentFinished(
+              order.call(),
+              failure.isEmpty() ? AgentOutcome.SUCCEEDED : AgentOutcome.FAILED,
+              failure.orElse(""),
+              order.terms().timeout());
+      context.loop().post("watchdog", () -> finished.accept(event));
+    }
+  }
+}

@@ -1,0 +1,90 @@
+package io.systole.protocol.watchdog;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
+import io.systole.kernel.View;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * How the engine counts votes. A watchdog can fence only if a part with quorum proves that no other
+ * part has it. The CIB has no say here: remote and former nodes have entries there, but no votes.
+ *
+ * <p>Source: votequorum(5), corosync-qdevice(8).
+ *
+ * @param nodeVotes the votes of each node of the engine
+ * @param expectedVotes the configured number, if there is one
+ * @param device the quorum device, if there is one
+ */
+public record Voting(
+    ImmutableList<Integer> nodeVotes,
+    Optional<Integer> expectedVotes,
+    ImmutableSet<Option> options,
+    Optional<QuorumDevice> device) {
+
+  private static final int FEWEST_VOTES = 3;
+
+  /** The switches of votequorum that change which part has quorum. */
+  public enum Option {
+    TWO_NODE,
+    AUTO_TIE_BREAKER,
+    LAST_MAN_STANDING,
+    ALLOW_DOWNSCALE
+  }
+
+  /**
+   * An arbiter outside the cluster.
+   *
+   * @param delay how long a node may wait for its vote after a change of the membership
+   */
+  public record QuorumDevice(int votes, Duration delay) {}
+
+  /**
+   * Why watchdogs may not fence under this configuration.
+   *
+   * @param timeout of this node's watchdog
+   */
+  public Optional<WatchdogRefusal> refusal(Duration timeout) {
+    if (options.contains(Option.TWO_NODE)) {
+      return Optional.of(WatchdogRefusal.TWO_NODE);
+    }
+    if (options.contains(Option.LAST_MAN_STANDING)) {
+      return Optional.of(WatchdogRefusal.LAST_MAN_STANDING);
+    }
+    if (options.contains(Option.ALLOW_DOWNSCALE)) {
+      return Optional.of(WatchdogRefusal.ALLOW_DOWNSCALE);
+    }
+    if (nodeVotes.size() < 2
+        || (total() < FEWEST_VOTES && !options.contains(Option.AUTO_TIE_BREAKER))) {
+      return Optional.of(WatchdogRefusal.TOO_FEW_VOTES);
+    }
+    if (expectedVotes.filter(expected -> !isMajority(expected / 2 + 1)).isPresent()) {
+      return Optional.of(WatchdogRefusal.EXPECTED_VOTES);
+    }
+    return device
+        .filter(arbiter -> arbiter.delay().compareTo(timeout) >= 0)
+        .map(_ -> WatchdogRefusal.QDEVICE_TIMEOUT);
+  }
+
+  /**
+   * Why watchdogs may not fence in this view. The running engine can count differently from its
+   * file: before a reload, or after {@code corosync-quorumtool -e}. A view has the quorum in nodes,
+   * so it can be compared only if each node has one vote and nothing breaks a tie.
+   */
+  public Optional<WatchdogRefusal> refusal(View view) {
+    boolean plain =
+        device.isEmpty() && options.isEmpty() && nodeVotes.stream().allMatch(votes -> votes == 1);
+    return plain && !isMajority(view.quorum())
+        ? Optional.of(WatchdogRefusal.EXPECTED_VOTES)
+        : Optional.empty();
+  }
+
+  private boolean isMajority(int votes) {
+    return 2L * votes > total();
+  }
+
+  private long total() {
+    return nodeVotes.stream().mapToLong(Integer::longValue).sum()
+        + device.map(QuorumDevice::votes).orElse(0);
+  }
+}

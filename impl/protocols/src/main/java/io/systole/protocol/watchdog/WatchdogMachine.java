@@ -1,0 +1,205 @@
+package io.systole.protocol.watchdog;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSortedMap;
+import io.systole.kernel.Machine;
+import io.systole.kernel.NodeName;
+import io.systole.kernel.SortedCollections;
+import io.systole.kernel.Step;
+import io.systole.kernel.View;
+import io.systole.protocol.watchdog.WatchdogEffect.AnswerLease;
+import io.systole.protocol.watchdog.WatchdogEffect.EndWait;
+import io.systole.protocol.watchdog.WatchdogEffect.Lease;
+import io.systole.protocol.watchdog.WatchdogEffect.Multicast;
+import io.systole.protocol.watchdog.WatchdogEffect.StartTimer;
+import io.systole.protocol.watchdog.WatchdogMessage.Alive;
+import io.systole.protocol.watchdog.WatchdogMessage.Reset;
+import io.systole.protocol.watchdog.WatchdogMessage.Waited;
+import io.systole.protocol.watchdog.WatchdogState.Wait;
+import java.util.Optional;
+import java.util.function.BiFunction;
+
+/**
+ * A fencer's part in watchdog fencing. Spec: {@code WatchdogNode}.
+ *
+ * <p>As a target, it grants its supervisor a lease for each own message that returns in a view with
+ * quorum. So every lease is visible to the peers, and a hanging engine or fencer grants none. After
+ * a {@link Reset} it grants no more.
+ *
+ * <p>As the executor of an order, it sends the reset and waits. Each sign of the target starts the
+ * wait anew, and so does its loss before it has acknowledged the reset. The order succeeds when the
+ * wait has passed with quorum and the target is no member, or when the target returns from another
+ * boot.
+ */
+public final class WatchdogMachine
+    implements Machine<WatchdogState, WatchdogEvent, WatchdogEffect> {
+
+  @Override
+  public Step<WatchdogState, WatchdogEffect> step(WatchdogState state, WatchdogEvent event) {
+    return switch (event) {
+      case WatchdogEvent.ViewChanged(View view) -> viewChanged(state, view);
+      case WatchdogEvent.MessageDelivered(NodeName sender, WatchdogMessage message) ->
+          delivered(state, sender, message);
+      case WatchdogEvent.LeaseAsked(long number) ->
+          state.isQuorate() && !state.revoked()
+              ? Step.to(state, new Multicast(new Alive(number, state.boot())))
+              : answer(state, number);
+      case WatchdogEvent.OrderSeen(NodeName executor) ->
+          Step.to(state.withOrder(Optional.of(executor)));
+      case WatchdogEvent.SelfFenced() -> Step.to(state.revoke());
+      case WatchdogEvent.WaitOrdered ordered -> {
+        Wait wait = new Wait(ordered.number(), ordered.target(), ordered.length(), 0, false, false);
+        yield state.isQuorate() ? begin(state, wait) : withoutQuorum(state, wait);
+      }
+      case WatchdogEvent.TimerFired(long number) -> of(state, number, WatchdogMachine::passed);
+      case WatchdogEvent.LimitReached(long number) -> of(state, number, WatchdogMachine::tooLate);
+    };
+  }
+
+  private static Step<WatchdogState, WatchdogEffect> viewChanged(WatchdogState before, View view) {
+    if (!view.quorate()) {
+      // A node can boot and start resources in the other part, unseen from here.
+      return each(
+          before.in(view).withBoots(ImmutableSortedMap.of()), WatchdogMachine::withoutQuorum);
+    }
+    return each(
+        before.in(view),
+        (state, wait) -> {
+          boolean member = state.isMember(wait.target());
+          // A target that leaves may get one more lease, which this node does not see.
+          boolean anew =
+              member != before.isMember(wait.target()) && (member || !wait.acknowledged());
+          return anew ? begin(state, wait) : repeat(state, wait);
+        });
+  }
+
+  private static Step<WatchdogState, WatchdogEffect> delivered(
+      WatchdogState state, NodeName sender, WatchdogMessage message) {
+    boolean own = sender.equals(state.self());
+    return switch (message) {
+      case Alive(long number, String boot) ->
+          own ? answer(obeyOldPeer(state), number) : peerIsAlive(state, sender, boot);
+      case Reset(NodeName target, String boot) ->
+          target.equals(state.self()) && !differ(boot, state.boot())
+              ? Step.to(state.revoke(), new WatchdogEffect.StoreReset())
+              : Step.to(state);
+      case WatchdogMessage.Acknowledged() ->
+          each(
+              state,
+              (s, wait) -> Step.to(wait.target().equals(sender) ? s.with(wait.acknowledge()) : s));
+      case Waited(long number, long round) ->
+          own ? of(state, number, (s, wait) -> waited(s, wait, round)) : Step.to(state);
+    };
+  }
+
+  private static Step<WatchdogState, WatchdogEffect> answer(WatchdogState state, long number) {
+    Lease unlessRevoked = state.isQuorate() ? Lease.GRANTED : Lease.WITHHELD;
+    return Step.to(state, new AnswerLease(number, state.revoked() ? Lease.REVOKED : unlessRevoked));
+  }
+
+  /**
+   * An executor outside this group sends no reset, so its order counts as one. The order arrives in
+   * another group; the view of this one is current when an own message has returned.
+   */
+  private static WatchdogState obeyOldPeer(WatchdogState state) {
+    boolean old = state.orderedBy().filter(peer -> !state.isMember(peer)).isPresent();
+    return (old ? state.revoke() : state).withOrder(Optional.empty());
+  }
+
+  private static Step<WatchdogState, WatchdogEffect> peerIsAlive(
+      WatchdogState before, NodeName peer, String boot) {
+    if (!before.isQuorate()) {
+      return Step.to(before);
+    }
+    boolean rebooted = differ(before.boots().getOrDefault(peer, ""), boot);
+    return each(
+        before.withBoots(SortedCollections.with(before.boots(), peer, boot)),
+        (state, wait) -> {
+          if (!wait.target().equals(peer)) {
+            return Step.to(state);
+          }
+          return rebooted ? end(state, wait, Optional.empty()) : begin(state, wait);
+        });
+  }
+
+  /** An empty mark proves nothing. */
+  private static boolean differ(String boot, String other) {
+    return !boot.isEmpty() && !other.isEmpty() && !boot.equals(other);
+  }
+
+  /** Spec: {@code WatchdogNode!Begin}. */
+  private static Step<WatchdogState, WatchdogEffect> begin(WatchdogState state, Wait before) {
+    Wait wait = before.anew();
+    return Step.to(
+        state.with(wait),
+        ImmutableList.<WatchdogEffect>builder()
+            .add(new StartTimer(wait.number(), wait.length()))
+            .addAll(repeat(state, wait).effects())
+            .build());
+  }
+
+  /** Sends the message that is open. A change of the view can lose it. */
+  private static Step<WatchdogState, WatchdogEffect> repeat(WatchdogState state, Wait wait) {
+    if (wait.passed()) {
+      return Step.to(state, new Multicast(new Waited(wait.number(), wait.round())));
+    }
+    String boot = state.boots().get(wait.target());
+    return boot == null
+        ? Step.to(state)
+        : Step.to(state, new Multicast(new Reset(wait.target(), boot)));
+  }
+
+  /** This node's view may be outdated, so only a message that returns ends the wait. */
+  private static Step<WatchdogState, WatchdogEffect> passed(WatchdogState state, Wait before) {
+    Wait wait = before.pass();
+    return repeat(state.with(wait), wait);
+  }
+
+  private static Step<WatchdogState, WatchdogEffect> waited(
+      WatchdogState state, Wait wait, long round) {
+    return round == wait.round() && !state.isMember(wait.target())
+        ? end(state, wait, Optional.empty())
+        : Step.to(state);
+  }
+
+  private static Step<WatchdogState, WatchdogEffect> tooLate(WatchdogState state, Wait wait) {
+    String failure =
+        state.isMember(wait.target())
+            ? wait.target() + " is still a member, so its watchdog has not reset it; test it"
+            : "the wait for the watchdog of " + wait.target() + " could not be completed in time";
+    return end(state, wait, Optional.of(failure));
+  }
+
+  private static Step<WatchdogState, WatchdogEffect> withoutQuorum(WatchdogState state, Wait wait) {
+    String failure =
+        state.self() + " has no quorum, so " + wait.target() + " may still feed its watchdog";
+    return end(state, wait, Optional.of(failure));
+  }
+
+  private static Step<WatchdogState, WatchdogEffect> end(
+      WatchdogState state, Wait wait, Optional<String> failure) {
+    return Step.to(state.without(wait), new EndWait(wait.number(), failure));
+  }
+
+  /** Changes one wait, unless it has ended. */
+  private static Step<WatchdogState, WatchdogEffect> of(
+      WatchdogState state,
+      long number,
+      BiFunction<WatchdogState, Wait, Step<WatchdogState, WatchdogEffect>> change) {
+    Wait wait = state.waits().get(number);
+    return wait == null ? Step.to(state) : change.apply(state, wait);
+  }
+
+  private static Step<WatchdogState, WatchdogEffect> each(
+      WatchdogState before,
+      BiFunction<WatchdogState, Wait, Step<WatchdogState, WatchdogEffect>> change) {
+    WatchdogState state = before;
+    ImmutableList.Builder<WatchdogEffect> effects = ImmutableList.builder();
+    for (Wait wait : before.waits().values()) {
+      Step<WatchdogState, WatchdogEffect> step = change.apply(state, wait);
+      state = step.state();
+      effects.addAll(step.effects());
+    }
+    return Step.to(state, effects.build());
+  }
+}

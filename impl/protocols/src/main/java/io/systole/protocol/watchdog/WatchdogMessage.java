@@ -1,0 +1,59 @@
+package io.systole.protocol.watchdog;
+
+import com.google.common.primitives.Longs;
+import io.systole.kernel.NodeName;
+import io.systole.xml.Element;
+import java.util.Optional;
+
+/**
+ * The messages of the group {@code watchdog}. A boot is the mark of one run of a node, from power
+ * on to power off; it is empty if the node cannot keep one.
+ */
+public sealed interface WatchdogMessage {
+
+  /** The sender feeds its watchdog if this message returns to it in a view with quorum. */
+  record Alive(long number, String boot) implements WatchdogMessage {}
+
+  /** This boot of the target must never feed again. */
+  record Reset(NodeName target, String boot) implements WatchdogMessage {}
+
+  /** The sender has stored a reset, and feeds no more in this boot. */
+  record Acknowledged() implements WatchdogMessage {}
+
+  /** The sender's wait has passed. It counts if no sign of the target is delivered before it. */
+  record Waited(long number, long round) implements WatchdogMessage {}
+
+  default Element encode() {
+    return switch (this) {
+      case Alive(long number, String boot) ->
+          Element.builder("alive").attribute("number", number).attribute("boot", boot).build();
+      case Reset(NodeName target, String boot) ->
+          Element.of("reset", "target", target.value(), "boot", boot);
+      case Acknowledged() -> Element.of("acknowledged");
+      case Waited(long number, long round) ->
+          Element.builder("waited").attribute("number", number).attribute("round", round).build();
+    };
+  }
+
+  /** Empty if the message is unknown or damaged. */
+  static Optional<WatchdogMessage> decode(Element message) {
+    String boot = message.attribute("boot", "");
+    Optional<Long> number = message.attribute("number").map(Longs::tryParse);
+    if (message.is("alive")) {
+      return number.map(known -> new Alive(known, boot));
+    }
+    if (message.is("acknowledged")) {
+      return Optional.of(new Acknowledged());
+    }
+    if (message.is("reset")) {
+      return message
+          .attribute("target")
+          .filter(NodeName::isValid)
+          .map(target -> new Reset(new NodeName(target), boot));
+    }
+    Optional<Long> round = message.attribute("round").map(Longs::tryParse);
+    return message.is("waited")
+        ? number.flatMap(known -> round.map(its -> new Waited(known, its)))
+        : Optional.empty();
+  }
+}

@@ -1,0 +1,102 @@
+package io.systole.protocol.watchdog;
+
+import com.google.common.collect.ImmutableSortedMap;
+import io.systole.kernel.NodeName;
+import io.systole.kernel.SortedCollections;
+import io.systole.kernel.View;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * The state of {@link WatchdogMachine}.
+ *
+ * @param boot of this node, as in {@link WatchdogMessage}
+ * @param revoked whether this node is being fenced
+ * @param orderedBy a peer that fences this node, and may be too old to send a reset
+ * @param boots of the other nodes, as seen since this node has quorum
+ */
+public record WatchdogState(
+    NodeName self,
+    String boot,
+    Optional<View> view,
+    boolean revoked,
+    Optional<NodeName> orderedBy,
+    ImmutableSortedMap<NodeName, String> boots,
+    ImmutableSortedMap<Long, Wait> waits) {
+
+  /**
+   * An order to fence a node.
+   *
+   * @param round how often the wait has begun anew
+   * @param passed whether the timer of this round has fired
+   * @param acknowledged whether the target has stored the reset
+   */
+  public record Wait(
+      long number,
+      NodeName target,
+      Duration length,
+      long round,
+      boolean passed,
+      boolean acknowledged) {
+
+    Wait anew() {
+      return new Wait(number, target, length, round + 1, false, acknowledged);
+    }
+
+    Wait pass() {
+      return new Wait(number, target, length, round, true, acknowledged);
+    }
+
+    Wait acknowledge() {
+      return new Wait(number, target, length, round, passed, true);
+    }
+  }
+
+  /** A fencer that has just started, and has found a stored reset or not. */
+  public static WatchdogState initial(NodeName self, String boot, boolean revoked) {
+    return new WatchdogState(
+        self,
+        boot,
+        Optional.empty(),
+        revoked,
+        Optional.empty(),
+        ImmutableSortedMap.of(),
+        ImmutableSortedMap.of());
+  }
+
+  boolean isQuorate() {
+    return view.filter(View::quorate).isPresent();
+  }
+
+  public boolean isMember(NodeName node) {
+    return view.filter(known -> known.members().contains(node)).isPresent();
+  }
+
+  WatchdogState in(View newView) {
+    return new WatchdogState(self, boot, Optional.of(newView), revoked, orderedBy, boots, waits);
+  }
+
+  WatchdogState revoke() {
+    return new WatchdogState(self, boot, view, true, orderedBy, boots, waits);
+  }
+
+  WatchdogState withOrder(Optional<NodeName> executor) {
+    return new WatchdogState(self, boot, view, revoked, executor, boots, waits);
+  }
+
+  WatchdogState withBoots(ImmutableSortedMap<NodeName, String> newBoots) {
+    return new WatchdogState(self, boot, view, revoked, orderedBy, newBoots, waits);
+  }
+
+  WatchdogState with(Wait wait) {
+    return withWaits(SortedCollections.with(waits, wait.number(), wait));
+  }
+
+  WatchdogState without(Wait wait) {
+    return withWaits(SortedCollections.without(waits, wait.number()));
+  }
+
+  private WatchdogState withWaits(ImmutableSortedMap<Long, Wait> newWaits) {
+    return new WatchdogState(self, boot, view, revoked, orderedBy, boots, newWaits);
+  }
+}

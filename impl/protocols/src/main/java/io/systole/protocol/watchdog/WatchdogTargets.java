@@ -1,0 +1,110 @@
+package io.systole.protocol.watchdog;
+
+import com.google.common.base.Enums;
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSortedMap;
+import com.google.common.primitives.Longs;
+import io.systole.kernel.NodeName;
+import io.systole.protocol.fencing.FenceDevice;
+import io.systole.protocol.fencing.FencingMessage;
+import io.systole.xml.Element;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/**
+ * The nodes that have a watchdog, as the controller passes them to the fencer in the device {@code
+ * watchdog}. A refused node is a target too, so that its fencing fails with the reason.
+ *
+ * @param waits how long to wait for each node that its watchdog can fence
+ */
+public record WatchdogTargets(
+    ImmutableSortedMap<NodeName, Duration> waits,
+    ImmutableSortedMap<NodeName, WatchdogRefusal> refusals) {
+
+  public static final String DEVICE = "watchdog";
+  public static final String AGENT = "fence_watchdog";
+
+  public static final WatchdogTargets NONE =
+      new WatchdogTargets(ImmutableSortedMap.of(), ImmutableSortedMap.of());
+
+  /** The priority that marks the device of a version that only sleeps. */
+  private static final int OLD_PRIORITY = -1_000_000;
+
+  /** Any device that can switch the node off is faster and surer. */
+  private static final int LAST_RESORT = OLD_PRIORITY + 1;
+
+  /** The device may take two waits and this time: a target that rejoins restarts the wait. */
+  private static final Duration MARGIN = Duration.ofSeconds(10);
+
+  private static final String WAIT = "wait-";
+  private static final String REFUSAL = "refusal-";
+
+  /** The {@code <device>} for the fencer, if there is a target. */
+  public Optional<Element> device() {
+    TreeSet<NodeName> nodes = new TreeSet<>(waits.keySet());
+    nodes.addAll(refusals.keySet());
+    if (nodes.isEmpty()) {
+      return Optional.empty();
+    }
+    Duration longest = waits.values().stream().max(Comparator.naturalOrder()).orElse(MARGIN);
+    String limit = longest.multipliedBy(2).plus(MARGIN).toSeconds() + "s";
+    TreeMap<String, String> parameters = new TreeMap<>();
+    parameters.put(
+        "pcmk_host_list", nodes.stream().map(NodeName::value).collect(Collectors.joining(" ")));
+    parameters.put("pcmk_action_limit", "-1");
+    parameters.put("pcmk_off_timeout", limit);
+    parameters.put("pcmk_reboot_timeout", limit);
+    parameters.put("wait", Long.toString(longest.toSeconds()));
+    waits.forEach((node, wait) -> parameters.put(WAIT + node, Long.toString(wait.toSeconds())));
+    refusals.forEach((node, refusal) -> parameters.put(REFUSAL + node, refusal.name()));
+    Element.Builder device =
+        Element.builder("device")
+            .attribute("id", DEVICE)
+            .attribute("agent", AGENT)
+            .attribute("targets", "")
+            .attribute("priority", LAST_RESORT)
+            .attribute("verified", "false");
+    parameters.forEach(
+        (name, value) -> device.child(Element.of("param", "name", name, "value", value)));
+    return Optional.of(device.build());
+  }
+
+  /** Reads the targets from the device. One that an administrator has defined has none. */
+  public static WatchdogTargets of(FenceDevice device) {
+    if (device.priority() != LAST_RESORT) {
+      return NONE;
+    }
+    TreeMap<NodeName, Duration> waits = new TreeMap<>();
+    TreeMap<NodeName, WatchdogRefusal> refusals = new TreeMap<>();
+    for (NodeName node : device.hosts().listed()) {
+      Optional.ofNullable(device.parameters().get(WAIT + node))
+          .map(Longs::tryParse)
+          .ifPresent(seconds -> waits.put(node, Duration.ofSeconds(seconds)));
+      Optional.ofNullable(device.parameters().get(REFUSAL + node))
+          .flatMap(name -> Enums.getIfPresent(WatchdogRefusal.class, name).toJavaUtil())
+          .ifPresent(refusal -> refusals.put(node, refusal));
+    }
+    return new WatchdogTargets(
+        ImmutableSortedMap.copyOf(waits), ImmutableSortedMap.copyOf(refusals));
+  }
+
+  /** Why the node has no wait. */
+  public Optional<WatchdogRefusal> refusal(NodeName node) {
+    return waits.containsKey(node)
+        ? Optional.empty()
+        : Optional.of(refusals.getOrDefault(node, WatchdogRefusal.NO_WATCHDOG));
+  }
+
+  /** The reply without the device of a peer that would only sleep and then report a success. */
+  public static FencingMessage.QueryReply withoutOldOffer(FencingMessage.QueryReply reply) {
+    return new FencingMessage.QueryReply(
+        reply.operation(),
+        reply.offers().stream()
+            .filter(offer -> !(offer.device().equals(DEVICE) && offer.priority() == OLD_PRIORITY))
+            .collect(ImmutableList.toImmutableList()));
+  }
+}

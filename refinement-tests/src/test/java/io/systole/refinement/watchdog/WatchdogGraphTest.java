@@ -1,0 +1,14 @@
+package io.systole.refinement.watchdog;
+
+import io.systole.refinement.spec.GraphCheck;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.TestFactory;
+
+/** Supervisor and fencers, and the specification of the watchdog, have one graph. */
+class WatchdogGraphTest {
+  @TestFactory
+  Stream<DynamicTest> sameGraphs() {
+    return GraphCheck.sameGraphs("watchdog", WatchdogComposition::new);
+  }
+}
