@@ -172,9 +172,13 @@ record WatchdogChecks(
     }
   }
 
+  /** Negative if the wait follows from the watchdog's timeout. */
   private long waitedSeconds() {
     return cluster
-        .map(known -> known.options().millis(ClusterOption.FENCING_WATCHDOG_TIMEOUT) / 1000)
+        .map(known ->
+            known.options().text(ClusterOption.FENCING_WATCHDOG_TIMEOUT).startsWith("-")
+                ? -1
+                : known.options().millis(ClusterOption.FENCING_WATCHDOG_TIMEOUT) / 1000)
         .orElse(0L);
   }
 
