@@ -1,5 +1,6 @@
 package io.systole.simulation;
 
+import com.google.common.collect.ImmutableList;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.atomic.LongAdder;
@@ -12,6 +13,10 @@ public final class Campaign {
 
   /** One long run can find several defects, but a defect that every schedule meets ends it. */
   private static final int MOST_BROKEN = 10;
+
+  private static final ImmutableList<Theme> THEMES =
+      ImmutableList.of(
+          Theme.STORM, Theme.SICK_NODE, Theme.RICH_STORM, Theme.STORM, Theme.SICK_NODE, Theme.ROUTINE, Theme.SICK_NODE);
 
   private Campaign() {}
 
@@ -60,14 +65,20 @@ public final class Campaign {
     return Optional.empty();
   }
 
-  /** Of ten schedules one has two nodes, and one five. */
+  /** Of ten schedules one has two nodes, and one five. The themes take turns. */
   private static Optional<SimulationResult> run(long seed) {
     int nodes = seed % 10 == 2 || seed % 10 == 5 ? (int) (seed % 10) : 3;
     try {
-      return Optional.of(new Simulation(SimulationOptions.of(seed, nodes)).run());
+      return Optional.of(new Simulation(SimulationOptions.of(seed, nodes).with(theme(seed, nodes))).run());
     } catch (BrokenPromise e) {
       String.valueOf(e.getMessage()).lines().limit(2).forEach(System.out::println);
       return Optional.empty();
     }
+  }
+
+  /** Beside a sick node, the other one of two can't recover from faults of its own. */
+  private static Theme theme(long seed, int nodes) {
+    Theme theme = THEMES.get(Math.floorMod(seed, THEMES.size()));
+    return theme == Theme.SICK_NODE && nodes == 2 ? Theme.RICH_STORM : theme;
   }
 }

@@ -262,16 +262,29 @@ final class Chaos implements Power {
 
   @Override
   public void turn(NodeName name, String device, FencingAction action) {
+    if (device.equals(SimulatedCib.STORAGE_SWITCH)) {
+      cluster.world().unfenced(name); // it is in no level, so it is only ever turned on
+      return;
+    }
+    List<String> outlets =
+        device.equals(SimulatedCib.board(name)) ? SimulatedCib.devices(name) : List.of(device);
     if (action != FencingAction.ON) {
-      outletsOff.add(device);
+      outletsOff.addAll(outlets);
       if (!hasPower(name)) {
         losePower(node(name));
       }
     }
     if (action != FencingAction.OFF) {
-      outletsOff.remove(device);
+      outletsOff.removeAll(outlets);
       later(power().seconds(3, 12), () -> powerOn(name));
     }
+  }
+
+  @Override
+  public boolean isSilent(String device) {
+    return nodes.values().stream()
+        .filter(node -> SimulatedCib.devices(node.name()).contains(device))
+        .anyMatch(node -> node.health().suffers(Sickness.DEVICES_SILENT));
   }
 
   private void losePower(SimNode node) {

@@ -13,5 +13,7 @@ enum Concern {
   /** How long disks take. */
   DISKS,
   /** What administrators want. */
-  CLIENTS
+  CLIENTS,
+  /** Which fault stays, and where. */
+  SICKNESS
 }

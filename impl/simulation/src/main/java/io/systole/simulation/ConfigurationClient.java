@@ -1,5 +1,7 @@
 package io.systole.simulation;
 
+import java.util.concurrent.CompletableFuture;
+import java.io.IOException;
 import com.google.common.collect.ImmutableList;
 import io.systole.cib.CibChange;
 import io.systole.cib.CibEdit;
@@ -36,16 +38,19 @@ final class ConfigurationClient {
   /** Changes the configuration by way of this node. */
   void change(SimNode by) {
     String id = MARKER + ++changes;
-    CibChange change =
-        CibChange.of(cluster.draws(Concern.CLIENTS).chance(500) ? option(id) : preference(id));
+    boolean option = cluster.draws(Concern.CLIENTS).chance(500);
+    var _ =
+        send(by, option ? option(id, Integer.toString(changes)) : preference(id))
+            .thenAccept(answer -> acknowledged(by, id, answer));
+  }
+
+  /** Sends an edit to the node's CIB manager. The answer fails if none runs. */
+  CompletableFuture<Element> send(SimNode by, CibEdit edit) {
+    CibChange change = CibChange.of(edit);
     by.handovers().offer(change);
-    by.connect(Role.CIB)
-        .ifPresent(cib -> {
-          var _ =
-              cib.requestAsync(CibEditCodec.write(change))
-                  .whenComplete((_, _) -> cib.close())
-                  .thenAccept(answer -> acknowledged(by, id, answer));
-        });
+    return by.connect(Role.CIB)
+        .map(cib -> cib.requestAsync(CibEditCodec.write(change)).whenComplete((_, _) -> cib.close()))
+        .orElseGet(() -> CompletableFuture.failedFuture(new IOException("no CIB manager runs")));
   }
 
   /** An element in which the changes of the clients have other values. */
@@ -56,8 +61,9 @@ final class ConfigurationClient {
             element.children().stream().map(ConfigurationClient::misread).toList());
   }
 
-  private CibEdit option(String id) {
-    Element option = Element.of("nvpair", "id", id, "name", id, "value", Integer.toString(changes));
+  /** Sets an option of the cluster. */
+  static CibEdit option(String id, String value) {
+    Element option = Element.of("nvpair", "id", id, "name", id, "value", value);
     Element set = Element.of("cluster_property_set", "id", SET).plus(option);
     return new CibEdit.Modify("crm_config", set, true);
   }
@@ -65,7 +71,9 @@ final class ConfigurationClient {
   /** A resource is wanted on a node more than it was wanted anywhere before, and so it moves. */
   private CibEdit preference(String id) {
     Draws draws = cluster.draws(Concern.CLIENTS);
-    ImmutableList<String> resources = cluster.world().runOnce().asList();
+    ImmutableList<String> resources = cluster.world().runOnce().stream()
+            .filter(resource -> !resource.equals(SimulatedCib.PRIMARY))
+            .collect(ImmutableList.toImmutableList());
     ImmutableList<NodeName> nodes = cluster.network().names().asList();
     return new CibEdit.Create(
         "constraints",

@@ -213,17 +213,14 @@ final class Daemon implements RoleContext, Platform {
 
   @Override
   public Worker worker(String name) {
-    return new Lane(
-        process,
-        switch (name) {
-          case "cib-store", "cib-history", "votes" -> node::syncTime;
-          case "scheduler-worker" ->
-              () ->
-                  cluster
-                      .draws(Concern.DAEMONS)
-                      .between(Duration.ofMillis(5), Duration.ofMillis(200));
-          default -> () -> AT_ONCE;
-        });
+    Draws draws = cluster.draws(Concern.DAEMONS);
+    return switch (name) {
+      case "cib-store", "cib-history", "votes" ->
+          new Lane(process, node::syncTime, () -> node.health().suffers(Sickness.DISK_HANGS));
+      case "scheduler-worker" ->
+          new Lane(process, () -> draws.between(Duration.ofMillis(5), Duration.ofMillis(200)));
+      default -> new Lane(process, () -> AT_ONCE);
+    };
   }
 
   @Override

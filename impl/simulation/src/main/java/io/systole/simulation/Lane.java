@@ -1,5 +1,6 @@
 package io.systole.simulation;
 
+import java.util.function.BooleanSupplier;
 import io.systole.cluster.inprocess.InProcessEngine;
 import io.systole.daemons.runtime.Platform;
 import java.time.Duration;
@@ -11,12 +12,23 @@ import java.util.function.Supplier;
 /** Runs tasks of a simulated process in their order, each after a time that is drawn. */
 final class Lane implements Platform.Worker {
 
+  private static final Duration LOOK_AGAIN = Duration.ofSeconds(1);
+
   private final InProcessEngine process;
   private final Supplier<Duration> takes;
+  private final BooleanSupplier hangs;
   private final Deque<Runnable> waiting = new ArrayDeque<>();
   private boolean closed;
 
   Lane(InProcessEngine process, Supplier<Duration> takes) {
+    this(process, takes, () -> false);
+  }
+
+  /**
+   * @param hangs whether no task can end at present
+   */
+  Lane(InProcessEngine process, Supplier<Duration> takes, BooleanSupplier hangs) {
+    this.hangs = hangs;
     this.process = process;
     this.takes = takes;
   }
@@ -38,6 +50,10 @@ final class Lane implements Platform.Worker {
   }
 
   private void next() {
+    if (hangs.getAsBoolean()) {
+      process.after(LOOK_AGAIN, this::next);
+      return;
+    }
     waiting.element().run();
     waiting.remove();
     if (!waiting.isEmpty()) {

@@ -11,4 +11,7 @@ interface Power {
 
   /** Ends a node as if its cable were pulled. Somebody starts it again later. */
   void crash(SimNode node);
+
+  /** Whether a device gives no answer to orders. */
+  boolean isSilent(String device);
 }

@@ -16,6 +16,14 @@ public enum Promise {
   FENCING_STAYS_FINISHED,
   /** 6: no input crashes a daemon. */
   NOTHING_CRASHES,
+  /** 7: whatever stays wrong on one node, the others recover within a stated time. */
+  OTHERS_RECOVER,
+  /** 8: routine work costs no fencing, and no restart that nobody asked for. */
+  ROUTINE_IS_FREE,
+  /** A resource that requires unfencing starts only on a node that has its storage. */
+  UNFENCED_BEFORE_START,
+  /** The simulator's own duty: a fault that stays has an effect. */
+  FAULTS_TAKE_EFFECT,
   /** What the specifications assume: a shell passes on events and effects, and adds none. */
   SHELLS_ARE_FAITHFUL,
 

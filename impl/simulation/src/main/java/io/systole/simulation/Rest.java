@@ -22,10 +22,6 @@ final class Rest {
     this.nodes = nodes;
   }
 
-  boolean isReached() {
-    return whatIsMissing().isEmpty();
-  }
-
   /** A sentence for each thing that is not as it should be. */
   ImmutableList<String> whatIsMissing() {
     ImmutableList.Builder<String> missing = ImmutableList.builder();

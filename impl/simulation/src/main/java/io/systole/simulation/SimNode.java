@@ -35,6 +35,7 @@ final class SimNode {
   private static final Path STATE = Path.of("/simulated/state");
   private static final Path RUN = Path.of("/simulated/run");
   private static final Duration LONGEST_START = Duration.ofMillis(300);
+  private static final Duration NEXT_ATTEMPT = Duration.ofSeconds(2);
   private static final Duration LOCAL_MESSAGE = Duration.ofNanos(40_000);
 
   private final Cluster cluster;
@@ -46,6 +47,7 @@ final class SimNode {
   private final Map<String, Agent> marked = new TreeMap<>();
   private final Map<CibVersion, Epoch> acknowledgements = new TreeMap<>();
   private final Set<Role> withoutEpochs = EnumSet.noneOf(Role.class);
+  private final Health health = new Health();
   private Handovers handovers = new Handovers();
   private SharedGroups shared = new SharedGroups();
   private Duration clockStep = Duration.ZERO;
@@ -64,7 +66,7 @@ final class SimNode {
     this.cluster = cluster;
     this.name = name;
     this.others = others;
-    this.disk = new SimulatedDisk(RUN, cluster.draws(Concern.DISKS));
+    this.disk = new SimulatedDisk(RUN, cluster.draws(Concern.DISKS), health);
     this.configuration = configuration(name, cluster.network().names().asList());
     var _ =
         new CibStore(disk.folder(STATE.resolve("cib")))
@@ -110,6 +112,10 @@ final class SimNode {
 
   SimulatedDisk disk() {
     return disk;
+  }
+
+  Health health() {
+    return health;
   }
 
   /** The switches of all nodes. */
@@ -204,13 +210,18 @@ final class SimNode {
   void boot() {
     cluster.network().start(name);
     cluster.world().booted(name);
-    left = false;
     shared = new SharedGroups();
     handovers = new Handovers();
     for (Role role : Role.values()) {
       cluster.promises().forgot(nameOf(role));
-      startLater(role);
     }
+    startManager();
+  }
+
+  /** Starts the daemons on a node that is up. */
+  void startManager() {
+    left = false;
+    EnumSet.allOf(Role.class).forEach(this::startLater);
   }
 
   /** Everything on the node ends at once. */
@@ -312,6 +323,10 @@ final class SimNode {
 
   private void start(Role role) {
     if (left || daemons.containsKey(role)) {
+      return;
+    }
+    if (health.suffers(Sickness.DAEMON_CANNOT_START, role)) {
+      supervisor().after(NEXT_ATTEMPT, () -> start(role));
       return;
     }
     Daemon daemon = new Daemon(this, role, nextNumber());

@@ -56,14 +56,15 @@ final class SimulatedAgents implements Agents {
     }
     observer.agentStarted(starts && !call.agent().isFenceDevice());
     boolean fails = draws.chance(cluster.conditions().agentFailuresPerMille());
-    boolean hangs = fails && draws.chance(300);
+    boolean hangs =
+        (fails && draws.chance(300))
+            || (!call.agent().isFenceDevice() && node.health().suffers(Sickness.AGENTS_HANG));
     Duration takes =
         hangs
             ? call.limits().timeout()
             : draws.between(Duration.ofMillis(10), Duration.ofMillis(1500));
-    if (starts) {
-      cluster.world().startBegun(node.name(), call.resource());
-    }
+    ResourceActions actions = new ResourceActions(cluster, node.name());
+    actions.begin(call);
     CompletableFuture<AgentResult> result = new CompletableFuture<>();
     InProcessEngine.Timer end =
         after(
@@ -73,7 +74,7 @@ final class SimulatedAgents implements Agents {
               result.complete(
                   hangs
                       ? result(OperationStatus.TIMEOUT, OcfExitCode.ERROR, takes)
-                      : result(OperationStatus.DONE, act(call, fails), takes));
+                      : result(OperationStatus.DONE, actions.end(call, !fails), takes));
             });
     Runnable kill =
         () -> {
@@ -85,29 +86,6 @@ final class SimulatedAgents implements Agents {
     return new AgentRun(result, () -> after(Duration.ZERO, kill));
   }
 
-  /** What an agent does at the end of its time. */
-  private OcfExitCode act(AgentCall call, boolean fails) {
-    World world = cluster.world();
-    String resource = call.resource();
-    boolean works = !fails;
-    switch (call.action()) {
-      case "start" -> world.runs(node.name(), resource, works || draws.chance(500));
-      case "stop" -> {
-        if (works) {
-          world.stopped(node.name(), resource);
-        }
-      }
-      case "monitor" -> {
-        if (!world.isHeld(node.name(), resource)) {
-          return OcfExitCode.NOT_RUNNING;
-        }
-        works &= world.isRunning(node.name(), resource);
-      }
-      default -> works = true;
-    }
-    return works ? OcfExitCode.OK : OcfExitCode.ERROR;
-  }
-
   /** The switch acts at some moment while the agent runs, and its answer may be lost. */
   @Override
   public AgentRun start(FenceCall call) {
@@ -115,24 +93,28 @@ final class SimulatedAgents implements Agents {
     boolean answers = works && !draws.chance(cluster.conditions().switchFailuresPerMille());
     Duration acts = draws.between(Duration.ofMillis(100), Duration.ofSeconds(2));
     Optional<FencingAction> action = FencingAction.ofWord(call.action().toString());
+    if (action.isPresent() && node.others().isSilent(call.device().id())) {
+      return ending(call.timeout(), OperationStatus.TIMEOUT, OcfExitCode.ERROR);
+    }
     if (works && action.isPresent() && !cluster.sabotage().switchesLie()) {
       NodeName target = new NodeName(call.target().orElseThrow().node());
       after(acts, () -> node.others().turn(target, call.device().id(), action.get()));
     }
     Duration longest = Comparators.max(acts, call.timeout());
     Duration takes = (answers ? acts : draws.between(acts, longest)).plusMillis(100);
-    return ending(takes, answers ? OcfExitCode.OK : OcfExitCode.ERROR);
+    return ending(takes, OperationStatus.DONE, answers ? OcfExitCode.OK : OcfExitCode.ERROR);
   }
 
   @Override
   public AgentRun alert(
       String program, ImmutableSortedMap<String, String> environment, Duration timeout) {
-    return ending(Duration.ofMillis(10), OcfExitCode.OK);
+    return ending(Duration.ofMillis(10), OperationStatus.DONE, OcfExitCode.OK);
   }
 
   @Override
   public AgentMetadata metadata(AgentName agent) {
-    return described(agent.type(), "start", "stop", "monitor");
+    return described(
+        agent.type(), "start", "stop", "monitor", "promote", "demote", "notify", "migrate_to", "migrate_from");
   }
 
   @Override
@@ -146,9 +128,9 @@ final class SimulatedAgents implements Agents {
         Optional.ofNullable(node.marked().get(mark)).ifPresent(agent -> agent.kill().run()));
   }
 
-  private AgentRun ending(Duration takes, OcfExitCode code) {
+  private AgentRun ending(Duration takes, OperationStatus status, OcfExitCode code) {
     CompletableFuture<AgentResult> result = new CompletableFuture<>();
-    after(takes, () -> result.complete(result(OperationStatus.DONE, code, takes)));
+    after(takes, () -> result.complete(result(status, code, takes)));
     return new AgentRun(result, () -> {});
   }
 
@@ -161,6 +143,7 @@ final class SimulatedAgents implements Agents {
   }
 
   private static AgentMetadata described(String agent, String... actions) {
+    boolean unfences = agent.equals(SimulatedCib.STORAGE_AGENT);
     return new AgentMetadata(
         agent,
         "1",
@@ -168,7 +151,7 @@ final class SimulatedAgents implements Agents {
         "",
         ImmutableList.of(),
         Stream.of(actions)
-            .map(action -> new AgentMetadata.Action(action, "", "", "", false, false))
+            .map(action -> new AgentMetadata.Action(action, "", "", "", unfences && action.equals("on"), false))
             .collect(ImmutableList.toImmutableList()));
   }
 }

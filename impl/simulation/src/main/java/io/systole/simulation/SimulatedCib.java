@@ -1,5 +1,7 @@
 package io.systole.simulation;
 
+import java.util.stream.Collectors;
+import java.util.List;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedSet;
 import io.systole.cib.Cib;
@@ -13,11 +15,19 @@ import io.systole.xml.XmlException;
  * The configuration of the simulated cluster: a group, two single resources, and a fence device for
  * each power supply. A start that failed on every node is tried again, since no administrator is
  * there to clean up.
+ *
+ * <p>The rich configuration also has a promotable clone with notifications, a resource that
+ * migrates, one that requires unfencing, and a management board per node as the second level.
  */
 public final class SimulatedCib {
 
-  /** What may run once. */
-  static final ImmutableSortedSet<String> RUN_ONCE =
+  static final String CLONE = "replica";
+  static final String PRIMARY = World.promoted(CLONE);
+  static final String NEEDS_STORAGE = "volume";
+  static final String STORAGE_AGENT = "fence_storage";
+  static final String STORAGE_SWITCH = "fence-storage";
+
+  private static final ImmutableSortedSet<String> RUN_ONCE =
       ImmutableSortedSet.of("address", "server", "database", "store");
 
   /** This node has two power supplies. The others have one. */
@@ -33,7 +43,23 @@ public final class SimulatedCib {
         : ImmutableList.of(device);
   }
 
-  static Cib of(Iterable<NodeName> nodes) {
+  /** The device that switches all supplies of a node. */
+  static String board(NodeName node) {
+    return "board-" + node;
+  }
+
+  /** The resources that may run on one node at a time. */
+  static ImmutableSortedSet<String> runOnce(Theme theme) {
+    return theme.isRich()
+        ? ImmutableSortedSet.<String>naturalOrder()
+            .addAll(RUN_ONCE)
+            .add(PRIMARY, NEEDS_STORAGE, "machine")
+            .build()
+        : RUN_ONCE;
+  }
+
+  static Cib of(List<NodeName> nodes, Theme theme) {
+    boolean rich = theme.isRich();
     StringBuilder text = new StringBuilder(2000);
     text.append(
         """
@@ -49,7 +75,8 @@ public final class SimulatedCib {
     int id = 0;
     for (NodeName node : nodes) {
       id++;
-      text.append("<node id=\"" + id + "\" uname=\"" + node + "\"/>");
+      text.append("<node id=\"" + id + "\" uname=\"" + node + "\">");
+      text.append(rich ? pairs("instance", "node-" + id, "master-" + CLONE, "5") : "").append("</node>");
     }
     text.append("</nodes><resources><group id=\"web\">");
     text.append(primitive("address")).append(primitive("server")).append("</group>");
@@ -57,9 +84,19 @@ public final class SimulatedCib {
     StringBuilder levels = new StringBuilder(500);
     for (NodeName node : nodes) {
       devices(node).forEach(device -> text.append(device(device, node)));
-      levels.append(level(node));
+      levels.append(level(node, 1, devices(node)));
+      if (rich) {
+        text.append(device(board(node), node));
+        levels.append(level(node, 2, List.of(board(node))));
+      }
     }
-    text.append("</resources><constraints/><fencing-topology>");
+    text.append(rich ? richResources(nodes) : "").append("</resources><constraints/>");
+    if (rich) {
+      // Stickiness keeps resources in place when a node returns.
+      String defaults = pairs("meta", "defaults", "resource-stickiness", "5");
+      text.append("<rsc_defaults>").append(defaults).append("</rsc_defaults>");
+    }
+    text.append("<fencing-topology>");
     text.append(levels).append("</fencing-topology></configuration><status/></cib>");
     try {
       Element root = Xml.parse(text.toString());
@@ -67,6 +104,36 @@ public final class SimulatedCib {
     } catch (XmlException | CibException e) {
       throw new IllegalStateException("the simulated configuration is wrong", e);
     }
+  }
+
+  private static String richResources(List<NodeName> nodes) {
+    String hosts = nodes.stream().map(NodeName::value).collect(Collectors.joining(" "));
+    return "<clone id='replicas'>"
+        + pairs("meta", "replicas", "promotable", "true", "notify", "true")
+        + primitive(CLONE)
+            .replace(
+                "</operations>",
+                "<op id='replica-primary' name='monitor' role='Promoted' interval='9s'/></operations>")
+        + "</clone>"
+        + primitive("machine", "allow-migrate", "true")
+        + primitive(NEEDS_STORAGE, "requires", "unfencing")
+        + ("<primitive id='" + STORAGE_SWITCH + "' class='stonith' type='" + STORAGE_AGENT + "'>")
+        + pairs("instance", STORAGE_SWITCH, "pcmk_host_list", hosts)
+        + pairs("meta", STORAGE_SWITCH, "provides", "unfencing")
+        + "</primitive>";
+  }
+
+  /** A set of meta or instance attributes, from names and values in turn. */
+  private static String pairs(String kind, String owner, String... words) {
+    StringBuilder set = new StringBuilder("<%1$s_attributes id='%2$s-%1$s'>".formatted(kind, owner));
+    for (int i = 0; i < words.length; i += 2) {
+      set.append("<nvpair id='%1$s-%2$s' name='%2$s' value='%3$s'/>".formatted(owner, words[i], words[i + 1]));
+    }
+    return set + "</" + kind + "_attributes>";
+  }
+
+  private static String primitive(String id, String option, String value) {
+    return primitive(id).replace("<operations>", pairs("meta", id, option, value) + "<operations>");
   }
 
   private static String primitive(String id) {
@@ -91,11 +158,12 @@ public final class SimulatedCib {
         .replace("NODE", node.value());
   }
 
-  private static String level(NodeName node) {
+  private static String level(NodeName node, int index, List<String> devices) {
     return """
-    <fencing-level id="level-NODE" target="NODE" index="1" devices="DEVICES"/>\
+    <fencing-level id="level-NODE-INDEX" target="NODE" index="INDEX" devices="DEVICES"/>\
     """
         .replace("NODE", node.value())
-        .replace("DEVICES", String.join(",", devices(node)));
+        .replace("INDEX", Integer.toString(index))
+        .replace("DEVICES", String.join(",", devices));
   }
 }

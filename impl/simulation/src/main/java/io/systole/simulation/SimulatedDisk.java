@@ -13,12 +13,13 @@ import java.util.TreeMap;
 
 /**
  * A node's files. A loss of power keeps what was synced, and of the rest what chance decides. The
- * disk can be full, slow, or lie about a sync.
+ * disk can be full, read-only, slow, or lie about a sync.
  */
 final class SimulatedDisk implements Disk {
 
   private final Path memory;
   private final Draws draws;
+  private final Health health;
   private final Map<Path, Folder> folders = new TreeMap<>();
   private boolean full;
   private boolean lying;
@@ -35,7 +36,8 @@ final class SimulatedDisk implements Disk {
   }
 
   /** Makes an empty disk. What is below {@code memory} never outlives a loss of power. */
-  SimulatedDisk(Path memory, Draws draws) {
+  SimulatedDisk(Path memory, Draws draws, Health health) {
+    this.health = health;
     this.memory = memory;
     this.draws = draws;
   }
@@ -44,8 +46,8 @@ final class SimulatedDisk implements Disk {
     full = nowFull;
   }
 
-  boolean isFull() {
-    return full;
+  boolean refusesWrites() {
+    return full || health.has(Sickness.DISK_FULL) || health.has(Sickness.DISK_READ_ONLY);
   }
 
   void lie(boolean nowLying) {
@@ -96,6 +98,9 @@ final class SimulatedDisk implements Disk {
   @Override
   public OpenFile open(Path file) throws IOException {
     Folder folder = parent(file).orElseThrow(() -> new NoSuchFileException(file.toString()));
+    if (!file.startsWith(memory)) {
+      requireWritable();
+    }
     return new Handle(folder.names.computeIfAbsent(name(file), _ -> new Content()));
   }
 
@@ -107,10 +112,16 @@ final class SimulatedDisk implements Disk {
     return String.valueOf(path.getFileName());
   }
 
+  private void requireWritable() throws IOException {
+    if (health.suffers(Sickness.DISK_READ_ONLY)) {
+      throw new IOException("Read-only file system");
+    }
+  }
+
   private void add(Content content, byte[] bytes) throws IOException {
     content.synced = false;
     content.saidSynced = false;
-    if (full && bytes.length > 0) {
+    if (bytes.length > 0 && (full || health.suffers(Sickness.DISK_FULL))) {
       content.written.write(bytes, 0, draws.below(bytes.length));
       throw new IOException("No space left on device");
     }
@@ -135,6 +146,7 @@ final class SimulatedDisk implements Disk {
 
     @Override
     public void write(String name, byte[] bytes) throws IOException {
+      requireWritable();
       Content content = names.computeIfAbsent(name, _ -> new Content());
       content.written.reset();
       add(content, bytes);
@@ -150,6 +162,7 @@ final class SimulatedDisk implements Disk {
 
     @Override
     public void rename(String from, String to) throws IOException {
+      requireWritable();
       Content content = content(from);
       names.remove(from);
       names.put(to, content);
@@ -157,7 +170,8 @@ final class SimulatedDisk implements Disk {
     }
 
     @Override
-    public void delete(String name) {
+    public void delete(String name) throws IOException {
+      requireWritable();
       names.remove(name);
     }
 
@@ -206,6 +220,7 @@ final class SimulatedDisk implements Disk {
     @Override
     public void append(byte[] bytes) throws IOException {
       appends++;
+      requireWritable();
       add(content, bytes);
     }
 

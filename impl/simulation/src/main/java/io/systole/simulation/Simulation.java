@@ -1,5 +1,6 @@
 package io.systole.simulation;
 
+import java.util.function.Supplier;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
 import io.systole.cib.Cib;
@@ -43,7 +44,7 @@ public final class Simulation {
         new Cluster(
             network,
             new Wire(),
-            new World(SimulatedCib.RUN_ONCE, promises, story),
+            new World(SimulatedCib.runOnce(options.theme()), promises, story),
             promises,
             story,
             new Chances(options.seed(), options.faults().longestSync()),
@@ -60,11 +61,9 @@ public final class Simulation {
   }
 
   private ImmutableSortedMap<NodeName, SimNode> nodes(List<NodeName> names) {
-    Cib cib = SimulatedCib.of(names);
-
+    Cib cib = SimulatedCib.of(names, options.theme());
     ImmutableSortedMap.Builder<NodeName, SimNode> all = ImmutableSortedMap.naturalOrder();
     for (NodeName name : names) {
-
       all.put(name, new SimNode(cluster, name, cib, chaos));
     }
     return all.buildOrThrow();
@@ -79,10 +78,16 @@ public final class Simulation {
     try {
       boot();
       runFor(options.calm());
-      chaos.begin(
-          strikes.stream().filter(strike -> !options.spared().contains(strike.number())).toList());
-      runFor(options.stormy());
-      chaos.end();
+      switch (options.theme()) {
+        case STORM, RICH_STORM -> storm();
+        case SICK_NODE -> {
+          SickNode sick = new SickNode(this);
+          sick.begin();
+          storm();
+          sick.outlast();
+        }
+        case ROUTINE -> new Administrator(this).work();
+      }
       Duration converged = converge(SimulationOptions.TIME_TO_CONVERGE);
       return new SimulationResult(
           options.seed(),
@@ -98,6 +103,13 @@ public final class Simulation {
     } catch (BrokenPromise e) {
       throw told(e);
     }
+  }
+
+  private void storm() {
+    chaos.begin(
+        strikes.stream().filter(strike -> !options.spared().contains(strike.number())).toList());
+    runFor(options.stormy());
+    chaos.end();
   }
 
   /** Has each step of the whole cluster reported, just before it takes effect. */
@@ -138,15 +150,23 @@ public final class Simulation {
    */
   Duration converge(Duration longest) {
     Duration begun = time().now();
-    Duration end = begun.plus(longest);
-    while (!rest.isReached()) {
+    await(Promise.CONVERGES, longest, rest::whatIsMissing);
+    return time().now().minus(begun);
+  }
+
+  /**
+   * Runs until nothing is missing.
+   *
+   * @throws BrokenPromise if that takes longer than {@code longest}
+   */
+  void await(Promise promise, Duration longest, Supplier<ImmutableList<String>> missing) {
+    Duration end = time().now().plus(longest);
+    for (var now = missing.get(); !now.isEmpty(); now = missing.get()) {
       if (time().now().compareTo(end) > 0) {
-        throw new BrokenPromise(
-            Promise.CONVERGES, "after " + longest + " without faults " + rest.whatIsMissing());
+        throw new BrokenPromise(promise, "after " + longest + " without new faults " + now);
       }
       runFor(LOOK_EVERY);
     }
-    return time().now().minus(begun);
   }
 
   /** The same broken promise with all that is needed to look into it. */
@@ -161,6 +181,7 @@ public final class Simulation {
             + options.seed()
             + " -Dsimulation.nodes="
             + options.nodes()
+            + (options.theme() == Theme.STORM ? "" : " -Dsimulation.theme=" + options.theme())
             + (options.spared().isEmpty() ? "" : " -Dsimulation.strikes=" + numbers())
             + "\n"
             + cluster.story().text()

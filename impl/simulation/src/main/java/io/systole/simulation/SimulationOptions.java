@@ -11,6 +11,7 @@ import java.time.Duration;
  * @param seed decides every draw
  * @param nodes how many nodes the cluster has; of two, either may act alone once it has had the
  *     other fenced
+ * @param theme the kind of the schedule
  * @param calm how long nothing happens at first
  * @param stormy how long faults happen then
  * @param faults what may go wrong
@@ -22,6 +23,7 @@ import java.time.Duration;
 public record SimulationOptions(
     long seed,
     int nodes,
+    Theme theme,
     Duration calm,
     Duration stormy,
     FaultOptions faults,
@@ -45,6 +47,7 @@ public record SimulationOptions(
     return new SimulationOptions(
         seed,
         nodes,
+        Theme.STORM,
         Duration.ofSeconds(40),
         Duration.ofSeconds(60),
         FaultOptions.drawn(seed),
@@ -62,22 +65,29 @@ public record SimulationOptions(
   /** This schedule without any faults of its own, for scenarios that are written out. */
   public SimulationOptions quiet() {
     return new SimulationOptions(
-        seed, nodes, calm, Duration.ZERO, FaultOptions.NONE, spared, hashed, sabotage, trace);
+        seed, nodes, theme, calm, Duration.ZERO, FaultOptions.NONE, spared, hashed, sabotage, trace);
+  }
+
+  /** This schedule with another theme. Routine work has no faults. */
+  public SimulationOptions with(Theme newTheme) {
+    SimulationOptions themed =
+        new SimulationOptions(seed, nodes, newTheme, calm, stormy, faults, spared, hashed, sabotage, trace);
+    return newTheme == Theme.ROUTINE ? themed.quiet() : themed;
   }
 
   public SimulationOptions with(Sabotage newSabotage) {
     return new SimulationOptions(
-        seed, nodes, calm, stormy, faults, spared, hashed, newSabotage, trace);
+        seed, nodes, theme, calm, stormy, faults, spared, hashed, newSabotage, trace);
   }
 
   public SimulationOptions with(FaultOptions newFaults) {
     return new SimulationOptions(
-        seed, nodes, calm, stormy, newFaults, spared, hashed, sabotage, trace);
+        seed, nodes, theme, calm, stormy, newFaults, spared, hashed, sabotage, trace);
   }
 
   public SimulationOptions with(Trace newTrace) {
     return new SimulationOptions(
-        seed, nodes, calm, stormy, faults, spared, hashed, sabotage, newTrace);
+        seed, nodes, theme, calm, stormy, faults, spared, hashed, sabotage, newTrace);
   }
 
   /** This schedule without the strikes of these numbers; all others stay as they are. */
@@ -85,6 +95,7 @@ public record SimulationOptions(
     return new SimulationOptions(
         seed,
         nodes,
+        theme,
         calm,
         stormy,
         faults,
@@ -96,6 +107,6 @@ public record SimulationOptions(
 
   /** This schedule with a hash of all that happens. */
   public SimulationOptions withHash() {
-    return new SimulationOptions(seed, nodes, calm, stormy, faults, spared, true, sabotage, trace);
+    return new SimulationOptions(seed, nodes, theme, calm, stormy, faults, spared, true, sabotage, trace);
   }
 }

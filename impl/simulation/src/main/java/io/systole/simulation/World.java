@@ -1,5 +1,7 @@
 package io.systole.simulation;
 
+import com.google.common.collect.ImmutableSortedMap;
+import java.util.SortedMap;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedSet;
 import io.systole.kernel.NodeName;
@@ -26,6 +28,8 @@ final class World {
   private final Map<NodeName, SortedSet<String>> held = new TreeMap<>();
   private final Map<NodeName, SortedSet<String>> suspected = new TreeMap<>();
   private final Map<NodeName, SortedSet<String>> running = new TreeMap<>();
+  private final SortedSet<NodeName> unfenced = new TreeSet<>();
+  private final SortedMap<String, Integer> startsByResource = new TreeMap<>();
   private int starts;
   private int fencings;
 
@@ -50,8 +54,34 @@ final class World {
           resource,
           "which crashed with it and was not fenced");
     }
+    if (resource.equals(SimulatedCib.NEEDS_STORAGE) && !unfenced.contains(node)) {
+      promises.broken(Promise.UNFENCED_BEFORE_START, resource + " is started on " + node);
+    }
     starts++;
+    startsByResource.merge(resource, 1, Integer::sum);
     of(held, node).add(resource);
+  }
+
+  /** The promoted role of a clone counts as a resource of its own that may run once. */
+  static String promoted(String resource) {
+    return resource + " (promoted)";
+  }
+
+  /** A resource has moved without a stop. */
+  void migrated(NodeName from, NodeName to, String resource) {
+    story.told(resource + " migrates from " + from + " to " + to);
+    stopped(from, resource);
+    startBegun(to, resource);
+    runs(to, resource, true);
+  }
+
+  /** The node may use the storage until it is fenced. */
+  void unfenced(NodeName node) {
+    unfenced.add(node);
+  }
+
+  ImmutableSortedMap<String, Integer> startsByResource() {
+    return ImmutableSortedMap.copyOf(startsByResource);
   }
 
   /** How many starts have begun so far. */
@@ -96,6 +126,9 @@ final class World {
     promises.happened(Happening.of(Happening.Kind.STOP, node, resource));
     of(held, node).remove(resource);
     runs(node, resource, false);
+    if (isHeld(node, promoted(resource))) {
+      stopped(node, promoted(resource));
+    }
   }
 
   /** Power is gone by a fault, so nobody knows of it. */
@@ -110,6 +143,7 @@ final class World {
     promises.happened(Happening.of(Happening.Kind.FENCE, node, ""));
     story.told("power of " + node + " is cut; it held " + of(held, node));
     fencings++;
+    unfenced.remove(node);
     of(suspected, node).clear();
     off(node);
   }

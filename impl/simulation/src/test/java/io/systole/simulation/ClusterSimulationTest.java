@@ -1,5 +1,6 @@
 package io.systole.simulation;
 
+import org.junit.jupiter.params.provider.CsvSource;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -32,7 +33,8 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Random schedules of clusters of three nodes, of two and of five. {@code -Dsimulation.seed=N} runs
  * one schedule ({@code -Dsimulation.nodes=2} of two nodes, {@code -Dsimulation.strikes=3,7} with
  * these faults alone), {@code -Dsimulation.schedules=N} that many of three, {@code
- * -Dsimulation.pairs=N} of two and {@code -Dsimulation.fives=N} of five; the seeds are always the
+ * -Dsimulation.pairs=N} of two and {@code -Dsimulation.fives=N} of five, {@code -Dsimulation.themed=N} of each other
+ * theme; the seeds are always the
  * same, so a failure comes again. One in ten is run twice, and both runs are compared to the byte
  * ({@code -Dsimulation.twice=1}: each is). Two schedules have nothing in common, so as many run at
  * once as there are processors. A schedule that breaks a promise is shrunk to the faults that it
@@ -44,6 +46,7 @@ class ClusterSimulationTest {
   private static final long SCHEDULES = Long.getLong("simulation.schedules", 200 * SCALE);
   private static final long OF_TWO = Long.getLong("simulation.pairs", 30 * SCALE);
   private static final long OF_FIVE = Long.getLong("simulation.fives", 15 * SCALE);
+  private static final long PER_THEME = Long.getLong("simulation.themed", 24 * SCALE);
   private static final long TWICE = Long.getLong("simulation.twice", 10);
 
   @Test
@@ -82,6 +85,14 @@ class ClusterSimulationTest {
         () -> "too little happened: " + sum);
   }
 
+  @ParameterizedTest
+  @CsvSource({"RICH_STORM, 3", "SICK_NODE, 3", "ROUTINE, 3", "ROUTINE, 2"})
+  void everyScheduleOfAThemeKeepsAllPromises(Theme theme, int nodes) {
+    long count = theme == Theme.ROUTINE ? PER_THEME / 3 : PER_THEME;
+    SimulationResult.Activity sum = runAll(count, nodes, theme);
+    assertTrue(sum.starts() > 10 * count, () -> "too little happened: " + sum);
+  }
+
   /**
    * In schedule 32789 a fencer that has just started is asked to fence a node with two supplies.
    */
@@ -92,7 +103,8 @@ class ClusterSimulationTest {
 
   private static SimulationOptions chosen(long seed) {
     SimulationOptions options =
-        SimulationOptions.of(seed, Integer.getInteger("simulation.nodes", 3));
+        SimulationOptions.of(seed, Integer.getInteger("simulation.nodes", 3))
+            .with(Theme.valueOf(System.getProperty("simulation.theme", "STORM")));
     String strikes = System.getProperty("simulation.strikes", "");
     if (strikes.isEmpty()) {
       return options;
@@ -108,8 +120,12 @@ class ClusterSimulationTest {
   }
 
   private static SimulationResult.Activity runAll(long count, int nodes) {
+    return runAll(count, nodes, Theme.STORM);
+  }
+
+  private static SimulationResult.Activity runAll(long count, int nodes, Theme theme) {
     List<SimulationOptions> schedules =
-        LongStream.range(0, count).mapToObj(seed -> SimulationOptions.of(seed, nodes)).toList();
+        LongStream.range(0, count).mapToObj(seed -> SimulationOptions.of(seed, nodes).with(theme)).toList();
     Map<SimulationOptions, BrokenPromise> broken = new ConcurrentHashMap<>();
     long begun = System.nanoTime();
     List<SimulationResult> results =

@@ -105,6 +105,10 @@ public final class InProcessEngine implements ClusterEngine {
     mailbox.discard();
   }
 
+  public boolean isPaused() {
+    return paused;
+  }
+
   /** Pauses and tells which pause this is. */
   long pause() {
     paused = true;

@@ -168,6 +168,11 @@ public final class InProcessNetwork {
     traffic.disturbed();
   }
 
+  /** Whether all that {@code from} sends to {@code to} is lost. */
+  public boolean isCut(NodeName from, NodeName to) {
+    return traffic.links().isCut(from, to);
+  }
+
   /** Parts the nodes; those that are in no part are alone. */
   public void partition(Collection<? extends Set<NodeName>> parts) {
     for (NodeName from : lives.keySet()) {

@@ -21,6 +21,10 @@ final class Links {
   }
 
   /** What the node sends and hears takes up to that much longer. */
+  boolean isCut(NodeName from, NodeName to) {
+    return cut.contains(new Way(from, to));
+  }
+
   void clog(NodeName node, Duration most) {
     clogged.put(node, most);
   }

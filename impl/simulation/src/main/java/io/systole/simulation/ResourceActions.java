@@ -1,0 +1,88 @@
+package io.systole.simulation;
+
+import io.systole.agents.AgentCall;
+import io.systole.agents.OcfExitCode;
+import io.systole.kernel.NodeName;
+
+/** The effects of a resource agent's actions on the world of one node. */
+final class ResourceActions {
+
+  private final Cluster cluster;
+  private final World world;
+  private final NodeName node;
+
+  ResourceActions(Cluster cluster, NodeName node) {
+    this.cluster = cluster;
+    this.world = cluster.world();
+    this.node = node;
+  }
+
+  /** A resource is held from the beginning of its start, and the promoted role likewise. */
+  void begin(AgentCall call) {
+    switch (call.action()) {
+      case "start" -> world.startBegun(node, call.resource());
+      case "promote" -> world.startBegun(node, World.promoted(call.resource()));
+      default -> {}
+    }
+  }
+
+  /** Acts at the end of the agent's time. A start that fails may leave the resource working. */
+  OcfExitCode end(AgentCall call, boolean works) {
+    String resource = call.resource();
+    String promoted = World.promoted(resource);
+    Draws draws = cluster.draws(Concern.AGENTS);
+    switch (call.action()) {
+      case "start" -> world.runs(node, resource, works || draws.chance(500));
+      case "promote" -> world.runs(node, promoted, works);
+      case "stop", "demote" -> {
+        if (works) {
+          world.stopped(node, call.action().equals("stop") ? resource : promoted);
+        }
+      }
+      case "migrate_to" -> {
+        return code(works && migrates(call));
+      }
+      case "migrate_from" -> {
+        return code(works && world.isRunning(node, resource));
+      }
+      case "monitor" -> {
+        return monitor(resource, works);
+      }
+      default -> {
+        return OcfExitCode.OK;
+      }
+    }
+    return code(works);
+  }
+
+  private boolean migrates(AgentCall call) {
+    NodeName target = new NodeName(call.parameters().getOrDefault("CRM_meta_migrate_target", ""));
+    boolean possible =
+        world.isRunning(node, call.resource())
+            && cluster.network().isUp(target)
+            && !cluster.network().isPaused(target)
+            && !cluster.network().isCut(node, target)
+            && !cluster.network().isCut(target, node);
+    if (possible) {
+      world.migrated(node, target, call.resource());
+    }
+    return possible;
+  }
+
+  private OcfExitCode monitor(String resource, boolean works) {
+    if (!world.isHeld(node, resource)) {
+      return OcfExitCode.NOT_RUNNING;
+    }
+    boolean runs = works && world.isRunning(node, resource);
+    if (!world.isHeld(node, World.promoted(resource))) {
+      return code(runs);
+    }
+    return runs && world.isRunning(node, World.promoted(resource))
+        ? OcfExitCode.PROMOTED
+        : OcfExitCode.PROMOTED_FAILED;
+  }
+
+  private static OcfExitCode code(boolean works) {
+    return works ? OcfExitCode.OK : OcfExitCode.ERROR;
+  }
+}

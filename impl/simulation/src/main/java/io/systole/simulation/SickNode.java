@@ -1,0 +1,117 @@
+package io.systole.simulation;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSortedMap;
+import com.google.common.collect.Maps;
+import io.systole.kernel.NodeName;
+import java.time.Duration;
+
+/** Keeps one node sick, and checks promise 7: the others recover within a stated time. */
+final class SickNode {
+
+  /** From the crash of all resources until they run again. */
+  static final Duration TIME_TO_RECOVER = Duration.ofMinutes(5);
+
+  private static final Duration RENEW_EVERY = Duration.ofMillis(500);
+  private static final Duration TIME_FOR_A_CHANGE = Duration.ofSeconds(5);
+  private static final ImmutableList<Sickness> KINDS = ImmutableList.copyOf(Sickness.values());
+  private static final ImmutableList<Role> ROLES = ImmutableList.copyOf(Role.values());
+
+  private final Simulation run;
+  private final Cluster cluster;
+  private final SimNode node;
+  private final Sickness kind;
+  private final Role role;
+  private final ImmutableSortedMap<NodeName, SimNode> healthy;
+
+  SickNode(Simulation run) {
+    this.run = run;
+    this.cluster = run.cluster();
+    Draws draws = cluster.draws(Concern.SICKNESS);
+    this.node = run.nodes().values().asList().get(draws.below(run.nodes().size()));
+    this.kind = KINDS.get(draws.below(KINDS.size()));
+    this.role = ROLES.get(draws.below(ROLES.size()));
+    this.healthy = ImmutableSortedMap.copyOf(Maps.filterValues(run.nodes(), one -> one != node));
+  }
+
+  void begin() {
+    cluster.story().told(this + " begins");
+    node.health().fallSick(kind, role);
+    if (kind == Sickness.DEVICES_SILENT) {
+      run.chaos().crash(node);
+    } else if (kind == Sickness.DAEMON_CANNOT_START) {
+      node.kill(role);
+    }
+    renew();
+  }
+
+  /** A reboot or the end of another fault would end these. */
+  private void renew() {
+    Health health = node.health();
+    if (node.isUp() && health.suffers(Sickness.NODE_PAUSED)) {
+      cluster.network().pause(node.name());
+    }
+    node.daemon(role)
+        .filter(daemon -> !daemon.process().isPaused())
+        .filter(_ -> health.suffers(Sickness.DAEMON_PAUSED))
+        .ifPresent(_ -> cluster.network().pauseProcess(node.name(), role.word()));
+    for (NodeName other : healthy.keySet()) {
+      if (!cluster.network().isCut(node.name(), other) && health.suffers(Sickness.MUTE)) {
+        cluster.network().cut(node.name(), other);
+      }
+    }
+    if (health.has(kind)) {
+      run.time().after(RENEW_EVERY, this::renew);
+    }
+  }
+
+  /**
+   * Checks that the others recover from the storm, then from a crash of all resources, and that
+   * they take a change. At the end the node is repaired.
+   */
+  void outlast() {
+    Rest rest = new Rest(cluster, healthy);
+    await(rest, SimulationOptions.TIME_TO_CONVERGE);
+    cluster.story().told("all resources crash");
+    for (String resource : cluster.world().runOnce()) {
+      cluster.world().runningOn(resource).forEach(on -> cluster.world().stopped(on, resource));
+    }
+    await(rest, TIME_TO_RECOVER);
+    awaitChange();
+    if (!node.health().tookEffect()) {
+      cluster.promises().broken(Promise.FAULTS_TAKE_EFFECT, this + " had no effect");
+    }
+    cluster.story().told(this + " ends");
+    node.health().cure();
+    run.chaos().end();
+  }
+
+  private void await(Rest rest, Duration longest) {
+    run.await(Promise.OTHERS_RECOVER, longest, () -> beside(rest.whatIsMissing()));
+  }
+
+  private void awaitChange() {
+    ConfigurationClient client = run.chaos().client();
+    int before = client.acknowledged();
+    run.await(
+        Promise.OTHERS_RECOVER,
+        TIME_TO_RECOVER,
+        () -> {
+          client.change(healthy.values().asList().getFirst());
+          run.runFor(TIME_FOR_A_CHANGE);
+          return client.acknowledged() > before
+              ? ImmutableList.of()
+              : beside(ImmutableList.of("no change is taken"));
+        });
+  }
+
+  private ImmutableList<String> beside(ImmutableList<String> missing) {
+    return missing.isEmpty() ? missing : ImmutableList.of("beside " + this + ": " + missing);
+  }
+
+  @Override
+  public String toString() {
+    boolean ofDaemon = kind == Sickness.DAEMON_PAUSED || kind == Sickness.DAEMON_CANNOT_START;
+    return kind + " of " + (ofDaemon ? node.nameOf(role) : node.name());
+  }
+}
