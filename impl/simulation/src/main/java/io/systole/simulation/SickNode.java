@@ -37,9 +37,7 @@ final class SickNode {
   void begin() {
     cluster.story().told(this + " begins");
     node.health().fallSick(kind, role);
-    if (kind == Sickness.DEVICES_SILENT) {
-      run.chaos().crash(node);
-    } else if (kind == Sickness.DAEMON_CANNOT_START) {
+    if (kind == Sickness.DAEMON_CANNOT_START) {
       node.kill(role);
     }
     renew();
@@ -72,6 +70,9 @@ final class SickNode {
   void outlast() {
     Rest rest = new Rest(cluster, healthy);
     await(rest, SimulationOptions.TIME_TO_CONVERGE);
+    if (kind == Sickness.DEVICES_SILENT && node.isUp()) {
+      run.chaos().crash(node);
+    }
     cluster.story().told("all resources crash");
     for (String resource : cluster.world().runOnce()) {
       cluster.world().runningOn(resource).forEach(on -> cluster.world().stopped(on, resource));

@@ -92,8 +92,8 @@ public final class SimulatedCib {
     }
     text.append(rich ? richResources(nodes) : "").append("</resources><constraints/>");
     if (rich) {
-      // Stickiness keeps resources in place when a node returns.
-      String defaults = pairs("meta", "defaults", "resource-stickiness", "5");
+      // Resources stay in place when a node returns, and leave a node where they keep failing.
+      String defaults = pairs("meta", "defaults", "resource-stickiness", "5", "migration-threshold", "3", "failure-timeout", "2min");
       text.append("<rsc_defaults>").append(defaults).append("</rsc_defaults>");
     }
     text.append("<fencing-topology>");

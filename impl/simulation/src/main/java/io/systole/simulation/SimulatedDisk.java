@@ -59,7 +59,7 @@ final class SimulatedDisk implements Disk {
     return commits;
   }
 
-  /** How often something was appended to an open file, or refused for want of room. */
+  /** How often something was appended to an open file, or the disk refused that. */
   long appends() {
     return appends;
   }
@@ -98,7 +98,8 @@ final class SimulatedDisk implements Disk {
   @Override
   public OpenFile open(Path file) throws IOException {
     Folder folder = parent(file).orElseThrow(() -> new NoSuchFileException(file.toString()));
-    if (!file.startsWith(memory)) {
+    if (!file.startsWith(memory) && health.has(Sickness.DISK_READ_ONLY)) {
+      appends++;
       requireWritable();
     }
     return new Handle(folder.names.computeIfAbsent(name(file), _ -> new Content()));
