@@ -82,7 +82,7 @@ final class ShellDuties {
       case CibEffect.Store _ -> commitsWhenAsked = disk.commits();
       case Durable _ -> {
         appendsWhenAsked = disk.appends();
-        journalFailed = disk.refusesWrites();
+        journalFailed = disk.isFull();
       }
       default -> {}
     }

@@ -46,8 +46,8 @@ final class SimulatedDisk implements Disk {
     full = nowFull;
   }
 
-  boolean refusesWrites() {
-    return full || health.has(Sickness.DISK_FULL) || health.has(Sickness.DISK_READ_ONLY);
+  boolean isFull() {
+    return full;
   }
 
   void lie(boolean nowLying) {
@@ -59,7 +59,7 @@ final class SimulatedDisk implements Disk {
     return commits;
   }
 
-  /** How often something was appended to an open file, or the disk refused that. */
+  /** How often something was appended to an open file, or refused for want of room. */
   long appends() {
     return appends;
   }
@@ -86,7 +86,7 @@ final class SimulatedDisk implements Disk {
 
   @Override
   public FileLayer folder(Path folder) {
-    return folders.computeIfAbsent(folder, _ -> new Folder());
+    return folders.computeIfAbsent(folder, _ -> new Folder(folder.startsWith(memory)));
   }
 
   @Override
@@ -98,11 +98,8 @@ final class SimulatedDisk implements Disk {
   @Override
   public OpenFile open(Path file) throws IOException {
     Folder folder = parent(file).orElseThrow(() -> new NoSuchFileException(file.toString()));
-    if (!file.startsWith(memory) && health.has(Sickness.DISK_READ_ONLY)) {
-      appends++;
-      requireWritable();
-    }
-    return new Handle(folder.names.computeIfAbsent(name(file), _ -> new Content()));
+    folder.requireWritable();
+    return new Handle(folder, folder.names.computeIfAbsent(name(file), _ -> new Content()));
   }
 
   private Optional<Folder> parent(Path path) {
@@ -113,16 +110,10 @@ final class SimulatedDisk implements Disk {
     return String.valueOf(path.getFileName());
   }
 
-  private void requireWritable() throws IOException {
-    if (health.suffers(Sickness.DISK_READ_ONLY)) {
-      throw new IOException("Read-only file system");
-    }
-  }
-
-  private void add(Content content, byte[] bytes) throws IOException {
+  private void add(Folder folder, Content content, byte[] bytes) throws IOException {
     content.synced = false;
     content.saidSynced = false;
-    if (bytes.length > 0 && (full || health.suffers(Sickness.DISK_FULL))) {
+    if (bytes.length > 0 && (full || folder.suffers(Sickness.DISK_FULL))) {
       content.written.write(bytes, 0, draws.below(bytes.length));
       throw new IOException("No space left on device");
     }
@@ -131,9 +122,25 @@ final class SimulatedDisk implements Disk {
 
   private final class Folder implements FileLayer {
 
+    private final boolean inMemory;
     private TreeMap<String, Content> names = new TreeMap<>();
     private TreeMap<String, Content> syncedNames = new TreeMap<>();
     private Optional<Content> renamed = Optional.empty();
+
+    Folder(boolean inMemory) {
+      this.inMemory = inMemory;
+    }
+
+    /** A sick disk does not affect a folder in memory. */
+    boolean suffers(Sickness kind) {
+      return !inMemory && health.suffers(kind);
+    }
+
+    void requireWritable() throws IOException {
+      if (suffers(Sickness.DISK_READ_ONLY)) {
+        throw new IOException("Read-only file system");
+      }
+    }
 
     @Override
     public ImmutableList<String> list() {
@@ -150,7 +157,7 @@ final class SimulatedDisk implements Disk {
       requireWritable();
       Content content = names.computeIfAbsent(name, _ -> new Content());
       content.written.reset();
-      add(content, bytes);
+      add(this, content, bytes);
     }
 
     @Override
@@ -211,18 +218,20 @@ final class SimulatedDisk implements Disk {
 
   private final class Handle implements OpenFile {
 
+    private final Folder folder;
     private final Content content;
     private boolean holdsLock;
 
-    Handle(Content content) {
+    Handle(Folder folder, Content content) {
+      this.folder = folder;
       this.content = content;
     }
 
     @Override
     public void append(byte[] bytes) throws IOException {
       appends++;
-      requireWritable();
-      add(content, bytes);
+      folder.requireWritable();
+      add(folder, content, bytes);
     }
 
     @Override
