@@ -292,7 +292,8 @@ final class Chaos implements Power {
       node.crash();
     }
     cluster.world().fenced(node.name());
-    if (stopped) {
+    // Nobody switches a node on that the cluster has left off for its hanging agents.
+    if (stopped && !node.health().has(Sickness.AGENTS_HANG)) {
       later(power().seconds(3, 12), () -> restorePower(node));
     }
   }

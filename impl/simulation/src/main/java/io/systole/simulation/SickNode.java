@@ -10,7 +10,10 @@ import java.time.Duration;
 final class SickNode {
 
   /** From the crash of all resources until they run again. */
-  static final Duration TIME_TO_RECOVER = Duration.ofMinutes(5);
+  private static final Duration TIME_TO_RECOVER = Duration.ofMinutes(5);
+
+  /** A node whose agents hang stays off after its fourth fencing. Each takes two timeouts. */
+  private static final Duration TIME_BESIDE_HANGING_AGENTS = Duration.ofMinutes(10);
 
   private static final Duration RENEW_EVERY = Duration.ofMillis(500);
   private static final Duration TIME_FOR_A_CHANGE = Duration.ofSeconds(5);
@@ -88,7 +91,7 @@ final class SickNode {
   }
 
   private void await(Rest rest, Duration longest) {
-    run.await(Promise.OTHERS_RECOVER, longest, () -> beside(rest.whatIsMissing()));
+    run.await(Promise.OTHERS_RECOVER, kind == Sickness.AGENTS_HANG ? TIME_BESIDE_HANGING_AGENTS : longest, () -> beside(rest.whatIsMissing()));
   }
 
   private void awaitChange() {

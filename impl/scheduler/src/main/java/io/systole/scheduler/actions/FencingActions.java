@@ -91,7 +91,7 @@ final class FencingActions {
   // Fencing
 
   private Action fence(Node node) {
-    Action fencing = unfencing.fence(node, actions.cluster.options().fencingAction());
+    Action fencing = unfencing.fence(node, staysOff(node) ? "off" : actions.cluster.options().fencingAction());
     fencing.optional = false;
     Node.FenceReason reason = actions.conditions.fenceReason(node);
     if (!node.fenceReasons().isEmpty() || !node.running().isEmpty()) {
@@ -104,6 +104,17 @@ final class FencingActions {
     addDelay(node, fencing);
     orders.add(node, fencing);
     return fencing;
+  }
+
+  /**
+   * A held node that still fails as a member is not rebooted again. Each probe that fails there
+   * counts as a second copy, so each return would stop the resources on the healthy nodes.
+   */
+  private boolean staysOff(Node node) {
+    return node.held()
+        && node.online()
+        && actions.cluster.nodes().stream()
+            .anyMatch(other -> other.isMember() && !other.held() && actions.conditions.available(other));
   }
 
   private void addDelay(Node node, Action fencing) {

@@ -134,6 +134,22 @@ class HeldNodesTest {
     assertTrue(b.contains("runs only what no other node can"), b);
   }
 
+  @Test
+  void itStaysOffIfAStopFailsThereWhileAnotherNodeWorks() {
+    assertEquals(List.of("stonith-h-off h"), fencings(two().ran("h", "a", "start=0 stop=1")));
+    assertEquals(List.of("stonith-h-reboot h"), fencings(two().lost("h")));
+    assertEquals(List.of("stonith-n-reboot n"), fencings(two().ran("n", "a", "start=0 stop=1")));
+    assertEquals(
+        List.of("stonith-h-reboot h"),
+        fencings(two().ran("h", "a", "start=0 stop=1").attribute("n", "standby", "on")));
+  }
+
+  private static List<String> fencings(TinyCib cib) {
+    return cib.fencing().plan().work().stream()
+        .filter(action -> action.startsWith("stonith-"))
+        .toList();
+  }
+
   private static String why(Plan plan, String resource) {
     return Why.of(plan, Objects.requireNonNull(Why.find(plan, resource)), plan.cluster().node("h"))
         .answer()
