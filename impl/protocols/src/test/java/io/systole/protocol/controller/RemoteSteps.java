@@ -1,0 +1,86 @@
+package io.systole.protocol.controller;
+
+import com.google.common.collect.ImmutableSortedMap;
+import com.google.common.collect.ImmutableSortedSet;
+import io.systole.cib.Cib;
+import io.systole.cib.CibEdit;
+import io.systole.cib.CibException;
+import io.systole.kernel.ComposedMachine;
+import io.systole.kernel.Epoch;
+import io.systole.kernel.NodeName;
+import io.systole.protocol.election.Election;
+import io.systole.protocol.election.ElectionConstants;
+import io.systole.protocol.join.Join;
+import io.systole.protocol.join.JoinConstants;
+import io.systole.protocol.transition.Transition;
+import io.systole.xml.Xml;
+import io.systole.xml.XmlException;
+
+/** Steps of the DC {@code n1} in a cluster with the remote node {@code r}. */
+final class RemoteSteps {
+  static final NodeName SELF = new NodeName("n1");
+  static final NodeName REMOTE = new NodeName("r");
+  static final Epoch EPOCH = new Epoch(3, SELF);
+
+  private RemoteSteps() {}
+
+  /** A step of a controller that is no DC, and whose CIB has these elements in its status. */
+  static StepContext member(String status) throws XmlException, CibException {
+    Cib cib =
+        Cib.of(
+            Xml.parse(
+                "<cib admin_epoch='0' epoch='1' num_updates='0'><configuration><crm_config/>"
+                    + "<nodes/><resources/><constraints/></configuration><status>"
+                    + status
+                    + "</status></cib>"));
+    ControllerState state = ControllerState.initial(SELF);
+    return new StepContext(
+        new ControllerConstants(SELF, ImmutableSortedMap.of(SELF, "1"), "uuid"),
+        new StepContext.Machines(
+            new Election(new ElectionConstants(SELF, ImmutableSortedSet.of(SELF))),
+            new Join(new JoinConstants(SELF, ControllerConstants.MESSAGE_VERSION)),
+            new Transition()),
+        state.withDaemons(state.daemons().holding(cib, 77)),
+        ComposedMachine.Parts.UNHEARD);
+  }
+
+  static StepContext dc(String status) throws XmlException, CibException {
+    StepContext step = member(status);
+    step.set(step.state().withDc(DcState.begin(EPOCH, ImmutableSortedSet.of(SELF), true, false)));
+    return step;
+  }
+
+  /** The {@code <node_state>} of the remote node. */
+  static String remote(String attributes, String resources) {
+    return "<node_state id='r' uname='r' remote_node='true' %s>%s</node_state>"
+        .formatted(attributes, resources.isEmpty() ? "" : lrm("r", resources));
+  }
+
+  /** The {@code <node_state>} of the DC. */
+  static String host(String resources) {
+    return "<node_state id='1' uname='n1'>" + lrm("1", resources) + "</node_state>";
+  }
+
+  private static String lrm(String id, String resources) {
+    return "<lrm id='%s'><lrm_resources>%s</lrm_resources></lrm>".formatted(id, resources);
+  }
+
+  /** The history of the connection, whose last operation has ended with this status. */
+  static String connection(String operation, int rc) {
+    return connection(
+        "<lrm_rsc_op id='r_last_0' operation='%s' rc-code='%d' op-status='%d' transition-key='k'"
+                .formatted(operation, rc, rc)
+            + " transition-magic='%s'/>".formatted(operation));
+  }
+
+  static String connection(String entries) {
+    return "<lrm_resource id='r' class='ocf' provider='pacemaker' type='remote'>"
+        + entries
+        + "</lrm_resource>";
+  }
+
+  /** The edit that gives the remote node's state these attributes. */
+  static CibEdit modified(String attributes) throws XmlException {
+    return new CibEdit.Modify("status", Xml.parse(remote(attributes, "")), true);
+  }
+}
