@@ -11,6 +11,11 @@ import io.systole.cluster.group.GroupsEvent;
 import io.systole.cluster.group.GroupsInvariants;
 import io.systole.cluster.group.GroupsRefusal;
 import io.systole.kernel.NodeName;
+import io.systole.protocol.attributes.AttributesEffect;
+import io.systole.protocol.attributes.AttributesEvent;
+import io.systole.protocol.attributes.AttributesInvariants;
+import io.systole.protocol.attributes.AttributesMessage;
+import io.systole.protocol.attributes.AttributesRefusal;
 import io.systole.protocol.election.ElectionEffect;
 import io.systole.protocol.election.ElectionEvent;
 import io.systole.protocol.election.ElectionInvariants;
@@ -88,6 +93,18 @@ class NameParityTest {
             ImmutableList.of(MemberPhase.class, JoinStage.class),
             JoinInvariants.of(new NodeName("n1")).names(),
             PROTOCOLS.resolve("join")),
+        new Code(
+            "attributes",
+            AttributesEvent.class,
+            ImmutableList.of(AttributesEffect.class, AttributesMessage.class),
+            names(AttributesRefusal.class).stream()
+                .filter(name -> !name.startsWith("TOO_MANY_"))
+                .collect(ImmutableSortedSet.toImmutableSortedSet(Comparator.naturalOrder())),
+            ImmutableList.of(),
+            AttributesInvariants.ALL.names().stream()
+                .filter(name -> !name.equals("PendingIsBounded"))
+                .collect(ImmutableList.toImmutableList()),
+            PROTOCOLS.resolve("attributes")),
         new Code(
             "messaging",
             GroupsEvent.class,

@@ -30,7 +30,8 @@ import java.util.Optional;
  *
  * <p>Promised: members of a view that have heard the same have the same values; a change that was
  * answered is in them as long as one node lives that has applied it; within a partition an
- * increment counts once; a member has no values of an earlier boot.
+ * increment counts once; a member has no values of an earlier boot. The specification is in {@code
+ * spec/attributes}.
  */
 public final class AttributesMachine
     implements Machine<AttributesState, AttributesEvent, AttributesEffect> {
@@ -55,7 +56,7 @@ public final class AttributesMachine
     ImmutableList.Builder<AttributesEffect> effects = ImmutableList.builder();
     if (view.members().contains(state.self())) {
       effects.add(new Multicast(new Snapshot(view.id(), state.table())));
-      state.pending().forEach((sequence, change) -> effects.add(say(state, sequence, change)));
+      effects.addAll(sendPending(state));
     }
     return Step.to(state.with(gathering), effects.build());
   }
@@ -79,10 +80,17 @@ public final class AttributesMachine
         : Step.to(requested);
   }
 
+  private static ImmutableList<Multicast> sendPending(AttributesState state) {
+    return state.pending().entrySet().stream()
+        .map(pending -> say(state, pending.getKey(), pending.getValue()))
+        .collect(ImmutableList.toImmutableList());
+  }
+
   private static Multicast say(AttributesState state, long sequence, ChangeRequested request) {
     return new Multicast(new Change(new ChangeMark(state.incarnation(), sequence), request.edit()));
   }
 
+  /** Spec: Attributes!MessageDelivered. */
   private static Step<AttributesState, AttributesEffect> deliver(
       AttributesState state, NodeName sender, AttributesMessage message) {
     return switch (message) {
@@ -104,6 +112,7 @@ public final class AttributesMachine
             ImmutableList.<Arrived>builder().addAll(old.waiting()).add(change).build()));
   }
 
+  /** Spec: Attributes!ReceiveSnapshot. */
   private static Step<AttributesState, AttributesEffect> gather(
       AttributesState state, NodeName sender, Snapshot snapshot) {
     Gathering old = state.gathering();
@@ -129,6 +138,10 @@ public final class AttributesMachine
                 .with(SnapshotMerge.of(gathering.snapshots())));
     ImmutableList.Builder<AttributesEffect> effects = ImmutableList.builder();
     effects.addAll(effects(gathered, state, Optional.empty()));
+    if (state.table().mark(state.self()).incarnation() > state.incarnation()) {
+      state = overtaking(state);
+      effects.addAll(sendPending(state));
+    }
     for (Arrived change : gathering.waiting()) {
       Step<AttributesState, AttributesEffect> step = apply(state, change);
       effects.addAll(step.effects());
@@ -137,6 +150,27 @@ public final class AttributesMachine
     return Step.to(state, effects.build());
   }
 
+  /**
+   * An incarnation is a time. If the clock was set back, the peers have a greater one of an earlier
+   * process and refuse all changes. So this process takes the next one. Spec:
+   * Attributes!Overtaking.
+   */
+  private static AttributesState overtaking(AttributesState state) {
+    ImmutableSortedMap.Builder<Long, ChangeRequested> pending = ImmutableSortedMap.naturalOrder();
+    long sequence = 0;
+    for (ChangeRequested change : state.pending().values()) {
+      pending.put(++sequence, change);
+    }
+    return new AttributesState(
+        state.self(),
+        state.table().mark(state.self()).incarnation() + 1,
+        state.gathering(),
+        state.table(),
+        pending.buildOrThrow(),
+        sequence);
+  }
+
+  /** Spec: Attributes!ReceiveChange. */
   private static Step<AttributesState, AttributesEffect> apply(
       AttributesState state, Arrived arrived) {
     Change change = arrived.change();

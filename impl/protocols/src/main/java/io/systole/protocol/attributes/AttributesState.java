@@ -12,7 +12,7 @@ import java.util.Optional;
  * What one attribute manager knows.
  *
  * @param self this node
- * @param incarnation of this process, greater than those before it
+ * @param incarnation of this process; it is raised above those before it when a view begins
  * @param gathering how the present view begins
  * @param table the attributes
  * @param pending this node's changes that are not in the table, by their sequence

@@ -66,6 +66,25 @@ class AttributesMachineTest {
   }
 
   @Test
+  void aProcessWhoseClockWasSetBackOvertakesTheEarlierOne() {
+    AddToValue edit = new AddToValue(KEY, 1);
+    Change first = new Change(new ChangeMark(9, 1), edit);
+    join(N1, N2);
+    step(new ChangeRequested(7, edit));
+    step(deliver(N1, new Snapshot(VIEW, state.table())));
+    step(deliver(N1, new Change(new ChangeMark(5, 1), edit)));
+    AttributeTable ofPeer = AttributeTable.EMPTY.marked(N1, new ChangeMark(8, 3));
+
+    assertEquals(
+        ImmutableList.of(new AttributesEffect.Multicast(first)),
+        step(deliver(N2, new Snapshot(VIEW, ofPeer))).effects());
+    assertEquals(
+        new AttributesEffect.ReplyToClient(7, Optional.empty()),
+        step(deliver(N1, first)).effects().getLast());
+    assertEquals(Optional.of("1"), state.table().text(KEY));
+  }
+
+  @Test
   void changesWaitUntilAllHaveToldWhatTheyKnow() {
     join(N1, N2);
     assertEquals(1, step(new ChangeRequested(9, new AddToValue(KEY, 1))).effects().size());

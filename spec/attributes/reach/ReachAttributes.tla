@@ -1,0 +1,13 @@
+--------------------------- MODULE ReachAttributes ---------------------------
+(***************************************************************************)
+(* Goals that must be reachable, each as the claim that it is not.         *)
+(***************************************************************************)
+EXTENDS Attributes
+
+(* All nodes have both increments. *)
+NobodyCountsToTwo == ~\A n \in Node : TextAt(n) = 2
+
+(* A process whose clock was set back has a change applied by its peer. *)
+NobodyOvertakes == N!Mark(node[2].table, Key) # <<FirstIncarnation + 1, 1>>
+
+=============================================================================
