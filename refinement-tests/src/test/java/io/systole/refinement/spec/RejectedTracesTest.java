@@ -20,7 +20,9 @@ class RejectedTracesTest {
   private static final Path TRACES = Path.of("..", "traces");
 
   @ParameterizedTest
-  @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NOT_AS_SPECIFIED") // see ExampleTracesTest
+  @EnumSource(
+      mode = EnumSource.Mode.EXCLUDE,
+      names = {"NOT_AS_SPECIFIED", "NOT_AS_SENT", "BROKEN_PROMISE"}) // see ExampleTracesTest
   void isRefused(TraceProblem.Kind kind) throws IOException {
     String name = kind.name().toLowerCase(Locale.ROOT).replace('_', '-');
     assertEquals(kind, problems(TRACES.resolve("rejected/" + name + ".ndjson")).get(0).kind());

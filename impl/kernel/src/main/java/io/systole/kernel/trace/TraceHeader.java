@@ -31,6 +31,9 @@ public record TraceHeader(
   /** The constant that names the configured nodes, with spaces between them. */
   public static final String EXPECTED = "expected";
 
+  /** The constant with the number of the first step that stands alone and belongs to no run. */
+  public static final String SINGLE_STEPS = "single-steps";
+
   public static TraceHeader of(
       String spec, String build, long seed, ImmutableSortedSet<NodeName> nodes) {
     return new TraceHeader(VERSION, spec, build, seed, nodes, ImmutableSortedMap.of());

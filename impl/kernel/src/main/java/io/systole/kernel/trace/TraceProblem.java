@@ -32,7 +32,11 @@ public record TraceProblem(Kind kind, long line, String detail) {
     /** Two steps sent one message. */
     MESSAGE_SENT_TWICE,
     /** The specification takes another step from this state and event. */
-    NOT_AS_SPECIFIED
+    NOT_AS_SPECIFIED,
+    /** A machine receives another value than the one that was sent to it. */
+    NOT_AS_SENT,
+    /** The steps of the run together break a promise. */
+    BROKEN_PROMISE
   }
 
   @Override

@@ -126,7 +126,10 @@ class TraceTest {
     ImmutableSet<Object> tested =
         tampering().map(a -> a.get()[1]).collect(ImmutableSet.toImmutableSet());
     // A reader knows no specification.
-    assertEquals(EnumSet.complementOf(EnumSet.of(Kind.NOT_AS_SPECIFIED)), tested);
+    assertEquals(
+        EnumSet.complementOf(
+            EnumSet.of(Kind.NOT_AS_SPECIFIED, Kind.NOT_AS_SENT, Kind.BROKEN_PROMISE)),
+        tested);
   }
 
   @Test

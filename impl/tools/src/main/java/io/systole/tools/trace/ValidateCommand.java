@@ -1,9 +1,12 @@
 package io.systole.tools.trace;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableListMultimap;
+import com.google.common.collect.Iterables;
 import io.systole.conformance.Protocol;
 import io.systole.conformance.SpecCheck;
 import io.systole.conformance.Specifications;
+import io.systole.conformance.run.RunCheck;
 import io.systole.conformance.tlc.TlcException;
 import io.systole.kernel.trace.JsonException;
 import io.systole.kernel.trace.TraceProblem;
@@ -19,8 +22,11 @@ import io.systole.xml.Element;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.EnumSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.apache.commons.cli.CommandLine;
@@ -44,7 +50,8 @@ public final class ValidateCommand implements Command {
           .desc(
               "Also check each step against its TLA+ specification: "
                   + ProtocolNames.ALL
-                  + ". Without a name, all of them.")
+                  + ". Without a name, all of them. Compare what is received with what was sent,"
+                  + " and check the promises over the whole run.")
           .get();
 
   @Override
@@ -75,11 +82,13 @@ public final class ValidateCommand implements Command {
       this(name, report, Optional.empty());
     }
 
-    Verdict with(SpecCheck.Report found) {
+    Verdict with(SpecCheck.Report found, List<TraceProblem> ofRun) {
+      ImmutableList<TraceProblem> all =
+          ImmutableList.sortedCopyOf(
+              Comparator.comparingLong(TraceProblem::line),
+              Iterables.concat(found.problems(), ofRun));
       return new Verdict(
-          name,
-          new TraceReport(report.steps(), report.faults(), found.problems()),
-          Optional.of(found));
+          name, new TraceReport(report.steps(), report.faults(), all), Optional.of(found));
     }
 
     boolean isGood() {
@@ -100,7 +109,7 @@ public final class ValidateCommand implements Command {
     TraceFiles files = TraceFiles.of(names);
     ImmutableList<Verdict> verdicts = judge(files, line.hasOption("together"));
     if (line.hasOption("spec")) {
-      verdicts = specified(verdicts, files, protocols);
+      verdicts = specified(verdicts, files, protocols, line.hasOption("together"));
     }
     ExitCode code = verdicts.stream().allMatch(Verdict::isGood) ? ExitCode.OK : ExitCode.DATA;
     switch (OutputFormat.of(line)) {
@@ -134,14 +143,30 @@ public final class ValidateCommand implements Command {
 
   /** A trace whose form is wrong is not checked further. */
   private static ImmutableList<Verdict> specified(
-      List<Verdict> verdicts, TraceFiles files, Set<Protocol> protocols) throws ToolException {
+      List<Verdict> verdicts, TraceFiles files, Set<Protocol> protocols, boolean together)
+      throws ToolException {
     List<Verdict> all = new ArrayList<>(verdicts);
     try (Specifications specifications = Specifications.open()) {
+      Map<String, List<String>> traces = new LinkedHashMap<>();
       for (int i = 0; i < files.files().size(); i++) {
         if (all.get(i).isGood()) {
-          List<String> lines = TraceFiles.lines(files.files().get(i));
-          all.set(i, all.get(i).with(SpecCheck.of(specifications, protocols, lines)));
+          traces.put(all.get(i).name(), TraceFiles.lines(files.files().get(i)));
         }
+      }
+      ImmutableListMultimap<String, TraceProblem> ofRuns = ofRuns(traces, together);
+      for (int i = 0; i < files.files().size(); i++) {
+        Verdict verdict = all.get(i);
+        List<String> lines = traces.get(verdict.name());
+        if (lines != null) {
+          SpecCheck.Report ofSteps = SpecCheck.of(specifications, protocols, lines);
+          all.set(i, verdict.with(ofSteps, ofRuns.get(verdict.name())));
+        }
+      }
+      // The line for all files together must not read OK below a problem.
+      if (all.size() > files.files().size()
+          && !all.stream().allMatch(Verdict::isGood)
+          && all.getLast().isGood()) {
+        all.removeLast();
       }
     } catch (TlcException | JsonException e) {
       throw ProtocolNames.unchecked(e);
@@ -155,6 +180,21 @@ public final class ValidateCommand implements Command {
           "Name the traces of the controller, the CIB manager or the fencer.");
     }
     return ImmutableList.copyOf(all);
+  }
+
+  /** The files of single roles are one run. Any other file is a run of its own. */
+  private static ImmutableListMultimap<String, TraceProblem> ofRuns(
+      Map<String, List<String>> traces, boolean together) throws JsonException {
+    ImmutableListMultimap.Builder<String, TraceProblem> problems = ImmutableListMultimap.builder();
+    Map<String, List<String>> parts = new LinkedHashMap<>();
+    for (Map.Entry<String, List<String>> trace : traces.entrySet()) {
+      if (together || RunCheck.isOfOneRole(trace.getValue().getFirst())) {
+        parts.put(trace.getKey(), trace.getValue());
+      } else {
+        problems.putAll(RunCheck.of(Map.ofEntries(trace)));
+      }
+    }
+    return problems.putAll(RunCheck.of(parts)).build();
   }
 
   private static void tell(Verdict verdict, Terminal terminal) {

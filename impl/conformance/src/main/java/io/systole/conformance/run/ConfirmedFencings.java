@@ -1,0 +1,121 @@
+package io.systole.conformance.run;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** Promise 2: a DC treats a node as fenced only after its fencer has reported a success. */
+final class ConfirmedFencings implements Check {
+  private static final int PROMISE = 2;
+
+  private final Findings findings;
+  private final Map<Line.Life, Controller> controllers = new HashMap<>();
+
+  /** The fencings of one controller. */
+  private static final class Controller {
+    /** The targets of the fencings in its transitions, by transition and action. */
+    final Map<Value, String> targets = new HashMap<>();
+
+    /** The targets of earlier steps. A remote node without resources is done in the same step. */
+    final Map<Value, String> awaited = new HashMap<>();
+
+    /** The steps of the transition, in the controller's next step, that end a fencing well. */
+    final Map<String, Place> done = new TreeMap<>();
+
+    final Set<Value> requests = new HashSet<>();
+    final Set<String> successes = new HashSet<>();
+    final Map<String, Place> failures = new HashMap<>();
+
+    /** The nodes of its views. They are no remote nodes. */
+    final Set<String> clusterNodes = new HashSet<>();
+  }
+
+  ConfirmedFencings(Findings findings) {
+    this.findings = findings;
+  }
+
+  @Override
+  public void read(Line line) {
+    if (line.machine().equals("Transition")) {
+      transition(line, controller(line));
+    } else if (line.machine().equals("Controller")) {
+      receive(line, controller(line));
+      checkDone(line, controller(line));
+    }
+  }
+
+  private Controller controller(Line line) {
+    return controllers.computeIfAbsent(line.life().of("Controller"), _ -> new Controller());
+  }
+
+  private static void transition(Line line, Controller controller) {
+    for (Value effect : line.effects("PerformAction")) {
+      Value action = effect.at("action");
+      if (action.at("kind").is("CLUSTER") && action.at("operation").is("stonith")) {
+        controller.targets.put(
+            Value.of("transition", effect.at("transition"), "action", action.at("id")),
+            action.at("node").text());
+      }
+    }
+    if (line.action().equals("ActionEnded") && line.args().at("succeeded").isTrue()) {
+      Value action = line.args().only("transition", "action");
+      String early = controller.targets.remove(action);
+      String target = early == null ? controller.awaited.remove(action) : early;
+      if (target != null && (early == null || controller.clusterNodes.contains(target))) {
+        controller.done.put(target, line.place());
+      }
+    }
+  }
+
+  private void receive(Line line, Controller controller) {
+    Value args = line.args();
+    String target = args.at("target").text();
+    boolean succeeded = args.at("succeeded").isTrue();
+    args.at("view", "nodes").items().forEach(node -> controller.clusterNodes.add(node.text()));
+    if (line.action().equals("FenceEnded")) {
+      if (!controller.requests.contains(request(args))) {
+        findings.broken(
+            PROMISE,
+            line.place(),
+            line.life()
+                + " receives the end of a fencing that it has not requested: "
+                + request(args));
+      }
+      if (succeeded) {
+        controller.successes.add(target);
+      } else {
+        controller.failures.put(target, line.place());
+      }
+    } else if (line.action().equals("FencingHeard") && succeeded && !args.at("own").isTrue()) {
+      controller.successes.add(target);
+    }
+    line.effects("Fence").forEach(fence -> controller.requests.add(request(fence)));
+    line.effects("FenceEarly")
+        .forEach(early -> controller.requests.add(request(early.at("fence"))));
+  }
+
+  private static Value request(Value fence) {
+    return fence.only("epoch", "target", "action");
+  }
+
+  private void checkDone(Line line, Controller controller) {
+    controller.done.forEach((target, place) -> {
+      Place failure = controller.failures.remove(target);
+      if (!controller.successes.remove(target)) {
+        findings.broken(
+            PROMISE,
+            place,
+            "%s treats %s as fenced, but has received %s"
+                .formatted(
+                    line.life(),
+                    target,
+                    failure == null ? "no success" : "a failure in " + failure.from(place)));
+      }
+    });
+    controller.done.clear();
+    controller.awaited.putAll(controller.targets);
+    controller.targets.clear();
+  }
+}

@@ -1,0 +1,74 @@
+package io.systole.conformance.run;
+
+import com.google.common.collect.ImmutableSet;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Promise 1: a DC does not count a failed start or stop as done. It would start the resource on
+ * another node after a failed stop.
+ */
+final class ConfirmedOperations implements Check {
+  private static final int PROMISE = 1;
+  private static final ImmutableSet<String> DECISIVE =
+      ImmutableSet.of("start", "stop", "promote", "demote", "migrate_to", "migrate_from");
+
+  private final Findings findings;
+
+  /** The keys of each DC's orders, by transition and action. */
+  private final Map<List<Object>, Value> keys = new HashMap<>();
+
+  private final Map<Value, Place> confirmed = new HashMap<>();
+  private final Map<Value, Place> failed = new HashMap<>();
+  private final Set<Value> succeeded = new HashSet<>();
+
+  ConfirmedOperations(Findings findings) {
+    this.findings = findings;
+  }
+
+  @Override
+  public void read(Line line) {
+    if (line.machine().equals("Executor")) {
+      line.effects("Tell").forEach(effect -> result(line, effect.at("entry")));
+    } else if (line.machine().equals("Controller")) {
+      line.effects("Multicast").stream()
+          .map(effect -> effect.at("message"))
+          .filter(message -> message.type().equals("OperationOrdered"))
+          .forEach(order -> keys.put(action(line, order.at("key")), order.at("key")));
+    } else if (line.is("Transition", "ActionEnded") && line.args().at("succeeded").isTrue()) {
+      Value key = keys.get(action(line, line.args()));
+      if (key != null) {
+        confirmed.put(key, line.place());
+      }
+    }
+  }
+
+  private static List<Object> action(Line line, Value numbers) {
+    return List.of(line.life().of("Controller"), numbers.only("transition", "action"));
+  }
+
+  private void result(Line line, Value entry) {
+    Value key = entry.at("order", "key");
+    if (Orders.hasEndedWell(entry)) {
+      succeeded.add(key);
+    } else if (DECISIVE.contains(entry.at("order", "operation", "name").text())) {
+      failed.put(key, line.place());
+    }
+  }
+
+  @Override
+  public void finish() {
+    confirmed.forEach((key, place) -> {
+      Place failure = failed.get(key);
+      if (failure != null && !succeeded.contains(key)) {
+        findings.broken(
+            PROMISE,
+            place,
+            "the DC counts an operation as done that has failed in " + failure.from(place));
+      }
+    });
+  }
+}

@@ -1,0 +1,110 @@
+package io.systole.conformance.run;
+
+import com.google.common.base.Ascii;
+import com.google.common.collect.ImmutableSet;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * The election, the join and the transition work with the messages and views of their controller,
+ * and the controller with their messages and states.
+ */
+final class ControllerParts implements Check {
+  private static final ImmutableSet<String> PARTS =
+      ImmutableSet.of("Election", "Join", "Transition");
+
+  private final Findings findings;
+
+  /** The steps of parts that precede the controller's next step. */
+  private final Map<Line.Life, List<Line>> pending = new HashMap<>();
+
+  ControllerParts(Findings findings) {
+    this.findings = findings;
+  }
+
+  @Override
+  public void read(Line line) {
+    if (PARTS.contains(line.machine())) {
+      List<Line> parts =
+          pending.computeIfAbsent(line.life().of("Controller"), _ -> new ArrayList<>());
+      if (!parts.isEmpty() && !cause(parts.getLast()).equals(cause(line))) {
+        parts.clear();
+      }
+      if (cause(line).startsWith("Controller ")) {
+        parts.add(line);
+      }
+    } else if (line.machine().equals("Controller")) {
+      List<Line> parts = pending.remove(line.life());
+      if (parts != null && !parts.isEmpty() && isPartOf(parts.getLast(), line)) {
+        compare(line, parts);
+      }
+    }
+  }
+
+  private static String cause(Line part) {
+    return part.fields().at("cause", "what").text();
+  }
+
+  private static boolean isPartOf(Line part, Line whole) {
+    return cause(part).equals("Controller " + whole.seq());
+  }
+
+  private void compare(Line whole, List<Line> parts) {
+    Set<Value> sent = new HashSet<>();
+    for (Value effect : whole.effects("Multicast")) {
+      Value message = effect.at("message");
+      sent.add(message.at(message.type().equals("ElectionSaid") ? "vote" : "message"));
+    }
+    Map<String, Line> last = new TreeMap<>();
+    for (Line part : parts) {
+      last.put(Ascii.toLowerCase(part.machine()), part);
+      given(whole, part).ifPresent(event -> same(part, part.args(), whole, event));
+      Stream.concat(
+              part.effects("CastVote").stream().map(effect -> effect.at("vote")),
+              part.effects("Say").stream().map(effect -> effect.at("message")))
+          .filter(message -> !sent.contains(message))
+          .forEach(_ ->
+              findings.notAsSent(
+                  whole.place(),
+                  "%s does not send the message of its %s in %s"
+                      .formatted(whole.life(), part.machine(), part.place().from(whole.place()))));
+    }
+    last.forEach((name, part) -> same(whole, whole.state().at(name), part, part.state()));
+  }
+
+  /** The arguments that the controller's event has for a part's step. */
+  private static Optional<Value> given(Line whole, Line part) {
+    Value sender = whole.args().at("sender");
+    Value message = whole.args().at("message");
+    return switch (part.action()) {
+      case "VoteDelivered" -> Optional.of(Value.of("sender", sender, "vote", message.at("vote")));
+      case "MessageDelivered" ->
+          Optional.of(Value.of("sender", sender, "message", message.at("message")));
+      case "ViewChanged" -> Optional.of(whole.args().only("view"));
+      case "CibTold" -> Optional.of(whole.args().only("held"));
+      case "Synchronised" -> Optional.of(whole.args().only("epoch"));
+      default -> Optional.empty();
+    };
+  }
+
+  private void same(Line receiver, Value received, Line sender, Value sent) {
+    received
+        .differenceFrom(sent)
+        .ifPresent(how ->
+            findings.notAsSent(
+                receiver.place(),
+                "%s differs from its %s in %s: %s"
+                    .formatted(
+                        receiver.life(),
+                        sender.machine(),
+                        sender.place().from(receiver.place()),
+                        how)));
+  }
+}

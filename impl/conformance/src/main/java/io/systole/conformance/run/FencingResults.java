@@ -1,0 +1,81 @@
+package io.systole.conformance.run;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Promise 5: a finished fencing stays finished, and every client receives the same result. */
+final class FencingResults implements Check {
+  private static final int PROMISE = 5;
+
+  private final Findings findings;
+  private final Map<Value, Decision> decisions = new HashMap<>();
+
+  /** The line in which an operation has ended, by fencer and operation. */
+  private final Map<List<Object>, Place> ended = new HashMap<>();
+
+  /** A wrong record stays in the state, and counts once per fencer and operation. */
+  private final Set<List<Object>> reported = new HashSet<>();
+
+  private record Decision(Place place, String node, Value result) {}
+
+  FencingResults(Findings findings) {
+    this.findings = findings;
+  }
+
+  @Override
+  public void read(Line line) {
+    if (!line.machine().equals("Fencing")) {
+      return;
+    }
+    line.effects().forEach(effect -> compare(line, effect.at("record")));
+    for (Value record : line.state().at("history", "records").mapValues()) {
+      compare(line, record);
+      if (record.at("conclusion").isThere()) {
+        ended.putIfAbsent(operation(line, record), line.place());
+      } else {
+        Place end = ended.get(operation(line, record));
+        if (end != null) {
+          report(line, record, "is pending again after its end in " + end.from(line.place()));
+        }
+      }
+    }
+  }
+
+  /** Others presume a loss until they receive the originator's decision, so a loss is none. */
+  private void compare(Line line, Value record) {
+    Value status = record.at("conclusion", "status");
+    if (!status.isThere() || status.is("LOST")) {
+      return;
+    }
+    Value result = Value.of("aim", record.at("aim"), "status", status);
+    Decision first =
+        decisions.putIfAbsent(record.at("id"), new Decision(line.place(), line.node(), result));
+    if (first != null) {
+      result
+          .differenceFrom(first.result())
+          .ifPresent(how ->
+              report(
+                  line,
+                  record,
+                  "has another result than on %s in %s: %s"
+                      .formatted(first.node(), first.place().from(line.place()), how)));
+    }
+  }
+
+  private static List<Object> operation(Line line, Value record) {
+    return List.of(line.life(), record.at("id"));
+  }
+
+  private void report(Line line, Value record, String how) {
+    if (reported.add(operation(line, record))) {
+      findings.broken(
+          PROMISE,
+          line.place(),
+          "on %s the fencing of %s %s"
+              .formatted(line.node(), record.at("aim", "target").text(), how));
+    }
+  }
+}

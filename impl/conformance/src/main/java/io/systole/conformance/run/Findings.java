@@ -1,0 +1,48 @@
+package io.systole.conformance.run;
+
+import com.google.common.collect.ImmutableListMultimap;
+import io.systole.conformance.TraceValidator;
+import io.systole.kernel.trace.TraceProblem;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** The problems of a run. */
+final class Findings {
+  private final Map<Place, Set<TraceProblem>> problems =
+      new TreeMap<>(Comparator.comparing(Place::file).thenComparingLong(Place::line));
+
+  void notAsSent(Place place, String detail) {
+    add(place, TraceProblem.Kind.NOT_AS_SENT, detail);
+  }
+
+  /**
+   * Notes a broken promise.
+   *
+   * @param promise its number in {@code ARCHITECTURE.md}
+   */
+  void broken(int promise, Place place, String detail) {
+    add(place, TraceProblem.Kind.BROKEN_PROMISE, "promise " + promise + ": " + detail);
+  }
+
+  private void add(Place place, TraceProblem.Kind kind, String detail) {
+    problems
+        .computeIfAbsent(place, _ -> new LinkedHashSet<>())
+        .add(new TraceProblem(kind, place.line(), detail));
+  }
+
+  /** The first problems of each file. Later ones mostly follow from them. */
+  ImmutableListMultimap<String, TraceProblem> byFile() {
+    ImmutableListMultimap.Builder<String, TraceProblem> all = ImmutableListMultimap.builder();
+    Map<String, Integer> counts = new HashMap<>();
+    problems.forEach((place, found) -> {
+      if (counts.merge(place.file(), 1, Integer::sum) <= TraceValidator.MAX_PROBLEMS) {
+        all.putAll(place.file(), found);
+      }
+    });
+    return all.build();
+  }
+}

@@ -1,0 +1,62 @@
+package io.systole.conformance.run;
+
+import java.util.List;
+
+/** A step of a trace. */
+record Line(Place place, Value fields) {
+  /** One machine of a node, from the start of its process to the end. */
+  record Life(String node, String machine, long incarnation) {
+    Life of(String otherMachine) {
+      return new Life(node, otherMachine, incarnation);
+    }
+
+    @Override
+    public String toString() {
+      return node + " " + machine;
+    }
+  }
+
+  String node() {
+    return fields.at("node").text();
+  }
+
+  String machine() {
+    return fields.at("machine").text();
+  }
+
+  Life life() {
+    return new Life(node(), machine(), fields.at("incarnation").number());
+  }
+
+  long seq() {
+    return fields.at("seq").number();
+  }
+
+  String action() {
+    return fields.at("action").text();
+  }
+
+  boolean is(String machine, String action) {
+    return machine().equals(machine) && action().equals(action);
+  }
+
+  boolean isTaken() {
+    return !fields.at("refused").isThere();
+  }
+
+  Value args() {
+    return fields.at("args");
+  }
+
+  Value state() {
+    return fields.at("state");
+  }
+
+  List<Value> effects() {
+    return fields.at("effects").items();
+  }
+
+  List<Value> effects(String type) {
+    return effects().stream().filter(effect -> effect.type().equals(type)).toList();
+  }
+}

@@ -1,0 +1,104 @@
+package io.systole.conformance.run;
+
+import com.google.common.collect.ImmutableSet;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** A message between nodes arrives as it was sent, and under the name of its sender. */
+final class Messages implements Check {
+  /** The effects that {@link Sends}. Each has the content of the event that it becomes. */
+  private static final ImmutableSet<String> SENDS = ImmutableSet.of("Multicast", "AnnounceEpoch");
+
+  /** The machines that have a group of their own. The parts of a controller have none. */
+  private static final ImmutableSet<String> MACHINES =
+      ImmutableSet.of("Controller", "Cib", "Fencing", "Attributes");
+
+  private final Findings findings;
+  private final Map<Id, Copy> sent = new HashMap<>();
+  private final List<Map.Entry<Id, Copy>> received = new ArrayList<>();
+  private final Set<String> machinesWithIds = new HashSet<>();
+  private final List<Copy> withoutId = new ArrayList<>();
+
+  /** Two roles of a node may have one incarnation, so the ID alone is not unique. */
+  private record Id(String machine, String text) {}
+
+  private record Copy(Place place, Line.Life life, Value content) {}
+
+  Messages(Findings findings) {
+    this.findings = findings;
+  }
+
+  @Override
+  public void read(Line line) {
+    if (!MACHINES.contains(line.machine())) {
+      return;
+    }
+    noteSent(line);
+    String id = line.fields().at("cause", "message").text();
+    Value sender = line.args().at("sender");
+    if (!id.isEmpty()) {
+      Copy copy = new Copy(line.place(), line.life(), line.args().without("sender"));
+      received.add(Map.entry(new Id(line.machine(), id), copy));
+      if (sender.isThere() && !id.startsWith(sender.text() + "/")) {
+        findings.notAsSent(
+            line.place(), line.life() + " takes the message " + id + " for one of " + sender);
+      }
+    } else if (sender.isThere()) {
+      withoutId.add(new Copy(line.place(), line.life(), sender));
+    }
+  }
+
+  private void noteSent(Line line) {
+    List<Value> ids = line.fields().at("sends").items();
+    if (ids.isEmpty()) {
+      return;
+    }
+    machinesWithIds.add(line.machine());
+    List<Value> messages = line.effects().stream().filter(e -> SENDS.contains(e.type())).toList();
+    if (messages.size() != ids.size()) {
+      findings.notAsSent(
+          line.place(),
+          line.life() + " names " + ids.size() + " messages and sends " + messages.size());
+      return;
+    }
+    for (int i = 0; i < ids.size(); i++) {
+      sent.put(
+          new Id(line.machine(), ids.get(i).text()),
+          new Copy(line.place(), line.life(), messages.get(i).without("type")));
+    }
+  }
+
+  @Override
+  public void finish() {
+    for (Map.Entry<Id, Copy> delivery : received) {
+      Copy original = sent.get(delivery.getKey());
+      if (original != null) {
+        compare(original, delivery.getValue());
+      }
+    }
+    for (Copy copy : withoutId) {
+      if (machinesWithIds.contains(copy.life().machine())) {
+        findings.notAsSent(
+            copy.place(), copy.life() + " receives a message without an ID from " + copy.content());
+      }
+    }
+  }
+
+  private void compare(Copy original, Copy copy) {
+    copy.content()
+        .differenceFrom(original.content())
+        .ifPresent(how ->
+            findings.notAsSent(
+                copy.place(),
+                "%s receives another message than %s sent in %s: %s"
+                    .formatted(
+                        copy.life(),
+                        original.life().node(),
+                        original.place().from(copy.place()),
+                        how)));
+  }
+}

@@ -1,0 +1,37 @@
+package io.systole.conformance.run;
+
+import io.systole.kernel.trace.Canonical;
+import io.systole.kernel.trace.Json;
+import io.systole.kernel.trace.JsonException;
+import io.systole.protocol.executor.OperationOrder;
+import io.systole.protocol.executor.Outcome;
+import io.systole.xml.Xml;
+import io.systole.xml.XmlException;
+
+/** An order for an executor in one form, whether a trace has it as XML or as a record. */
+final class Orders {
+  private static final int RC_DEGRADED = 190;
+
+  private Orders() {}
+
+  static Value ofRecord(Value order) {
+    return order.only("resource", "agent", "operation", "parameters");
+  }
+
+  /** An {@code <rsc_op>} that is no valid order equals no other value. */
+  static Value ofXml(Value operation) {
+    try {
+      return ofRecord(
+          new Value(Json.parse(Canonical.json(OperationOrder.parse(Xml.parse(operation.text()))))));
+    } catch (XmlException | JsonException | IllegalArgumentException _) {
+      return Value.of("invalid", operation);
+    }
+  }
+
+  /** Whether an entry of an executor reports a success, or a resource that runs. */
+  static boolean hasEndedWell(Value entry) {
+    long rc = entry.at("outcome", "rcCode").number();
+    return entry.at("outcome", "opStatus").number() == Outcome.DONE
+        && (rc == 0 || rc == RC_DEGRADED);
+  }
+}

@@ -1,0 +1,75 @@
+package io.systole.conformance.run;
+
+import io.systole.protocol.executor.OperationOrder;
+
+/**
+ * A step passes on the value that its event has brought. These are the values that no specification
+ * of a step covers: the content of a change, an order, and the result of an agent.
+ */
+final class PassedValues implements Check {
+  private final Findings findings;
+
+  PassedValues(Findings findings) {
+    this.findings = findings;
+  }
+
+  @Override
+  public void read(Line line) {
+    Value args = line.args();
+    for (Value effect : line.effects()) {
+      switch (line.machine() + " " + line.action() + " " + effect.type()) {
+        case "Cib ChangeProposed Multicast" ->
+            same(line, args.only("change"), effect.at("message").only("change"));
+        case "Attributes ChangeRequested Multicast" ->
+            same(line, args.only("edit"), effect.at("message").only("edit"));
+        case "Controller MessageDelivered Execute" ->
+            same(line, order(args.at("message")), order(effect));
+        case "Executor EpochSeen RememberEpoch", "Executor Ordered RememberEpoch" ->
+            same(line, args.only("epoch"), effect.only("epoch"));
+        case "Executor Ordered RememberOrder" ->
+            same(line, args.at("order").only("key"), effect.only("key"));
+        case "Executor Ordered Run" -> ran(line, effect.at("call"));
+        case "Executor Ended Tell" -> reported(line, effect.at("entry"));
+        default -> {}
+      }
+    }
+  }
+
+  /** The controller adds a parameter to the orders for remote nodes. */
+  private static Value order(Value order) {
+    Value operation = Orders.ofXml(order.at("operation"));
+    return Value.of(
+        "order", order.only("epoch", "key"),
+        "operation", operation.without("parameters"),
+        "parameters", operation.at("parameters").without(OperationOrder.LAST_REMOTE_CALL));
+  }
+
+  /** A call may use the parameters with which its resource was started. */
+  private void ran(Line line, Value call) {
+    Value order = line.args().at("order");
+    if (call.at("order", "key").equals(order.at("key")) && !call.at("again").isTrue()) {
+      same(
+          line,
+          order.only("resource", "operation"),
+          call.at("order").only("resource", "operation"));
+    }
+  }
+
+  private void reported(Line line, Value entry) {
+    if (entry.at("callId").equals(line.args().at("callId"))) {
+      same(
+          line,
+          line.args().at("outcome").only("rcCode", "opStatus"),
+          entry.at("outcome").only("rcCode", "opStatus"));
+    }
+  }
+
+  private void same(Line line, Value received, Value passed) {
+    passed
+        .differenceFrom(received)
+        .ifPresent(how ->
+            findings.notAsSent(
+                line.place(),
+                line.life() + " passes on another value than " + line.action() + " has: " + how));
+  }
+}

@@ -1,0 +1,128 @@
+package io.systole.conformance.run;
+
+import io.systole.cib.CibVersion;
+import io.systole.kernel.Epoch;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Promise 3: an acknowledged change is not lost, and is the same on every node. */
+final class ReplicaAgreement implements Check {
+  private static final int PROMISE = 3;
+  private static final Pattern CIB = Pattern.compile("Cib\\[(\\S+) (\\w+) (\\w+)\\]");
+
+  private final Findings findings;
+
+  /** The first digest that a replica had, by a description of the version. */
+  private final Map<String, Copy> copies = new HashMap<>();
+
+  /** The oldest configuration of each term. */
+  private final NavigableMap<Epoch, Copy> oldest = new TreeMap<>();
+
+  /** The newest configuration that was acknowledged in each term. */
+  private final NavigableMap<Epoch, Copy> acknowledged = new TreeMap<>();
+
+  private record Copy(Place place, String node, CibVersion version, String digest) {}
+
+  ReplicaAgreement(Findings findings) {
+    this.findings = findings;
+  }
+
+  @Override
+  public void read(Line line) {
+    Value mode = line.state().at("mode");
+    if (!line.machine().equals("Cib") || !mode.type().equals("Synchronised")) {
+      return;
+    }
+    Matcher cib = CIB.matcher(line.state().at("copy", "cib").text());
+    Optional<CibVersion> version =
+        cib.matches() ? CibVersion.parse(cib.group(1)) : Optional.empty();
+    Optional<Epoch> epoch = mode.at("epoch").epoch();
+    if (version.isEmpty() || epoch.isEmpty()) {
+      return; // the check of the step reports the shape
+    }
+    // Without a quorum an epoch that nobody could store may be opened again in another view.
+    agree(
+        "CIB " + version.get() + " in epoch " + epoch.get(),
+        line.state().at("view", "id").toString(),
+        new Copy(line.place(), line.node(), version.get(), cib.group(2)));
+    if (mode.at("leads").isTrue()) {
+      term(
+          line,
+          epoch.get(),
+          new Copy(line.place(), line.node(), version.get().ofConfiguration(), cib.group(3)));
+    }
+  }
+
+  private void term(Line line, Epoch term, Copy copy) {
+    agree("configuration " + copy.version() + " in term " + term, "", copy);
+    oldest.merge(term, copy, (known, now) -> isOlder(now, known) ? now : known);
+    // A change of the status is acknowledged at once, and promises nothing.
+    if (line.args().at("message").type().equals("Persisted")) {
+      for (Value effect : line.effects("TellChanged")) {
+        Value version = effect.at("version");
+        CibVersion.parse(version.at("adminEpoch") + "." + version.at("epoch") + ".0")
+            .map(done -> new Copy(line.place(), line.node(), done, digest(done, term)))
+            .ifPresent(done -> acknowledged.merge(term, done, ReplicaAgreement::newer));
+      }
+    }
+  }
+
+  private String digest(CibVersion version, Epoch term) {
+    Copy copy = copies.get("configuration " + version + " in term " + term);
+    return copy == null ? "" : copy.digest();
+  }
+
+  private void agree(String what, String view, Copy copy) {
+    Copy first = copies.putIfAbsent(what + view, copy);
+    if (first != null && !first.digest().equals(copy.digest())) {
+      findings.broken(
+          PROMISE,
+          copy.place(),
+          "%s has another %s than %s in %s"
+              .formatted(copy.node(), what, first.node(), first.place().from(copy.place())));
+    }
+  }
+
+  @Override
+  public void finish() {
+    Copy kept = null;
+    for (Map.Entry<Epoch, Copy> term : oldest.entrySet()) {
+      Copy begun = term.getValue();
+      if (kept != null && lacks(begun, kept)) {
+        findings.broken(
+            PROMISE,
+            begun.place(),
+            "%s has lost the configuration %s in term %s, which %s acknowledged in %s"
+                .formatted(
+                    begun.node(),
+                    kept.version(),
+                    term.getKey(),
+                    kept.node(),
+                    kept.place().from(begun.place())));
+      }
+      Copy done = acknowledged.get(term.getKey());
+      if (done != null) {
+        kept = kept == null ? done : newer(kept, done);
+      }
+    }
+  }
+
+  private static boolean lacks(Copy copy, Copy change) {
+    return copy.version().equals(change.version())
+        ? !change.digest().isEmpty() && !copy.digest().equals(change.digest())
+        : isOlder(copy, change);
+  }
+
+  private static Copy newer(Copy one, Copy other) {
+    return isOlder(one, other) ? other : one;
+  }
+
+  private static boolean isOlder(Copy one, Copy other) {
+    return one.version().compareTo(other.version()) < 0;
+  }
+}

@@ -1,0 +1,275 @@
+package io.systole.conformance.run;
+
+import com.google.common.base.Ascii;
+import com.google.common.base.Splitter;
+import com.google.common.collect.Iterables;
+import io.systole.cib.SecretNames;
+import io.systole.conformance.run.Ledger.Fact;
+import io.systole.conformance.run.Ledger.Subject;
+import io.systole.conformance.run.Ledger.Weight;
+import io.systole.kernel.trace.Canonical;
+import io.systole.xml.Element;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** The requests and answers between the roles of a node arrive as they were sent. */
+final class RoleHandovers implements Check {
+  private static final String CONTROLLER = "Controller";
+  private static final Value NOTHING = Value.of();
+
+  private final Ledger ledger;
+
+  /** The keys that each controller has passed to its executor. */
+  private final Set<List<Object>> orders = new HashSet<>();
+
+  RoleHandovers(Findings findings) {
+    this.ledger = new Ledger(findings);
+  }
+
+  @Override
+  public void read(Line line) {
+    switch (line.machine()) {
+      case CONTROLLER -> {
+        controllerReceives(line);
+        line.effects().forEach(effect -> controllerSends(line, effect));
+      }
+      case "Cib" -> replica(line);
+      case "Executor" -> executor(line);
+      case "Fencing" -> fencer(line);
+      case "Attributes" -> attributes(line);
+      default -> {}
+    }
+  }
+
+  @Override
+  public void finish() {
+    ledger.finish();
+  }
+
+  private void controllerSends(Line line, Value effect) {
+    switch (effect.type()) {
+      case "Execute" -> {
+        orders.add(List.of(line.life(), effect.at("key")));
+        ledger.sent(
+            line, order(line, effect.at("epoch"), effect, Orders.ofXml(effect.at("operation"))));
+      }
+      case "SynchroniseCib" -> ledger.sent(line, round(line, effect));
+      case "ProposeEdits" ->
+          effect.at("edits").items().forEach(one -> ledger.sent(line, edit(line, effect, one)));
+      case "Fence" -> ledger.sent(line, request(effect.at("epoch"), effect));
+      case "FenceEarly" ->
+          ledger.sent(line, request(effect.at("fence", "epoch"), effect.at("fence")));
+      default -> {}
+    }
+  }
+
+  private void controllerReceives(Line line) {
+    Value args = line.args();
+    switch (line.action()) {
+      case "CibChanged" -> ledger.received(line, cib(line, args.at("cib")), Weight.IN_ORDER);
+      case "EditsAccepted" -> ledger.received(line, accepted(line, args), Weight.CHECKED);
+      case "CibSynchronised" -> ledger.received(line, roundEnd(line, args), Weight.CHECKED);
+      case "Executed" -> executed(line);
+      case "FenceEnded" -> {
+        // A fencer's shell gives a reason when it refuses a request.
+        boolean checked = args.at("succeeded").isTrue() || args.at("reason").is("");
+        ledger.received(
+            line,
+            fenced(line, "answer", args.at("epoch"), args),
+            checked ? Weight.CHECKED : Weight.UNCHECKED);
+      }
+      case "FencingHeard" ->
+          ledger.received(line, fenced(line, "report", args.at("asOf"), args), Weight.CHECKED);
+      case "AttributeChanged" ->
+          ledger.received(line, attribute(line, args, args.at("value")), Weight.CHECKED);
+      case "AttributesTold" ->
+          args.at("values").members().forEach((node, all) -> told(line, node, new Value(all)));
+      default -> {}
+    }
+  }
+
+  /** The executors of remote nodes write no trace, and a notification does not name its node. */
+  private void executed(Line line) {
+    Value args = line.args();
+    Optional<Element> resource = args.at("result").xml();
+    Optional<Element> entry = resource.flatMap(all -> all.child("lrm_rsc_op"));
+    if (entry.isPresent() && entry.get().attribute("on_node", "").equals(line.node())) {
+      Value result =
+          Value.of(
+              "resource", resource.get().id(),
+              "rc", args.at("rc"),
+              "rc-code", entry.get().attribute("rc-code", ""));
+      // Earlier results of an order of another process have gone to that process.
+      boolean own = orders.contains(List.of(line.life(), args.at("key")));
+      ledger.received(
+          line, result(line, args.at("key"), result), own ? Weight.IN_ORDER : Weight.ENCLOSED);
+    }
+  }
+
+  private void told(Line line, String node, Value all) {
+    for (String name : all.members().keySet()) {
+      Value key = Value.of("node", node, "name", name);
+      ledger.received(line, attribute(line, key, all.at(name)), Weight.UNCHECKED);
+    }
+  }
+
+  private void replica(Line line) {
+    Value args = line.args();
+    if (line.seq() == 1) {
+      ledger.perhapsSent(line, cib(line, line.fields().at("initial", "copy", "cib")));
+    }
+    ledger.sent(line, cib(line, line.state().at("copy", "cib")));
+    line.effects("TellChanged").forEach(done -> ledger.sent(line, accepted(line, done)));
+    line.effects("TellSynchronised").forEach(end -> ledger.sent(line, roundEnd(line, end)));
+    Value change = args.at("change");
+    if (line.action().equals("SynchroniseOrdered")) {
+      ledger.received(line, round(line, args), Weight.CHECKED);
+    } else if (change.at("epoch").isThere()) {
+      // Only a DC names an epoch. The CIB manager may add its signature as the last edit.
+      List<Value> edits = change.at("edits").items();
+      edits.stream()
+          .limit(Math.max(1, edits.size() - 1))
+          .forEach(one -> ledger.received(line, edit(line, change, one), Weight.IN_ORDER));
+    }
+  }
+
+  private void executor(Line line) {
+    Value order = line.args().at("order");
+    if (line.action().equals("Ordered")) {
+      Fact fact = order(line, line.args().at("epoch"), order, Orders.ofRecord(order));
+      ledger.received(line, fact, Weight.IN_ORDER);
+    }
+    for (Value effect : line.effects("Tell")) {
+      Value entry = effect.at("entry");
+      Value rc = entry.at("outcome", "rcCode");
+      Value result =
+          Value.of("resource", entry.at("order", "resource"), "rc", rc, "rc-code", rc.toString());
+      ledger.sent(line, result(line, entry.at("order", "key"), result));
+    }
+  }
+
+  private void fencer(Line line) {
+    Value request = line.args().at("request");
+    if (request.at("client").is("controller") && request.at("epoch").isThere()) {
+      Value asked = aim(request.at("aim"), "timeout", request.at("timeout"));
+      ledger.received(line, request(request.at("epoch"), asked), Weight.CHECKED);
+    }
+    for (Value effect : line.effects("ReplyToClient")) {
+      Value record = effect.at("record");
+      // A peer answers the request of a node for its own fencing.
+      if (record.at("client").is("controller")
+          && record.at("asOf", "coordinator").is(line.node())) {
+        ledger.sent(line, fenced(line, "answer", record));
+      }
+    }
+    line.effects("NotifySubscribers")
+        .forEach(effect -> ledger.sent(line, fenced(line, "report", effect.at("record"))));
+    // A fencer also reports its own fencing if it finds that in the history of a peer.
+    line.args().at("message", "records").items().stream()
+        .filter(record -> record.at("aim", "target").is(line.node()))
+        .filter(record -> record.at("conclusion", "status").is("SUCCEEDED"))
+        .forEach(record -> ledger.perhapsSent(line, fenced(line, "report", record)));
+  }
+
+  private void attributes(Line line) {
+    List<Value> changes = line.effects("NotifySubscribers");
+    Set<Value> heldBack = changes.isEmpty() ? Set.of() : heldBack(line);
+    for (Value change : changes) {
+      Fact fact = attribute(line, change.at("key"), change.at("text"));
+      // A subscriber is not sent the deletions that precede its subscription.
+      if (heldBack.contains(change.at("key")) || !change.at("text").isThere()) {
+        ledger.perhapsSent(line, fact);
+      } else {
+        ledger.sent(line, fact);
+      }
+    }
+  }
+
+  /** The attributes that are private or dampened. */
+  private static Set<Value> heldBack(Line line) {
+    Set<Value> keys = new HashSet<>();
+    for (Value pair : line.state().at("table", "values").items()) {
+      List<Value> both = pair.items();
+      Value publication = both.isEmpty() ? NOTHING : both.getLast().at("publication");
+      if (publication.at("isPrivate").isTrue() || publication.at("delayMillis").number() > 0) {
+        keys.add(both.getFirst());
+      }
+    }
+    return keys;
+  }
+
+  private static Fact order(Line line, Value epoch, Value keyed, Value order) {
+    return new Subject(line.node(), CONTROLLER, "order", keyed.at("key").toString())
+        .is(Value.of("epoch", epoch, "order", order));
+  }
+
+  private static Fact round(Line line, Value round) {
+    return new Subject(line.node(), CONTROLLER, "round", round.only("epoch", "replicas").toString())
+        .is(round.only("source"));
+  }
+
+  private static Fact edit(Line line, Value change, Value edit) {
+    String digest = Canonical.digest(Value.of("epoch", change.at("epoch"), "edit", edit).json());
+    return new Subject(line.node(), CONTROLLER, "edit", digest).is(NOTHING);
+  }
+
+  /** The fencer may decline a request, so another request of the epoch is no contradiction. */
+  private static Fact request(Value epoch, Value fence) {
+    return new Subject(
+            epoch.at("coordinator").text(),
+            CONTROLLER,
+            "request for fencing",
+            epoch + " " + fence.only("target", "action"))
+        .is(fence.only("timeout"));
+  }
+
+  /** A version may come again with another content, but a digest belongs to one CIB. */
+  private static Fact cib(Line line, Value cib) {
+    String digest = Iterables.get(Splitter.on(' ').split(cib.text()), 1, "");
+    return new Subject(line.node(), "Cib", "CIB", digest).is(cib);
+  }
+
+  private static Fact accepted(Line line, Value answer) {
+    return new Subject(line.node(), "Cib", "acknowledgement", answer.at("version").toString())
+        .is(NOTHING);
+  }
+
+  private static Fact roundEnd(Line line, Value end) {
+    return new Subject(line.node(), "Cib", "end of a round", end.at("epoch").toString())
+        .is(NOTHING);
+  }
+
+  private static Fact result(Line line, Value key, Value result) {
+    return new Subject(line.node(), "Executor", "result", key.toString()).is(result);
+  }
+
+  private static Fact fenced(Line line, String kind, Value record) {
+    boolean succeeded = record.at("conclusion", "status").is("SUCCEEDED");
+    return fenced(line, kind, record.at("asOf"), aim(record.at("aim"), "succeeded", succeeded));
+  }
+
+  private static Fact fenced(Line line, String kind, Value epoch, Value end) {
+    return new Subject(line.node(), "Fencing", kind + " of a fencing", epoch.toString())
+        .is(end.only("target", "action", "succeeded"));
+  }
+
+  /** An aim in the words of a controller, with one more field. */
+  private static Value aim(Value aim, String name, Object value) {
+    return Value.of(
+        "target",
+        aim.at("target"),
+        "action",
+        Ascii.toLowerCase(aim.at("action").text()),
+        name,
+        value);
+  }
+
+  /** The map of all attributes hides secrets, and a single change does not. */
+  private static Fact attribute(Line line, Value key, Value text) {
+    boolean secret = SecretNames.isSecret(key.at("name").text());
+    return new Subject(line.node(), "Attributes", "attribute", key.only("node", "name").toString())
+        .is(secret ? NOTHING : Value.of("value", text));
+  }
+}

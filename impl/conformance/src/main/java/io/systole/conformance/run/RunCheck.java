@@ -1,0 +1,67 @@
+package io.systole.conformance.run;
+
+import com.google.common.collect.ImmutableListMultimap;
+import com.google.common.primitives.Ints;
+import io.systole.kernel.trace.Json;
+import io.systole.kernel.trace.JsonException;
+import io.systole.kernel.trace.TraceHeader;
+import io.systole.kernel.trace.TraceProblem;
+import java.util.List;
+import java.util.Map;
+
+/** Checks the traces of one run together. Each line is read once. */
+public final class RunCheck {
+  private RunCheck() {}
+
+  /**
+   * Finds the contradictions between the steps of a run.
+   *
+   * @param traces the lines of each file by its name. {@link TraceReader} has passed them
+   * @return the problems by the name of their file, in the order of the lines
+   */
+  public static ImmutableListMultimap<String, TraceProblem> of(
+      Map<String, ? extends List<String>> traces) throws JsonException {
+    Findings findings = new Findings();
+    List<Check> checks =
+        List.of(
+            new Messages(findings),
+            new ControllerParts(findings),
+            new PassedValues(findings),
+            new RoleHandovers(findings),
+            new SingleRuns(findings),
+            new ConfirmedOperations(findings),
+            new ConfirmedFencings(findings),
+            new ReplicaAgreement(findings),
+            new ObeyedEpochs(findings),
+            new FencingResults(findings));
+    for (Map.Entry<String, ? extends List<String>> trace : traces.entrySet()) {
+      long number = 0;
+      for (String text : ofRun(trace.getValue())) {
+        Line line = new Line(new Place(trace.getKey(), ++number), new Value(Json.parse(text)));
+        if (!line.machine().isEmpty()) {
+          checks.forEach(check -> check.read(line));
+        }
+      }
+    }
+    checks.forEach(Check::finish);
+    return findings.byFile();
+  }
+
+  /** The examples of the suite end with single steps from many runs. */
+  private static List<String> ofRun(List<String> lines) throws JsonException {
+    if (lines.isEmpty()) {
+      return lines;
+    }
+    Value header = new Value(Json.parse(lines.getFirst()));
+    Integer first = Ints.tryParse(header.at("constants", TraceHeader.SINGLE_STEPS).text());
+    return first == null ? lines : lines.subList(0, Math.clamp(first, 0, lines.size()));
+  }
+
+  /** Whether a trace is the file of one role, so that the other such files belong to its run. */
+  public static boolean isOfOneRole(String header) throws JsonException {
+    Value fields = new Value(Json.parse(header));
+    return fields.at("constants", TraceHeader.PART).is("process")
+        && fields.at("nodes").items().size() == 1
+        && !fields.at("spec").text().contains(" ");
+  }
+}

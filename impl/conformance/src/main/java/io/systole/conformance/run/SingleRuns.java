@@ -1,0 +1,130 @@
+package io.systole.conformance.run;
+
+import com.google.common.collect.ImmutableSet;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Promise 1: a resource that may run once never runs on two nodes.
+ *
+ * <p>A trace has no times, but the transitions of one epoch follow each other. A node that takes an
+ * order has held its resources during all earlier transitions of that epoch. Between epochs the
+ * promise rests on {@link ConfirmedFencings}.
+ */
+final class SingleRuns implements Check {
+  private static final int PROMISE = 1;
+  private static final long BEFORE_THE_EPOCH = -1;
+  private static final ImmutableSet<String> STARTS = ImmutableSet.of("start", "migrate_from");
+  private static final ImmutableSet<String> STOPS = ImmutableSet.of("stop", "migrate_to");
+
+  private final Findings findings;
+  private final Map<Line.Life, Map<String, Holding>> held = new HashMap<>();
+  private final Map<Value, Value> epochsOfStarts = new HashMap<>();
+
+  /** By epoch and resource. */
+  private final Map<List<Object>, List<Holding>> holdings = new HashMap<>();
+
+  /** A node holds a resource in the transitions {@code first} to {@code last} of an epoch. */
+  private static final class Holding {
+    final Place start;
+    final String node;
+    final String resource;
+    final Value epoch;
+    final long first;
+    long last;
+
+    Holding(Place start, String node, String resource, Value epoch, long first) {
+      this.start = start;
+      this.node = node;
+      this.resource = resource;
+      this.epoch = epoch;
+      this.first = first;
+      this.last = first;
+    }
+  }
+
+  SingleRuns(Findings findings) {
+    this.findings = findings;
+  }
+
+  @Override
+  public void read(Line line) {
+    if (!line.machine().equals("Executor")) {
+      return;
+    }
+    Map<String, Holding> resources = held.computeIfAbsent(line.life(), _ -> new HashMap<>());
+    if (line.action().equals("Ordered") && line.isTaken()) {
+      order(line, resources);
+    }
+    line.effects("Tell").forEach(effect -> result(line, effect.at("entry"), resources));
+    line.effects("TellForgotten").forEach(gone -> resources.remove(gone.at("resource").text()));
+  }
+
+  private void order(Line line, Map<String, Holding> resources) {
+    Value order = line.args().at("order");
+    // A DC that has lost its disk may open an epoch again, under another UUID.
+    Value epoch = Value.of("epoch", line.args().at("epoch"), "dc", order.at("key", "uuid"));
+    resources.replaceAll((resource, old) ->
+        old.epoch.equals(epoch)
+            ? old
+            : noted(new Holding(old.start, old.node, resource, epoch, BEFORE_THE_EPOCH)));
+    long previous = order.at("key", "transition").number() - 1;
+    resources.values().forEach(holding -> holding.last = Math.max(holding.last, previous));
+    String operation = order.at("operation", "name").text();
+    if (STOPS.contains(operation)) {
+      resources.remove(order.at("resource").text());
+    } else if (STARTS.contains(operation) && mayRunOnce(order)) {
+      epochsOfStarts.put(order.at("key"), epoch);
+    }
+  }
+
+  private static boolean mayRunOnce(Value order) {
+    return !order.at("parameters", "CRM_meta_clone").isThere()
+        && !order.at("agent", "standard").is("stonith");
+  }
+
+  private void result(Line line, Value entry, Map<String, Holding> resources) {
+    Value key = entry.at("order", "key");
+    String resource = entry.at("order", "resource").text();
+    String operation = entry.at("order", "operation", "name").text();
+    Value epoch = epochsOfStarts.get(key);
+    if (STOPS.contains(operation) || !Orders.hasEndedWell(entry)) {
+      resources.remove(resource);
+    } else if (epoch != null && STARTS.contains(operation)) {
+      long transition = key.at("transition").number();
+      resources.put(
+          resource, noted(new Holding(line.place(), line.node(), resource, epoch, transition)));
+    }
+  }
+
+  private Holding noted(Holding holding) {
+    holdings
+        .computeIfAbsent(List.of(holding.epoch, holding.resource), _ -> new ArrayList<>())
+        .add(holding);
+    return holding;
+  }
+
+  @Override
+  public void finish() {
+    for (List<Holding> all : holdings.values()) {
+      all.sort(Comparator.comparingLong(holding -> holding.first));
+      Holding longest = all.getFirst();
+      for (Holding next : all) {
+        if (next.first != BEFORE_THE_EPOCH
+            && next.first <= longest.last
+            && !next.node.equals(longest.node)) {
+          findings.broken(
+              PROMISE,
+              next.start,
+              "%s starts %s while it runs on %s since %s"
+                  .formatted(
+                      next.node, next.resource, longest.node, longest.start.from(next.start)));
+        }
+        longest = next.last > longest.last ? next : longest;
+      }
+    }
+  }
+}

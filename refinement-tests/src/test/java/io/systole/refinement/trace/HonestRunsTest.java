@@ -1,0 +1,89 @@
+package io.systole.refinement.trace;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
+import io.systole.conformance.run.RunCheck;
+import io.systole.kernel.Trace;
+import io.systole.kernel.trace.JsonException;
+import io.systole.simulation.FaultKind;
+import io.systole.simulation.FaultOptions;
+import io.systole.simulation.SimulationOptions;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.stream.LongStream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * The check of a whole run accepts what simulated clusters do, and any part of it. {@code
+ * -Dsystole.trace.seeds=N} checks that many runs.
+ */
+class HonestRunsTest {
+  private static final int PARTS = Integer.getInteger("systole.trace.parts", 3);
+
+  /** These two break the assumptions of the promises on purpose. */
+  private static final ImmutableSet<FaultKind> LIES =
+      ImmutableSet.of(FaultKind.DISK_LIES, FaultKind.OTHER_BUILD);
+
+  static LongStream seeds() {
+    return LongStream.rangeClosed(1, Long.getLong("systole.trace.seeds", 1));
+  }
+
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void aRunWithFaultsAndItsPartsAreAccepted(long seed) throws JsonException {
+    FaultKind[] kinds =
+        FaultOptions.drawn(seed).kinds().stream()
+            .filter(kind -> !LIES.contains(kind))
+            .toArray(FaultKind[]::new);
+    FaultOptions drawn = FaultOptions.drawn(seed);
+    FaultOptions faults =
+        new FaultOptions(
+            ImmutableList.<FaultKind>builder()
+                .add(kinds)
+                .add(FaultKind.NODE_CRASH, FaultKind.PARTITION)
+                .build(),
+            Duration.ofSeconds(3),
+            drawn.agentFailuresPerMille(),
+            drawn.switchFailuresPerMille(),
+            drawn.longestLatency(),
+            drawn.longestSync());
+    List<Trace.TracedStep> steps =
+        SimulatedTraces.steps(SimulationOptions.of(seed, seed % 2 == 0 ? 2 : 3).with(faults));
+    List<String> lines = SimulatedTraces.text(steps);
+    Map<String, List<String>> files = new TreeMap<>();
+    for (int i = 0; i < steps.size(); i++) {
+      files.computeIfAbsent(file(steps.get(i)), _ -> new ArrayList<>()).add(lines.get(i + 1));
+    }
+
+    assertEquals(Map.of(), RunCheck.of(Map.of("run", lines)).asMap());
+    Random random = new Random(seed);
+    for (int part = 0; part < PARTS; part++) {
+      assertEquals(Map.of(), RunCheck.of(part(files, random)).asMap(), "part " + part);
+    }
+  }
+
+  /** A controller and its parts have one file. */
+  private static String file(Trace.TracedStep step) {
+    boolean isPart = ImmutableSet.of("Election", "Join", "Transition").contains(step.machine());
+    return (isPart ? "Controller" : step.machine()) + "-" + step.node() + "-" + step.incarnation();
+  }
+
+  /** Some files are missing, and half of the others end early. */
+  private static Map<String, List<String>> part(Map<String, List<String>> files, Random random) {
+    Map<String, List<String>> part = new TreeMap<>();
+    files.forEach((name, lines) -> {
+      if (random.nextInt(5) > 0) {
+        part.put(
+            name, random.nextBoolean() ? lines : lines.subList(0, random.nextInt(lines.size())));
+      }
+    });
+    return part;
+  }
+}
