@@ -87,6 +87,24 @@ public final class SpecCheck {
     return check.report();
   }
 
+  /**
+   * The questions that the steps of a trace of one protocol put to its specification.
+   *
+   * @throws IllegalArgumentException if a step is none of that protocol
+   */
+  public static ImmutableList<TraceValidator.Question> questions(
+      Specifications specifications, Protocol protocol, List<String> lines) throws JsonException {
+    SpecCheck check =
+        new SpecCheck(specifications, ValueReader.members(Json.parse(lines.getFirst())));
+    ImmutableList.Builder<TraceValidator.Question> questions = ImmutableList.builder();
+    for (String text : lines.subList(1, lines.size())) {
+      Json.Members line = ValueReader.members(Json.parse(text));
+      Trace.TracedStep step = check.read(protocol, Canonical.json(line.get("node")), line);
+      questions.add(TraceValidator.question(check.form(protocol), step));
+    }
+    return questions.build();
+  }
+
   Report report() {
     return new Report(checked, unspecified, ImmutableList.copyOf(problems));
   }
@@ -118,7 +136,7 @@ public final class SpecCheck {
       problems.add(new TraceProblem(TraceProblem.Kind.BAD_SHAPE, number, where + e.getMessage()));
       return;
     } catch (TlcException e) {
-      differences = List.of("the specification has no such step: " + e.getMessage());
+      differences = List.of(names().named("the specification has no such step: " + e.getMessage()));
     }
     differences.forEach(one ->
         problems.add(new TraceProblem(TraceProblem.Kind.NOT_AS_SPECIFIED, number, where + one)));
@@ -155,9 +173,13 @@ public final class SpecCheck {
     return new TraceValidator<>(specifications.evaluator(), form(protocol)).differences(step);
   }
 
+  private Names names() {
+    return Names.recognisable(ImmutableSortedSet.copyOf(values.nodes()));
+  }
+
   /** Each step is checked alone, so the numbers of nodes and devices may change between two. */
   private TraceValidator.Form<?, ?, ?> form(Protocol protocol) {
-    Names names = Names.of(ImmutableSortedSet.copyOf(values.nodes()));
+    Names names = names();
     String operator = protocol.machine() + "Step";
     return switch (protocol) {
       case ELECTION ->

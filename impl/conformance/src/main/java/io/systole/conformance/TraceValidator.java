@@ -60,6 +60,9 @@ public final class TraceValidator<S, E, F> {
       Names names,
       Binding<S, E, F> binding) {}
 
+  /** A state and an event, as the operator of a specification takes them. */
+  public record Question(String operator, Tla node, Tla state, Tla event) {}
+
   public TraceValidator(TlcSpec.Evaluator spec, Form<S, E, F> form) {
     this.spec = spec;
     this.form = form;
@@ -97,19 +100,7 @@ public final class TraceValidator<S, E, F> {
 
   /** In what one step differs from the specification's. */
   public ImmutableList<String> differences(Trace.TracedStep traced) throws TlcException {
-    Binding<S, E, F> binding = form.binding();
-    S pre = form.states().cast(traced.pre());
-    ImmutableList<F> effects =
-        traced.effects().stream()
-            .map(form.effects()::cast)
-            .collect(ImmutableList.toImmutableList());
-    Step<S, F> step = new Step<>(form.states().cast(traced.post()), effects, traced.refusal());
-    ImmutableList<Tla> values =
-        LargeNumbers.ranked(
-            binding.state(pre),
-            binding.event(pre, form.events().cast(traced.event()), step),
-            binding.state(step.state()),
-            Tla.tuple(effects.stream().map(binding::effect).toList()));
+    ImmutableList<Tla> values = values(form, traced);
     kinds.add(TracedKind.of(values.get(1), outcome(traced), TAKEN));
     Tla.Function expected =
         (Tla.Function) answer(form.names().node(traced.node()), values.get(0), values.get(1));
@@ -118,7 +109,30 @@ public final class TraceValidator<S, E, F> {
             difference("state", expected.get("to"), values.get(2)),
             difference("effects", expected.get("does"), values.get(3)))
         .flatMap(Optional::stream)
+        .map(form.names()::named)
         .collect(ImmutableList.toImmutableList());
+  }
+
+  static Question question(Form<?, ?, ?> form, Trace.TracedStep traced) {
+    ImmutableList<Tla> values = values(form, traced);
+    return new Question(
+        form.operator(), form.names().node(traced.node()), values.get(0), values.get(1));
+  }
+
+  /** The state before, the event, the state after and the effects. */
+  private static <S, E, F> ImmutableList<Tla> values(Form<S, E, F> form, Trace.TracedStep traced) {
+    Binding<S, E, F> binding = form.binding();
+    S pre = form.states().cast(traced.pre());
+    ImmutableList<F> effects =
+        traced.effects().stream()
+            .map(form.effects()::cast)
+            .collect(ImmutableList.toImmutableList());
+    Step<S, F> step = new Step<>(form.states().cast(traced.post()), effects, traced.refusal());
+    return LargeNumbers.ranked(
+        binding.state(pre),
+        binding.event(pre, form.events().cast(traced.event()), step),
+        binding.state(step.state()),
+        Tla.tuple(effects.stream().map(binding::effect).toList()));
   }
 
   private Tla answer(Tla node, Tla state, Tla event) throws TlcException {

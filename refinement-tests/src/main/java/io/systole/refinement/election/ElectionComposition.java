@@ -8,6 +8,7 @@ import io.systole.conformance.binding.ElectionBinding;
 import io.systole.conformance.binding.Names;
 import io.systole.conformance.tla.Tla;
 import io.systole.kernel.Epoch;
+import io.systole.kernel.Machine;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.Refusal;
 import io.systole.kernel.Step;
@@ -26,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /** The nodes' elections over the bus: {@code spec/election/Election.tla}, made of the code. */
 public final class ElectionComposition implements Composition<ElectionWorld> {
@@ -34,11 +36,21 @@ public final class ElectionComposition implements Composition<ElectionWorld> {
   private static final String VOTES = "Votes";
 
   private final ElectionBounds bounds;
+  private final Function<ElectionConstants, Machine<ElectionState, ElectionEvent, ElectionEffect>>
+      machines;
   private final Names names;
   private final ElectionBinding binding;
   private final Map<ElectionState, Tla> seen = new HashMap<>();
 
   public ElectionComposition(ElectionBounds bounds) {
+    this(bounds, Election::new);
+  }
+
+  /** The same of other machines, such as some that are watched. */
+  public ElectionComposition(
+      ElectionBounds bounds,
+      Function<ElectionConstants, Machine<ElectionState, ElectionEvent, ElectionEffect>> machines) {
+    this.machines = machines;
     this.bounds = bounds;
     this.names = Names.count(bounds.nodes());
     this.binding = new ElectionBinding(names);
@@ -73,7 +85,7 @@ public final class ElectionComposition implements Composition<ElectionWorld> {
     private final NodeName self;
     private final ElectionWorld.Node node;
     private final Moves<ElectionWorld> moves;
-    private final Election machine;
+    private final Machine<ElectionState, ElectionEvent, ElectionEffect> machine;
 
     NodeMoves(ElectionWorld world, NodeName self, Moves<ElectionWorld> moves) {
       this.world = world;
@@ -81,7 +93,7 @@ public final class ElectionComposition implements Composition<ElectionWorld> {
       this.node = world.node(self);
       this.moves = moves;
       this.machine =
-          new Election(new ElectionConstants(self, Names.count(bounds.expected()).all()));
+          machines.apply(new ElectionConstants(self, Names.count(bounds.expected()).all()));
     }
 
     void all() {

@@ -30,10 +30,10 @@ import java.util.Arrays;
 import java.util.stream.Stream;
 
 /** The models of {@code spec/fencing/MCFencing.tla}, and a larger one. */
-final class FencingModels {
+public final class FencingModels {
 
   private static final Names NAMES = Names.count(4);
-  static final FencingBinding BINDING =
+  public static final FencingBinding BINDING =
       new FencingBinding(new FencingValues(NAMES, ImmutableList.of("1", "2", "3", "4", "5")));
   private static final FenceDevice PLAIN = device(attempts(1, OFF, ON, REBOOT), 3);
 
@@ -42,7 +42,7 @@ final class FencingModels {
 
   private FencingModels() {}
 
-  static FencingModel of(String name) {
+  public static FencingModel of(String name) {
     return model(name).build();
   }
 

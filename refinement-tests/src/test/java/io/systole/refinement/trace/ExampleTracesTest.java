@@ -1,24 +1,23 @@
 package io.systole.refinement.trace;
 
+import static io.systole.refinement.trace.SimulatedTraces.steps;
+import static io.systole.refinement.trace.SimulatedTraces.text;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.Iterables;
 import io.systole.cib.CibVersion;
 import io.systole.conformance.Protocol;
 import io.systole.conformance.ProtocolSchema;
 import io.systole.conformance.SpecCheck;
 import io.systole.conformance.Specifications;
-import io.systole.conformance.binding.Names;
+import io.systole.conformance.tlc.TlcException;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.Trace;
 import io.systole.kernel.trace.JsonException;
-import io.systole.kernel.trace.TraceHeader;
 import io.systole.kernel.trace.TraceProblem;
 import io.systole.kernel.trace.TraceReader;
-import io.systole.kernel.trace.TraceWriter;
 import io.systole.protocol.cib.CibEffect;
 import io.systole.protocol.cib.CibEvent;
 import io.systole.protocol.cib.CibMessage;
@@ -31,7 +30,6 @@ import io.systole.protocol.transition.TransitionEvent;
 import io.systole.refinement.election.ElectionTraceTest;
 import io.systole.simulation.FaultKind;
 import io.systole.simulation.FaultOptions;
-import io.systole.simulation.Simulation;
 import io.systole.simulation.SimulationOptions;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -42,6 +40,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -50,7 +49,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The files of {@code traces/suite} are what today's machines do, and the specifications pass the
- * good ones and refuse the others. {@code -Dsystole.traces.write=true} writes them anew.
+ * good ones and refuse the others. {@code -Dsystole.traces.write=true} writes them anew, with
+ * {@code -Dsystole.protocol=join,cib} those of these protocols.
  */
 class ExampleTracesTest {
 
@@ -69,6 +69,15 @@ class ExampleTracesTest {
                   FaultKind.MESSAGE_LOSS,
                   FaultKind.CONFIGURATION_CHANGE));
 
+  @BeforeAll
+  static void writeIfWanted() throws IOException, TlcException, JsonException {
+    if (WRITE) {
+      try (DroppedGuards guards = DroppedGuards.open()) {
+        write(guards);
+      }
+    }
+  }
+
   @ParameterizedTest
   @EnumSource
   void theSchemaIsThatOfTheMachine(Protocol protocol) throws IOException {
@@ -82,9 +91,6 @@ class ExampleTracesTest {
 
   @Test
   void goodExamplesPassAndBadOnesAreRefusedAtTheirLastStep() throws Exception {
-    if (WRITE) {
-      write();
-    }
     try (Specifications specifications = Specifications.open()) {
       for (Protocol protocol : Protocol.values()) {
         assertEquals(List.of(), problems(specifications, example(protocol, "good")));
@@ -95,6 +101,21 @@ class ExampleTracesTest {
             found.stream().map(one -> List.of(one.kind(), one.line())).distinct().toList(),
             () -> protocol + ": " + found);
       }
+    }
+  }
+
+  /** A program without a guard takes the steps of the specification without that guard. */
+  @Test
+  void theSuiteNoticesEachDroppedGuard() throws Exception {
+    try (DroppedGuards guards = DroppedGuards.open()) {
+      List<String> unnoticed = new ArrayList<>();
+      for (Protocol protocol : Protocol.values()) {
+        guards
+            .unnoticed(protocol, example(protocol, "good"))
+            .forEach(guard -> unnoticed.add(protocol.word() + " " + guard));
+      }
+      assertEquals(
+          List.of(), unnoticed, "write the suite anew, or sample more steps in SampledModels");
     }
   }
 
@@ -140,9 +161,13 @@ class ExampleTracesTest {
     return SpecCheck.of(specifications, EnumSet.allOf(Protocol.class), lines).problems();
   }
 
-  private static void write() throws IOException {
+  private static void write(DroppedGuards guards) throws IOException, TlcException, JsonException {
     List<Trace.TracedStep> all = steps(RUN);
+    String wanted = System.getProperty("systole.protocol", "");
     for (Protocol protocol : Protocol.values()) {
+      if (!wanted.isEmpty() && !wanted.contains(protocol.word())) {
+        continue;
+      }
       List<Trace.TracedStep> own =
           (protocol == Protocol.ELECTION ? ElectionTraceTest.randomRun() : all)
               .stream()
@@ -155,7 +180,7 @@ class ExampleTracesTest {
               .limit(protocol == Protocol.TRANSITION ? MOST_STEPS / 10 : MOST_STEPS)
               .toList();
       Path folder = Files.createDirectories(SUITE.resolve(protocol.word()));
-      Files.write(folder.resolve("good.ndjson"), text(good));
+      Files.write(folder.resolve("good.ndjson"), text(good, SingleSteps.of(protocol, guards)));
       Files.write(folder.resolve("bad.ndjson"), text(forged(good)));
     }
   }
@@ -201,26 +226,5 @@ class ExampleTracesTest {
               new FencingEvent.AgentFinished(ended.call(), AgentOutcome.TIMED_OUT, "");
           default -> null;
         });
-  }
-
-  private static List<Trace.TracedStep> steps(SimulationOptions options) {
-    List<Trace.TracedStep> steps = new ArrayList<>();
-    Trace trace = steps::add;
-    var _ = new Simulation(options.with(trace)).run();
-    return steps;
-  }
-
-  private static List<String> text(List<Trace.TracedStep> steps) {
-    List<String> lines = new ArrayList<>();
-    TraceHeader header =
-        new TraceHeader(
-            TraceHeader.VERSION,
-            steps.getFirst().machine(),
-            "example",
-            0,
-            Names.count(3).all(),
-            ImmutableSortedMap.of(TraceHeader.PART, "machine"));
-    steps.forEach(new TraceWriter(header, lines::add)::stepped);
-    return lines;
   }
 }

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
 /** The transition has the states and the edges of {@code MCTransition}, and no others. */
-class TransitionGraphTest {
+public class TransitionGraphTest {
 
   private static final int ANY = -1;
 
@@ -28,12 +28,12 @@ class TransitionGraphTest {
         "transition", bounds -> new TransitionComposition(graphs(), offered()));
   }
 
-  private static ImmutableList<ImmutableSortedSet<String>> offered() {
+  public static ImmutableList<ImmutableSortedSet<String>> offered() {
     return ImmutableList.of(
         ImmutableSortedSet.copyOf(graphs().keySet()), ImmutableSortedSet.of("OneByOne"));
   }
 
-  static ImmutableMap<String, TransitionGraph> graphs() {
+  public static ImmutableMap<String, TransitionGraph> graphs() {
     return ImmutableMap.of(
         "Diamond",
         graph(

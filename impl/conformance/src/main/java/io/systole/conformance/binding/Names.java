@@ -8,13 +8,43 @@ import io.systole.kernel.NodeName;
 import io.systole.kernel.View;
 import io.systole.kernel.ViewId;
 import java.util.Collection;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
  * Nodes as the specifications have them: numbers from 1, in the order of the names, so that what is
  * said of the least name is said of the least number.
+ *
+ * @param first the number of the least name
  */
-public record Names(ImmutableList<NodeName> nodes) {
+public record Names(ImmutableList<NodeName> nodes, long first) {
+
+  /** No counter of a step gets so far, and {@code LargeNumbers} leaves it alone. */
+  private static final long RECOGNISABLE = 987_654_001;
+
+  private static final Pattern NUMBER = Pattern.compile("\\b\\d{9}\\b");
+
+  public Names(ImmutableList<NodeName> nodes) {
+    this(nodes, 1);
+  }
+
+  /** The given nodes, with numbers that {@link #named} can tell from all others. */
+  public static Names recognisable(ImmutableSortedSet<NodeName> nodes) {
+    return new Names(nodes.asList(), RECOGNISABLE);
+  }
+
+  /** The text of a value with the name of each recognisable node in the place of its number. */
+  public String named(String text) {
+    return NUMBER
+        .matcher(text)
+        .replaceAll(number -> {
+          long index = Long.parseLong(number.group()) - first;
+          return index >= 0 && index < nodes.size()
+              ? Matcher.quoteReplacement(nodes.get((int) index).value())
+              : number.group();
+        });
+  }
 
   /** The nodes {@code n1} to {@code n}count. */
   public static Names count(int count) {
@@ -38,7 +68,7 @@ public record Names(ImmutableList<NodeName> nodes) {
     if (index < 0) {
       throw new IllegalArgumentException("no node " + node + " among " + nodes);
     }
-    return Tla.of(index + 1L);
+    return Tla.of(index + first);
   }
 
   public Tla nodes(Collection<NodeName> some) {

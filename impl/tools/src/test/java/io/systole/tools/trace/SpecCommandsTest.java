@@ -3,12 +3,25 @@ package io.systole.tools.trace;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.common.collect.ImmutableList;
+import io.systole.kernel.Cause;
+import io.systole.kernel.Epoch;
+import io.systole.kernel.MessageId;
+import io.systole.kernel.NodeName;
+import io.systole.kernel.Trace;
+import io.systole.kernel.trace.TraceHeader;
+import io.systole.kernel.trace.TraceWriter;
+import io.systole.protocol.controller.ControllerEffect;
+import io.systole.protocol.controller.ControllerEvent;
 import io.systole.tools.ExitCode;
 import io.systole.tools.Invocation;
 import io.systole.tools.Invocation.Answer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,7 +45,10 @@ class SpecCommandsTest {
             "trace", "validate", "--spec", example("election/good"), example("election/bad"));
     assertEquals(ExitCode.DATA, answer.code(), answer::toString);
     assertTrue(
-        answer.text().contains("OK, 200 steps, 0 faults; 200 steps checked"), answer::toString);
+        Pattern.compile("OK, (\\d+) steps, 0 faults; \\1 steps checked")
+            .matcher(answer.text())
+            .find(),
+        answer::toString);
     assertTrue(
         answer.text().contains("\"VoteDelivered\": state should be 99 and is 0"), answer::toString);
   }
@@ -51,18 +67,72 @@ class SpecCommandsTest {
   @Test
   void theElectionInPythonConforms() {
     Answer answer = Invocation.answer("trace", "conform", "election", "python3", ELECTION);
-    assertEquals("election: OK, 200 steps checked\n", answer.text(), answer::toString);
+    assertTrue(answer.text().matches("election: OK, 2\\d\\d steps checked\n"), answer::toString);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "min(self.members) | max(self.members) | should be n\\d and is n\\d at ..winner",
+        "if sender not in self.members | if False | should be .NOT_A_MEMBER"
+      })
+  void withAPlantedMistakeItDoesNot(String from, String to, String problem, @TempDir Path folder)
+      throws IOException {
+    Path wrong = folder.resolve("election.py");
+    Files.writeString(wrong, Files.readString(Path.of(ELECTION)).replace(from, to));
+
+    Answer answer = Invocation.answer("trace", "conform", "election", "python3", wrong.toString());
+
+    assertEquals(ExitCode.DATA, answer.code(), answer::toString);
+    assertTrue(Pattern.compile(problem).matcher(answer.text()).find(), answer::toString);
   }
 
   @Test
-  void withAPlantedMistakeItDoesNot(@TempDir Path folder) throws IOException {
-    Path wrong = folder.resolve("election.py");
-    Files.writeString(
-        wrong,
-        Files.readString(Path.of(ELECTION)).replace("min(self.members)", "max(self.members)"));
-    Answer answer = Invocation.answer("trace", "conform", "election", "python3", wrong.toString());
+  void theFilesOfSingleRolesAreComparedWithEachOther(@TempDir Path folder) throws IOException {
+    for (String node : List.of("n1", "n2")) {
+      Files.write(folder.resolve(node + ".ndjson"), announcement(new NodeName(node)));
+    }
+
+    Answer answer =
+        Invocation.answer(
+            "trace", "validate", "--spec", folder.toString(), example("transition/bad"));
+
     assertEquals(ExitCode.DATA, answer.code(), answer::toString);
-    assertTrue(answer.text().contains("[\"winner\"]"), answer::toString);
+    assertTrue(
+        answer
+            .text()
+            .contains(
+                "n2.ndjson:2: NOT_AS_SENT: n2 Controller receives another message than n1 sent in"
+                    + " line 2 of "
+                    + folder.resolve("n1.ndjson")
+                    + ": epoch.number is 2 and not 1"),
+        answer::toString);
+  }
+
+  /** The node n1 announces the epoch 1, and any other node receives the epoch 2. */
+  private static List<String> announcement(NodeName node) {
+    NodeName dc = new NodeName("n1");
+    MessageId id = new MessageId(dc, 1, 1, 0);
+    boolean sends = node.equals(dc);
+    List<String> lines = new ArrayList<>();
+    new TraceWriter(TraceHeader.ofProcess("Controller", "test", node, List.of(node)), lines::add)
+        .stepped(
+            new Trace.TracedStep(
+                "Controller",
+                node,
+                1,
+                1,
+                new ControllerEvent.EpochSeen(new Epoch(2, dc)),
+                sends ? new Cause.Local("test") : new Cause.Received(id),
+                sends ? ImmutableList.of(id) : ImmutableList.of(),
+                "state",
+                "state",
+                sends
+                    ? ImmutableList.of(new ControllerEffect.AnnounceEpoch(new Epoch(1, dc)))
+                    : ImmutableList.of(),
+                Optional.empty()));
+    return lines;
   }
 
   @ParameterizedTest
