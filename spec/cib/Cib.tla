@@ -199,6 +199,16 @@ StoringFailed(n, o) ==
   /\ world' = [world EXCEPT !.failures = @ + 1]
   /\ UNCHANGED <<disk, views>>
 
+(* The shell reports a write that takes too long only while a round waits for it. *)
+OwesPromise(n) == IF replica[n].mode.is = "Collecting" THEN ~replica[n].mode.said ELSE FALSE
+
+StoringOverdue(n, o) ==
+  /\ Up(n) /\ storing[n] # <<>> /\ OwesPromise(n)
+  /\ world.failures < MaxFailures
+  /\ Take(n, N!StoringOverdue(n, replica[n]), o, bus, storing[n])
+  /\ world' = [world EXCEPT !.failures = @ + 1]
+  /\ UNCHANGED <<disk, views>>
+
 StoringRetried(n, o) ==
   /\ Up(n) /\ n \in retrying
   /\ LET step == N!StoringRetried(n, replica[n]) IN
@@ -291,7 +301,7 @@ Next ==
             ChangeRepeated(n, q, o)
        \/ \E m \in Node, kind \in MessageKinds, old \in BOOLEAN, o \in MessageOutcomes :
             MessageStrayed(n, m, kind, old, o)
-       \/ Stored(n, "Taken") \/ StoringFailed(n, "Taken")
+       \/ Stored(n, "Taken") \/ StoringFailed(n, "Taken") \/ StoringOverdue(n, "Taken")
        \/ \E o \in {"Taken", "NOTHING_TO_STORE"} : StoringRetried(n, o)
        \/ Lost(n)
        \/ \E kept \in BOOLEAN :

@@ -18,6 +18,7 @@ Fail ==
   \/ ~Healed /\ \E n \in Node, kept \in BOOLEAN : Crashed(n, kept)
   \/ ~Healed /\ \E n \in Node : Disconnected(n, "Taken")
   \/ \E n \in Node : Restarted(n) \/ Lost(n) \/ StoringFailed(n, "Taken")
+  \/ \E n \in Node : StoringOverdue(n, "Taken")
 
 (* A controller opens each round with an epoch of its own: that is the join's promise. *)
 IsNew(n, number) == IF heard[n] = <<>> THEN TRUE ELSE heard[n][2][1] < number

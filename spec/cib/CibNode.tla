@@ -357,7 +357,7 @@ Delivered(self, s, from, m) ==
       [] m.type = "Persisted" -> OnPersisted(s, from, m))
 
 -----------------------------------------------------------------------------
-(* Stored, StoringFailed, StoringRetried: stable storage. *)
+(* Stored, StoringFailed, StoringOverdue, StoringRetried: stable storage. *)
 
 Stored(self, s, stored) ==
   LET next == [s EXCEPT !.kept = Mark(stored), !.writing = NoMark, !.failing = FALSE]
@@ -372,6 +372,10 @@ Stored(self, s, stored) ==
 StoringFailed(self, s) ==
   LET failing == And(Part([s EXCEPT !.writing = NoMark, !.failing = TRUE]), RetryStoring)
   IN Step1(IF s.mode.is = "Collecting" THEN SaySummary(failing, FALSE) ELSE failing)
+
+(* The same for a write that takes too long. It goes on, and counts if it ends after all. *)
+StoringOverdue(self, s) ==
+  Step1(IF s.mode.is = "Collecting" THEN SaySummary(Part(s), FALSE) ELSE Part(s))
 
 StoringRetriedOutcome(s) ==
   IF Keep(Part(s)).does = <<>> THEN "NOTHING_TO_STORE"
@@ -392,6 +396,7 @@ Step(self, s, event) ==
     [] event.type = "ChangeProposed" -> ChangeProposed(self, s, event.request, event.change)
     [] event.type = "Stored" -> Stored(self, s, event.stored)
     [] event.type = "StoringFailed" -> StoringFailed(self, s)
+    [] event.type = "StoringOverdue" -> StoringOverdue(self, s)
     [] event.type = "StoringRetried" -> StoringRetried(self, s)
 
 -----------------------------------------------------------------------------

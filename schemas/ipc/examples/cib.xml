@@ -16,6 +16,7 @@
   <event><cib-state synchronised="false" live="true" term="4" coordinator="node1" version="1.13.0" digest="0f3a9c55d2b14e708d4417f5c2a9be61" seen="5" seen-coordinator="node2"/></event>
   <event><round-refused epoch="5" coordinator="node2"/></event>
   <event><changes-held/></event>
+  <event><disk-state fault="its disk does not store the CIB in time"/></event>
   <request id="9"><synchronise epoch="5" coordinator="node2" source="node1" replicas="4@node2" quorate="true"/></request>
   <reply id="9" status="ok"><synchronised version="1.13.0"/></reply>
   <request id="10"><subscribe patches="true"/></request>

@@ -18,6 +18,12 @@ public record NodeState(Element element) {
   /** What {@link #memberSince} and {@link #controllerSince} are if the status does not tell. */
   public static final long NOT_TOLD = -1;
 
+  /** The attribute of {@code <node_state>} that has {@link #fault}. */
+  public static final String FAULT = "systole_fault";
+
+  /** The transient attribute by which a node reports why it can't store the CIB. */
+  public static final String DISK_FAULT = "#sick-disk";
+
   /** The node's name; empty if the element has none that can be one. */
   public Optional<NodeName> name() {
     return element.attribute("uname").filter(NodeName::isValid).map(NodeName::new);
@@ -71,6 +77,11 @@ public record NodeState(Element element) {
   /** Whether the node left in order, or was fenced. */
   public boolean isExpectedDown() {
     return element.attribute("expected", "").equals("down");
+  }
+
+  /** Why the node takes no orders, as the DC has recorded it; empty if no fault is known. */
+  public String fault() {
+    return element.attribute(FAULT, "");
   }
 
   /** Whether it is a remote or guest node. */

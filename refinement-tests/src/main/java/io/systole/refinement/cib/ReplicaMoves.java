@@ -228,20 +228,23 @@ final class ReplicaMoves {
     step(new CibEvent.Stored(stored), arguments(), world.with(self, over));
     CibWorld.Faults f = world.faults();
     if (f.failures() < bounds.limits().failures()) {
+      CibWorld faulty =
+          world.with(
+              new CibWorld.Faults(
+                  f.crashes(),
+                  f.failures() + 1,
+                  f.disconnects(),
+                  f.off(),
+                  f.met(),
+                  f.inStep(),
+                  f.winner()));
       step(
           new CibEvent.StoringFailed("no space left"),
           arguments(),
-          world
-              .with(self, node.with(Optional.empty()))
-              .with(
-                  new CibWorld.Faults(
-                      f.crashes(),
-                      f.failures() + 1,
-                      f.disconnects(),
-                      f.off(),
-                      f.met(),
-                      f.inStep(),
-                      f.winner())));
+          faulty.with(self, node.with(Optional.empty())));
+      if (state.owesPromise()) {
+        step(new CibEvent.StoringOverdue(), arguments(), faulty);
+      }
     }
   }
 

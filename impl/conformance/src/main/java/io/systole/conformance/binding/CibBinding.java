@@ -232,7 +232,10 @@ public final class CibBinding implements Binding<CibState, CibEvent, CibEffect> 
               "request", Tla.of(proposed.request()),
               "change", change(proposed.change(), proposed.request()));
       case CibEvent.Stored(StoredCib stored) -> Tla.record("type", type, "stored", stored(stored));
-      case CibEvent.Disconnected _, CibEvent.StoringFailed _, CibEvent.StoringRetried _ ->
+      case CibEvent.Disconnected _,
+          CibEvent.StoringFailed _,
+          CibEvent.StoringOverdue _,
+          CibEvent.StoringRetried _ ->
           Tla.record("type", type);
     };
   }

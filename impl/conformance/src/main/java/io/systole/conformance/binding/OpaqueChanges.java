@@ -118,7 +118,7 @@ public final class OpaqueChanges implements Binding<CibState, CibEvent, CibEffec
 
     @Override
     public Tla kind(CibChange change) {
-      return Tla.of(change.isAboutStatus() ? "stat" : "conf");
+      return Tla.of(change.mayConfigure() ? "conf" : "stat");
     }
 
     @Override

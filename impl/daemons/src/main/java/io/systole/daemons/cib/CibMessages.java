@@ -22,6 +22,7 @@ import io.systole.protocol.cib.CibState;
 import io.systole.protocol.cib.CibSummary;
 import io.systole.protocol.cib.MandateCodec;
 import io.systole.xml.Element;
+import java.util.Optional;
 
 /** What the CIB manager says to its clients, as in schemas/ipc. */
 final class CibMessages {
@@ -49,6 +50,10 @@ final class CibMessages {
     Element.Builder said = Element.builder("round-refused");
     EpochCodec.write(epoch, "epoch", "coordinator", said);
     return said.build();
+  }
+
+  static Element diskState(Optional<String> fault) {
+    return Element.builder("disk-state").attribute("fault", fault).build();
   }
 
   /** What a user sees of a CIB, which may be an empty one. */

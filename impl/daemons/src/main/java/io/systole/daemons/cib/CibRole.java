@@ -85,6 +85,7 @@ public final class CibRole implements Role {
       RoleContext context,
       Runner<CibState, CibEvent, CibEffect> replica,
       CibWriter writer,
+      DiskWatch disk,
       CibHistory history,
       EngineLink engine) {
 
@@ -126,7 +127,13 @@ public final class CibRole implements Role {
             context, new MachineShell.Parts<>("Cib", new CibReplica(), initial, CibInvariants.ALL));
     running =
         Optional.of(
-            new Running(context, replica, new CibWriter(context, store), history, join(context)));
+            new Running(
+                context,
+                replica,
+                new CibWriter(context, store),
+                new DiskWatch(context, this::diskChanged),
+                history,
+                join(context)));
     RemoteAccess access = new RemoteAccess(context, new FromRemote(context));
     access.follow(initial.copy().cib().root());
     remote = Optional.of(access);
@@ -206,6 +213,9 @@ public final class CibRole implements Role {
           if (held.any()) {
             clients.tellController(held.event(), cib);
           }
+          if (now.disk().fault().isPresent()) {
+            publishDisk(now);
+          }
         }
         case "synchronise" -> synchronise(request);
         case "permission" -> CibAnswers.permission(request, cib, acl);
@@ -238,11 +248,28 @@ public final class CibRole implements Role {
     held.news(cib).ifPresent(event -> clients.tellController(event, cib));
   }
 
+  private void diskChanged() {
+    running.ifPresent(this::publishDisk);
+    withholdPromise();
+  }
+
+  private void publishDisk(Running now) {
+    clients.tellController(CibMessages.diskState(now.disk().fault()), now.state().copy().cib());
+  }
+
+  /** No round waits for a write that is overdue, also if the round has begun after that write. */
+  private void withholdPromise() {
+    if (running.filter(now -> now.disk().isOverdue() && now.state().owesPromise()).isPresent()) {
+      feed(new CibEvent.StoringOverdue());
+    }
+  }
+
   @Override
   public void stop() {
     running.ifPresent(now -> {
       now.engine().close();
       now.writer().close();
+      now.disk().close();
       now.history().close();
     });
     running = Optional.empty();
@@ -301,7 +328,16 @@ public final class CibRole implements Role {
       case CibEffect.Multicast multicast ->
           now.engine()
               .multicast(GROUP, MessageLabels.put(sends.next(), written(multicast.message())));
-      case CibEffect.Store store -> now.writer().write(store.stored(), this::feed);
+      case CibEffect.Store store -> {
+        now.disk().begun();
+        now.writer()
+            .write(
+                store.stored(),
+                result -> {
+                  now.disk().ended(result);
+                  feed(result);
+                });
+      }
       case CibEffect.RetryStoring _ ->
           now.context()
               .loop()
@@ -370,7 +406,12 @@ public final class CibRole implements Role {
     running =
         running.map(now ->
             new Running(
-                now.context(), now.replica(), now.writer(), now.history(), join(now.context())));
+                now.context(),
+                now.replica(),
+                now.writer(),
+                now.disk(),
+                now.history(),
+                join(now.context())));
   }
 
   /** Takes what happened on another thread or later, if the role still runs then. */
@@ -449,6 +490,7 @@ public final class CibRole implements Role {
         if (read instanceof CibMessage.SnapshotWanted
             && running.filter(now -> now.state().copy().seen().equals(read.epoch())).isPresent()) {
           held.opened(read.epoch(), message);
+          withholdPromise();
         }
       } catch (CibException e) {
         context

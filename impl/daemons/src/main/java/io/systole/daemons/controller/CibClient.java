@@ -27,7 +27,7 @@ final class CibClient implements DaemonLink.Course, AutoCloseable {
 
   /** Answers after which the same change would be refused again. */
   private static final ImmutableSet<String> FINAL =
-      ImmutableSet.of("stale-epoch", "no-quorum", "awaits-fencing", "bad-request");
+      ImmutableSet.of("stale-epoch", "no-quorum", "awaits-fencing", "cant-store", "bad-request");
 
   /** What codes begin with that say that the edit itself can't be made. */
   private static final String EDIT_FAULT = "edit-";
@@ -76,6 +76,7 @@ final class CibClient implements DaemonLink.Course, AutoCloseable {
       case "cib-state" -> stateChanged(body);
       case "round-refused" -> roundRefused(body);
       case "changes-held" -> changesHeld(body);
+      case "disk-state" -> link.tell(new ControllerEvent.DiskChanged(body.attribute("fault")));
       default -> link.log("the CIB manager told <" + body.name() + ">, which is not known here");
     }
   }

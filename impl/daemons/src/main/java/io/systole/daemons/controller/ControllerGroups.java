@@ -6,6 +6,7 @@ import io.systole.cluster.EngineException;
 import io.systole.cluster.EngineListener;
 import io.systole.daemons.runtime.EngineLink;
 import io.systole.daemons.runtime.EpochMessage;
+import io.systole.daemons.runtime.EventLoop;
 import io.systole.daemons.runtime.MessageLabels;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.kernel.Cause;
@@ -17,6 +18,7 @@ import io.systole.protocol.controller.ControllerEvent;
 import io.systole.protocol.controller.ControllerMessage;
 import io.systole.protocol.controller.ControllerMessageCodec;
 import io.systole.xml.Element;
+import java.time.Duration;
 import java.util.Optional;
 
 /**
@@ -27,9 +29,13 @@ final class ControllerGroups implements AutoCloseable {
 
   private static final String GROUP = "controller";
 
+  /** The engine needs a moment to end the previous membership. */
+  private static final Duration REJOIN = Duration.ofSeconds(1);
+
   private final RoleContext context;
   private final ControllerEventListener heard;
   private Optional<EngineLink> engine = Optional.empty();
+  private Optional<EventLoop.Timer> rejoin = Optional.empty();
 
   /** The epoch that this controller has opened, until it receives a greater one. */
   private Optional<Epoch> opened = Optional.empty();
@@ -39,15 +45,27 @@ final class ControllerGroups implements AutoCloseable {
     this.heard = heard;
   }
 
-  /** Begins to join, unless that has begun. */
+  /** Begins to join. */
   void join() {
     if (engine.isEmpty()) {
-      engine =
-          Optional.of(
-              EngineLink.open(
-                  context,
-                  ImmutableMap.of(GROUP, new Controllers(), EpochMessage.GROUP, new Epochs())));
+      open();
+    } else {
+      rejoin = Optional.of(context.loop().after(REJOIN, "join " + GROUP, this::open));
     }
+  }
+
+  private void open() {
+    engine =
+        Optional.of(
+            EngineLink.open(
+                context,
+                ImmutableMap.of(GROUP, new Controllers(), EpochMessage.GROUP, new Epochs())));
+  }
+
+  /** Leaves the groups until the next {@link #join}. Messages are dropped meanwhile. */
+  void withdraw() {
+    close();
+    opened = Optional.empty();
   }
 
   void multicast(ControllerMessage message, MessageId id) {
@@ -65,6 +83,7 @@ final class ControllerGroups implements AutoCloseable {
 
   @Override
   public void close() {
+    rejoin.ifPresent(EventLoop.Timer::cancel);
     engine.ifPresent(EngineLink::close);
   }
 

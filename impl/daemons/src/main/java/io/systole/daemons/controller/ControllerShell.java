@@ -21,7 +21,6 @@ import io.systole.protocol.controller.ControllerEffect;
 import io.systole.protocol.controller.ControllerEvent;
 import io.systole.protocol.controller.ControllerInvariants;
 import io.systole.protocol.controller.ControllerState;
-import io.systole.protocol.controller.Service;
 import io.systole.protocol.controller.Timer;
 import io.systole.xml.Element;
 import java.time.Duration;
@@ -167,7 +166,7 @@ final class ControllerShell implements AutoCloseable {
       ControllerState before = machine.state();
       Step<ControllerState, ControllerEffect> _ = machine.step(next.event(), next.cause());
       alerts.stepped(before, next.event(), machine.state());
-      followUp(next.event());
+
       if (next.event() instanceof ControllerEvent.ViewChanged changed) {
         nodeList.viewChanged(changed.view());
       }
@@ -182,6 +181,16 @@ final class ControllerShell implements AutoCloseable {
       case ControllerEffect.AnnounceEpoch announced -> {
         context.log().info("opens epoch " + announced.epoch());
         groups.announce(announced.epoch(), id.orElseThrow());
+      }
+      case ControllerEffect.EnterGroups _ -> groups.join();
+      case ControllerEffect.LeaveGroups leave -> {
+        groups.withdraw();
+        context
+            .log()
+            .severe(
+                "this node stands aside, since "
+                    + leave.reason()
+                    + "; the others fence it unless it is back within controller-return-timeout");
       }
       case ControllerEffect.StartTimer start -> start(start.timer(), start.after());
       case ControllerEffect.CancelTimer cancel -> timers.cancel(cancel.timer());
@@ -205,14 +214,6 @@ final class ControllerShell implements AutoCloseable {
       case ControllerEffect.FenceEarly early -> services.fencer().fenceEarly(early.fence());
       case ControllerEffect.UpdateAttribute update -> services.attributes().update(update);
       case ControllerEffect.PurgeAttributes purge -> services.attributes().purge(purge);
-    }
-  }
-
-  /** Once the CIB is known this node can take part, and not before. */
-  private void followUp(ControllerEvent event) {
-    if (event instanceof ControllerEvent.Connected connected
-        && connected.service() == Service.CIB) {
-      groups.join();
     }
   }
 

@@ -65,9 +65,12 @@ class ControllerRoleTest {
   @ParameterizedTest
   @ValueSource(strings = {"controller", "epoch"})
   void aControllerThatIsPutOutOfAGroupEnds(String group) throws Exception {
-    try (PlayedDaemon cib = play("cib")) {
+    try (PlayedDaemon cib = play("cib");
+        PlayedDaemon executor = play("executor")) {
       cib.answer("subscribe", Cib.empty().root());
       cib.answer("state", Element.of("cib-state"));
+      executor.answer("subscribe", Element.of("subscribed"));
+      executor.answer("history", Element.of("lrm_resources"));
       bus.putOut(SELF, group);
       assertTrue(node.end().contains("cut off"));
     }

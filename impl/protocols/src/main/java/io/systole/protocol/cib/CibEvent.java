@@ -56,6 +56,11 @@ public sealed interface CibEvent {
   /** What {@link CibEffect.Store} asked for is not on stable storage; the old is still there. */
   record StoringFailed(String reason) implements CibEvent {}
 
+  /**
+   * What {@link CibEffect.Store} asked for takes too long. The write goes on, and may still end.
+   */
+  record StoringOverdue() implements CibEvent {}
+
   /** The time that {@link CibEffect.RetryStoring} asked for is over. */
   record StoringRetried() implements CibEvent {}
 }

@@ -52,6 +52,7 @@ public final class CibReplica implements Machine<CibState, CibEvent, CibEffect> 
       case CibEvent.ChangeProposed proposed -> changeProposed(state, proposed);
       case CibEvent.Stored stored -> stored(state, stored.stored());
       case CibEvent.StoringFailed _ -> storingFailed(state);
+      case CibEvent.StoringOverdue _ -> storingOverdue(state);
       case CibEvent.StoringRetried _ -> storingRetried(state);
     };
   }
@@ -127,7 +128,7 @@ public final class CibReplica implements Machine<CibState, CibEvent, CibEffect> 
     if (CibProposals.isOfAnOldCoordinator(state, proposed.change())) {
       return Step.refuse(state, CibRefusal.STALE_EPOCH);
     }
-    if (state.storage().failing() && !proposed.change().isAboutStatus()) {
+    if (state.storage().failing() && proposed.change().mayConfigure()) {
       return Step.refuse(state, CibRefusal.CANT_STORE);
     }
     if (state.proposals().containsKey(proposed.request())) {
@@ -177,6 +178,15 @@ public final class CibReplica implements Machine<CibState, CibEvent, CibEffect> 
       return Step.to(CibRounds.say(failing, collecting, false, effects), effects.build());
     }
     return Step.to(failing, effects.build());
+  }
+
+  /** The round goes on without this node's promise. Spec: {@code CibNode!StoringOverdue}. */
+  private static Step<CibState, CibEffect> storingOverdue(CibState state) {
+    if (!(state.mode() instanceof Mode.Collecting collecting)) {
+      return Step.to(state);
+    }
+    ImmutableList.Builder<CibEffect> effects = ImmutableList.builder();
+    return Step.to(CibRounds.say(state, collecting, false, effects), effects.build());
   }
 
   private static Step<CibState, CibEffect> storingRetried(CibState state) {

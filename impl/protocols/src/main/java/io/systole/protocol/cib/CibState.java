@@ -138,6 +138,11 @@ public record CibState(
     return mode instanceof Mode.Synchronised;
   }
 
+  /** Whether the present round waits for this replica to store its promise. */
+  public boolean owesPromise() {
+    return mode instanceof Mode.Collecting collecting && !collecting.said();
+  }
+
   CibState withCopy(Copy newCopy) {
     return new CibState(self, newCopy, view, mode, storage, reports, proposals, order, keepers);
   }

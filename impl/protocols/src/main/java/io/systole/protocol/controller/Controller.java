@@ -14,6 +14,7 @@ import io.systole.protocol.join.Join;
 import io.systole.protocol.join.JoinConstants;
 import io.systole.protocol.join.JoinEvent;
 import io.systole.protocol.join.JoinMessage;
+import io.systole.protocol.join.JoinPhase;
 import io.systole.protocol.join.JoinRound;
 import io.systole.protocol.join.JoinTimer;
 import io.systole.protocol.transition.Transition;
@@ -55,6 +56,7 @@ public final class Controller
     StepContext step = new StepContext(constants, machines, state, parts);
     handle(step, event);
     settle(step);
+    SilentMembers.watch(step, state.election());
     return step.end();
   }
 
@@ -75,8 +77,11 @@ public final class Controller
       case ControllerEvent.CibStateChanged changed -> cibStateChanged(step, changed);
       case ControllerEvent.CibSynchronised done ->
           step.stepJoin(new JoinEvent.Synchronised(done.epoch()));
-      case ControllerEvent.CibSynchroniseFailed failed ->
-          step.stepJoin(new JoinEvent.SynchroniseFailed(failed.epoch()));
+      case ControllerEvent.CibSynchroniseFailed failed -> {
+        LeadershipRules.failed(step);
+        step.stepJoin(new JoinEvent.SynchroniseFailed(failed.epoch()));
+      }
+      case ControllerEvent.DiskChanged changed -> SickNodes.diskChanged(step, changed.fault());
       case ControllerEvent.CibRoundRefused refused ->
           step.stepJoin(new JoinEvent.RoundRefused(refused.epoch()));
       case ControllerEvent.NodesListed listed -> NodeList.read(step, listed.list());
@@ -106,11 +111,12 @@ public final class Controller
 
   private static void viewChanged(StepContext step, View view) {
     DcLifecycle.stop(step);
+    step.set(step.state().withHealth(step.state().health().withGroups(true)));
     step.set(step.state().withLeadership(step.state().standing().seeing(view.quorate())));
     if (step.state().join().view().filter(old -> old.quorate() != view.quorate()).isPresent()) {
       step.set(step.state().withDaemons(step.state().daemons().pushingAnew()));
     }
-    DcLifecycle.noteReturns(step, view);
+    MissingControllers.viewChanged(step, view);
     VoteHandover.enter(step);
     step.stepJoin(new JoinEvent.ViewChanged(view));
     step.stepElection(new ElectionEvent.ViewChanged(view));
@@ -136,10 +142,28 @@ public final class Controller
       // The last request lets the DC count the votes.
       VoteHandover.received(step, sender, said.report());
     }
+    if (message instanceof JoinMessage.JoinConfirm) {
+      MissingControllers.confirmed(step, sender);
+    }
+    Optional<Epoch> missed = missedRound(step, sender, message);
     step.stepJoin(new JoinEvent.MessageDelivered(sender, message));
+    missed.ifPresent(round -> step.stepJoin(new JoinEvent.RoundWanted(round)));
     if (message instanceof JoinMessage.JoinAck ack) {
       LeadershipRules.acknowledged(step, ack, said.keepers());
     }
+  }
+
+  /** The round that has left the sender behind, if this is its late answer. It needs a new one. */
+  private static Optional<Epoch> missedRound(
+      StepContext step, NodeName sender, JoinMessage message) {
+    return step.state()
+        .join()
+        .completed()
+        .filter(round -> round.phase(sender) == JoinPhase.NONE)
+        .map(JoinRound::epoch)
+        .filter(epoch ->
+            (message instanceof JoinMessage.JoinRequest request && request.epoch().equals(epoch))
+                || message.equals(new JoinMessage.JoinConfirm(epoch)));
   }
 
   private static void epochSeen(StepContext step, Epoch epoch) {
@@ -156,7 +180,7 @@ public final class Controller
       case JOIN_RETRY -> step.stepJoin(new JoinEvent.TimerFired(JoinTimer.RETRY));
       case ACTION -> overdue(step, timer);
       case RETURN_HOLD -> DcLifecycle.released(step);
-      case RETURN_LIMIT -> DcLifecycle.giveUp(step, new NodeName(timer.subject()));
+      case RETURN_LIMIT -> MissingControllers.giveUp(step, new NodeName(timer.subject()));
       case FENCING_RETRY -> SchedulerRequests.due(step, "a fencing that failed is tried again");
       case DEVICE_RETRY -> DeviceRetries.due(step, timer.subject());
       case HANDOVER -> VoteHandover.overdue(step);
@@ -164,6 +188,11 @@ public final class Controller
       case SCHEDULE_RETRY -> SchedulerRequests.due(step, "the last attempt led to nothing");
       case RECHECK -> SchedulerRequests.recheckDue(step);
       case SHUTDOWN_ESCALATION -> NodeShutdown.escalated(step);
+      case DAEMON_LIMIT -> Participation.overdue(step, Service.valueOf(timer.subject()));
+      case SYNCHRONISATION -> SilentMembers.synchronisationOverdue(step);
+      case SILENCE -> SilentMembers.overdue(step);
+      case LAST_CALL -> SilentMembers.fence(step);
+      case DISK_GRACE -> LeadershipRules.endTermWithoutDisks(step);
     }
   }
 
@@ -181,6 +210,7 @@ public final class Controller
 
   private static void connected(StepContext step, Service service) {
     step.set(step.state().withDaemons(step.state().daemons().with(service)));
+    Participation.connected(step, service);
     switch (service) {
       case CIB -> CibProposer.rested(step);
       case EXECUTOR -> MemberOperations.connected(step);
@@ -192,9 +222,11 @@ public final class Controller
 
   private static void disconnected(StepContext step, Service service) {
     step.set(step.state().withDaemons(step.state().daemons().without(service)));
+    Participation.await(step, service);
     switch (service) {
       case CIB -> {
         CibProposer.lost(step);
+        SickNodes.diskChanged(step, Optional.empty());
         step.stepJoin(new JoinEvent.CibLost());
         // Only the request under way can fail; at any other point of the round this is refused.
         Optional<Epoch> round = step.state().join().round().map(JoinRound::epoch);
@@ -216,6 +248,7 @@ public final class Controller
 
   private static void attributeChanged(StepContext step, ControllerEvent.AttributeChanged changed) {
     TransientAttributesWriter.changed(step, changed.node(), changed.name(), changed.value());
+    SickNodes.attributeChanged(step, changed);
     if (changed.value().isEmpty()) {
       FailureCounter.cleared(step, changed.node(), changed.name());
     }
@@ -225,6 +258,7 @@ public final class Controller
     TransientAttributesWriter.told(step, told.values());
     WatchdogFencing.announce(step);
     NodeShutdown.withdraw(step, told);
+    SickNodes.report(step);
   }
 
   private static void fencingHeard(StepContext step, ControllerEvent.FencingHeard heard) {
@@ -252,11 +286,13 @@ public final class Controller
     VoteHandover.settle(step);
     // This may open an epoch, which the election hears of like any other.
     LeadershipRules.beginAnew(step);
+    LeadershipRules.failRoundWithoutDisks(step);
     if (step.state().election().seen().compareTo(step.state().seen()) < 0) {
       step.stepElection(new ElectionEvent.EpochSeen(step.state().seen()));
     }
     FenceDeviceConfig.push(step);
     TransientAttributesWriter.keep(step);
+    SickNodes.record(step);
     CibProposer.flush(step);
     SchedulerRequests.askIfWanted(step);
   }

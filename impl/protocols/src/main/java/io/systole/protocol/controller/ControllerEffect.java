@@ -20,6 +20,12 @@ public sealed interface ControllerEffect {
   /** Make this epoch known in the group {@code epoch}. */
   record AnnounceEpoch(Epoch epoch) implements ControllerEffect, Sends {}
 
+  /** Join the groups {@code controller} and {@code epoch}; a view follows. */
+  record EnterGroups() implements ControllerEffect {}
+
+  /** Leave these groups, so that the other controllers go on without this one. */
+  record LeaveGroups(String reason) implements ControllerEffect {}
+
   record StartTimer(Timer timer, Duration after) implements ControllerEffect {}
 
   record CancelTimer(Timer timer) implements ControllerEffect {}

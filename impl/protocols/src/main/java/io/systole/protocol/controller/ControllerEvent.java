@@ -64,6 +64,9 @@ public sealed interface ControllerEvent {
   /** This node's replica does not take part in a round, since it has done so before. */
   record CibRoundRefused(Epoch epoch) implements ControllerEvent {}
 
+  /** This node's replica can't store the CIB; without a fault, it stores the CIB again. */
+  record DiskChanged(Optional<String> fault) implements ControllerEvent {}
+
   /** The engine's list of nodes was read anew. */
   record NodesListed(NodeList list) implements ControllerEvent {}
 

@@ -17,6 +17,7 @@ import java.util.Optional;
  * @param standing of this node among the others, as remembered
  * @param coordination if this node is the DC of a complete round
  * @param earlyFencing what this node has requested before its round was complete
+ * @param health the faults of this node
  */
 public record ControllerState(
     ElectionState election,
@@ -28,7 +29,8 @@ public record ControllerState(
     NodeTracker presence,
     LeadershipHistory standing,
     Optional<DcState> coordination,
-    EarlyFencing earlyFencing) {
+    EarlyFencing earlyFencing,
+    OwnHealth health) {
 
   /** A controller that has just started on a node that has stored no votes. */
   public static ControllerState initial(NodeName self) {
@@ -51,7 +53,8 @@ public record ControllerState(
         NodeTracker.NONE,
         LeadershipHistory.NONE.with(VoteLedger.of(stored)),
         Optional.empty(),
-        EarlyFencing.NONE);
+        EarlyFencing.NONE,
+        OwnHealth.NONE);
   }
 
   /** The greatest epoch that this controller knows of. */
@@ -70,7 +73,8 @@ public record ControllerState(
         presence,
         standing,
         coordination,
-        earlyFencing);
+        earlyFencing,
+        health);
   }
 
   ControllerState withJoin(JoinState next) {
@@ -84,7 +88,8 @@ public record ControllerState(
         presence,
         standing,
         coordination,
-        earlyFencing);
+        earlyFencing,
+        health);
   }
 
   ControllerState withTransition(TransitionState next) {
@@ -98,7 +103,8 @@ public record ControllerState(
         presence,
         standing,
         coordination,
-        earlyFencing);
+        earlyFencing,
+        health);
   }
 
   ControllerState withDaemons(LocalDaemons next) {
@@ -112,7 +118,8 @@ public record ControllerState(
         presence,
         standing,
         coordination,
-        earlyFencing);
+        earlyFencing,
+        health);
   }
 
   ControllerState withOrders(MemberOrders next) {
@@ -126,7 +133,8 @@ public record ControllerState(
         presence,
         standing,
         coordination,
-        earlyFencing);
+        earlyFencing,
+        health);
   }
 
   ControllerState withProposals(ProposalQueue next) {
@@ -140,7 +148,8 @@ public record ControllerState(
         presence,
         standing,
         coordination,
-        earlyFencing);
+        earlyFencing,
+        health);
   }
 
   ControllerState withNodes(NodeTracker next) {
@@ -154,7 +163,8 @@ public record ControllerState(
         next,
         standing,
         coordination,
-        earlyFencing);
+        earlyFencing,
+        health);
   }
 
   ControllerState withLeadership(LeadershipHistory next) {
@@ -168,7 +178,8 @@ public record ControllerState(
         presence,
         next,
         coordination,
-        earlyFencing);
+        earlyFencing,
+        health);
   }
 
   ControllerState withDc(DcState next) {
@@ -182,7 +193,8 @@ public record ControllerState(
         presence,
         standing,
         Optional.of(next),
-        earlyFencing);
+        earlyFencing,
+        health);
   }
 
   /** The state of a controller that is not the DC. */
@@ -197,7 +209,8 @@ public record ControllerState(
         presence,
         standing,
         Optional.empty(),
-        earlyFencing);
+        earlyFencing,
+        health);
   }
 
   ControllerState withEarlyFencing(EarlyFencing next) {
@@ -211,6 +224,22 @@ public record ControllerState(
         presence,
         standing,
         coordination,
+        next,
+        health);
+  }
+
+  ControllerState withHealth(OwnHealth next) {
+    return new ControllerState(
+        election,
+        join,
+        transition,
+        daemons,
+        orders,
+        proposals,
+        presence,
+        standing,
+        coordination,
+        earlyFencing,
         next);
   }
 }

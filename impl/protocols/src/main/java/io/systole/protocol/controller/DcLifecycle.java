@@ -2,7 +2,6 @@ package io.systole.protocol.controller;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedSet;
-import com.google.common.collect.Sets;
 import io.systole.cib.Cib;
 import io.systole.cib.CibEdit;
 import io.systole.cib.CibSection;
@@ -79,7 +78,7 @@ final class DcLifecycle {
   /** All members are confirmed: says so in the CIB, and asks the scheduler after that. */
   static void begin(StepContext step, JoinEffect.CompleteJoin complete) {
     View view = step.state().join().view().orElseThrow();
-    awaitControllers(step, view);
+    MissingControllers.roundCompleted(step, view);
     ImmutableSortedSet<NodeName> returning = step.state().presence().awaited();
     boolean held = !returning.isEmpty() && !anyToFence(step, view);
     if (held) {
@@ -95,66 +94,6 @@ final class DcLifecycle {
     CibProposer.want(step, Purpose.STATES, states(step, view, complete.confirmed()));
   }
 
-  /** Whoever is back, or is gone altogether, is not awaited any more. */
-  static void noteReturns(StepContext step, View view) {
-    forgetPresent(step, mayReturn(step, view));
-  }
-
-  /**
-   * The nodes of a view whose controllers may come back and still run what they ran. One that was
-   * fenced runs nothing, though it may have been started again before anybody missed it.
-   */
-  private static ImmutableSortedSet<NodeName> mayReturn(StepContext step, View view) {
-    NodeTracker presence = step.state().presence();
-    return ImmutableSortedSet.copyOf(
-        Sets.filter(
-            NodeStates.withoutController(step.state().daemons().cib(), view),
-            node -> !presence.isFenced(node)));
-  }
-
-  /** A node was fenced, so that nobody waits for its controller any more. */
-  static void fenced(StepContext step, NodeName node) {
-    ImmutableSortedSet<NodeName> awaited = step.state().presence().awaited();
-    if (!awaited.contains(node)) {
-      return;
-    }
-    forgetPresent(
-        step, ImmutableSortedSet.copyOf(Sets.difference(awaited, ImmutableSortedSet.of(node))));
-    Optional<DcState> held = step.state().coordination().filter(DcState::held);
-    if (held.isPresent() && step.state().presence().awaited().isEmpty()) {
-      step.cancel(Timer.Kind.RETURN_HOLD);
-      step.set(step.state().withDc(held.get().released()));
-    }
-  }
-
-  private static void forgetPresent(StepContext step, ImmutableSortedSet<NodeName> absent) {
-    NodeTracker presence = step.state().presence();
-    for (NodeName node : presence.awaited()) {
-      if (!absent.contains(node)) {
-        step.emit(new ControllerEffect.CancelTimer(limit(node)));
-      }
-    }
-    step.set(step.state().withNodes(presence.absent(absent)));
-  }
-
-  /** Gives the time to come back to nodes whose controller is gone, from when it was missed. */
-  private static void awaitControllers(StepContext step, View view) {
-    ImmutableSortedSet<NodeName> absent = mayReturn(step, view);
-    forgetPresent(step, absent);
-    NodeTracker presence = step.state().presence();
-    ImmutableSortedSet.Builder<NodeName> awaited = ImmutableSortedSet.naturalOrder();
-    for (NodeName node : absent) {
-      if (presence.givenUp().contains(node)) {
-        continue;
-      }
-      awaited.add(node);
-      if (!presence.awaited().contains(node)) {
-        step.startTimer(limit(node));
-      }
-    }
-    step.set(step.state().withNodes(presence.awaiting(awaited.build())));
-  }
-
   /** Whether a node that should be a member can't be reached and may still run something. */
   private static boolean anyToFence(StepContext step, View view) {
     return step.state().daemons().cib().status().children("node_state").stream()
@@ -162,10 +101,6 @@ final class DcLifecycle {
         .filter(NodeState::isExpectedUp)
         .flatMap(state -> state.name().stream())
         .anyMatch(node -> !view.nodes().contains(node) && !step.state().presence().isFenced(node));
-  }
-
-  private static Timer limit(NodeName node) {
-    return new Timer(Timer.Kind.RETURN_LIMIT, node.value());
   }
 
   /**
@@ -212,6 +147,8 @@ final class DcLifecycle {
         edits.add(NodeStates.member(id, node));
       } else {
         edits.add(NodeStates.leftBehind(id, node));
+        // The scheduler does not fence a node that is shutting down, and this one takes no orders.
+        edits.add(NodeStates.forgetAttributes(id));
         NodeStates.presumedMember(cib, id, node).ifPresent(edits::add);
       }
     }
@@ -284,24 +221,5 @@ final class DcLifecycle {
       return;
     }
     step.set(step.state().withDc(dc.get().released()));
-  }
-
-  /** A node's controller did not come back in time: the node has to be fenced. */
-  static void giveUp(StepContext step, NodeName node) {
-    NodeTracker presence = step.state().presence();
-    if (!presence.awaited().contains(node)) {
-      step.refuse(ControllerRefusal.TIMER_OVER);
-      return;
-    }
-    step.set(step.state().withNodes(presence.givingUp(node)));
-    if (step.state().coordination().isPresent()) {
-      String id = NodeIds.of(step, node);
-      CibProposer.want(
-          step,
-          Purpose.UPKEEP,
-          ImmutableList.of(
-              NodeStates.withoutController(id, node), NodeStates.forgetAttributes(id)));
-      SchedulerRequests.want(step, "the controller of " + node + " did not come back");
-    }
   }
 }

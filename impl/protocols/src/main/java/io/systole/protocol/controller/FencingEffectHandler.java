@@ -211,7 +211,7 @@ final class FencingEffectHandler {
       return;
     }
     step.set(step.state().withNodes(step.state().presence().fenced(node, asOf)));
-    DcLifecycle.fenced(step, node);
+    MissingControllers.fenced(step, node);
     Optional<DcState> dc = step.state().coordination();
     if (dc.isPresent()) {
       step.set(step.state().withDc(dc.get().down(node)));

@@ -37,6 +37,7 @@ final class JoinEffectHandler {
       step.stepJoin(new JoinEvent.SynchroniseFailed(wanted.epoch()));
       return;
     }
+    step.startTimer(Timer.Kind.SYNCHRONISATION);
     Mandate mandate = LeadershipRules.mandate(step);
     step.set(step.state().withLeadership(step.state().standing().ordered(wanted.epoch(), mandate)));
     step.emit(

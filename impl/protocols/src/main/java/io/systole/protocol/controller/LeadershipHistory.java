@@ -18,6 +18,7 @@ import java.util.Optional;
  * @param quorateOnce whether this controller has ever been in a quorate view
  * @param ledger the votes
  * @param listed the nodes of the cluster, if they have changed since this controller was started
+ * @param failedIn the view of the replicas in which a synchronisation of this DC has last failed
  */
 public record LeadershipHistory(
     boolean inStep,
@@ -26,7 +27,8 @@ public record LeadershipHistory(
     Optional<Keepers> keepers,
     boolean quorateOnce,
     VoteLedger ledger,
-    Optional<NodeList> listed) {
+    Optional<NodeList> listed,
+    Optional<ViewId> failedIn) {
 
   /** Nothing is remembered. */
   public static final LeadershipHistory NONE =
@@ -37,37 +39,44 @@ public record LeadershipHistory(
           Optional.empty(),
           false,
           VoteLedger.of(Optional.of(Votes.NONE)),
+          Optional.empty(),
           Optional.empty());
 
   /** Spec: LeadershipNode!AckHeard. */
   public LeadershipHistory acknowledged(boolean allTookPart) {
     return new LeadershipHistory(
-        inStep || allTookPart, ledIn, forPart, keepers, quorateOnce, ledger, listed);
+        inStep || allTookPart, ledIn, forPart, keepers, quorateOnce, ledger, listed, failedIn);
   }
 
   /** The replica takes changes of the configuration in its view. */
   public LeadershipHistory leadingIn(ViewId replicas) {
     return new LeadershipHistory(
-        inStep, Optional.of(replicas), forPart, keepers, quorateOnce, ledger, listed);
+        inStep, Optional.of(replicas), forPart, keepers, quorateOnce, ledger, listed, failedIn);
   }
 
   LeadershipHistory ordered(Epoch round, Mandate mandate) {
     Optional<Epoch> part = mandate.obstacle().map(_ -> round);
     return new LeadershipHistory(
-        inStep, ledIn, part, mandate.keepers(), quorateOnce, ledger, listed);
+        inStep, ledIn, part, mandate.keepers(), quorateOnce, ledger, listed, failedIn);
   }
 
   LeadershipHistory seeing(boolean quorate) {
     return new LeadershipHistory(
-        inStep, ledIn, forPart, keepers, quorateOnce || quorate, ledger, listed);
+        inStep, ledIn, forPart, keepers, quorateOnce || quorate, ledger, listed, failedIn);
   }
 
   LeadershipHistory with(VoteLedger next) {
-    return new LeadershipHistory(inStep, ledIn, forPart, keepers, quorateOnce, next, listed);
+    return new LeadershipHistory(
+        inStep, ledIn, forPart, keepers, quorateOnce, next, listed, failedIn);
   }
 
   LeadershipHistory listing(NodeList next) {
     return new LeadershipHistory(
-        inStep, ledIn, forPart, keepers, quorateOnce, ledger, Optional.of(next));
+        inStep, ledIn, forPart, keepers, quorateOnce, ledger, Optional.of(next), failedIn);
+  }
+
+  LeadershipHistory failingIn(Optional<ViewId> replicas) {
+    return new LeadershipHistory(
+        inStep, ledIn, forPart, keepers, quorateOnce, ledger, listed, replicas);
   }
 }

@@ -13,6 +13,7 @@ import io.systole.protocol.join.JoinEvent;
 import io.systole.protocol.join.JoinMessage;
 import io.systole.protocol.join.JoinPhase;
 import io.systole.protocol.join.JoinRound;
+import io.systole.protocol.join.JoinStage;
 import io.systole.protocol.join.JoinState;
 import io.systole.protocol.join.MemberPhase;
 import java.util.Optional;
@@ -55,7 +56,20 @@ public final class LeadershipRules {
             round.phases().keySet(),
             node -> round.phase(node) != JoinPhase.NONE && round.phase(node) != JoinPhase.WELCOMED);
     Optional<Mandate> mandate = view.quorate() ? ofQuorate(step, view, present) : Optional.empty();
-    return mandate.orElseGet(() -> Mandate.none(Obstacles.of(step, view, present)));
+    if (mandate.isEmpty()) {
+      return Mandate.none(Obstacles.of(step, view, present));
+    }
+    Set<NodeName> withoutDisk = SickNodes.withoutDisk(step, view);
+    Set<NodeName> storing = Sets.difference(withReplica(view, step.state()), withoutDisk);
+    boolean enough =
+        mandate
+            .get()
+            .keepers()
+            .map(keepers -> keepers.areAmong(storing))
+            .orElse(storing.size() >= WriteQuorum.needed(view));
+    return enough || withoutDisk.isEmpty()
+        ? mandate.get()
+        : Mandate.none(Obstacles.ofDisks(withoutDisk));
   }
 
   private static Optional<Mandate> ofQuorate(StepContext step, View view, Set<NodeName> present) {
@@ -101,13 +115,35 @@ public final class LeadershipRules {
    * stop.
    */
   private static boolean isDeserted(View view, ControllerState state) {
-    long left =
-        view.nodes().stream()
-            .filter(node ->
-                view.members().contains(node)
-                    || !NodeStates.isExpectedDown(state.daemons().cib(), node))
-            .count();
+    int left = withReplica(view, state).size();
     return left < view.nodes().size() && left < WriteQuorum.needed(view);
+  }
+
+  /** The nodes whose replica runs, or is worth waiting for. */
+  private static Set<NodeName> withReplica(View view, ControllerState state) {
+    return Sets.filter(
+        view.nodes(),
+        node ->
+            view.members().contains(node)
+                || !(NodeStates.isExpectedDown(state.daemons().cib(), node)
+                    || hasGivenUp(node, state)));
+  }
+
+  /**
+   * The replica may run without its controller, so only a round that fails shows that it is gone.
+   */
+  private static boolean hasGivenUp(NodeName node, ControllerState state) {
+    Optional<ViewId> failedIn = state.standing().failedIn();
+    return (state.presence().givenUp().contains(node) || state.presence().isFenced(node))
+        && NodeStates.isExpectedUp(state.daemons().cib(), node)
+        && failedIn.isPresent()
+        && failedIn.equals(state.join().held().map(HeldCib::replicas));
+  }
+
+  /** A synchronisation of this DC has failed. */
+  static void failed(StepContext step) {
+    Optional<ViewId> replicas = step.state().join().held().map(HeldCib::replicas);
+    step.set(step.state().withLeadership(step.state().standing().failingIn(replicas)));
   }
 
   private static boolean isMajority(ImmutableSortedSet<NodeName> all, View view) {
@@ -122,9 +158,11 @@ public final class LeadershipRules {
             && join.offer().equals(Optional.of(ack.epoch()))
             && join.view().filter(View::quorate).isPresent();
     if (taken) {
-      boolean all = ack.to().containsAll(step.constants().nodes().keySet());
+      boolean all =
+          ack.to().containsAll(step.constants().nodes().keySet())
+              && !VoteHandover.beganNoTerm(step, ack, keepers);
       step.set(step.state().withLeadership(step.state().standing().acknowledged(all)));
-      VoteHandover.acknowledged(step, ack, keepers);
+      VoteHandover.acknowledged(step, ack, keepers, all);
     }
   }
 
@@ -151,5 +189,27 @@ public final class LeadershipRules {
     if (round.isPresent() && mayLead(step)) {
       step.stepJoin(new JoinEvent.RoundWanted(round.get()));
     }
+  }
+
+  /** A disk may fail after its promise. The round would then wait for its copy for ever. */
+  static void failRoundWithoutDisks(StepContext step) {
+    lackingDisks(step, JoinStage.SYNCHRONISING)
+        .ifPresent(round -> step.stepJoin(new JoinEvent.SynchroniseFailed(round)));
+  }
+
+  /** A new round answers the clients whose changes wait for a disk, and refuses further ones. */
+  static void endTermWithoutDisks(StepContext step) {
+    lackingDisks(step, JoinStage.COMPLETE)
+        .ifPresent(round -> step.stepJoin(new JoinEvent.RoundWanted(round)));
+  }
+
+  /** This DC's round, if it was ordered with a term that too few disks can store by now. */
+  private static Optional<Epoch> lackingDisks(StepContext step, JoinStage stage) {
+    JoinState join = step.state().join();
+    return join.round()
+        .filter(round -> round.stage() == stage && step.state().standing().forPart().isEmpty())
+        .filter(_ ->
+            !SickNodes.withoutDisk(step, join.view().orElseThrow()).isEmpty() && !mayLead(step))
+        .map(JoinRound::epoch);
   }
 }

@@ -62,6 +62,7 @@ final class MemberOperations {
 
   /** The executor answers, for the first time or again: what it knows comes before all else. */
   static void connected(StepContext step) {
+    Participation.await(step, Service.EXECUTOR);
     step.emit(new ControllerEffect.AskHistory());
   }
 
@@ -69,7 +70,7 @@ final class MemberOperations {
   static void askHistory(StepContext step, Epoch round) {
     step.set(step.state().withOrders(step.state().orders().awaitingHistory(Optional.of(round))));
     if (step.state().daemons().has(Service.EXECUTOR)) {
-      step.emit(new ControllerEffect.AskHistory());
+      connected(step);
     }
   }
 
@@ -94,6 +95,7 @@ final class MemberOperations {
       step.emit(new ControllerEffect.EndMisconfigured(conflict.get()));
       return;
     }
+    Participation.historyReceived(step);
     CibProposer.want(
         step,
         forRound ? Purpose.HISTORY : Purpose.RESULTS,

@@ -22,7 +22,8 @@ final class NodeShutdown {
 
   static void requested(StepContext step, long nowSeconds) {
     ElectionPhase phase = step.state().election().phase();
-    if (phase == ElectionPhase.OUTSIDE || phase == ElectionPhase.HOLDING) {
+    boolean early = phase == ElectionPhase.OUTSIDE || phase == ElectionPhase.HOLDING;
+    if (early && !Participation.isAside(step)) {
       gone(step, "there is no cluster yet that could run anything here");
       return;
     }

@@ -1,12 +1,10 @@
 package io.systole.protocol.controller;
 
 import com.google.common.collect.ImmutableList;
-import com.google.common.collect.ImmutableSortedSet;
 import io.systole.cib.Cib;
 import io.systole.cib.CibEdit;
 import io.systole.cib.NodeState;
 import io.systole.kernel.NodeName;
-import io.systole.kernel.View;
 import io.systole.xml.Element;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -79,6 +77,16 @@ final class NodeStates {
     return cib.nodeState(node).filter(state -> new NodeState(state).isExpectedDown()).isPresent();
   }
 
+  /** Whether the CIB has the node as one that should be a member. */
+  static boolean isExpectedUp(Cib cib, NodeName node) {
+    return cib.nodeState(node).filter(state -> new NodeState(state).isExpectedUp()).isPresent();
+  }
+
+  /** Why a node takes no orders; empty if nothing is wrong. */
+  static CibEdit fault(String id, String reason) {
+    return modify(Element.of("node_state", "id", id, NodeState.FAULT, reason));
+  }
+
   /** Whether the CIB still has the node as a part of the cluster. */
   static boolean isOnline(Element state) {
     NodeState read = new NodeState(state);
@@ -101,17 +109,6 @@ final class NodeStates {
       }
     }
     return states;
-  }
-
-  /** The nodes of the view that have no controller and did not leave in order. */
-  static ImmutableSortedSet<NodeName> withoutController(Cib cib, View view) {
-    ImmutableSortedSet.Builder<NodeName> absent = ImmutableSortedSet.naturalOrder();
-    for (NodeName node : view.nodes()) {
-      if (!view.members().contains(node) && !isExpectedDown(cib, node)) {
-        absent.add(node);
-      }
-    }
-    return absent.build();
   }
 
   private static CibEdit state(

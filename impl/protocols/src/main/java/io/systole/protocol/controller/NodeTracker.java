@@ -7,6 +7,7 @@ import io.systole.kernel.NodeName;
 import io.systole.kernel.SortedCollections;
 import java.util.Collection;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /**
  * What a controller remembers of the other nodes from round to round.
@@ -16,7 +17,7 @@ import java.util.TreeMap;
  *     was asked for before it says nothing about what the node may have started since.
  * @param fencings the number of the last epoch in which a fencing of each node was asked for that
  *     has succeeded
- * @param awaited nodes whose controller is gone, while their time to come back runs
+ * @param awaited nodes whose controller was missed, while their time to confirm a join runs
  * @param givenUp nodes whose controller did not come back in time
  * @param fencingFailures how often in a row each node could not be fenced
  * @param recent how often the cluster has fenced each node lately, until that node has taken part
@@ -71,7 +72,14 @@ public record NodeTracker(
         recent);
   }
 
-  NodeTracker awaiting(ImmutableSortedSet<NodeName> nodes) {
+  /** Whether the node's controller was missed, and has not confirmed a join since. */
+  boolean isMissing(NodeName node) {
+    return awaited.contains(node) || givenUp.contains(node);
+  }
+
+  NodeTracker awaiting(NodeName node) {
+    ImmutableSortedSet<NodeName> nodes =
+        ImmutableSortedSet.<NodeName>naturalOrder().addAll(awaited).add(node).build();
     return new NodeTracker(since, lastMember, fencings, nodes, givenUp, fencingFailures, recent);
   }
 
@@ -87,14 +95,14 @@ public record NodeTracker(
         recent);
   }
 
-  /** Only {@code absent} nodes can still be awaited or given up. */
-  NodeTracker absent(ImmutableSortedSet<NodeName> absent) {
+  /** Only {@code missing} nodes can still be awaited or given up. */
+  NodeTracker missingOnly(Predicate<NodeName> missing) {
     return new NodeTracker(
         since,
         lastMember,
         fencings,
-        ImmutableSortedSet.copyOf(Sets.intersection(awaited, absent)),
-        ImmutableSortedSet.copyOf(Sets.intersection(givenUp, absent)),
+        SortedCollections.only(awaited, missing),
+        SortedCollections.only(givenUp, missing),
         fencingFailures,
         recent);
   }

@@ -50,6 +50,18 @@ final class Obstacles {
         false);
   }
 
+  /** The obstacle of a round whose term would need a disk of {@code nodes}. */
+  static Obstacle ofDisks(Set<NodeName> nodes) {
+    String names = Joiner.on(", ").join(nodes);
+    return new Obstacle(
+        REFUSED
+            + "while the disk of "
+            + names
+            + " does not store the CIB: too few nodes could keep a change",
+        "repair that disk or free space on it, or start more nodes",
+        false);
+  }
+
   private static Obstacle ofTwo(StepContext step, NodeName other) {
     if (!step.state().standing().inStep()) {
       return new Obstacle(

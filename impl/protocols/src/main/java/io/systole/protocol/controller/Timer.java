@@ -41,7 +41,17 @@ public record Timer(Kind kind, String subject) implements Comparable<Timer> {
     /** How long a node that leaves waits for its resources to stop. */
     SHUTDOWN_ESCALATION,
     /** How long the DC waits before it has fence devices started again whose start has failed. */
-    DEVICE_RETRY
+    DEVICE_RETRY,
+    /** How long a daemon of this node may be away or silent; the subject is the daemon. */
+    DAEMON_LIMIT,
+    /** How long the DC waits for the replicas before it calls an election. */
+    SYNCHRONISATION,
+    /** How long an election waits for a member's vote. */
+    SILENCE,
+    /** How long votes may still come after that, before the silent member is fenced. */
+    LAST_CALL,
+    /** How long changes of the configuration wait for a disk that their term needs. */
+    DISK_GRACE
   }
 
   public static Timer of(Kind kind) {

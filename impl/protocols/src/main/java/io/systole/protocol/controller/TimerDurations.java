@@ -1,5 +1,6 @@
 package io.systole.protocol.controller;
 
+import com.google.common.collect.Comparators;
 import io.systole.cib.options.ClusterOption;
 import io.systole.cib.options.OptionValues;
 import java.time.Duration;
@@ -13,6 +14,18 @@ final class TimerDurations {
   /** The longest pause before any other attempt. */
   private static final Duration LONGEST_RETRY = Duration.ofMinutes(5);
 
+  /** Longer than the restart of a daemon. */
+  private static final Duration DAEMON_LIMIT = Duration.ofSeconds(10);
+
+  /** Longer than the two writes of a round on a slow disk. */
+  private static final Duration SYNCHRONISATION_LIMIT = Duration.ofSeconds(90);
+
+  /** Longer than the supervisor needs by default to replace a process that hangs. */
+  private static final Duration LEAST_ANSWER_LIMIT = Duration.ofSeconds(45);
+
+  private static final Duration LAST_CALL = Duration.ofSeconds(5);
+  private static final Duration DISK_GRACE = Duration.ofSeconds(20);
+
   /** How many failures in a row double the wait. */
   private static final int MAX_DOUBLINGS = 10;
 
@@ -23,8 +36,8 @@ final class TimerDurations {
       case DEADTIME -> options.duration(ClusterOption.DC_DEADTIME);
       case VOTES -> Duration.ofSeconds(2);
       case OFFER -> Duration.ofSeconds(5);
-      case INTEGRATION -> options.duration(ClusterOption.JOIN_INTEGRATION_TIMEOUT);
-      case FINALIZATION -> options.duration(ClusterOption.JOIN_FINALIZATION_TIMEOUT);
+      case INTEGRATION -> ofJoin(ClusterOption.JOIN_INTEGRATION_TIMEOUT, options);
+      case FINALIZATION -> ofJoin(ClusterOption.JOIN_FINALIZATION_TIMEOUT, options);
       case JOIN_RETRY -> Duration.ofSeconds(1);
       case ACTION -> Duration.ofMinutes(1);
       case RETURN_HOLD -> Duration.ofSeconds(5);
@@ -36,7 +49,22 @@ final class TimerDurations {
       case SCHEDULE_RETRY -> Duration.ofSeconds(2);
       case RECHECK -> options.duration(ClusterOption.CLUSTER_RECHECK_INTERVAL);
       case SHUTDOWN_ESCALATION -> options.duration(ClusterOption.SHUTDOWN_ESCALATION);
+      case DAEMON_LIMIT -> DAEMON_LIMIT;
+      case SYNCHRONISATION -> SYNCHRONISATION_LIMIT;
+      case SILENCE -> forAnswer(options);
+      case LAST_CALL -> LAST_CALL;
+      case DISK_GRACE -> DISK_GRACE;
     };
+  }
+
+  /** A controller that does not answer has no more time than one that is missing. */
+  private static Duration forAnswer(OptionValues options) {
+    return Comparators.max(
+        options.duration(ClusterOption.CONTROLLER_RETURN_TIMEOUT), LEAST_ANSWER_LIMIT);
+  }
+
+  private static Duration ofJoin(ClusterOption limit, OptionValues options) {
+    return Comparators.min(options.duration(limit), forAnswer(options));
   }
 
   /**

@@ -63,10 +63,20 @@ final class VoteHandover {
     }
   }
 
-  /** This node has the CIB of a round in a quorate view. */
-  static void acknowledged(StepContext step, JoinMessage.JoinAck ack, Optional<Keepers> keepers) {
+  /** A DC that has the votes of all members names keepers for each term that it begins. */
+  static boolean beganNoTerm(StepContext step, JoinMessage.JoinAck ack, Optional<Keepers> keepers) {
+    return keepers.isEmpty() && ledger(step).reports().keySet().containsAll(ack.to());
+  }
+
+  /**
+   * This node has the CIB of a round in a quorate view.
+   *
+   * @param allTookPart whether the round has begun a term with all nodes of the cluster
+   */
+  static void acknowledged(
+      StepContext step, JoinMessage.JoinAck ack, Optional<Keepers> keepers, boolean allTookPart) {
     ImmutableSortedSet<NodeName> all = rules(step).all();
-    boolean allTookPart = ack.to().containsAll(all);
+
     // Both of two nodes store each change, also under a DC that counts no votes.
     Optional<ImmutableSortedSet<NodeName>> unanimous =
         keepers

@@ -83,6 +83,8 @@ final class CibWorld {
       propose(node);
     } else if (draw < 120) {
       feed(node, new CibEvent.StoringRetried());
+    } else if (draw < 130 && node.storing.isPresent()) {
+      feed(node, new CibEvent.StoringOverdue());
     } else if (draw < 300) {
       endStore(node, random.nextInt(10) > 0);
     } else {

@@ -64,11 +64,18 @@ final class TestCluster {
 
   boolean votesCanBeStored = true;
 
+  /** Members whose controllers receive nothing from the group. */
+  final TreeSet<NodeName> paused = new TreeSet<>();
+
+  /** Nodes whose executors send no history. */
+  final TreeSet<NodeName> withoutExecutor = new TreeSet<>();
+
   /** Of the last round. */
   Mandate mandate = Mandate.OF_QUORUM;
 
   Cib cib;
   boolean executorsAnswer = true;
+  boolean replicasAnswer = true;
   boolean fencingSucceeds = true;
   boolean fencerDeclines;
   Function<Element, Element> scheduler = cib -> TestGraphs.graph();
@@ -208,7 +215,7 @@ final class TestCluster {
             quorum,
             reachable.size() >= quorum);
     queue.clear();
-    for (Node node : ImmutableList.copyOf(nodes.values())) {
+    for (Node node : listeners()) {
       node.happen(new ControllerEvent.ViewChanged(view));
       node.happen(cibState());
     }
@@ -292,6 +299,12 @@ final class TestCluster {
         note(node.name + " opens epoch " + announced.epoch());
         toAll(new ControllerEvent.EpochSeen(announced.epoch()));
       }
+      case ControllerEffect.EnterGroups _ -> enter(node);
+      case ControllerEffect.LeaveGroups leave -> {
+        note(node.name + " stands aside: " + leave.reason());
+        members.remove(node.name);
+        formViewAtRest();
+      }
       case ControllerEffect.StartTimer start -> node.timers.put(start.timer(), start.after());
       case ControllerEffect.CancelTimer cancel -> node.timers.remove(cancel.timer());
       case ControllerEffect.ProposeEdits propose -> queue.add(() -> propose(node, propose));
@@ -299,6 +312,9 @@ final class TestCluster {
         mandate = synchronise.mandate();
         String whose = synchronise.quorate() ? "everybody's" : "its part's";
         note(node.name + " has the CIB of " + synchronise.source() + " made " + whose);
+        if (!replicasAnswer) {
+          return;
+        }
         queue.add(() -> {
           seen = synchronise.epoch();
           term = synchronise.quorate() ? seen : term;
@@ -318,8 +334,11 @@ final class TestCluster {
           queue.add(() -> tell(node, new ControllerEvent.OperationCancelled(cancel.key())));
       case ControllerEffect.ForgetFailure forget ->
           note(node.name + " forgets the failure of " + forget.resource());
-      case ControllerEffect.AskHistory _ ->
+      case ControllerEffect.AskHistory _ -> {
+        if (!withoutExecutor.contains(node.name)) {
           queue.add(() -> tell(node, new ControllerEvent.HistoryTold(history(node))));
+        }
+      }
       case ControllerEffect.PushDevices push -> node.devices = push.devices();
       case ControllerEffect.Fence fence -> fence(node, fence);
       case ControllerEffect.FenceEarly early -> fenceEarly(node, early.fence());
@@ -340,6 +359,22 @@ final class TestCluster {
     }
   }
 
+  private void enter(Node node) {
+    if (members.add(node.name)) {
+      formViewAtRest(); } }
+
+/** A new view drops what is under way, also the answers of a node's own daemons. */
+private void formViewAtRest() {
+queue.add(() -> { if (queue.isEmpty()) { formViewOfControllers(); } else { formViewAtRest(); } });
+}
+
+  /** The controllers that receive the messages of the group. */
+  private ImmutableList<Node> listeners() {
+    return nodes.values().stream()
+        .filter(node -> members.contains(node.name) && !paused.contains(node.name))
+        .collect(ImmutableList.toImmutableList());
+  }
+
   private void store(Node node, Votes stored) {
     if (votesCanBeStored) {
       votes.put(node.name, Optional.of(stored));
@@ -354,7 +389,7 @@ final class TestCluster {
   private void multicast(Node sender, ControllerMessage message) {
     queue.add(() -> {
       note(sender.name + " says " + Story.of(message));
-      for (Node node : ImmutableList.copyOf(nodes.values())) {
+      for (Node node : listeners()) {
         node.happen(new ControllerEvent.MessageDelivered(sender.name, message));
       }
     });

@@ -58,6 +58,7 @@ final class NodesSection {
         || (node.standbyOnFail() && node.online())
         || node.standby()
         || node.maintenance()
+        || node.fault().isPresent()
         || health(node) != ResourceDisplay.Health.GREEN;
   }
 
@@ -102,7 +103,7 @@ final class NodesSection {
 
   private String condition(Node node) {
     ResourceDisplay.Health health = health(node);
-    String state = state(node);
+    String state = state(node) + node.fault().map(fault -> " (sick: " + fault + ")").orElse("");
     return health == ResourceDisplay.Health.GREEN ? state : state + " (health is " + health + ")";
   }
 

@@ -1,7 +1,9 @@
 package io.systole.scheduler.state;
 
 import com.google.common.collect.ImmutableMap;
+import io.systole.cib.NodeState;
 import io.systole.cib.resources.NodeKind;
+import io.systole.kernel.PlainText;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -37,6 +39,7 @@ public final class Node {
   boolean probesAllowed = true;
   boolean historyRead;
   int priority;
+  String recordedFault = "";
   Map<String, String> attributes = new LinkedHashMap<>();
   Map<String, String> utilization = new LinkedHashMap<>();
   final Map<String, String> digestsAll = new LinkedHashMap<>();
@@ -118,6 +121,15 @@ public final class Node {
   /** Whether the status section says nothing of it, so that only start-up fencing would hit it. */
   public boolean unseen() {
     return unseen;
+  }
+
+  /** Why the node is sick, on one line. The scheduler decides nothing by it. */
+  public Optional<String> fault() {
+    return Optional.of(recordedFault)
+        .filter(fault -> !fault.isEmpty())
+        .or(() -> attribute(NodeState.DISK_FAULT))
+        .or(() -> attribute("health-reason-disk").map(reason -> "its disk: " + reason))
+        .map(PlainText::line);
   }
 
   public boolean standby() {

@@ -58,9 +58,15 @@ public record ClusterStatus(
    * @param id the CIB's id of the node
    * @param online whether it is a member, be it clean or not
    * @param heldBack how often it was fenced, if that is why it is in standby
+   * @param fault why it is sick
    */
   public record Node(
-      String id, String name, Condition condition, boolean online, Optional<String> heldBack) {}
+      String id,
+      String name,
+      Condition condition,
+      boolean online,
+      Optional<String> heldBack,
+      Optional<String> fault) {}
 
   /**
    * A resource with all below it.

@@ -78,7 +78,9 @@ final class StatusSummary {
       Condition condition = condition(node);
       Optional<String> heldBack =
           node.attribute("fencing-hold").filter(_ -> condition == Condition.STANDBY);
-      nodes.put(node.name(), new Node(node.id(), node.name(), condition, node.online(), heldBack));
+      nodes.put(
+          node.name(),
+          new Node(node.id(), node.name(), condition, node.online(), heldBack, node.fault()));
     }
     return ImmutableSortedMap.copyOfSorted(nodes);
   }

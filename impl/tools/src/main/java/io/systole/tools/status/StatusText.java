@@ -87,6 +87,7 @@ public final class StatusText {
     return name
         + (good ? terminal.good(condition) : terminal.bad(condition))
         + dc
+        + node.fault().map(fault -> "  " + terminal.bad("sick: " + fault)).orElse("")
         + node.heldBack().map(times -> held(node, times)).orElse("");
   }
 

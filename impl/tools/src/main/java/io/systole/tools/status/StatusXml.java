@@ -63,7 +63,7 @@ public final class StatusXml {
   }
 
   private static Element node(Node node, ClusterStatus status) {
-    Element element = condition(node, status);
+    Element element = condition(node, status).toBuilder().attribute("fault", node.fault()).build();
     return node.heldBack()
         .map(times -> element.toBuilder().attribute("fencings", times).build())
         .orElse(element);

@@ -1,0 +1,126 @@
+package io.systole.simulation;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.common.collect.Sets;
+import io.systole.cib.NodeState;
+import io.systole.kernel.NodeName;
+import io.systole.protocol.cib.CibState;
+import io.systole.protocol.controller.ControllerState;
+import io.systole.protocol.controller.DcState;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The disk of one node stays sick. The promises are checked as always. */
+class SickDiskTest {
+
+  private static final Duration SOON = Duration.ofMinutes(2);
+
+  /** A write takes a time that is drawn up to this. */
+  private static final Duration HANG = Duration.ofMinutes(30);
+
+  @ParameterizedTest
+  @CsvSource({"true,true", "true,false", "false,true", "false,false"})
+  void theResourcesOfALostNodeAreRecovered(boolean hangs, boolean onDc) {
+    Simulation run = atRest(3);
+    NodeName dc = dc(run);
+    NodeName lost = other(run, dc, dc);
+    SimNode sick = run.node((onDc ? dc : other(run, dc, lost)).value());
+    sicken(sick, hangs);
+    run.chaos()
+        .partition(List.of(Set.of(lost), Sets.difference(run.nodes().keySet(), Set.of(lost))));
+    run.runFor(Duration.ofSeconds(45));
+
+    assertTrue(run.cluster().world().fencings() > 0);
+    assertTrue(replica(sick).copy().cib().root().toString().contains(NodeState.DISK_FAULT));
+    for (String resource : run.cluster().world().runOnce()) {
+      Set<NodeName> holders = run.cluster().world().runningOn(resource);
+      assertFalse(holders.isEmpty() || holders.contains(lost), resource);
+    }
+    assertEquals(dc, dc(run));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void theHealthyMajorityTakesChangesAfterARound(boolean hangs) {
+    Simulation run = atRest(3);
+    NodeName dc = dc(run);
+    sicken(run.node(dc.value()), hangs);
+    SimNode healthy = run.node(other(run, dc, dc).value());
+    healthy.kill(Role.CIB);
+    run.runFor(Duration.ofSeconds(20));
+    run.chaos().client().change(healthy);
+    run.runFor(Duration.ofSeconds(2));
+
+    assertEquals(1, run.chaos().client().acknowledged());
+    assertEquals(DcState.Stage.IDLE, coordination(run.node(dc.value())).orElseThrow().stage());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void twoNodesWorkWithoutATermUntilTheDiskIsBack(boolean hangs) {
+    Simulation run = atRest(2);
+    SimNode sick = run.node("n2");
+    sicken(sick, hangs);
+    run.chaos().client().change(run.node("n1"));
+    run.runFor(Duration.ofSeconds(40));
+    assertTrue(replica(run.node("n1")).proposals().isEmpty(), "the client waits");
+    assertEquals(0, run.chaos().client().acknowledged());
+    assertEquals(DcState.Stage.IDLE, coordination(run.node(dc(run).value())).orElseThrow().stage());
+
+    sick.disk().fill(false);
+    sick.slowDisk(Duration.ZERO);
+    run.converge(HANG);
+    run.chaos().client().change(run.node("n1"));
+    run.runFor(Duration.ofSeconds(5));
+    assertEquals(1, run.chaos().client().acknowledged());
+    assertEquals(0, run.cluster().world().fencings());
+  }
+
+  private static Simulation atRest(int nodes) {
+    Simulation run = new Simulation(SimulationOptions.of(7, nodes).quiet());
+    run.boot();
+    run.runFor(Duration.ofSeconds(40));
+    run.converge(SOON);
+    return run;
+  }
+
+  private static void sicken(SimNode node, boolean hangs) {
+    if (hangs) {
+      node.slowDisk(HANG);
+    } else {
+      node.disk().fill(true);
+    }
+  }
+
+  private static CibState replica(SimNode node) {
+    return node.state(Role.CIB, CibState.class).orElseThrow();
+  }
+
+  private static Optional<DcState> coordination(SimNode node) {
+    return node.state(Role.CONTROLLER, ControllerState.class)
+        .flatMap(ControllerState::coordination);
+  }
+
+  private static NodeName dc(Simulation run) {
+    return run.nodes().values().stream()
+        .filter(node -> coordination(node).filter(DcState::quorate).isPresent())
+        .findFirst()
+        .orElseThrow()
+        .name();
+  }
+
+  private static NodeName other(Simulation run, NodeName one, NodeName another) {
+    return run.nodes().keySet().stream()
+        .filter(node -> !node.equals(one) && !node.equals(another))
+        .findFirst()
+        .orElseThrow();
+  }
+}
