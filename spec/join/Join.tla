@@ -401,7 +401,8 @@ RoundsDiffer ==
   \A n, m \in Node :
     (n # m /\ IsSome(node[n].round) /\ IsSome(node[m].round)) => Round(n).epoch # Round(m).epoch
 
-(* The sequence ends: whatever it waits for, there is a timer or an answer under way. *)
+(* Whatever the sequence waits for, there is a timer or an order under way. JoinSick has the order *)
+(* that is never answered.                                                                        *)
 NeverStuck ==
   \A n \in Node :
     IsSome(node[n].round) =>
