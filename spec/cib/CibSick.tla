@@ -15,8 +15,14 @@ Ask ==
   \/ \E n \in Node, source \in Node : SynchroniseOrdered(n, 1, source, 1, TRUE, "Taken")
   \/ \E n \in Node : ChangeProposed(n, "conf", 0, "Taken")
 
+(* All take a message before any takes the next. The other models have the other orders. *)
+HasTurn(n) ==
+  n = Least({m \in Node : \A k \in Node : Len(bus.inbox[k]) <= Len(bus.inbox[m])})
+
 Hear(n) ==
-  ViewChanged(n, "Taken") \/ \E kind \in MessageKinds, o \in MessageOutcomes : Delivered(n, kind, o)
+  /\ HasTurn(n)
+  /\ \/ ViewChanged(n, "Taken")
+     \/ \E kind \in MessageKinds, o \in MessageOutcomes : Delivered(n, kind, o)
 
 StoreIt(n) == Stored(n, "Taken")
 
@@ -28,7 +34,9 @@ LiveSpec ==
         \/ \E n \in Node : Hear(n)
         \/ \E n \in Healthy : StoreIt(n)
         \/ \E n \in Hung : Expire(n)]_vars
-  /\ \A n \in Node : WF_vars(Hear(n)) /\ WF_vars(StoreIt(n)) /\ WF_vars(Expire(n))
+  /\ \A n \in Node : WF_vars(Hear(n))
+  /\ \A n \in Healthy : WF_vars(StoreIt(n))
+  /\ \A n \in Hung : WF_vars(Expire(n))
 
 OpenOrders == {n \in Node : replica[n].order # N!NoEpoch}
 

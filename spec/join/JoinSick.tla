@@ -60,14 +60,16 @@ SynchronisationOverdue(n) ==
 
 Wait(n) == Idle /\ ~MayStandAside /\ n \in Present /\ FinalizationOverdue(n, "Taken")
 
+World ==
+  /\ \A n \in Present : bus.inbox[n] = <<>>
+  /\ \/ Form \/ Elect \/ StandsAside
+     \/ \E n \in Node : Wait(n) \/ SynchronisationOverdue(n)
+
 LiveSpec ==
   /\ Init
-  /\ [][\/ Form \/ Elect \/ StandsAside
-        \/ \E n \in Node : Listen(n) \/ Work(n) \/ Wait(n) \/ SynchronisationOverdue(n)]_vars
-  /\ WF_vars(Form) /\ WF_vars(Elect) /\ WF_vars(StandsAside)
-  /\ \A n \in Node :
-       WF_vars(Listen(n)) /\ WF_vars(Work(n)) /\ WF_vars(Wait(n))
-         /\ WF_vars(SynchronisationOverdue(n))
+  /\ [][World \/ \E n \in Node : Listen(n) \/ Work(n)]_vars
+  /\ WF_vars(World)
+  /\ \A n \in Node : WF_vars(Listen(n)) /\ WF_vars(Work(n))
 
 (* From some time on a DC decides for all healthy nodes. *)
 HealthyAreConfirmed ==

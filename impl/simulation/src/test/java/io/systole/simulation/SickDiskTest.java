@@ -1,19 +1,19 @@
 package io.systole.simulation;
 
-import io.systole.cib.CibEdit;
-import io.systole.xml.Element;
-import io.systole.cib.CibEditCodec;
-import io.systole.cib.CibChange;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.Sets;
+import io.systole.cib.CibChange;
+import io.systole.cib.CibEdit;
+import io.systole.cib.CibEditCodec;
 import io.systole.cib.NodeState;
 import io.systole.kernel.NodeName;
 import io.systole.protocol.cib.CibState;
 import io.systole.protocol.controller.ControllerState;
 import io.systole.protocol.controller.DcState;
+import io.systole.xml.Element;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -36,8 +36,8 @@ class SickDiskTest {
     Simulation run = atRest(3);
     NodeName dc = dc(run);
     NodeName lost = other(run, dc, dc);
-makeFailedStartsFatal(run.node(dc.value()));
-run.runFor(Duration.ofSeconds(1));
+    makeFailedStartsFatal(run.node(dc.value()));
+    run.runFor(Duration.ofSeconds(1));
     SimNode sick = run.node((onDc ? dc : other(run, dc, lost)).value());
     sicken(sick, hangs);
     run.chaos()
@@ -99,13 +99,16 @@ run.runFor(Duration.ofSeconds(1));
   }
 
   /** A full simulated disk also fills the executor's journal, so starts fail on that node. */
-private static void makeFailedStartsFatal(SimNode by) {
-CibChange change = CibChange.of(new CibEdit.Modify("crm_config", Element.of("nvpair", "id", "option-fatal", "value", "true"), false));
-by.handovers().offer(change);
-var _ = by.connect(Role.CIB).orElseThrow().requestAsync(CibEditCodec.write(change));
-}
+  private static void makeFailedStartsFatal(SimNode by) {
+    CibChange change =
+        CibChange.of(
+            new CibEdit.Modify(
+                "crm_config", Element.of("nvpair", "id", "option-fatal", "value", "true"), false));
+    by.handovers().offer(change);
+    var _ = by.connect(Role.CIB).orElseThrow().requestAsync(CibEditCodec.write(change));
+  }
 
-private static void sicken(SimNode node, boolean hangs) {
+  private static void sicken(SimNode node, boolean hangs) {
     if (hangs) {
       node.slowDisk(HANG);
     } else {

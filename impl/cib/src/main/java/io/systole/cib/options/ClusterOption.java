@@ -178,12 +178,14 @@ public enum ClusterOption implements CibOption {
                   + " without.")),
   JOIN_INTEGRATION_TIMEOUT(
       time("join-integration-timeout", "3min")
-          .means("How long the coordinator waits for nodes to answer its offer to join, at most. A shorter"
- + " controller-return-timeout applies instead, down to 45s.")),
+          .means(
+              "How long the coordinator waits for nodes to answer its offer to join, at most. A shorter"
+                  + " controller-return-timeout applies instead, down to 45s.")),
   JOIN_FINALIZATION_TIMEOUT(
       time("join-finalization-timeout", "30min")
-          .means("How long the coordinator waits for nodes that join to confirm, at most. A shorter"
- + " controller-return-timeout applies instead, down to 45s.")),
+          .means(
+              "How long the coordinator waits for nodes that join to confirm, at most. A shorter"
+                  + " controller-return-timeout applies instead, down to 45s.")),
   CONTROLLER_RETURN_TIMEOUT(
       time("controller-return-timeout", "60s")
           .since("Systole 1.0")

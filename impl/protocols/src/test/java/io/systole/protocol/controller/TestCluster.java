@@ -361,12 +361,20 @@ final class TestCluster {
 
   private void enter(Node node) {
     if (members.add(node.name)) {
-      formViewAtRest(); } }
+      formViewAtRest();
+    }
+  }
 
-/** A new view drops what is under way, also the answers of a node's own daemons. */
-private void formViewAtRest() {
-queue.add(() -> { if (queue.isEmpty()) { formViewOfControllers(); } else { formViewAtRest(); } });
-}
+  /** A new view drops what is under way, also the answers of a node's own daemons. */
+  private void formViewAtRest() {
+    queue.add(() -> {
+      if (queue.isEmpty()) {
+        formViewOfControllers();
+      } else {
+        formViewAtRest();
+      }
+    });
+  }
 
   /** The controllers that receive the messages of the group. */
   private ImmutableList<Node> listeners() {
