@@ -179,8 +179,8 @@ public enum ClusterOption implements CibOption {
   JOIN_INTEGRATION_TIMEOUT(
       time("join-integration-timeout", "3min")
           .means(
-              "How long the coordinator waits for nodes to answer its offer to join, at most. A shorter"
-                  + " controller-return-timeout applies instead, down to 45s.")),
+              "How long the coordinator waits for nodes to answer its offer to join, at most."
+                  + " A shorter controller-return-timeout applies instead, down to 45s.")),
   JOIN_FINALIZATION_TIMEOUT(
       time("join-finalization-timeout", "30min")
           .means(

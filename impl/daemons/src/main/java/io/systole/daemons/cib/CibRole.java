@@ -6,12 +6,10 @@ import io.systole.cib.CibChange;
 import io.systole.cib.CibEditCodec;
 import io.systole.cib.CibException;
 import io.systole.cib.EditResult;
-import io.systole.cib.StoredCib;
 import io.systole.cib.acl.Acl;
 import io.systole.cib.acl.CibUser;
 import io.systole.cib.store.CibStore;
 import io.systole.cib.store.FileLayer;
-import io.systole.cib.store.LoadResult;
 import io.systole.cluster.EngineListener;
 import io.systole.daemons.remote.RemoteAccess;
 import io.systole.daemons.runtime.EngineLink;
@@ -119,9 +117,7 @@ public final class CibRole implements Role {
     StateFormat.mark(context.platform().disk(), context.configuration().state(), context.log());
     CibHistory history =
         CibHistory.open(context, context.configuration().state().resolve("cib-history"));
-    CibState initial =
-        CibState.initial(
-            context.node(), load(context, store).orElseGet(() -> restored(context, history)));
+    CibState initial = CibState.initial(context.node(), InitialCib.of(context, store, history));
     Runner<CibState, CibEvent, CibEffect> replica =
         MachineShell.runner(
             context, new MachineShell.Parts<>("Cib", new CibReplica(), initial, CibInvariants.ALL));
@@ -146,44 +142,6 @@ public final class CibRole implements Role {
       throw new RoleException(
           "the folder of the CIB can't be opened: " + e + "; check its owner and its disk", e);
     }
-  }
-
-  /**
-   * A node that has had a configuration is no new cluster. The term is lost, so any CIB of another
-   * node wins.
-   */
-  private static StoredCib restored(RoleContext context, CibHistory history) {
-    Optional<Cib> last = history.newest();
-    last.ifPresent(cib ->
-        context
-            .log()
-            .severe(
-                "no stored CIB can be read; the node begins with version "
-                    + cib.version()
-                    + " of its history"));
-    return last.map(cib -> new StoredCib(cib, StoredCib.BEFORE_ALL, StoredCib.BEFORE_ALL))
-        .orElse(StoredCib.NOTHING);
-  }
-
-  private static Optional<StoredCib> load(RoleContext context, CibStore store)
-      throws RoleException {
-    return switch (store.load()) {
-      case LoadResult.Failed failed ->
-          throw new RoleException(failed.reason() + "; " + failed.remedy());
-      case LoadResult.Loaded loaded -> {
-        for (LoadResult.Damage damage : loaded.damaged()) {
-          context
-              .log()
-              .severe(
-                  "a stored CIB is damaged and is kept aside as "
-                      + damage.keptAs()
-                      + ": "
-                      + damage.reason()
-                      + "; an older one is used, and the other nodes' where theirs is newer");
-        }
-        yield loaded.stored();
-      }
-    };
   }
 
   private EngineLink join(RoleContext context) {

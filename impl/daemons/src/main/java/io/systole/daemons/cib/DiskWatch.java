@@ -85,6 +85,7 @@ final class DiskWatch implements AutoCloseable {
     context
         .log()
         .severe(
-            "the disk does not store the CIB in time; the cluster goes on without this copy; check the disk");
+            "the disk does not store the CIB in time; the cluster goes on without this copy;"
+                + " check the disk");
   }
 }

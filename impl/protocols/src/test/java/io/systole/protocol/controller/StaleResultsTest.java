@@ -23,7 +23,7 @@ class StaleResultsTest {
     cluster.happen(
         2,
         new ControllerEvent.Executed(
-            old, 0, TestCluster.result(TestCluster.node(2), operation, old, 0)));
+            old, 0, TestResults.result(TestCluster.node(2), operation, old, 0)));
 
     assertTrue(cluster.at(1).state().coordination().orElseThrow().wanted().contains("not awaited"));
   }

@@ -7,7 +7,6 @@ import com.google.common.collect.ImmutableSortedSet;
 import io.systole.cib.Cib;
 import io.systole.cib.CibEdits;
 import io.systole.cib.EditResult;
-import io.systole.cib.graph.TransitionKey;
 import io.systole.kernel.Cause;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
@@ -444,7 +443,7 @@ final class TestCluster {
 
   /** An operation ends on a node's executor. */
   void finish(Node node, ControllerEffect.Execute execute, int rc) {
-    Element result = result(node.name, execute.operation(), execute.key(), rc);
+    Element result = TestResults.result(node.name, execute.operation(), execute.key(), rc);
     histories.put(
         node.name,
         history(node).withoutChildren(resource -> resource.id().equals(result.id())).plus(result));
@@ -454,44 +453,6 @@ final class TestCluster {
   /** What an executor remembers outlives the controller. */
   private Element history(Node node) {
     return histories.getOrDefault(node.name, Element.of("lrm_resources"));
-  }
-
-  static Element result(NodeName node, Element operation, TransitionKey key, int rc) {
-    Element primitive = operation.child("primitive").orElseThrow();
-    Element attributes = operation.child("attributes").orElseGet(() -> Element.of("attributes"));
-    String interval = attributes.attribute("CRM_meta_interval", "0");
-    String name = operation.attribute("operation", "");
-    boolean failed = rc != key.targetRc();
-    Element entry =
-        Element.of(
-            "lrm_rsc_op",
-            "id",
-            primitive.id() + (interval.equals("0") ? "_last_0" : "_" + name + "_" + interval),
-            "operation",
-            name,
-            "interval",
-            interval,
-            "transition-key",
-            key.toString(),
-            "transition-magic",
-            "0:" + rc + ";" + key,
-            "rc-code",
-            Integer.toString(rc),
-            "op-status",
-            "0",
-            "call-id",
-            Integer.toString(key.action()),
-            "last-rc-change",
-            "1000",
-            "on_node",
-            node.value());
-    Element resource =
-        Element.of("lrm_resource", "id", primitive.id(), "class", primitive.attribute("class", ""));
-    boolean recurringFailure = failed && !interval.equals("0");
-    if (!recurringFailure) {
-      resource = resource.plus(entry);
-    }
-    return failed ? resource.plus(entry.with("id", primitive.id() + "_last_failure_0")) : resource;
   }
 
   private void fence(Node node, ControllerEffect.Fence fence) {
