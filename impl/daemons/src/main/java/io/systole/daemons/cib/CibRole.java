@@ -6,12 +6,10 @@ import io.systole.cib.CibChange;
 import io.systole.cib.CibEditCodec;
 import io.systole.cib.CibException;
 import io.systole.cib.EditResult;
-import io.systole.cib.StoredCib;
 import io.systole.cib.acl.Acl;
 import io.systole.cib.acl.CibUser;
 import io.systole.cib.store.CibStore;
 import io.systole.cib.store.FileLayer;
-import io.systole.cib.store.LoadResult;
 import io.systole.cluster.EngineListener;
 import io.systole.daemons.remote.RemoteAccess;
 import io.systole.daemons.runtime.EngineLink;
@@ -85,6 +83,7 @@ public final class CibRole implements Role {
       RoleContext context,
       Runner<CibState, CibEvent, CibEffect> replica,
       CibWriter writer,
+      DiskWatch disk,
       CibHistory history,
       EngineLink engine) {
 
@@ -118,15 +117,19 @@ public final class CibRole implements Role {
     StateFormat.mark(context.platform().disk(), context.configuration().state(), context.log());
     CibHistory history =
         CibHistory.open(context, context.configuration().state().resolve("cib-history"));
-    CibState initial =
-        CibState.initial(
-            context.node(), load(context, store).orElseGet(() -> restored(context, history)));
+    CibState initial = CibState.initial(context.node(), InitialCib.of(context, store, history));
     Runner<CibState, CibEvent, CibEffect> replica =
         MachineShell.runner(
             context, new MachineShell.Parts<>("Cib", new CibReplica(), initial, CibInvariants.ALL));
     running =
         Optional.of(
-            new Running(context, replica, new CibWriter(context, store), history, join(context)));
+            new Running(
+                context,
+                replica,
+                new CibWriter(context, store),
+                new DiskWatch(context, this::diskChanged),
+                history,
+                join(context)));
     RemoteAccess access = new RemoteAccess(context, new FromRemote(context));
     access.follow(initial.copy().cib().root());
     remote = Optional.of(access);
@@ -139,44 +142,6 @@ public final class CibRole implements Role {
       throw new RoleException(
           "the folder of the CIB can't be opened: " + e + "; check its owner and its disk", e);
     }
-  }
-
-  /**
-   * A node that has had a configuration is no new cluster. The term is lost, so any CIB of another
-   * node wins.
-   */
-  private static StoredCib restored(RoleContext context, CibHistory history) {
-    Optional<Cib> last = history.newest();
-    last.ifPresent(cib ->
-        context
-            .log()
-            .severe(
-                "no stored CIB can be read; the node begins with version "
-                    + cib.version()
-                    + " of its history"));
-    return last.map(cib -> new StoredCib(cib, StoredCib.BEFORE_ALL, StoredCib.BEFORE_ALL))
-        .orElse(StoredCib.NOTHING);
-  }
-
-  private static Optional<StoredCib> load(RoleContext context, CibStore store)
-      throws RoleException {
-    return switch (store.load()) {
-      case LoadResult.Failed failed ->
-          throw new RoleException(failed.reason() + "; " + failed.remedy());
-      case LoadResult.Loaded loaded -> {
-        for (LoadResult.Damage damage : loaded.damaged()) {
-          context
-              .log()
-              .severe(
-                  "a stored CIB is damaged and is kept aside as "
-                      + damage.keptAs()
-                      + ": "
-                      + damage.reason()
-                      + "; an older one is used, and the other nodes' where theirs is newer");
-        }
-        yield loaded.stored();
-      }
-    };
   }
 
   private EngineLink join(RoleContext context) {
@@ -205,6 +170,9 @@ public final class CibRole implements Role {
           clients.subscribe(request, user, now.state());
           if (held.any()) {
             clients.tellController(held.event(), cib);
+          }
+          if (now.disk().fault().isPresent()) {
+            publishDisk(now);
           }
         }
         case "synchronise" -> synchronise(request);
@@ -238,11 +206,28 @@ public final class CibRole implements Role {
     held.news(cib).ifPresent(event -> clients.tellController(event, cib));
   }
 
+  private void diskChanged() {
+    running.ifPresent(this::publishDisk);
+    withholdPromise();
+  }
+
+  private void publishDisk(Running now) {
+    clients.tellController(CibMessages.diskState(now.disk().fault()), now.state().copy().cib());
+  }
+
+  /** No round waits for a write that is overdue, also if the round has begun after that write. */
+  private void withholdPromise() {
+    if (running.filter(now -> now.disk().isOverdue() && now.state().owesPromise()).isPresent()) {
+      feed(new CibEvent.StoringOverdue());
+    }
+  }
+
   @Override
   public void stop() {
     running.ifPresent(now -> {
       now.engine().close();
       now.writer().close();
+      now.disk().close();
       now.history().close();
     });
     running = Optional.empty();
@@ -301,7 +286,16 @@ public final class CibRole implements Role {
       case CibEffect.Multicast multicast ->
           now.engine()
               .multicast(GROUP, MessageLabels.put(sends.next(), written(multicast.message())));
-      case CibEffect.Store store -> now.writer().write(store.stored(), this::feed);
+      case CibEffect.Store store -> {
+        now.disk().begun();
+        now.writer()
+            .write(
+                store.stored(),
+                result -> {
+                  now.disk().ended(result);
+                  feed(result);
+                });
+      }
       case CibEffect.RetryStoring _ ->
           now.context()
               .loop()
@@ -370,7 +364,12 @@ public final class CibRole implements Role {
     running =
         running.map(now ->
             new Running(
-                now.context(), now.replica(), now.writer(), now.history(), join(now.context())));
+                now.context(),
+                now.replica(),
+                now.writer(),
+                now.disk(),
+                now.history(),
+                join(now.context())));
   }
 
   /** Takes what happened on another thread or later, if the role still runs then. */
@@ -449,6 +448,7 @@ public final class CibRole implements Role {
         if (read instanceof CibMessage.SnapshotWanted
             && running.filter(now -> now.state().copy().seen().equals(read.epoch())).isPresent()) {
           held.opened(read.epoch(), message);
+          withholdPromise();
         }
       } catch (CibException e) {
         context

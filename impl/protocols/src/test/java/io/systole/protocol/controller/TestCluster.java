@@ -7,7 +7,6 @@ import com.google.common.collect.ImmutableSortedSet;
 import io.systole.cib.Cib;
 import io.systole.cib.CibEdits;
 import io.systole.cib.EditResult;
-import io.systole.cib.graph.TransitionKey;
 import io.systole.kernel.Cause;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
@@ -64,11 +63,18 @@ final class TestCluster {
 
   boolean votesCanBeStored = true;
 
+  /** Members whose controllers receive nothing from the group. */
+  final TreeSet<NodeName> paused = new TreeSet<>();
+
+  /** Nodes whose executors send no history. */
+  final TreeSet<NodeName> withoutExecutor = new TreeSet<>();
+
   /** Of the last round. */
   Mandate mandate = Mandate.OF_QUORUM;
 
   Cib cib;
   boolean executorsAnswer = true;
+  boolean replicasAnswer = true;
   boolean fencingSucceeds = true;
   boolean fencerDeclines;
   Function<Element, Element> scheduler = cib -> TestGraphs.graph();
@@ -209,7 +215,7 @@ final class TestCluster {
             quorum,
             reachable.size() >= quorum);
     queue.clear();
-    for (Node node : ImmutableList.copyOf(nodes.values())) {
+    for (Node node : listeners()) {
       node.happen(new ControllerEvent.ViewChanged(view));
       node.happen(cibState());
     }
@@ -293,6 +299,12 @@ final class TestCluster {
         note(node.name + " opens epoch " + announced.epoch());
         toAll(new ControllerEvent.EpochSeen(announced.epoch()));
       }
+      case ControllerEffect.EnterGroups _ -> enter(node);
+      case ControllerEffect.LeaveGroups leave -> {
+        note(node.name + " stands aside: " + leave.reason());
+        members.remove(node.name);
+        formViewAtRest();
+      }
       case ControllerEffect.StartTimer start -> node.timers.put(start.timer(), start.after());
       case ControllerEffect.CancelTimer cancel -> node.timers.remove(cancel.timer());
       case ControllerEffect.ProposeEdits propose -> queue.add(() -> propose(node, propose));
@@ -300,6 +312,9 @@ final class TestCluster {
         mandate = synchronise.mandate();
         String whose = synchronise.quorate() ? "everybody's" : "its part's";
         note(node.name + " has the CIB of " + synchronise.source() + " made " + whose);
+        if (!replicasAnswer) {
+          return;
+        }
         queue.add(() -> {
           seen = synchronise.epoch();
           term = synchronise.quorate() ? seen : term;
@@ -319,8 +334,11 @@ final class TestCluster {
           queue.add(() -> tell(node, new ControllerEvent.OperationCancelled(cancel.key())));
       case ControllerEffect.ForgetFailure forget ->
           note(node.name + " forgets the failure of " + forget.resource());
-      case ControllerEffect.AskHistory _ ->
+      case ControllerEffect.AskHistory _ -> {
+        if (!withoutExecutor.contains(node.name)) {
           queue.add(() -> tell(node, new ControllerEvent.HistoryTold(history(node))));
+        }
+      }
       case ControllerEffect.PushDevices push -> node.devices = push.devices();
       case ControllerEffect.Fence fence -> fence(node, fence);
       case ControllerEffect.FenceEarly early -> fenceEarly(node, early.fence());
@@ -341,6 +359,30 @@ final class TestCluster {
     }
   }
 
+  private void enter(Node node) {
+    if (members.add(node.name)) {
+      formViewAtRest();
+    }
+  }
+
+  /** A new view drops what is under way, also the answers of a node's own daemons. */
+  private void formViewAtRest() {
+    queue.add(() -> {
+      if (queue.isEmpty()) {
+        formViewOfControllers();
+      } else {
+        formViewAtRest();
+      }
+    });
+  }
+
+  /** The controllers that receive the messages of the group. */
+  private ImmutableList<Node> listeners() {
+    return nodes.values().stream()
+        .filter(node -> members.contains(node.name) && !paused.contains(node.name))
+        .collect(ImmutableList.toImmutableList());
+  }
+
   private void store(Node node, Votes stored) {
     if (votesCanBeStored) {
       votes.put(node.name, Optional.of(stored));
@@ -355,7 +397,7 @@ final class TestCluster {
   private void multicast(Node sender, ControllerMessage message) {
     queue.add(() -> {
       note(sender.name + " says " + Story.of(message));
-      for (Node node : ImmutableList.copyOf(nodes.values())) {
+      for (Node node : listeners()) {
         node.happen(new ControllerEvent.MessageDelivered(sender.name, message));
       }
     });
@@ -402,7 +444,7 @@ final class TestCluster {
 
   /** An operation ends on a node's executor. */
   void finish(Node node, ControllerEffect.Execute execute, int rc) {
-    Element result = result(node.name, execute.operation(), execute.key(), rc);
+    Element result = TestResults.result(node.name, execute.operation(), execute.key(), rc);
     histories.put(
         node.name,
         history(node).withoutChildren(resource -> resource.id().equals(result.id())).plus(result));
@@ -412,44 +454,6 @@ final class TestCluster {
   /** What an executor remembers outlives the controller. */
   private Element history(Node node) {
     return histories.getOrDefault(node.name, Element.of("lrm_resources"));
-  }
-
-  static Element result(NodeName node, Element operation, TransitionKey key, int rc) {
-    Element primitive = operation.child("primitive").orElseThrow();
-    Element attributes = operation.child("attributes").orElseGet(() -> Element.of("attributes"));
-    String interval = attributes.attribute("CRM_meta_interval", "0");
-    String name = operation.attribute("operation", "");
-    boolean failed = rc != key.targetRc();
-    Element entry =
-        Element.of(
-            "lrm_rsc_op",
-            "id",
-            primitive.id() + (interval.equals("0") ? "_last_0" : "_" + name + "_" + interval),
-            "operation",
-            name,
-            "interval",
-            interval,
-            "transition-key",
-            key.toString(),
-            "transition-magic",
-            "0:" + rc + ";" + key,
-            "rc-code",
-            Integer.toString(rc),
-            "op-status",
-            "0",
-            "call-id",
-            Integer.toString(key.action()),
-            "last-rc-change",
-            "1000",
-            "on_node",
-            node.value());
-    Element resource =
-        Element.of("lrm_resource", "id", primitive.id(), "class", primitive.attribute("class", ""));
-    boolean recurringFailure = failed && !interval.equals("0");
-    if (!recurringFailure) {
-      resource = resource.plus(entry);
-    }
-    return failed ? resource.plus(entry.with("id", primitive.id() + "_last_failure_0")) : resource;
   }
 
   private void fence(Node node, ControllerEffect.Fence fence) {
