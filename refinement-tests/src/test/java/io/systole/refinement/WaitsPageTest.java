@@ -68,6 +68,8 @@ class WaitsPageTest {
       NodeConfiguration.DEFAULT_TIMEOUT NodeHealth.INTERVAL NodeListReader.INTERVAL
       RemoteDialer.FIRST_PAUSE RemoteDialer.LONGEST_PAUSE RoleLink.FIRST_RETRY RoleLink.LAST_RETRY
       StoreServer.TICK SupervisionReader.URGENT_PINGS WatchStream.PROGRESS
+      ControllerGroups.REJOIN
+      EngineQuorum.DETECTION EngineTimes.FEED_DELAY WatchdogPermits.REREAD
       ControllerEffect.StartTimer FencingEffect.StartTimer JoinEffect.StartTimer
       """;
 

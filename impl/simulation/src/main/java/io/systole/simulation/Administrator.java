@@ -1,6 +1,5 @@
 package io.systole.simulation;
 
-import java.util.Objects;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ImmutableSortedMap;
@@ -8,6 +7,7 @@ import com.google.common.collect.Sets;
 import io.systole.cib.CibEdit;
 import io.systole.xml.Element;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
@@ -57,8 +57,10 @@ final class Administrator {
       settle();
       Set<String> restarted =
           Sets.filter(
-              Sets.difference(Sets.union(world.runOnce(), ImmutableSet.of(SimulatedCib.CLONE)), asked),
-              resource -> !Objects.equals(world.startsByResource().get(resource), before.get(resource)));
+              Sets.difference(
+                  Sets.union(world.runOnce(), ImmutableSet.of(SimulatedCib.CLONE)), asked),
+              resource ->
+                  !Objects.equals(world.startsByResource().get(resource), before.get(resource)));
       if (world.fencings() > fencings || !restarted.isEmpty()) {
         String cost = world.fencings() > fencings ? "a fencing" : "a start of " + restarted;
         run.cluster()
@@ -96,7 +98,8 @@ final class Administrator {
     run.await(
         Promise.ROUTINE_IS_FREE,
         SOON,
-        () -> node.hasLeft() ? ImmutableList.of() : ImmutableList.of(node.name() + " has not left"));
+        () ->
+            node.hasLeft() ? ImmutableList.of() : ImmutableList.of(node.name() + " has not left"));
   }
 
   private void inMaintenance(SimNode node, Runnable work) {

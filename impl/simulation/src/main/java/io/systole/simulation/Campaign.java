@@ -16,7 +16,13 @@ public final class Campaign {
 
   private static final ImmutableList<Theme> THEMES =
       ImmutableList.of(
-          Theme.STORM, Theme.SICK_NODE, Theme.RICH_STORM, Theme.STORM, Theme.SICK_NODE, Theme.ROUTINE, Theme.SICK_NODE);
+          Theme.STORM,
+          Theme.SICK_NODE,
+          Theme.RICH_STORM,
+          Theme.STORM,
+          Theme.SICK_NODE,
+          Theme.ROUTINE,
+          Theme.SICK_NODE);
 
   private Campaign() {}
 
@@ -69,7 +75,8 @@ public final class Campaign {
   private static Optional<SimulationResult> run(long seed) {
     int nodes = seed % 10 == 2 || seed % 10 == 5 ? (int) (seed % 10) : 3;
     try {
-      return Optional.of(new Simulation(SimulationOptions.of(seed, nodes).with(theme(seed, nodes))).run());
+      return Optional.of(
+          new Simulation(SimulationOptions.of(seed, nodes).with(theme(seed, nodes))).run());
     } catch (BrokenPromise e) {
       String.valueOf(e.getMessage()).lines().limit(2).forEach(System.out::println);
       return Optional.empty();

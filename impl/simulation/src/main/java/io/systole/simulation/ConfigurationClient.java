@@ -1,7 +1,5 @@
 package io.systole.simulation;
 
-import java.util.concurrent.CompletableFuture;
-import java.io.IOException;
 import com.google.common.collect.ImmutableList;
 import io.systole.cib.CibChange;
 import io.systole.cib.CibEdit;
@@ -10,7 +8,9 @@ import io.systole.cib.CibVersion;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
 import io.systole.xml.Element;
+import java.io.IOException;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * Administrators who change the configuration on any node and remember what was acknowledged. Each
@@ -49,7 +49,8 @@ final class ConfigurationClient {
     CibChange change = CibChange.of(edit);
     by.handovers().offer(change);
     return by.connect(Role.CIB)
-        .map(cib -> cib.requestAsync(CibEditCodec.write(change)).whenComplete((_, _) -> cib.close()))
+        .map(
+            cib -> cib.requestAsync(CibEditCodec.write(change)).whenComplete((_, _) -> cib.close()))
         .orElseGet(() -> CompletableFuture.failedFuture(new IOException("no CIB manager runs")));
   }
 
@@ -71,7 +72,8 @@ final class ConfigurationClient {
   /** A resource is wanted on a node more than it was wanted anywhere before, and so it moves. */
   private CibEdit preference(String id) {
     Draws draws = cluster.draws(Concern.CLIENTS);
-    ImmutableList<String> resources = cluster.world().runOnce().stream()
+    ImmutableList<String> resources =
+        cluster.world().runOnce().stream()
             .filter(resource -> !resource.equals(SimulatedCib.PRIMARY))
             .collect(ImmutableList.toImmutableList());
     ImmutableList<NodeName> nodes = cluster.network().names().asList();

@@ -1,12 +1,12 @@
 package io.systole.simulation;
 
-import java.util.function.BooleanSupplier;
 import io.systole.cluster.inprocess.InProcessEngine;
 import io.systole.daemons.runtime.Platform;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /** Runs tasks of a simulated process in their order, each after a time that is drawn. */

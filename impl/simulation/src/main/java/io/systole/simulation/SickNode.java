@@ -91,7 +91,10 @@ final class SickNode {
   }
 
   private void await(Rest rest, Duration longest) {
-    run.await(Promise.OTHERS_RECOVER, kind == Sickness.AGENTS_HANG ? TIME_BESIDE_HANGING_AGENTS : longest, () -> beside(rest.whatIsMissing()));
+    run.await(
+        Promise.OTHERS_RECOVER,
+        kind == Sickness.AGENTS_HANG ? TIME_BESIDE_HANGING_AGENTS : longest,
+        () -> beside(rest.whatIsMissing()));
   }
 
   private void awaitChange() {

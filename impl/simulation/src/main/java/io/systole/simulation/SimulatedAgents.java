@@ -114,7 +114,15 @@ final class SimulatedAgents implements Agents {
   @Override
   public AgentMetadata metadata(AgentName agent) {
     return described(
-        agent.type(), "start", "stop", "monitor", "promote", "demote", "notify", "migrate_to", "migrate_from");
+        agent.type(),
+        "start",
+        "stop",
+        "monitor",
+        "promote",
+        "demote",
+        "notify",
+        "migrate_to",
+        "migrate_from");
   }
 
   @Override
@@ -151,7 +159,9 @@ final class SimulatedAgents implements Agents {
         "",
         ImmutableList.of(),
         Stream.of(actions)
-            .map(action -> new AgentMetadata.Action(action, "", "", "", unfences && action.equals("on"), false))
+            .map(action ->
+                new AgentMetadata.Action(
+                    action, "", "", "", unfences && action.equals("on"), false))
             .collect(ImmutableList.toImmutableList()));
   }
 }

@@ -1,7 +1,5 @@
 package io.systole.simulation;
 
-import java.util.stream.Collectors;
-import java.util.List;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedSet;
 import io.systole.cib.Cib;
@@ -10,6 +8,8 @@ import io.systole.kernel.NodeName;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import io.systole.xml.XmlException;
+import java.util.List;
+import java.util.stream.Collectors;
 
 /**
  * The configuration of the simulated cluster: a group, two single resources, and a fence device for
@@ -76,7 +76,8 @@ public final class SimulatedCib {
     for (NodeName node : nodes) {
       id++;
       text.append("<node id=\"" + id + "\" uname=\"" + node + "\">");
-      text.append(rich ? pairs("instance", "node-" + id, "master-" + CLONE, "5") : "").append("</node>");
+      text.append(rich ? pairs("instance", "node-" + id, "master-" + CLONE, "5") : "")
+          .append("</node>");
     }
     text.append("</nodes><resources><group id=\"web\">");
     text.append(primitive("address")).append(primitive("server")).append("</group>");
@@ -93,7 +94,16 @@ public final class SimulatedCib {
     text.append(rich ? richResources(nodes) : "").append("</resources><constraints/>");
     if (rich) {
       // Resources stay in place when a node returns, and leave a node where they keep failing.
-      String defaults = pairs("meta", "defaults", "resource-stickiness", "5", "migration-threshold", "3", "failure-timeout", "2min");
+      String defaults =
+          pairs(
+              "meta",
+              "defaults",
+              "resource-stickiness",
+              "5",
+              "migration-threshold",
+              "3",
+              "failure-timeout",
+              "2min");
       text.append("<rsc_defaults>").append(defaults).append("</rsc_defaults>");
     }
     text.append("<fencing-topology>");
@@ -125,9 +135,12 @@ public final class SimulatedCib {
 
   /** A set of meta or instance attributes, from names and values in turn. */
   private static String pairs(String kind, String owner, String... words) {
-    StringBuilder set = new StringBuilder("<%1$s_attributes id='%2$s-%1$s'>".formatted(kind, owner));
+    StringBuilder set =
+        new StringBuilder("<%1$s_attributes id='%2$s-%1$s'>".formatted(kind, owner));
     for (int i = 0; i < words.length; i += 2) {
-      set.append("<nvpair id='%1$s-%2$s' name='%2$s' value='%3$s'/>".formatted(owner, words[i], words[i + 1]));
+      set.append(
+          "<nvpair id='%1$s-%2$s' name='%2$s' value='%3$s'/>"
+              .formatted(owner, words[i], words[i + 1]));
     }
     return set + "</" + kind + "_attributes>";
   }

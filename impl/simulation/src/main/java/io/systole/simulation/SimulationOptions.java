@@ -65,13 +65,23 @@ public record SimulationOptions(
   /** This schedule without any faults of its own, for scenarios that are written out. */
   public SimulationOptions quiet() {
     return new SimulationOptions(
-        seed, nodes, theme, calm, Duration.ZERO, FaultOptions.NONE, spared, hashed, sabotage, trace);
+        seed,
+        nodes,
+        theme,
+        calm,
+        Duration.ZERO,
+        FaultOptions.NONE,
+        spared,
+        hashed,
+        sabotage,
+        trace);
   }
 
   /** This schedule with another theme. Routine work has no faults. */
   public SimulationOptions with(Theme newTheme) {
     SimulationOptions themed =
-        new SimulationOptions(seed, nodes, newTheme, calm, stormy, faults, spared, hashed, sabotage, trace);
+        new SimulationOptions(
+            seed, nodes, newTheme, calm, stormy, faults, spared, hashed, sabotage, trace);
     return newTheme == Theme.ROUTINE ? themed.quiet() : themed;
   }
 
@@ -107,6 +117,7 @@ public record SimulationOptions(
 
   /** This schedule with a hash of all that happens. */
   public SimulationOptions withHash() {
-    return new SimulationOptions(seed, nodes, theme, calm, stormy, faults, spared, true, sabotage, trace);
+    return new SimulationOptions(
+        seed, nodes, theme, calm, stormy, faults, spared, true, sabotage, trace);
   }
 }

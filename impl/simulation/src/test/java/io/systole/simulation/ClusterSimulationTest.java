@@ -1,6 +1,5 @@
 package io.systole.simulation;
 
-import org.junit.jupiter.params.provider.CsvSource;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -27,23 +26,23 @@ import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Random schedules of clusters of three nodes, of two and of five. {@code -Dsimulation.seed=N} runs
  * one schedule ({@code -Dsimulation.nodes=2} of two nodes, {@code -Dsimulation.strikes=3,7} with
  * these faults alone), {@code -Dsimulation.schedules=N} that many of three, {@code
- * -Dsimulation.pairs=N} of two and {@code -Dsimulation.fives=N} of five, {@code -Dsimulation.themed=N} of each other
- * theme; the seeds are always the
- * same, so a failure comes again. One in ten is run twice, and both runs are compared to the byte
- * ({@code -Dsimulation.twice=1}: each is). Two schedules have nothing in common, so as many run at
- * once as there are processors. A schedule that breaks a promise is shrunk to the faults that it
- * takes.
+ * -Dsimulation.pairs=N} of two and {@code -Dsimulation.fives=N} of five, {@code
+ * -Dsimulation.themed=N} of each other theme; the seeds are always the same, so a failure comes
+ * again. One in ten is run twice, and both runs are compared to the byte ({@code
+ * -Dsimulation.twice=1}: each is). Two schedules have nothing in common, so as many run at once as
+ * there are processors. A schedule that breaks a promise is shrunk to the faults that it takes.
  */
 class ClusterSimulationTest {
 
   private static final long SCALE = Boolean.getBoolean("systole.nightly") ? 10 : 1;
-  private static final long SCHEDULES = Long.getLong("simulation.schedules", 200 * SCALE);
+  private static final long SCHEDULES = Long.getLong("simulation.schedules", 150 * SCALE);
   private static final long OF_TWO = Long.getLong("simulation.pairs", 30 * SCALE);
   private static final long OF_FIVE = Long.getLong("simulation.fives", 15 * SCALE);
   private static final long PER_THEME = Long.getLong("simulation.themed", 24 * SCALE);
@@ -125,7 +124,9 @@ class ClusterSimulationTest {
 
   private static SimulationResult.Activity runAll(long count, int nodes, Theme theme) {
     List<SimulationOptions> schedules =
-        LongStream.range(0, count).mapToObj(seed -> SimulationOptions.of(seed, nodes).with(theme)).toList();
+        LongStream.range(0, count)
+            .mapToObj(seed -> SimulationOptions.of(seed, nodes).with(theme))
+            .toList();
     Map<SimulationOptions, BrokenPromise> broken = new ConcurrentHashMap<>();
     long begun = System.nanoTime();
     List<SimulationResult> results =

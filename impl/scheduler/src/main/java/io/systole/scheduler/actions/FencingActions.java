@@ -91,7 +91,8 @@ final class FencingActions {
   // Fencing
 
   private Action fence(Node node) {
-    Action fencing = unfencing.fence(node, staysOff(node) ? "off" : actions.cluster.options().fencingAction());
+    Action fencing =
+        unfencing.fence(node, staysOff(node) ? "off" : actions.cluster.options().fencingAction());
     fencing.optional = false;
     Node.FenceReason reason = actions.conditions.fenceReason(node);
     if (!node.fenceReasons().isEmpty() || !node.running().isEmpty()) {
@@ -114,7 +115,8 @@ final class FencingActions {
     return node.held()
         && node.online()
         && actions.cluster.nodes().stream()
-            .anyMatch(other -> other.isMember() && !other.held() && actions.conditions.available(other));
+            .anyMatch(
+                other -> other.isMember() && !other.held() && actions.conditions.available(other));
   }
 
   private void addDelay(Node node, Action fencing) {

@@ -10,6 +10,7 @@ import io.systole.protocol.fencing.FencingConfiguration;
 import io.systole.protocol.fencing.FencingConfigurationReader;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
+import io.systole.tools.status.WatchdogRefusals;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -28,9 +29,7 @@ final class Equipment {
     Cib cib = Remedy.checked(cluster.cib());
     watchdog =
         cib.options(cluster.now()).flag(ClusterOption.HAVE_WATCHDOG)
-            && !cib.options(cluster.now())
-                .duration(ClusterOption.FENCING_WATCHDOG_TIMEOUT)
-                .isZero();
+            && WatchdogRefusals.isReliedOn(cluster);
     cluster.nodes().stream()
         .filter(Node::isMember)
         .forEach(node ->
