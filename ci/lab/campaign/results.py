@@ -41,7 +41,7 @@ def report(lanes: list[Results]) -> str:
     counts = ", ".join(f"{kind} {count}" for kind, count in sorted(kinds.items()))
     served = "".join(
         f"\nbeside {name}: served again after at most"
-        f" {max(max(lane.served.get(name, [0])) for lane in lanes):.1f} s"
+        f" {max(max(lane.served.get(name) or [0]) for lane in lanes):.1f} s"
         for name in sorted({name for lane in lanes for name in lane.served}))
     overtaken = sum(lane.overtaken for lane in lanes)
     return (f"{kinds.total()} faults, {pairs} pairs, seed {lanes[0].seed}: {counts}\n"
