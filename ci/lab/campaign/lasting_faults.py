@@ -76,14 +76,14 @@ def daemon_stays_paused(on: Actions, node: str, draw: random.Random) -> Sickness
 
 @lasting
 def daemon_cannot_start(on: Actions, node: str, draw: random.Random) -> Sickness:
-    """A folder stands where the daemon needs a lock file. It would remove one open to others."""
+    """A folder stands in the place of the daemon's socket."""
     role = draw.choice(processes.ROLES[:-1])
-    lock = Path(f"/run/systole/{role}.sock.lock")
+    socket = f"/run/systole/{role}.sock"
     seen: set[int] = set()
 
     def keep() -> None:
-        if not Path(f"/proc/{on.nodes.pid(node)}/root{lock}").is_dir():
-            on.shell(node, f"rm -f {lock}; mkdir -p -m 700 {lock}")
+        if not Path(f"/proc/{on.nodes.pid(node)}/root{socket}").is_dir():
+            on.shell(node, f"rm -f {socket}; mkdir -p {socket}/content")
 
     def successor_has_ended() -> bool:
         seen.update(processes.find(on.nodes, node, role))
@@ -93,7 +93,7 @@ def daemon_cannot_start(on: Actions, node: str, draw: random.Random) -> Sickness
     keep()
     on.kill(node, role)
     on.prove(successor_has_ended, f"a start of the {role} to fail", node)
-    return Sickness(lambda: on.shell(node, f"rmdir {lock}"), keep)
+    return Sickness(lambda: on.shell(node, f"rm -r {socket}"), keep)
 
 
 @lasting
