@@ -9,6 +9,7 @@ import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import io.systole.xml.XmlException;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Collectors;
 
 /**
@@ -136,11 +137,16 @@ public final class SimulatedCib {
   /** A set of meta or instance attributes, from names and values in turn. */
   private static String pairs(String kind, String owner, String... words) {
     StringBuilder set =
-        new StringBuilder("<%1$s_attributes id='%2$s-%1$s'>".formatted(kind, owner));
+        new StringBuilder(
+            String.format(Locale.ROOT, "<%1$s_attributes id='%2$s-%1$s'>", kind, owner));
     for (int i = 0; i < words.length; i += 2) {
       set.append(
-          "<nvpair id='%1$s-%2$s' name='%2$s' value='%3$s'/>"
-              .formatted(owner, words[i], words[i + 1]));
+          String.format(
+              Locale.ROOT,
+              "<nvpair id='%1$s-%2$s' name='%2$s' value='%3$s'/>",
+              owner,
+              words[i],
+              words[i + 1]));
     }
     return set + "</" + kind + "_attributes>";
   }

@@ -2,6 +2,7 @@ package io.systole.conformance.run;
 
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -107,11 +108,12 @@ final class ConfirmedFencings implements Check {
         findings.broken(
             PROMISE,
             place,
-            "%s treats %s as fenced, but has received %s"
-                .formatted(
-                    line.life(),
-                    target,
-                    failure == null ? "no success" : "a failure in " + failure.from(place)));
+            String.format(
+                Locale.ROOT,
+                "%s treats %s as fenced, but has received %s",
+                line.life(),
+                target,
+                failure == null ? "no success" : "a failure in " + failure.from(place)));
       }
     });
     controller.done.clear();

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -73,8 +74,12 @@ final class ControllerParts implements Check {
           .forEach(_ ->
               findings.notAsSent(
                   whole.place(),
-                  "%s does not send the message of its %s in %s"
-                      .formatted(whole.life(), part.machine(), part.place().from(whole.place()))));
+                  String.format(
+                      Locale.ROOT,
+                      "%s does not send the message of its %s in %s",
+                      whole.life(),
+                      part.machine(),
+                      part.place().from(whole.place()))));
     }
     last.forEach((name, part) -> same(whole, whole.state().at(name), part, part.state()));
   }
@@ -100,11 +105,12 @@ final class ControllerParts implements Check {
         .ifPresent(how ->
             findings.notAsSent(
                 receiver.place(),
-                "%s differs from its %s in %s: %s"
-                    .formatted(
-                        receiver.life(),
-                        sender.machine(),
-                        sender.place().from(receiver.place()),
-                        how)));
+                String.format(
+                    Locale.ROOT,
+                    "%s differs from its %s in %s: %s",
+                    receiver.life(),
+                    sender.machine(),
+                    sender.place().from(receiver.place()),
+                    how)));
   }
 }

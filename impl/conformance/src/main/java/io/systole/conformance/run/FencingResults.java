@@ -3,6 +3,7 @@ package io.systole.conformance.run;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
@@ -60,8 +61,12 @@ final class FencingResults implements Check {
               report(
                   line,
                   record,
-                  "has another result than on %s in %s: %s"
-                      .formatted(first.node(), first.place().from(line.place()), how)));
+                  String.format(
+                      Locale.ROOT,
+                      "has another result than on %s in %s: %s",
+                      first.node(),
+                      first.place().from(line.place()),
+                      how)));
     }
   }
 
@@ -74,8 +79,12 @@ final class FencingResults implements Check {
       findings.broken(
           PROMISE,
           line.place(),
-          "on %s the fencing of %s %s"
-              .formatted(line.node(), record.at("aim", "target").text(), how));
+          String.format(
+              Locale.ROOT,
+              "on %s the fencing of %s %s",
+              line.node(),
+              record.at("aim", "target").text(),
+              how));
     }
   }
 }

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
@@ -136,13 +137,14 @@ final class Ledger {
         .ifPresent(how ->
             findings.notAsSent(
                 value.place(),
-                "%s receives another %s than %s sent in %s: %s"
-                    .formatted(
-                        receiver,
-                        value.fact().subject().kind(),
-                        original.life(),
-                        original.place().from(value.place()),
-                        how)));
+                String.format(
+                    Locale.ROOT,
+                    "%s receives another %s than %s sent in %s: %s",
+                    receiver,
+                    value.fact().subject().kind(),
+                    original.life(),
+                    original.place().from(value.place()),
+                    how)));
   }
 
   private void findInserted(Line.Life receiver, List<Received> values, Set<Received> reported) {
@@ -172,12 +174,13 @@ final class Ledger {
   private void reportInserted(Line.Life receiver, Received value, Sent before, Sent after) {
     findings.notAsSent(
         value.place(),
-        "the %s that %s receives is not among those that %s sent from %s to %s"
-            .formatted(
-                value.fact().subject().kind(),
-                receiver,
-                before.life(),
-                before.place().from(value.place()),
-                after.place().from(value.place())));
+        String.format(
+            Locale.ROOT,
+            "the %s that %s receives is not among those that %s sent from %s to %s",
+            value.fact().subject().kind(),
+            receiver,
+            before.life(),
+            before.place().from(value.place()),
+            after.place().from(value.place())));
   }
 }

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
@@ -94,11 +95,12 @@ final class Messages implements Check {
         .ifPresent(how ->
             findings.notAsSent(
                 copy.place(),
-                "%s receives another message than %s sent in %s: %s"
-                    .formatted(
-                        copy.life(),
-                        original.life().node(),
-                        original.place().from(copy.place()),
-                        how)));
+                String.format(
+                    Locale.ROOT,
+                    "%s receives another message than %s sent in %s: %s",
+                    copy.life(),
+                    original.life().node(),
+                    original.place().from(copy.place()),
+                    how)));
   }
 }

@@ -2,6 +2,7 @@ package io.systole.conformance.run;
 
 import io.systole.kernel.Epoch;
 import java.util.HashMap;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
@@ -41,8 +42,13 @@ final class ObeyedEpochs implements Check {
       findings.broken(
           PROMISE,
           line.place(),
-          "%s obeys epoch %s after it has received epoch %s in %s"
-              .formatted(line.life(), epoch.get(), seen.epoch(), seen.place().from(line.place())));
+          String.format(
+              Locale.ROOT,
+              "%s obeys epoch %s after it has received epoch %s in %s",
+              line.life(),
+              epoch.get(),
+              seen.epoch(),
+              seen.place().from(line.place())));
     }
   }
 

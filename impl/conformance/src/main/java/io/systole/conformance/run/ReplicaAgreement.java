@@ -3,6 +3,7 @@ package io.systole.conformance.run;
 import io.systole.cib.CibVersion;
 import io.systole.kernel.Epoch;
 import java.util.HashMap;
+import java.util.Locale;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -83,8 +84,13 @@ final class ReplicaAgreement implements Check {
       findings.broken(
           PROMISE,
           copy.place(),
-          "%s has another %s than %s in %s"
-              .formatted(copy.node(), what, first.node(), first.place().from(copy.place())));
+          String.format(
+              Locale.ROOT,
+              "%s has another %s than %s in %s",
+              copy.node(),
+              what,
+              first.node(),
+              first.place().from(copy.place())));
     }
   }
 
@@ -97,13 +103,14 @@ final class ReplicaAgreement implements Check {
         findings.broken(
             PROMISE,
             begun.place(),
-            "%s has lost the configuration %s in term %s, which %s acknowledged in %s"
-                .formatted(
-                    begun.node(),
-                    kept.version(),
-                    term.getKey(),
-                    kept.node(),
-                    kept.place().from(begun.place())));
+            String.format(
+                Locale.ROOT,
+                "%s has lost the configuration %s in term %s, which %s acknowledged in %s",
+                begun.node(),
+                kept.version(),
+                term.getKey(),
+                kept.node(),
+                kept.place().from(begun.place())));
       }
       Copy done = acknowledged.get(term.getKey());
       if (done != null) {

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 
 /**
@@ -119,9 +120,13 @@ final class SingleRuns implements Check {
           findings.broken(
               PROMISE,
               next.start,
-              "%s starts %s while it runs on %s since %s"
-                  .formatted(
-                      next.node, next.resource, longest.node, longest.start.from(next.start)));
+              String.format(
+                  Locale.ROOT,
+                  "%s starts %s while it runs on %s since %s",
+                  next.node,
+                  next.resource,
+                  longest.node,
+                  longest.start.from(next.start)));
         }
         longest = next.last > longest.last ? next : longest;
       }

@@ -87,6 +87,9 @@ final class ExecutorStore implements AutoCloseable {
     Path folder = node.run().resolve(ExecutorRole.NAME);
     boolean first = !disk.exists(folder.resolve(JOURNAL));
     ExecutorStore store = open(disk, folder, mark, log);
+    if (node.state().equals(node.run())) {
+      return store;
+    }
     FormerJournals former = new FormerJournals(disk, node.state().resolve(ExecutorRole.NAME), log);
     try {
       ImmutableSortedMap<String, byte[]> journals = former.read(mark);
