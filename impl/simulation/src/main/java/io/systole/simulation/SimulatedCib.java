@@ -124,7 +124,7 @@ public final class SimulatedCib {
         + primitive(CLONE)
             .replace(
                 "</operations>",
-                "<op id='replica-primary' name='monitor' role='Promoted' interval='9s'/></operations>")
+                "<op id='primary' name='monitor' role='Promoted' interval='9s'/></operations>")
         + "</clone>"
         + primitive("machine", "allow-migrate", "true")
         + primitive(NEEDS_STORAGE, "requires", "unfencing")

@@ -139,7 +139,9 @@ final class RoleHandovers implements Check {
     Value order = line.args().at("order");
     if (line.action().equals("Ordered")) {
       Fact fact = order(line, line.args().at("epoch"), order, Orders.ofRecord(order));
-      ledger.received(line, fact, Weight.IN_ORDER);
+      // Any client of the socket can send an order. One that is refused has no effect.
+      Weight weight = line.isTaken() ? Weight.IN_ORDER : Weight.UNCHECKED;
+      ledger.received(line, fact, weight);
     }
     for (Value effect : line.effects("Tell")) {
       Value entry = effect.at("entry");
