@@ -99,7 +99,6 @@
       <groupId>io.systole</groupId>
       <artifactId>systole-daemons</artifactId>
       <version>${project.version}</version>
-      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.systole</groupId>
