@@ -71,7 +71,7 @@ final class Operations {
     this.listener = listener;
   }
 
-  /** What the names of all calls of a node have in common and those of other nodes have not. */
+  /** Returns the prefix of the names of all calls of this node. Each node has its own prefix. */
   static String markPrefix(NodeConfiguration configuration) {
     return configuration.state().resolve(ExecutorRole.NAME) + "#";
   }
