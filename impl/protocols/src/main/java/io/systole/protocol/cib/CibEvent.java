@@ -57,7 +57,7 @@ public sealed interface CibEvent {
   record StoringFailed(String reason) implements CibEvent {}
 
   /**
-   * What {@link CibEffect.Store} asked for takes too long. The write goes on, and may still end.
+   * The write that {@link CibEffect.Store} requested takes too long. It goes on, and may still end.
    */
   record StoringOverdue() implements CibEvent {}
 
