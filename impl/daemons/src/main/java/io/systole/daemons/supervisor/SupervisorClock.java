@@ -59,7 +59,11 @@ final class SupervisorClock {
       case STUCK ->
           isOver(state, role.since(), SupervisorLimits.DUMP) ? kill(state, role) : Step.to(state);
       case RESTING -> isOver(state, role.since(), 0) ? seek(state, role) : Step.to(state);
-      case DOWN, SOUGHT, LAUNCHING, KILLED -> Step.to(state);
+      case KILLED ->
+          isOver(state, role.since(), SupervisorLimits.KILL)
+              ? SupervisorCourse.unkillable(state, role)
+              : Step.to(state);
+      case DOWN, SOUGHT, LAUNCHING -> Step.to(state);
     };
   }
 

@@ -61,6 +61,26 @@ final class SupervisorCourse {
                 + " correct the configuration and start it again"));
   }
 
+  /**
+   * A killed process has not ended. It does nothing any more, but it keeps its socket and its
+   * locks, so no successor can start.
+   */
+  static Step<SupervisorState, SupervisorEffect> unkillable(SupervisorState state, Watched role) {
+    SupervisorState without = state.with(role.without(RolePhase.DOWN, state.awake()));
+    String what =
+        role.name()
+            + " (process "
+            + role.pid()
+            + ") was killed and does not end; it may wait for a disk, see the kernel's log";
+    return switch (state.phase()) {
+      case UP, LEAVING ->
+          Step.to(
+              without.ending(NodePhase.ABANDONED, Ending.GIVE_UP, 0),
+              SupervisorMachine.alarm(what + ": the node gives up, and its peers take over"));
+      case STOPPING, ABANDONED, ENDED -> Step.to(without, SupervisorMachine.alarm(what));
+    };
+  }
+
   /** Begins to go down, by way of the controller if there is one that answers. */
   static Step<SupervisorState, SupervisorEffect> leave(
       SupervisorState state, Ending why, SupervisorEffect report) {

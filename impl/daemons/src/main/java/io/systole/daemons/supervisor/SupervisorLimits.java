@@ -26,6 +26,9 @@ public record SupervisorLimits(
   /** How long a stuck process may take to write its stacks. */
   static final long DUMP = 2_000;
 
+  /** How long a killed process may take to end. One that waits for a disk ends only after that. */
+  static final long KILL = 30_000;
+
   /** A role that ran for as long has not failed again, but anew; and the span of restarts. */
   static final long MINUTE = 60_000;
 

@@ -339,6 +339,36 @@ class SupervisorMachineTest {
         refusal(new SupervisorEvent.Launched("cib", 99, now)));
   }
 
+  @Test
+  void aNodeGivesUpBesideAProcessThatCannotBeKilled() {
+    beginWithOneRole(LIMITS);
+    start("cib", 10);
+    tickUntilKilled();
+    for (int second = 1; second < 30; second++) {
+      assertEquals(ImmutableList.of(), tick(1_000));
+    }
+    assertEquals(ImmutableList.of(new SupervisorEffect.End(Ending.GIVE_UP)), tick(1_000));
+  }
+
+  @Test
+  void aStopEndsBesideAProcessThatCannotBeKilled() {
+    beginWithOneRole(LIMITS);
+    start("cib", 10);
+    step(new SupervisorEvent.StopAsked(false, now));
+    tickUntilKilled();
+    for (int second = 1; second < 30; second++) {
+      assertEquals(ImmutableList.of(), tick(1_000));
+    }
+    assertEquals(ImmutableList.of(new SupervisorEffect.End(Ending.STOP)), tick(1_000));
+  }
+
+  private void tickUntilKilled() {
+    for (int second = 0; second < 40 && phase("cib") != RolePhase.KILLED; second++) {
+      tick(1_000);
+    }
+    assertEquals(RolePhase.KILLED, phase("cib"));
+  }
+
   private void startWithEngine() {
     state =
         SupervisorState.initial(
