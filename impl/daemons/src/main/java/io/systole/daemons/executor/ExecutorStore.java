@@ -87,7 +87,7 @@ final class ExecutorStore implements AutoCloseable {
     Path folder = node.run().resolve(ExecutorRole.NAME);
     boolean first = !disk.exists(folder.resolve(JOURNAL));
     ExecutorStore store = open(disk, folder, mark, log);
-    if (node.state().equals(node.run())) {
+    if (disk.isSame(node.state(), node.run())) {
       return store;
     }
     FormerJournals former = new FormerJournals(disk, node.state().resolve(ExecutorRole.NAME), log);

@@ -13,6 +13,11 @@ public interface Disk {
 
   boolean exists(Path path);
 
+  /** Whether two paths lead to one folder. False if that can't be found out. */
+  default boolean isSame(Path one, Path other) {
+    return one.equals(other);
+  }
+
   /** Opens a file in a folder that exists, and makes the file if it is not there. */
   OpenFile open(Path file) throws IOException;
 

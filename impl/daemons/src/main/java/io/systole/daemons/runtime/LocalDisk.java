@@ -60,6 +60,15 @@ public final class LocalDisk implements Disk {
   }
 
   @Override
+  public boolean isSame(Path one, Path other) {
+    try {
+      return one.equals(other) || inTime(() -> Files.isSameFile(one, other));
+    } catch (IOException missingOrHanging) {
+      return false;
+    }
+  }
+
+  @Override
   public OpenFile open(Path file) throws IOException {
     return new Channel(
         PrivateFiles.open(file, StandardOpenOption.CREATE, StandardOpenOption.APPEND));

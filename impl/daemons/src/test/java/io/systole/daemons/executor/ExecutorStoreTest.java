@@ -138,6 +138,18 @@ final class ExecutorStoreTest {
   }
 
   @Test
+  void theRunFolderMayBeALinkToTheStateFolder() throws Exception {
+    Files.createSymbolicLink(folder.resolve("run"), Files.createDirectory(folder.resolve("state")));
+    ExecutorState state = some(NOTHING, 1);
+    try (ExecutorStore own = ofNode()) {
+      assertEquals(state, own.recall(state));
+    }
+    try (ExecutorStore own = ofNode()) {
+      assertEquals(state, own.recall(NOTHING));
+    }
+  }
+
+  @Test
   void theJournalsOfAnEarlierVersionAreTakenOverOnce() throws Exception {
     ExecutorState state = some(NOTHING, 1);
     leaveInStateFolder("run", state);
