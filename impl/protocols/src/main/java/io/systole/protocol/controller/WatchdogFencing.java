@@ -6,6 +6,7 @@ import com.google.common.collect.ImmutableSortedMap;
 import io.systole.cib.CibEdit;
 import io.systole.cib.CibSection;
 import io.systole.cib.options.ClusterOption;
+import io.systole.cib.options.WatchdogWait;
 import io.systole.cib.values.Values;
 import io.systole.kernel.NodeName;
 import io.systole.protocol.controller.ProposalQueue.Purpose;
@@ -81,7 +82,8 @@ final class WatchdogFencing {
     });
     // A refusal does not clear the option: the scheduler would stop managing all resources.
     boolean any =
-        timeouts.values().stream().anyMatch(value -> wait(daemons, duration(value)).isPresent());
+        timeouts.values().stream()
+            .anyMatch(value -> option(daemons).forTimeout(duration(value)).isPresent());
     if (any != daemons.options().flag(ClusterOption.HAVE_WATCHDOG)) {
       edits.add(haveWatchdog(any));
     }
@@ -118,7 +120,7 @@ final class WatchdogFencing {
 
   /** The wait or the refusal for each node that has a watchdog, if the cluster relies on them. */
   static WatchdogTargets targets(LocalDaemons daemons) {
-    if (!isAutomatic(daemons) && option(daemons).isZero()) {
+    if (!option(daemons).isSet()) {
       return WatchdogTargets.NONE;
     }
     boolean ignored = daemons.options().choice(ClusterOption.NO_QUORUM_POLICY).equals("ignore");
@@ -130,7 +132,7 @@ final class WatchdogFencing {
           if (!duration(timeout).isPositive()) {
             return;
           }
-          Optional<Duration> wait = wait(daemons, duration(timeout));
+          Optional<Duration> wait = option(daemons).forTimeout(duration(timeout));
           Duration resetTime = duration(resetTimes.getOrDefault(node, NONE));
           if (ignored) {
             refusals.put(node, WatchdogRefusal.QUORUM_IGNORED);
@@ -150,22 +152,8 @@ final class WatchdogFencing {
     return Values.strictDuration(value).orElse(Duration.ZERO);
   }
 
-  /** Whether the wait is twice the timeout of the watchdog, whatever that is. */
-  private static boolean isAutomatic(LocalDaemons daemons) {
-    return daemons.options().text(ClusterOption.FENCING_WATCHDOG_TIMEOUT).startsWith("-");
-  }
-
-  private static Duration option(LocalDaemons daemons) {
-    return daemons.options().duration(ClusterOption.FENCING_WATCHDOG_TIMEOUT);
-  }
-
-  /** How long to wait for a node, if its watchdog is surely faster than that. */
-  private static Optional<Duration> wait(LocalDaemons daemons, Duration watchdog) {
-    Duration least = watchdog.multipliedBy(2);
-    Duration wait = isAutomatic(daemons) ? least : option(daemons);
-    return watchdog.isPositive() && wait.isPositive() && wait.compareTo(least) >= 0
-        ? Optional.of(wait)
-        : Optional.empty();
+  private static WatchdogWait option(LocalDaemons daemons) {
+    return WatchdogWait.of(daemons.options());
   }
 
   /** The device that waits, for this node's fencer, if a node has a watchdog. */
@@ -177,7 +165,7 @@ final class WatchdogFencing {
   static Optional<String> conflict(StepContext step) {
     LocalDaemons daemons = step.state().daemons();
     Duration own = step.constants().watchdogTimeout();
-    if (!isAutomatic(daemons) && option(daemons).isZero()) {
+    if (!option(daemons).isSet()) {
       return Optional.empty();
     }
     if (own.isZero()) {
@@ -187,11 +175,11 @@ final class WatchdogFencing {
               + " 0");
     }
     Duration least = own.multipliedBy(2);
-    return isAutomatic(daemons) || option(daemons).compareTo(least) >= 0
+    return option(daemons).forTimeout(own).isPresent()
         ? Optional.empty()
         : Optional.of(
             "the cluster option fencing-watchdog-timeout is "
-                + option(daemons).toSeconds()
+                + option(daemons).configured().toSeconds()
                 + "s, but this node's watchdog takes "
                 + own.toSeconds()
                 + "s; set the option to "

@@ -4,6 +4,7 @@ import static com.google.common.base.Strings.lenientFormat;
 
 import com.google.common.base.Splitter;
 import io.systole.cib.options.ClusterOption;
+import io.systole.cib.options.WatchdogWait;
 import io.systole.cib.values.Values;
 import io.systole.cluster.corosync.CorosyncConf;
 import io.systole.daemons.runtime.EngineQuorum;
@@ -175,10 +176,8 @@ record WatchdogChecks(
   /** Negative if the wait follows from the watchdog's timeout. */
   private long waitedSeconds() {
     return cluster
-        .map(known ->
-            known.options().text(ClusterOption.FENCING_WATCHDOG_TIMEOUT).startsWith("-")
-                ? -1
-                : known.options().millis(ClusterOption.FENCING_WATCHDOG_TIMEOUT) / 1000)
+        .map(known -> WatchdogWait.of(known.options().values()))
+        .map(wait -> wait.automatic() ? -1 : wait.configured().toSeconds())
         .orElse(0L);
   }
 

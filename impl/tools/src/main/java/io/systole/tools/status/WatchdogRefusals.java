@@ -1,7 +1,7 @@
 package io.systole.tools.status;
 
 import com.google.common.collect.ImmutableList;
-import io.systole.cib.options.ClusterOption;
+import io.systole.cib.options.WatchdogWait;
 import io.systole.kernel.PlainText;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.tools.ClusterClient;
@@ -15,8 +15,7 @@ public final class WatchdogRefusals {
 
   /** Whether {@code fencing-watchdog-timeout} is set. */
   public static boolean isReliedOn(ClusterState cluster) {
-    return cluster.options().text(ClusterOption.FENCING_WATCHDOG_TIMEOUT).startsWith("-")
-        || cluster.options().millis(ClusterOption.FENCING_WATCHDOG_TIMEOUT) > 0;
+    return WatchdogWait.of(cluster.options().values()).isSet();
   }
 
   /** The fencer's {@code <watchdog-refusal>} elements. It is asked only if there can be any. */

@@ -1,0 +1,33 @@
+package io.systole.cib.options;
+
+import com.google.common.collect.Comparators;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * The cluster option {@code fencing-watchdog-timeout}.
+ *
+ * @param automatic whether the value is negative: each wait follows from its watchdog's timeout
+ * @param configured the wait for all nodes; zero if it is automatic or not set
+ */
+public record WatchdogWait(boolean automatic, Duration configured) {
+
+  public static WatchdogWait of(OptionValues options) {
+    return options.text(ClusterOption.FENCING_WATCHDOG_TIMEOUT).startsWith("-")
+        ? new WatchdogWait(true, Duration.ZERO)
+        : new WatchdogWait(false, options.duration(ClusterOption.FENCING_WATCHDOG_TIMEOUT));
+  }
+
+  /** Whether the cluster relies on watchdogs. */
+  public boolean isSet() {
+    return automatic || configured.isPositive();
+  }
+
+  /** The wait for a watchdog with this timeout, if that is surely faster. */
+  public Optional<Duration> forTimeout(Duration timeout) {
+    Duration least = timeout.multipliedBy(2);
+    return timeout.isPositive() && (automatic || configured.compareTo(least) >= 0)
+        ? Optional.of(Comparators.max(least, configured))
+        : Optional.empty();
+  }
+}
