@@ -20,6 +20,7 @@ import io.systole.daemons.supervisor.CompactRole;
 import io.systole.daemons.supervisor.CorosyncRequirement;
 import io.systole.daemons.supervisor.Ending;
 import io.systole.daemons.supervisor.Launcher;
+import io.systole.daemons.supervisor.LinuxHost;
 import io.systole.daemons.supervisor.ProcessLayout;
 import io.systole.daemons.supervisor.SupervisorRole;
 import io.systole.kernel.PlainText;
@@ -146,7 +147,7 @@ public final class Systoled {
         SupervisorRole supervisor =
             new SupervisorRole(
                 layout.orAsRunning(configuration),
-                launcher,
+                context -> new LinuxHost(context, launcher),
                 new SupervisorRole.Owner() {
                   @Override
                   public void ready() {

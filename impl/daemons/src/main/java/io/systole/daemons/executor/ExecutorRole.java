@@ -26,6 +26,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -43,6 +44,7 @@ public final class ExecutorRole implements Role {
   /** A probe that hangs must not keep the node out of the cluster. */
   private static final Duration MAX_HISTORY_WAIT = Duration.ofSeconds(10);
 
+  private final Supplier<RemoteConnection> connections;
   private final Subscribers subscribers = new Subscribers();
 
   private final List<IpcRequest> finishing = new ArrayList<>();
@@ -57,6 +59,15 @@ public final class ExecutorRole implements Role {
   /** What there is once the role has started. */
   private record Parts(
       EventLoop loop, ExecutorShell local, RemoteNodes remote, EpochGroup epochs) {}
+
+  public ExecutorRole() {
+    this(RemoteAgents::new);
+  }
+
+  /** An executor that reaches remote nodes by these connections. */
+  public ExecutorRole(Supplier<RemoteConnection> connections) {
+    this.connections = connections;
+  }
 
   @Override
   public String name() {
@@ -83,7 +94,11 @@ public final class ExecutorRole implements Role {
     killLeftovers(agents, open, state);
     AgentDescriptions descriptions = new AgentDescriptions(agents, context);
     Reports reports = new Reports();
-    RemoteNodes remote = new RemoteNodes(context, descriptions, reports, () -> parts().local());
+    RemoteNodes remote =
+        new RemoteNodes(
+            context,
+            new RemoteNodes.Local(descriptions, reports, () -> parts().local()),
+            connections);
     Operations.Site site =
         new Operations.Site(
             (order, call) ->

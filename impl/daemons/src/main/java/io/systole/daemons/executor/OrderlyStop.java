@@ -1,5 +1,6 @@
 package io.systole.daemons.executor;
 
+import io.systole.daemons.runtime.Disk;
 import io.systole.daemons.runtime.LocalDisk;
 import io.systole.daemons.runtime.NodeAgents;
 import io.systole.daemons.runtime.NodeConfiguration;
@@ -17,15 +18,16 @@ public final class OrderlyStop {
 
   /** Empties the journal, after the executor has ended. The cluster then probes all resources. */
   public static void forgetResources(NodeConfiguration configuration, Logger log) {
-    if (!hasFolder(configuration, log)) {
-      return;
+    if (hasFolder(configuration, log)) {
+      String runId = RunMark.of(NodeAgents.memory(configuration), log);
+      forgetResources(new LocalDisk(), configuration, runId, log);
     }
-    try (ExecutorStore store =
-        ExecutorStore.ofNode(
-            new LocalDisk(),
-            configuration,
-            RunMark.of(NodeAgents.memory(configuration), log),
-            log)) {
+  }
+
+  /** The same on any disk, in this run of the node. */
+  public static void forgetResources(
+      Disk disk, NodeConfiguration configuration, String runId, Logger log) {
+    try (ExecutorStore store = ExecutorStore.ofNode(disk, configuration, runId, log)) {
       store.forget();
     } catch (RoleException e) {
       log.log(Level.WARNING, "the history of the resources stays until the next start", e);

@@ -13,8 +13,8 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 
-/** The agents of one remote node, for as long as one connection lasts. Safe for any thread. */
-final class RemoteAgents {
+/** A connection to a remote node by TLS, in the protocol of {@code pacemaker-remoted}. */
+final class RemoteAgents implements RemoteConnection {
   private static final String CLOSED = "this node has no connection to the remote node";
 
   private final CompletableFuture<RemoteLink> link = new CompletableFuture<>();
@@ -24,30 +24,30 @@ final class RemoteAgents {
     AgentResult on(RemoteLink link) throws IOException;
   }
 
-  /**
-   * Begins to connect. Operations wait for that.
-   *
-   * @param lost runs when there is no connection any more, or none could be made
-   */
-  void connect(RemoteDialer dialer, Runnable lost) {
+  @Override
+  public void connect(RemoteDialer dialer, Runnable lost) {
     var _ = link.thenCompose(RemoteLink::ended).whenComplete((_, _) -> lost.run());
     Thread.ofVirtual().name("remote-dialer").start(() -> dialer.dial(link));
   }
 
-  void close() {
+  @Override
+  public void close() {
     link.completeExceptionally(new IOException(CLOSED));
     var _ = link.thenAccept(open -> open.close(CLOSED));
   }
 
-  boolean isLost() {
+  @Override
+  public boolean isLost() {
     return link.isDone() && (link.isCompletedExceptionally() || link.join().ended().isDone());
   }
 
-  CompletableFuture<AgentResult> connected() {
+  @Override
+  public CompletableFuture<AgentResult> connected() {
     return aside(_ -> ok(), OperationStatus.ERROR);
   }
 
-  CompletableFuture<AgentResult> poke(Duration timeout) {
+  @Override
+  public CompletableFuture<AgentResult> poke(Duration timeout) {
     return aside(
         open -> {
           open.poke(timeout);
@@ -56,8 +56,8 @@ final class RemoteAgents {
         OperationStatus.ERROR);
   }
 
-  /** The protocol cannot kill an agent, so a cancelled one runs to its end. */
-  AgentRun start(AgentCall call) {
+  @Override
+  public AgentRun start(AgentCall call) {
     RemoteLink.Operation operation =
         new RemoteLink.Operation(
             call.resource(),

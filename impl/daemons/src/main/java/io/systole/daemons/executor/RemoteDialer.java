@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param starts whether the node comes online by it; not so after a hand-over or a restart here
  */
-record RemoteDialer(RoleContext context, OperationOrder order, boolean starts) {
+public record RemoteDialer(RoleContext context, OperationOrder order, boolean starts) {
   private static final Duration FIRST_PAUSE = Duration.ofMillis(100);
   private static final Duration LONGEST_PAUSE = Duration.ofSeconds(2);
   private static final int MAX_PORT = 65_535;

@@ -37,22 +37,26 @@ final class RemoteNodes {
   private final AgentDescriptions descriptions;
   private final ExecutorShell.Listener listener;
   private final Supplier<ExecutorShell> local;
+  private final Supplier<RemoteConnection> connections;
   private final Map<String, Held> held = new TreeMap<>();
 
   /** They serve the remote node's tools until the next cluster node has connected. */
-  private final Map<String, RemoteAgents> handedOver = new TreeMap<>();
+  private final Map<String, RemoteConnection> handedOver = new TreeMap<>();
 
-  private record Held(RemoteAgents agents, ExecutorShell executor) {}
+  private record Held(RemoteConnection agents, ExecutorShell executor) {}
 
-  RemoteNodes(
-      RoleContext context,
+  /** The parts of the node's own executor that those of remote nodes share. */
+  record Local(
       AgentDescriptions descriptions,
       ExecutorShell.Listener listener,
-      Supplier<ExecutorShell> local) {
+      Supplier<ExecutorShell> executor) {}
+
+  RemoteNodes(RoleContext context, Local shared, Supplier<RemoteConnection> connections) {
     this.context = context;
-    this.descriptions = descriptions;
-    this.listener = listener;
-    this.local = local;
+    this.descriptions = shared.descriptions();
+    this.listener = shared.listener();
+    this.local = shared.executor();
+    this.connections = connections;
   }
 
   /**
@@ -191,7 +195,7 @@ final class RemoteNodes {
   }
 
   private void release(String name) {
-    Optional.ofNullable(handedOver.remove(name)).ifPresent(RemoteAgents::close);
+    Optional.ofNullable(handedOver.remove(name)).ifPresent(RemoteConnection::close);
     Held node = held.remove(name);
     if (node != null) {
       node.executor().close();
@@ -219,7 +223,7 @@ final class RemoteNodes {
             state,
             ExecutorInvariants.ALL,
             Trace.NONE);
-    RemoteAgents agents = new RemoteAgents();
+    RemoteConnection agents = connections.get();
     Operations.Site site =
         new Operations.Site((_, call) -> agents.start(call), descriptions, Optional.empty());
     Held made =

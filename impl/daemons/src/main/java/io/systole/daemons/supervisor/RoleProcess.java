@@ -19,7 +19,7 @@ import java.util.logging.Logger;
  * A process that serves a role: a child of this one, or one that an earlier supervisor started and
  * that is no child of ours.
  */
-final class RoleProcess {
+final class RoleProcess implements NodeHost.Supervised {
 
   private static final String DUMP = "kill -QUIT $1; kill -CONT $1";
 
@@ -88,37 +88,43 @@ final class RoleProcess {
         .filter(RoleProcess::isAlive);
   }
 
-  long pid() {
+  @Override
+  public long pid() {
     return handle.pid();
   }
 
   /** Whether the process has not ended. A zombie has, although its parent does not know it yet. */
-  boolean isAlive() {
+  @Override
+  public boolean isAlive() {
     return handle.isAlive() && !isZombie(handle.pid());
   }
 
-  /** Tells of the end of a child. That of a process that is no child has to be looked for. */
-  void onExit(Consumer<RoleEnd> heard) {
+  @Override
+  public void onExit(Consumer<RoleEnd> heard) {
     child.ifPresent(process -> {
       var _ = process.onExit().thenAccept(ended -> heard.accept(explain(ended.exitValue())));
     });
   }
 
-  boolean isChild() {
+  @Override
+  public boolean isChild() {
     return child.isPresent();
   }
 
   /** Asks the process to end. The handle takes care that no other is meant that has its id now. */
-  void terminate() {
+  @Override
+  public void terminate() {
     boolean _ = handle.destroy();
   }
 
-  void kill() {
+  @Override
+  public void kill() {
     boolean _ = handle.destroyForcibly();
   }
 
   /** A JVM writes the stacks of its threads at this signal; a stopped one when it goes on. */
-  void dumpStacks() throws IOException {
+  @Override
+  public void dumpStacks() throws IOException {
     if (isAlive()) {
       // The JDK has no such signal, and to load a library for it would take longer than this.
       Process kill = new ProcessBuilder("/bin/sh", "-c", DUMP, "sh", Long.toString(pid())).start();

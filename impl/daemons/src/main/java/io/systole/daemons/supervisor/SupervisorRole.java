@@ -2,18 +2,15 @@ package io.systole.daemons.supervisor;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
-import io.systole.daemons.health.NodeHealth;
-import io.systole.daemons.runtime.Builds;
-import io.systole.daemons.runtime.LogRotation;
 import io.systole.daemons.runtime.MachineShell;
 import io.systole.daemons.runtime.Role;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.daemons.runtime.RoleException;
 import io.systole.daemons.runtime.RoleLink;
+import io.systole.daemons.supervisor.NodeHost.Supervised;
 import io.systole.ipc.IpcError;
 import io.systole.ipc.IpcException;
 import io.systole.ipc.IpcRequest;
-import io.systole.ipc.IpcServer;
 import io.systole.kernel.Cause;
 import io.systole.kernel.Runner;
 import io.systole.xml.Element;
@@ -21,27 +18,23 @@ import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.logging.Level;
 import org.jspecify.annotations.Nullable;
 
-/** Carries out what {@link SupervisorMachine} decides, with real processes. */
+/** Carries out what {@link SupervisorMachine} decides, on a {@link NodeHost}. */
 public final class SupervisorRole implements Role {
 
   public static final String NAME = "supervisor";
 
   private final ProcessLayout layout;
-  private final Launcher launcher;
+  private final Function<RoleContext, NodeHost> hosts;
   private final Owner owner;
-  private final Map<String, RoleProcess> processes = new LinkedHashMap<>();
+  private final Map<String, Supervised> processes = new LinkedHashMap<>();
   private final Map<String, RoleLink> links = new LinkedHashMap<>();
-  private final long epochNanos = System.nanoTime();
-  private Optional<ServiceManager> manager = Optional.empty();
-  private Optional<WatchdogFeeder> watchdog = Optional.empty();
+  private Optional<NodeHost.Watchdog> watchdog = Optional.empty();
   private Optional<LeaseLink> leases = Optional.empty();
-  private Optional<NodeHealth> health = Optional.empty();
   private boolean ready;
   private String toldStatus = "";
   private volatile boolean stopAsked;
@@ -50,6 +43,7 @@ public final class SupervisorRole implements Role {
   /** What there is once the role was started. */
   private record Begun(
       RoleContext context,
+      NodeHost host,
       Runner<SupervisorState, SupervisorEvent, SupervisorEffect> runner,
       Looks looks) {}
 
@@ -63,9 +57,9 @@ public final class SupervisorRole implements Role {
     void ended(Ending ending);
   }
 
-  public SupervisorRole(ProcessLayout layout, Launcher launcher, Owner owner) {
+  public SupervisorRole(ProcessLayout layout, Function<RoleContext, NodeHost> hosts, Owner owner) {
     this.layout = layout;
-    this.launcher = launcher;
+    this.hosts = hosts;
     this.owner = owner;
   }
 
@@ -80,6 +74,7 @@ public final class SupervisorRole implements Role {
     begun =
         new Begun(
             context,
+            hosts.apply(context),
             MachineShell.runner(
                 context,
                 new MachineShell.Parts<>(
@@ -88,27 +83,15 @@ public final class SupervisorRole implements Role {
                     SupervisorState.initial(limits, context.build(), layout.processes()),
                     SupervisorInvariants.ALL)),
             new Looks(context.loop(), this::ticked));
-    manager = manager(context);
-
-    watchdog = WatchdogFeeder.of(context, this::watchdogFailed);
-    if (watchdog.filter(WatchdogFeeder::isInherited).isPresent()) {
+    watchdog = host().watchdog(this::watchdogFailed);
+    if (watchdog.filter(NodeHost.Watchdog::isInherited).isPresent()) {
       step(new SupervisorEvent.WatchdogInherited(now()), "watchdog");
     }
     leases = watchdog.map(_ -> new LeaseLink(context, this::step, this::now));
     step(new SupervisorEvent.Began(now()), "start");
-    health = Optional.of(NodeHealth.watch(context));
-    LogRotation.begin(context);
+    host().beginChores();
     if (stopAsked) {
       stop(true);
-    }
-  }
-
-  private static Optional<ServiceManager> manager(RoleContext context) {
-    try {
-      return ServiceManager.of(System.getenv());
-    } catch (IOException e) {
-      context.log().warning(String.valueOf(e.getMessage()));
-      return Optional.empty();
     }
   }
 
@@ -139,52 +122,39 @@ public final class SupervisorRole implements Role {
   public void stop() {
     links.values().forEach(RoleLink::close);
     leases.ifPresent(LeaseLink::close);
-    health.ifPresent(NodeHealth::close);
+    Optional.ofNullable(begun).ifPresent(here -> here.host().endChores());
   }
 
   private void stop(boolean leaveFirst) {
-    tellManager(ServiceManager.STOPPING);
+    host().notifyManager(ServiceManager.STOPPING);
     step(new SupervisorEvent.StopAsked(leaveFirst, now()), "stop asked");
   }
 
   private void ticked() {
-    for (Map.Entry<String, RoleProcess> entry : ImmutableList.copyOf(processes.entrySet())) {
+    for (Map.Entry<String, Supervised> entry : ImmutableList.copyOf(processes.entrySet())) {
       lookAfter(entry.getKey(), entry.getValue());
     }
     step(new SupervisorEvent.Ticked(now()), "tick");
     leases.ifPresent(LeaseLink::ask);
     if (!ready && state().roles().stream().allMatch(r -> r.phase() == RolePhase.RUNNING)) {
       ready = true;
-      tellManager(ServiceManager.READY);
+      host().notifyManager(ServiceManager.READY);
       owner.ready();
     }
-    if (manager.isPresent()) {
-      reportToManager();
-    }
+    reportToManager();
   }
 
   private void reportToManager() {
-    tellManager(ServiceManager.ALIVE);
+    host().notifyManager(ServiceManager.ALIVE);
     String status = SupervisorReport.line(state());
     if (!status.equals(toldStatus)) {
       toldStatus = status;
-      tellManager("STATUS=" + status);
-    }
-  }
-
-  private void tellManager(String word) {
-    if (manager.isPresent()) {
-      try {
-        manager.get().tell(word);
-      } catch (IOException e) {
-        // It restarts us if it misses this for long; the node itself is well.
-        context().log().log(Level.FINE, word + " was not told", e);
-      }
+      host().notifyManager("STATUS=" + status);
     }
   }
 
   /** Nobody tells of the end of a process that is no child of ours. */
-  private void lookAfter(String role, RoleProcess process) {
+  private void lookAfter(String role, Supervised process) {
     if (!process.isChild() && !process.isAlive()) {
       exited(role, process, RoleEnd.of("it is gone"));
     }
@@ -215,13 +185,13 @@ public final class SupervisorRole implements Role {
           signal(role, pid, this::dumpStacks);
       case SupervisorEffect.Finish(String role, long pid) -> finish(role, pid);
       case SupervisorEffect.Terminate(String role, long pid) ->
-          signal(role, pid, RoleProcess::terminate);
-      case SupervisorEffect.Kill(String role, long pid) -> signal(role, pid, RoleProcess::kill);
+          signal(role, pid, Supervised::terminate);
+      case SupervisorEffect.Kill(String role, long pid) -> signal(role, pid, Supervised::kill);
       case SupervisorEffect.AskLeave() -> askLeave();
-      case SupervisorEffect.RestartMachine() -> MachineRestart.trigger(context());
-      case SupervisorEffect.ArmWatchdog(long _) -> watchdog.ifPresent(WatchdogFeeder::arm);
-      case SupervisorEffect.FeedWatchdog() -> watchdog.ifPresent(WatchdogFeeder::feed);
-      case SupervisorEffect.DisarmWatchdog() -> watchdog.ifPresent(WatchdogFeeder::disarm);
+      case SupervisorEffect.RestartMachine() -> host().restartMachine();
+      case SupervisorEffect.ArmWatchdog(long _) -> watchdog.ifPresent(NodeHost.Watchdog::arm);
+      case SupervisorEffect.FeedWatchdog() -> watchdog.ifPresent(NodeHost.Watchdog::feed);
+      case SupervisorEffect.DisarmWatchdog() -> watchdog.ifPresent(NodeHost.Watchdog::disarm);
       case SupervisorEffect.Report(boolean alarming, String text) ->
           context().log().log(alarming ? Level.WARNING : Level.INFO, "{0}", text);
       case SupervisorEffect.End(Ending ending) -> end(ending);
@@ -229,28 +199,22 @@ public final class SupervisorRole implements Role {
   }
 
   private void find(String role) {
-    OptionalLong owner = IpcServer.owner(context().socket(role));
-    if (owner.isPresent()) {
-      var adopted = RoleProcess.adopt(owner.getAsLong());
-      if (adopted.isPresent()) {
-        post("found " + role, () -> found(role, adopted.get()));
-        return;
-      }
+    Optional<Supervised> adopted = host().find(role);
+    if (adopted.isPresent()) {
+      post("found " + role, () -> found(role, adopted.get()));
+    } else {
+      post("missed " + role, () -> step(new SupervisorEvent.Missed(role, now()), "missed"));
     }
-    post("missed " + role, () -> step(new SupervisorEvent.Missed(role, now()), "missed"));
   }
 
-  private void found(String role, RoleProcess process) {
+  private void found(String role, Supervised process) {
     watch(role, process);
     step(new SupervisorEvent.Found(role, process.pid(), now()), "found");
   }
 
   private void launch(String role) {
     try {
-      RoleProcess process =
-          RoleProcess.launch(
-              launcher.command(layout.program(role), context().configuration()),
-              context().configuration().log().resolve(layout.program(role) + ".log"));
+      Supervised process = host().launch(layout.program(role));
       post("launched " + role, () -> launched(role, process));
     } catch (IOException e) {
       post(
@@ -262,24 +226,25 @@ public final class SupervisorRole implements Role {
     }
   }
 
-  private void launched(String role, RoleProcess process) {
+  private void launched(String role, Supervised process) {
     watch(role, process);
     step(new SupervisorEvent.Launched(role, process.pid(), now()), "launched");
     process.onExit(end -> post("end of " + role, () -> exited(role, process, end)));
   }
 
-  private void watch(String role, RoleProcess process) {
+  private void watch(String role, Supervised process) {
     processes.put(role, process);
     links.put(role, RoleLink.open(context(), role, new Link(role)));
   }
 
-  private void exited(String role, RoleProcess process, RoleEnd end) {
+  private void exited(String role, Supervised process, RoleEnd end) {
     if (processes.remove(role, process)) {
       RoleLink link = links.remove(role);
       if (link != null) {
         link.close();
       }
-      step(new SupervisorEvent.Exited(role, process.pid(), Builds.installed(), end, now()), "exit");
+      String installed = host().installedBuild();
+      step(new SupervisorEvent.Exited(role, process.pid(), installed, end, now()), "exit");
     }
   }
 
@@ -294,14 +259,14 @@ public final class SupervisorRole implements Role {
     return new RoleQuestions(this::step, this::now, watchdog.isPresent());
   }
 
-  private void signal(String role, long pid, Consumer<RoleProcess> send) {
-    RoleProcess process = processes.get(role);
+  private void signal(String role, long pid, Consumer<Supervised> send) {
+    Supervised process = processes.get(role);
     if (process != null && process.pid() == pid) {
       send.accept(process);
     }
   }
 
-  private void dumpStacks(RoleProcess process) {
+  private void dumpStacks(Supervised process) {
     aside(
         "dump",
         () -> {
@@ -351,7 +316,7 @@ public final class SupervisorRole implements Role {
   private void end(Ending ending) {
     for (String role : layout.roles()) {
       try {
-        IpcServer.sweep(context().socket(role));
+        host().sweep(role);
       } catch (IOException e) {
         context().log().log(Level.WARNING, "{0} was not removed: {1}", new Object[] {role, e});
       }
@@ -366,7 +331,7 @@ public final class SupervisorRole implements Role {
   }
 
   private void aside(String name, Runnable work) {
-    Thread.ofVirtual().name(NAME + "-" + name).start(work);
+    context().platform().aside(NAME + "-" + name, work);
   }
 
   private void post(String what, Runnable handler) {
@@ -374,7 +339,11 @@ public final class SupervisorRole implements Role {
   }
 
   private long now() {
-    return 1 + TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - epochNanos);
+    return host().uptimeMillis();
+  }
+
+  private NodeHost host() {
+    return begun().host();
   }
 
   private SupervisorState state() {
@@ -421,7 +390,7 @@ public final class SupervisorRole implements Role {
 
     @Override
     public void disconnected(IpcException reason) {
-      RoleProcess process = processes.get(role);
+      Supervised process = processes.get(role);
       if (process != null) {
         lookAfter(role, process);
       }

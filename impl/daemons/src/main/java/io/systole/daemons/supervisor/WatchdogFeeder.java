@@ -21,7 +21,7 @@ import java.util.function.LongSupplier;
  * The thread that uses the node's watchdog, in the order of the orders: a device that blocks must
  * not block the supervisor.
  */
-final class WatchdogFeeder {
+final class WatchdogFeeder implements NodeHost.Watchdog {
 
   private static final Duration PATIENCE = Duration.ofSeconds(2);
 
@@ -76,12 +76,13 @@ final class WatchdogFeeder {
     return configured.map(device -> new WatchdogFeeder(device, run, System::nanoTime, failed));
   }
 
-  /** Whether an earlier supervisor has left the device counting. */
-  boolean isInherited() {
+  @Override
+  public boolean isInherited() {
     return Files.exists(mark);
   }
 
-  void arm() {
+  @Override
+  public void arm() {
     thread.execute(
         guarded(() -> {
           device = Optional.of(WatchdogDevice.open(watchdog.device(), watchdog.timeout()));
@@ -90,7 +91,8 @@ final class WatchdogFeeder {
   }
 
   /** An order that has waited for too long is dropped: the peers' wait does not allow for it. */
-  void feed() {
+  @Override
+  public void feed() {
     long ordered = nanos.getAsLong();
     thread.execute(
         guarded(() -> {
@@ -105,7 +107,8 @@ final class WatchdogFeeder {
    * Returns when the device is disarmed, since the process may end after that. A pipe in its place
    * that nobody reads may keep the thread for good.
    */
-  void disarm() {
+  @Override
+  public void disarm() {
     thread.execute(
         guarded(() -> {
           if (device.isPresent()) {

@@ -1,0 +1,102 @@
+package io.systole.daemons.supervisor;
+
+import io.systole.daemons.health.NodeHealth;
+import io.systole.daemons.runtime.Builds;
+import io.systole.daemons.runtime.LogRotation;
+import io.systole.daemons.runtime.RoleContext;
+import io.systole.daemons.runtime.RoleException;
+import io.systole.ipc.IpcServer;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.logging.Level;
+
+/** The machine on which this supervisor runs. */
+public final class LinuxHost implements NodeHost {
+
+  private final RoleContext context;
+  private final Launcher launcher;
+  private final Optional<ServiceManager> manager;
+  private final long epochNanos = System.nanoTime();
+  private Optional<NodeHealth> health = Optional.empty();
+
+  public LinuxHost(RoleContext context, Launcher launcher) {
+    this.context = context;
+    this.launcher = launcher;
+    this.manager = manager(context);
+  }
+
+  private static Optional<ServiceManager> manager(RoleContext context) {
+    try {
+      return ServiceManager.of(System.getenv());
+    } catch (IOException e) {
+      context.log().warning(String.valueOf(e.getMessage()));
+      return Optional.empty();
+    }
+  }
+
+  @Override
+  public long uptimeMillis() {
+    return 1 + TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - epochNanos);
+  }
+
+  @Override
+  public String installedBuild() {
+    return Builds.installed();
+  }
+
+  @Override
+  public Optional<Supervised> find(String role) {
+    OptionalLong owner = IpcServer.owner(context.socket(role));
+    return owner.isPresent()
+        ? RoleProcess.adopt(owner.getAsLong()).map(Supervised.class::cast)
+        : Optional.empty();
+  }
+
+  @Override
+  public Supervised launch(String program) throws IOException {
+    return RoleProcess.launch(
+        launcher.command(program, context.configuration()),
+        context.configuration().log().resolve(program + ".log"));
+  }
+
+  @Override
+  public void sweep(String role) throws IOException {
+    IpcServer.sweep(context.socket(role));
+  }
+
+  @Override
+  public Optional<Watchdog> watchdog(Consumer<String> failed) throws RoleException {
+    return WatchdogFeeder.of(context, failed).map(Watchdog.class::cast);
+  }
+
+  @Override
+  public void restartMachine() {
+    MachineRestart.trigger(context);
+  }
+
+  @Override
+  public void notifyManager(String line) {
+    if (manager.isPresent()) {
+      try {
+        manager.get().tell(line);
+      } catch (IOException e) {
+        // It restarts us if it misses this for long; the node itself is well.
+        context.log().log(Level.FINE, line + " was not sent", e);
+      }
+    }
+  }
+
+  @Override
+  public void beginChores() {
+    health = Optional.of(NodeHealth.watch(context));
+    LogRotation.begin(context);
+  }
+
+  @Override
+  public void endChores() {
+    health.ifPresent(NodeHealth::close);
+  }
+}
