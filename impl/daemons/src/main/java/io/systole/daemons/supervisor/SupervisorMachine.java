@@ -194,15 +194,20 @@ public final class SupervisorMachine
   /** A role has ended whose program is not there any more: its successor would be another. */
   private static Step<SupervisorState, SupervisorEffect> replaced(
       SupervisorState state, Watched role, String what) {
-    return SupervisorCourse.renew(
-        state.with(role.without(RolePhase.DOWN, state.awake())),
+    SupervisorState without = state.with(role.without(RolePhase.DOWN, state.awake()));
+    SupervisorEffect alarm =
         alarm(
             what
                 + "; build "
                 + state.installed()
                 + " is installed now, so it is not started beside roles of build "
                 + state.build()
-                + ": all roles are restarted in order"));
+                + ": all roles are restarted in order");
+    // The cluster can't move resources off a node that lacks a role for good.
+    return state.phase() == NodePhase.LEAVING || role.name().equals(EXECUTOR)
+        ? Step.to(
+            without.ending(NodePhase.STOPPING, state.ending().orElse(Ending.NEW_BUILD), 0), alarm)
+        : SupervisorCourse.renew(without, alarm);
   }
 
   private static Step<SupervisorState, SupervisorEffect> stopAsked(

@@ -362,6 +362,17 @@ class SupervisorMachineTest {
     assertEquals(ImmutableList.of(new SupervisorEffect.End(Ending.STOP)), tick(1_000));
   }
 
+  @Test
+  void aLeavingNodeDoesNotWaitForAControllerThatWasReplaced() {
+    startAll();
+    assertEquals(
+        ImmutableList.of(new SupervisorEffect.AskLeave()),
+        acts(step(new SupervisorEvent.StopAsked(true, now))));
+    assertEquals(
+        ImmutableList.of(new SupervisorEffect.Terminate("cib", 10)), replaced("controller", 11));
+    assertEquals(ImmutableList.of(new SupervisorEffect.End(Ending.STOP)), replaced("cib", 10));
+  }
+
   private void tickUntilKilled() {
     for (int second = 0; second < 40 && phase("cib") != RolePhase.KILLED; second++) {
       tick(1_000);
