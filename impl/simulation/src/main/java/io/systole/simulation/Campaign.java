@@ -14,15 +14,22 @@ public final class Campaign {
   /** One long run can find several defects, but a defect that every schedule meets ends it. */
   private static final int MOST_BROKEN = 10;
 
+  /** Their number shares no factor with 10, so each theme meets each size and both parities. */
   private static final ImmutableList<Theme> THEMES =
       ImmutableList.of(
           Theme.STORM,
           Theme.SICK_NODE,
+          Theme.WATCHDOGS,
+          Theme.STORM,
+          Theme.REMOTE_NODES,
+          Theme.SICK_NODE,
+          Theme.STORM,
+          Theme.WATCHDOGS,
           Theme.RICH_STORM,
           Theme.STORM,
           Theme.SICK_NODE,
           Theme.ROUTINE,
-          Theme.SICK_NODE);
+          Theme.STORM);
 
   private Campaign() {}
 
@@ -32,6 +39,8 @@ public final class Campaign {
     long seed = Long.parseLong(arguments[1]);
     long begun = System.nanoTime();
     LongAdder faults = new LongAdder();
+    LongAdder lasting = new LongAdder();
+    LongAdder beside = new LongAdder();
     LongAdder steps = new LongAdder();
     LongAdder broken = new LongAdder();
     for (long done = 0; faults.sum() < wanted && broken.sum() < MOST_BROKEN; ) {
@@ -43,15 +52,22 @@ public final class Campaign {
                   kept -> {
                     faults.add(kept.activity().faults());
                     steps.add(kept.events());
+                    if (options(kept.seed()).hasLastingFault()) {
+                      lasting.increment();
+                      beside.add(kept.activity().faults());
+                    }
                   },
                   broken::increment));
       done += SCHEDULES_PER_REPORT;
       double seconds = (System.nanoTime() - begun) / 1e9;
       System.out.printf(
           Locale.ROOT,
-          "%d schedules, %d faults, %d steps in %.0f s: %.0f faults per second%n",
+          "%d schedules, %d faults, %d of them beside %d that stay, %d steps in %.0f s:"
+              + " %.0f faults per second%n",
           done,
           faults.sum(),
+          beside.sum(),
+          lasting.sum(),
           steps.sum(),
           seconds,
           faults.sum() / seconds);
@@ -71,21 +87,23 @@ public final class Campaign {
     return Optional.empty();
   }
 
-  /** Of ten schedules one has two nodes, and one five. The themes take turns. */
   private static Optional<SimulationResult> run(long seed) {
-    int nodes = seed % 10 == 2 || seed % 10 == 5 ? (int) (seed % 10) : 3;
     try {
-      return Optional.of(
-          new Simulation(SimulationOptions.of(seed, nodes).with(theme(seed, nodes))).run());
+      return Optional.of(new Simulation(options(seed)).run());
     } catch (BrokenPromise e) {
       String.valueOf(e.getMessage()).lines().limit(2).forEach(System.out::println);
       return Optional.empty();
     }
   }
 
-  /** Beside a sick node, the other one of two can't recover from faults of its own. */
-  private static Theme theme(long seed, int nodes) {
+  /**
+   * Of ten schedules one has two nodes, and one five. The themes take turns. Watchdogs can't fence
+   * one of two nodes, so these get a rich storm instead.
+   */
+  private static SimulationOptions options(long seed) {
+    int nodes = seed % 10 == 2 || seed % 10 == 5 ? (int) (seed % 10) : 3;
     Theme theme = THEMES.get(Math.floorMod(seed, THEMES.size()));
-    return theme == Theme.SICK_NODE && nodes == 2 ? Theme.RICH_STORM : theme;
+    return SimulationOptions.of(seed, nodes)
+        .with(theme == Theme.WATCHDOGS && nodes == 2 ? Theme.RICH_STORM : theme);
   }
 }

@@ -6,19 +6,15 @@ import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.collect.Sets;
 import io.systole.kernel.NodeName;
-import io.systole.protocol.fencing.FencingAction;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Brings faults about, until it is told to stop and to mend everything. */
-final class Chaos implements Power {
-
-  private static final ImmutableList<Role> ROLES = ImmutableList.copyOf(Role.values());
+final class Chaos {
 
   /** How far clocks are set: by what a time server mends, a wrong time zone, a wrong date. */
   private static final ImmutableList<Duration> CLOCK_STEPS =
@@ -47,16 +43,17 @@ final class Chaos implements Power {
   private final Cluster cluster;
   private final FaultOptions options;
   private final Draws draws;
+  private final PowerSupply power;
   private final ConfigurationClient client;
   private ImmutableSortedMap<NodeName, SimNode> nodes = ImmutableSortedMap.of();
-  private final Set<String> outletsOff = new TreeSet<>();
   private boolean stopped;
   private int faults;
 
   /**
    * @param draws of which each strike has a series of its own
    */
-  Chaos(Cluster cluster, FaultOptions options, Draws draws) {
+  Chaos(Cluster cluster, FaultOptions options, Draws draws, PowerSupply power) {
+    this.power = power;
     this.cluster = cluster;
     this.options = options;
     this.draws = draws;
@@ -94,6 +91,7 @@ final class Chaos implements Power {
   /** Faults end, and all that is broken is mended. */
   void end() {
     stopped = true;
+    power.attend();
     cluster.conditions().heal();
     cluster.network().heal();
     for (SimNode node : nodes.values()) {
@@ -103,37 +101,26 @@ final class Chaos implements Power {
         resume(node);
       }
       if (!node.isUp() || node.hasLeft()) {
-        later(power().seconds(1, 10), () -> bootAgain(node));
+        power.restoreSoon(node);
       }
     }
-  }
-
-  private void bootAgain(SimNode node) {
-    if (node.isUp() && node.hasLeft()) {
-      node.crash();
-    }
-    restorePower(node);
-  }
-
-  /** An administrator mends what fencing has left off. */
-  private void restorePower(SimNode node) {
-    if (!hasPower(node.name())) {
-      outletsOff.removeAll(SimulatedCib.devices(node.name()));
-    }
-    powerOn(node.name());
-  }
-
-  private Draws power() {
-    return cluster.draws(Concern.POWER);
+    cluster.remotes().values().stream().filter(node -> !node.isUp()).forEach(power::restoreSoon);
   }
 
   private void strike(Strike strike, Draws own) {
     FaultKind kind = strike.kind();
     SimNode node = nodes.values().asList().get(strike.victim() % nodes.size());
+    List<RemoteNode> remotes = List.copyOf(cluster.remotes().values());
+    if (!remotes.isEmpty()
+        && own.chance(400)
+        && strikeRemote(remotes.get(strike.victim() % remotes.size()), kind, own)) {
+      faults++;
+      return;
+    }
     if (!node.isUp()) {
       return;
     }
-    Role role = ROLES.get(own.below(ROLES.size()));
+    Role role = node.roles().get(own.below(node.roles().size()));
     cluster.story().told(kind + " of " + node.name() + " (" + role.word() + ")");
     faults += kind == FaultKind.CONFIGURATION_CHANGE ? 0 : 1;
     switch (kind) {
@@ -144,7 +131,8 @@ final class Chaos implements Power {
       case CLOG -> clog(node, own);
       case MESSAGE_LOSS -> cluster.network().lose(node.name());
       case DAEMON_KILL -> node.kill(role);
-      case CORE_KILL -> ROLES.stream().filter(one -> one != Role.EXECUTOR).forEach(node::kill);
+      case CORE_KILL ->
+          Role.SUPERVISED.stream().filter(one -> one != Role.EXECUTOR).forEach(node::kill);
       case SOCKETS_SLOW -> slow(node::slowSockets, Duration.ofMillis(300), own);
       case DISK_SLOW -> slow(node::slowDisk, Duration.ofSeconds(8), own);
       case OTHER_BUILD -> awhile(node::install, own);
@@ -162,11 +150,26 @@ final class Chaos implements Power {
     }
   }
 
-  @Override
-  public void crash(SimNode node) {
-    node.crash();
-    cluster.world().crashed(node.name());
-    later(power().seconds(15, 60), () -> powerOn(node.name()));
+  /** Returns whether the fault is one that this remote node can have now. */
+  private boolean strikeRemote(RemoteNode node, FaultKind kind, Draws own) {
+    if (!node.isUp()) {
+      return false;
+    }
+    switch (kind) {
+      case NODE_CRASH -> power.crash(node);
+      case NODE_PAUSE, PARTITION, LINK_CUT, DAEMON_PAUSE -> node.cutCable(own.seconds(1, 60));
+      case DAEMON_KILL, CORE_KILL, MESSAGE_LOSS -> node.killDaemon();
+      case RESOURCE_FAILURE -> failResource(node, own);
+      default -> {
+        return false;
+      }
+    }
+    cluster.story().told(kind + " of " + node.name());
+    return true;
+  }
+
+  void crash(SimNode node) {
+    power.crash(node);
   }
 
   void pause(SimNode node, Duration span) {
@@ -176,22 +179,12 @@ final class Chaos implements Power {
 
   private void resume(SimNode node) {
     cluster.network().resume(node.name());
-    for (Role role : Role.values()) {
-      if (node.isUp()) {
-        cluster.network().resumeProcess(node.name(), role.word());
-      }
-    }
+    node.roles().forEach(node::resume);
   }
 
   void pause(SimNode node, Role role, Duration span) {
-    cluster.network().pauseProcess(node.name(), role.word());
-    later(
-        span,
-        () -> {
-          if (node.isUp()) {
-            cluster.network().resumeProcess(node.name(), role.word());
-          }
-        });
+    node.pause(role);
+    later(span, () -> node.resume(role));
   }
 
   private void part(SimNode node, Draws own) {
@@ -229,7 +222,7 @@ final class Chaos implements Power {
     later(own.seconds(1, 20), () -> cluster.network().heal());
   }
 
-  private void failResource(SimNode node, Draws own) {
+  private void failResource(Machine node, Draws own) {
     ImmutableSortedSet<String> running = cluster.world().runningOn(node.name());
     if (!running.isEmpty()) {
       String resource = running.asList().get(own.below(running.size()));
@@ -258,65 +251,6 @@ final class Chaos implements Power {
   private void slow(Consumer<Duration> delay, Duration most, Draws own) {
     Duration drawn = own.between(Duration.ofMillis(10), most);
     awhile(slow -> delay.accept(slow ? drawn : Duration.ZERO), own);
-  }
-
-  @Override
-  public void turn(NodeName name, String device, FencingAction action) {
-    if (device.equals(SimulatedCib.STORAGE_SWITCH)) {
-      cluster.world().unfenced(name); // it is in no level, so it is only ever turned on
-      return;
-    }
-    List<String> outlets =
-        device.equals(SimulatedCib.board(name)) ? SimulatedCib.devices(name) : List.of(device);
-    if (action != FencingAction.ON) {
-      outletsOff.addAll(outlets);
-      if (!hasPower(name)) {
-        losePower(node(name));
-      }
-    }
-    if (action != FencingAction.OFF) {
-      outletsOff.removeAll(outlets);
-      later(power().seconds(3, 12), () -> powerOn(name));
-    }
-  }
-
-  @Override
-  public boolean isSilent(String device) {
-    return nodes.values().stream()
-        .filter(node -> SimulatedCib.devices(node.name()).contains(device))
-        .anyMatch(node -> node.health().suffers(Sickness.DEVICES_SILENT));
-  }
-
-  private void losePower(SimNode node) {
-    if (node.isUp()) {
-      node.crash();
-    }
-    cluster.world().fenced(node.name());
-    // Nobody switches a node on that the cluster has left off for its hanging agents.
-    if (stopped && !node.health().has(Sickness.AGENTS_HANG)) {
-      later(power().seconds(3, 12), () -> restorePower(node));
-    }
-  }
-
-  private boolean hasPower(NodeName node) {
-    return !outletsOff.containsAll(SimulatedCib.devices(node));
-  }
-
-  /** Boots a node that is down, if it has power. */
-  void powerOn(NodeName name) {
-    SimNode node = node(name);
-    if (!node.isUp() && hasPower(name)) {
-      cluster.story().told(name + " boots");
-      node.boot();
-    }
-  }
-
-  private SimNode node(NodeName name) {
-    SimNode node = nodes.get(name);
-    if (node == null) {
-      throw new IllegalArgumentException("no node " + name + "; there are " + nodes.keySet());
-    }
-    return node;
   }
 
   private void later(Duration span, Runnable action) {

@@ -1,12 +1,15 @@
 package io.systole.simulation;
 
 import io.systole.cluster.inprocess.InProcessNetwork;
+import io.systole.kernel.NodeName;
 import io.systole.kernel.Trace;
+import java.util.SortedMap;
 
 /**
  * What all parts of one run share.
  *
  * @param chances decide everything but the network, which draws for itself
+ * @param remotes filled once, before the run begins
  */
 record Cluster(
     InProcessNetwork network,
@@ -17,7 +20,9 @@ record Cluster(
     Chances chances,
     Conditions conditions,
     Sabotage sabotage,
-    Trace trace) {
+    Trace trace,
+    Theme theme,
+    SortedMap<NodeName, RemoteNode> remotes) {
 
   /** 2026-01-01, from which virtual time counts. */
   private static final long EPOCH_MILLIS = 1_767_225_600_000L;

@@ -5,7 +5,6 @@ import com.google.common.primitives.Ints;
 import io.systole.cluster.ClusterEngine;
 import io.systole.cluster.EngineException;
 import io.systole.cluster.inprocess.InProcessEngine;
-import io.systole.daemons.RoleRegistry;
 import io.systole.daemons.runtime.Agents;
 import io.systole.daemons.runtime.Disk;
 import io.systole.daemons.runtime.EventLoop;
@@ -19,18 +18,17 @@ import io.systole.ipc.IpcError;
 import io.systole.ipc.IpcException;
 import io.systole.ipc.IpcRequest;
 import io.systole.kernel.Trace;
+import io.systole.xml.Element;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.logging.Logger;
 
 /** One life of a role of {@code impl/daemons}, and the machine as that role finds it. */
 final class Daemon implements RoleContext, Platform {
 
-  private static final RoleRegistry ROLES = RoleRegistry.systole();
   private static final Duration AT_ONCE = Duration.ofNanos(30_000);
   private static final int PROCESSORS = 2;
 
@@ -38,6 +36,7 @@ final class Daemon implements RoleContext, Platform {
   private final Cluster cluster;
   private final Role kind;
   private final long incarnation;
+  private final Identity identity;
   private final io.systole.daemons.runtime.Role program;
   private final InProcessEngine process;
   private final Turns turns;
@@ -47,12 +46,16 @@ final class Daemon implements RoleContext, Platform {
   private final List<SimulatedSocket> sockets = new ArrayList<>();
   private final List<SimulatedEngine> engines = new ArrayList<>();
 
-  Daemon(SimNode node, Role kind, long incarnation) {
+  /** The process of a daemon, as it answers a ping. */
+  record Identity(long pid, String build) {}
+
+  Daemon(SimNode node, Role kind, io.systole.daemons.runtime.Role program, Identity identity) {
     this.node = node;
     this.cluster = node.cluster();
     this.kind = kind;
-    this.incarnation = incarnation;
-    this.program = ROLES.create(kind.word()).orElseThrow();
+    this.incarnation = node.nextNumber();
+    this.identity = identity;
+    this.program = program;
     this.process = cluster.network().engine(node.name(), kind.word());
     this.turns = new Turns(process, node.disk());
     this.loop = new EventLoop(kind.word(), turns, this::fatal);
@@ -72,6 +75,17 @@ final class Daemon implements RoleContext, Platform {
         });
   }
 
+  /** Stops the role in order. Its process then goes on with {@code next}. */
+  void stop(Runnable next) {
+    loop.post(
+        "stop",
+        () -> {
+          program.stop();
+          loop.stop();
+          process.after(AT_ONCE, next);
+        });
+  }
+
   /** The process is gone: the kernel closes its connections and frees its locks. */
   void died() {
     loop.stop();
@@ -83,7 +97,14 @@ final class Daemon implements RoleContext, Platform {
   }
 
   void requested(IpcRequest request) {
-    loop.post("request", () -> program.requested(request));
+    Element body = request.body();
+    loop.post(
+        "request",
+        body.is("ping") ? () -> request.reply(pong()) : () -> program.requested(request));
+  }
+
+  private Element pong() {
+    return Element.of("pong", "pid", Long.toString(identity.pid()), "build", identity.build());
   }
 
   void closed(SimulatedSocket socket) {
@@ -137,7 +158,7 @@ final class Daemon implements RoleContext, Platform {
 
   @Override
   public String build() {
-    return SimulatedSocket.BUILD;
+    return identity.build();
   }
 
   @Override
@@ -162,7 +183,7 @@ final class Daemon implements RoleContext, Platform {
   public void fatal(Throwable cause) {
     cluster.story().told(node.nameOf(kind) + " ends: " + cause);
     switch (cause) {
-      case RoleException e when e.isMisconfigured() -> node.leave();
+      case RoleException e when e.isMisconfigured() -> node.manager().refuse(kind);
       case RoleException _, EngineException _ -> node.kill(kind);
       case BrokenPromise broken -> throw broken;
       default ->
@@ -193,7 +214,7 @@ final class Daemon implements RoleContext, Platform {
 
   @Override
   public String runId() {
-    return Long.toString(process.incarnation());
+    return node.runId();
   }
 
   @Override
@@ -226,7 +247,7 @@ final class Daemon implements RoleContext, Platform {
   @Override
   public Conversation connect(String role, ClientListener listener) throws IpcException {
     SimulatedSocket socket =
-        node.daemon(Role.valueOf(role.toUpperCase(Locale.ROOT)))
+        node.daemon(Role.of(role))
             .orElseThrow(() ->
                 new IpcException(
                     IpcException.Kind.ABSENT,
@@ -238,6 +259,6 @@ final class Daemon implements RoleContext, Platform {
 
   @Override
   public Trace trace(String machine) {
-    return observer;
+    return kind == Role.SUPERVISOR ? Trace.NONE : observer;
   }
 }

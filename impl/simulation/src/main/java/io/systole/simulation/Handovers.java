@@ -2,6 +2,8 @@ package io.systole.simulation;
 
 import io.systole.cib.CibChange;
 import io.systole.cib.CibEdit;
+import io.systole.cib.graph.TransitionKey;
+import io.systole.cib.resources.RemoteConnections;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.Trace;
 import io.systole.protocol.cib.CibEffect;
@@ -32,6 +34,9 @@ final class Handovers {
 
   private final Set<List<Object>> offered = new HashSet<>();
 
+  /** The executors of remote nodes report no steps, so their results can't be compared. */
+  private final Set<TransitionKey> remoteOrders = new HashSet<>();
+
   /** Notes what a step hands on. */
   void offer(Trace.TracedStep step) {
     step.effects().forEach(this::offerEffect);
@@ -46,6 +51,10 @@ final class Handovers {
 
   void offerEffect(Object effect) {
     offered(effect).ifPresent(offered::add);
+    if (effect instanceof ControllerEffect.Execute order
+        && RemoteConnections.target(order.operation()).isPresent()) {
+      remoteOrders.add(order.key());
+    }
   }
 
   /** Notes what an administrator asks for. */
@@ -55,7 +64,8 @@ final class Handovers {
 
   /** Whether the event is as it was handed on, if it is of that kind at all. */
   boolean isOffered(Object event) {
-    return taken(event).map(offered::contains).orElse(true);
+    boolean remote = event instanceof ControllerEvent.Executed e && remoteOrders.contains(e.key());
+    return remote || taken(event).map(offered::contains).orElse(true);
   }
 
   private static Optional<List<Object>> offered(Object effect) {

@@ -1,8 +1,12 @@
 package io.systole.simulation;
 
 import io.systole.agents.AgentCall;
+import io.systole.agents.AgentResult;
 import io.systole.agents.OcfExitCode;
+import io.systole.agents.OperationStatus;
 import io.systole.kernel.NodeName;
+import java.time.Duration;
+import java.util.function.Supplier;
 
 /** The effects of a resource agent's actions on the world of one node. */
 final class ResourceActions {
@@ -10,24 +14,48 @@ final class ResourceActions {
   private final Cluster cluster;
   private final World world;
   private final NodeName node;
+  private final Health health;
 
-  ResourceActions(Cluster cluster, NodeName node) {
+  /**
+   * An agent that runs.
+   *
+   * @param end acts on the world when the agent's time is over
+   */
+  record Run(Duration takes, Supplier<AgentResult> end) {}
+
+  ResourceActions(Cluster cluster, Machine machine) {
     this.cluster = cluster;
     this.world = cluster.world();
-    this.node = node;
+    this.node = machine.name();
+    this.health = machine.health();
   }
 
   /** A resource is held from the beginning of its start, and the promoted role likewise. */
-  void begin(AgentCall call) {
+  Run begin(AgentCall call) {
+    Draws draws = cluster.draws(Concern.AGENTS);
+    boolean fails = draws.chance(cluster.conditions().agentFailuresPerMille());
+    boolean hangs =
+        (fails && draws.chance(300))
+            || (!call.agent().isFenceDevice() && health.suffers(Sickness.AGENTS_HANG));
+    Duration takes =
+        hangs
+            ? call.limits().timeout()
+            : draws.between(Duration.ofMillis(10), Duration.ofMillis(1500));
     switch (call.action()) {
       case "start" -> world.startBegun(node, call.resource());
       case "promote" -> world.startBegun(node, World.promoted(call.resource()));
       default -> {}
     }
+    return new Run(
+        takes,
+        () ->
+            hangs
+                ? SimulatedAgents.result(OperationStatus.TIMEOUT, OcfExitCode.ERROR, takes)
+                : SimulatedAgents.result(OperationStatus.DONE, end(call, !fails), takes));
   }
 
   /** Acts at the end of the agent's time. A start that fails may leave the resource working. */
-  OcfExitCode end(AgentCall call, boolean works) {
+  private OcfExitCode end(AgentCall call, boolean works) {
     String resource = call.resource();
     String promoted = World.promoted(resource);
     Draws draws = cluster.draws(Concern.AGENTS);

@@ -45,6 +45,9 @@ final class Rest {
         missing.add("a fencing is pending on " + node.name());
       }
     }
+    cluster.remotes().values().stream()
+        .filter(remote -> !remote.isConnected())
+        .forEach(remote -> missing.add(remote.name() + " is not connected"));
     if (epochs.size() > 1) {
       missing.add("the CIBs are of the epochs " + epochs);
     }

@@ -9,12 +9,15 @@ import io.systole.protocol.controller.ControllerEffect;
 import io.systole.protocol.controller.ControllerEvent;
 import io.systole.protocol.executor.ExecutorEffect;
 import io.systole.protocol.executor.ExecutorEvent;
+import io.systole.protocol.executor.ExecutorState;
 import io.systole.protocol.fencing.FencingEffect;
 import io.systole.protocol.fencing.FencingEvent;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * What a specification assumes of the shell around one machine: timers run as they were asked to,
@@ -26,6 +29,10 @@ final class ShellDuties {
   private final Turns turns;
   private final VirtualTime time;
   private final Map<Object, Duration> deadlines = new HashMap<>();
+
+  /** The calls for connections. Their monitors run ahead of time when a connection is lost. */
+  private final Set<Long> ofConnections = new HashSet<>();
+
   private long commitsWhenAsked;
 
   /** {@link SimulatedDisk#appends} when the journal was last asked for. */
@@ -45,12 +52,19 @@ final class ShellDuties {
         switch (step.event()) {
           case ControllerEvent.TimerFired fired -> fired(fired.timer());
           case FencingEvent.TimerFired fired -> fired(fired.timer());
-          case ExecutorEvent.TimerFired fired -> fired(fired.callId());
+          case ExecutorEvent.TimerFired fired when !ofConnections.contains(fired.callId()) ->
+              fired(fired.callId());
           case CibEvent.Stored _ when turns.commitsWhenPosted() <= commitsWhenAsked ->
               Optional.of("hears 'stored' before the disk has it");
           default -> Optional.empty();
         };
     step.effects().forEach(this::asked);
+    if (step.post() instanceof ExecutorState executor) {
+      executor.resources().values().stream()
+          .filter(resource -> SimulatedCib.isRemote(resource.id()))
+          .flatMap(resource -> resource.recurring().values().stream())
+          .forEach(recurrence -> ofConnections.add(recurrence.call().id()));
+    }
     return fault;
   }
 

@@ -5,6 +5,7 @@ import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.Maps;
 import io.systole.kernel.NodeName;
 import java.time.Duration;
+import java.util.List;
 
 /** Keeps one node sick, and checks promise 7: the others recover within a stated time. */
 final class SickNode {
@@ -18,7 +19,6 @@ final class SickNode {
   private static final Duration RENEW_EVERY = Duration.ofMillis(500);
   private static final Duration TIME_FOR_A_CHANGE = Duration.ofSeconds(5);
   private static final ImmutableList<Sickness> KINDS = ImmutableList.copyOf(Sickness.values());
-  private static final ImmutableList<Role> ROLES = ImmutableList.copyOf(Role.values());
 
   private final Simulation run;
   private final Cluster cluster;
@@ -32,8 +32,12 @@ final class SickNode {
     this.cluster = run.cluster();
     Draws draws = cluster.draws(Concern.SICKNESS);
     this.node = run.nodes().values().asList().get(draws.below(run.nodes().size()));
-    this.kind = KINDS.get(draws.below(KINDS.size()));
-    this.role = ROLES.get(draws.below(ROLES.size()));
+    List<Sickness> kinds =
+        KINDS.stream()
+            .filter(one -> one != Sickness.DEVICES_SILENT || node.watchdog().isEmpty())
+            .toList();
+    this.kind = kinds.get(draws.below(kinds.size()));
+    this.role = node.roles().get(draws.below(node.roles().size()));
     this.healthy = ImmutableSortedMap.copyOf(Maps.filterValues(run.nodes(), one -> one != node));
   }
 
@@ -55,14 +59,23 @@ final class SickNode {
     node.daemon(role)
         .filter(daemon -> !daemon.process().isPaused())
         .filter(_ -> health.suffers(Sickness.DAEMON_PAUSED))
-        .ifPresent(_ -> cluster.network().pauseProcess(node.name(), role.word()));
+        .ifPresent(_ -> node.pause(role));
     for (NodeName other : healthy.keySet()) {
-      if (!cluster.network().isCut(node.name(), other) && health.suffers(Sickness.MUTE)) {
-        cluster.network().cut(node.name(), other);
+      if (health.suffers(Sickness.MUTE) || health.has(Sickness.ENGINE_HANGS)) {
+        cutUnlessCut(node.name(), other);
+      }
+      if (health.has(Sickness.ENGINE_HANGS)) {
+        cutUnlessCut(other, node.name());
       }
     }
     if (health.has(kind)) {
       run.time().after(RENEW_EVERY, this::renew);
+    }
+  }
+
+  private void cutUnlessCut(NodeName from, NodeName to) {
+    if (!cluster.network().isCut(from, to)) {
+      cluster.network().cut(from, to);
     }
   }
 
@@ -86,6 +99,9 @@ final class SickNode {
       cluster.promises().broken(Promise.FAULTS_TAKE_EFFECT, this + " had no effect");
     }
     cluster.story().told(this + " ends");
+    if (kind == Sickness.ENGINE_HANGS && node.isUp()) {
+      run.chaos().crash(node);
+    }
     node.health().cure();
     run.chaos().end();
   }

@@ -8,6 +8,8 @@ enum Sickness {
   DISK_READ_ONLY,
   /** The node stands still, and its engine with it. */
   NODE_PAUSED,
+  /** The engine sends and delivers nothing, so the daemons keep their last view. */
+  ENGINE_HANGS,
   DAEMON_PAUSED,
   DAEMON_CANNOT_START,
   /** The node receives messages, but its own are lost. */

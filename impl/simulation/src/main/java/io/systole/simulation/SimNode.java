@@ -6,16 +6,19 @@ import io.systole.cib.Cib;
 import io.systole.cib.CibVersion;
 import io.systole.cib.StoredCib;
 import io.systole.cib.store.CibStore;
+import io.systole.cib.store.FileLayer;
 import io.systole.cluster.ClusterEngine;
 import io.systole.cluster.EngineException;
 import io.systole.cluster.EngineListener;
 import io.systole.cluster.inprocess.InProcessEngine;
+import io.systole.daemons.RoleRegistry;
+import io.systole.daemons.executor.ExecutorRole;
 import io.systole.daemons.messaging.SharedGroups;
 import io.systole.daemons.runtime.EpochMessage;
 import io.systole.daemons.runtime.NodeConfiguration;
+import io.systole.daemons.runtime.NodeConfiguration.Supervision;
 import io.systole.ipc.ClientListener;
 import io.systole.ipc.Conversation;
-import io.systole.ipc.IpcException;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
 import io.systole.xml.Element;
@@ -29,18 +32,17 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** A simulated node: its disk, its clock, and a supervisor that starts and restarts the daemons. */
-final class SimNode {
+/** A simulated node: its disk, its clock, its watchdog and its daemons. */
+final class SimNode implements Machine {
 
   private static final Path STATE = Path.of("/simulated/state");
   private static final Path RUN = Path.of("/simulated/run");
-  private static final Duration LONGEST_START = Duration.ofMillis(300);
-  private static final Duration NEXT_ATTEMPT = Duration.ofSeconds(2);
+  private static final RoleRegistry PROGRAMS = RoleRegistry.systole();
   private static final Duration LOCAL_MESSAGE = Duration.ofNanos(40_000);
 
   private final Cluster cluster;
   private final NodeName name;
-  private final Power others;
+  private final PowerSupply power;
   private final SimulatedDisk disk;
   private final NodeConfiguration configuration;
   private final Map<Role, Daemon> daemons = new EnumMap<>(Role.class);
@@ -48,6 +50,8 @@ final class SimNode {
   private final Map<CibVersion, Epoch> acknowledgements = new TreeMap<>();
   private final Set<Role> withoutEpochs = EnumSet.noneOf(Role.class);
   private final Health health = new Health();
+  private final Optional<SimulatedWatchdog> watchdog;
+  private Optional<NodeManager> manager = Optional.empty();
   private Handovers handovers = new Handovers();
   private SharedGroups shared = new SharedGroups();
   private Duration clockStep = Duration.ZERO;
@@ -62,19 +66,26 @@ final class SimNode {
   record Agent(AgentCall call, Runnable kill) {}
 
   /** Makes a node that is off, and has {@code cib} on its disk. */
-  SimNode(Cluster cluster, NodeName name, Cib cib, Power others) {
+  SimNode(Cluster cluster, NodeName name, Cib cib, PowerSupply power) {
     this.cluster = cluster;
     this.name = name;
-    this.others = others;
+    this.power = power;
     this.disk = new SimulatedDisk(RUN, cluster.draws(Concern.DISKS), health);
-    this.configuration = configuration(name, cluster.network().names().asList());
+    this.configuration = configuration(name, cluster.network().names().asList(), cluster.theme());
+    this.watchdog =
+        configuration
+            .supervision()
+            .watchdog()
+            .map(device ->
+                new SimulatedWatchdog(
+                    cluster.network().time(), device.timeout(), () -> power.reset(this)));
     var _ =
         new CibStore(disk.folder(STATE.resolve("cib")))
             .save(new StoredCib(cib, StoredCib.BEFORE_ALL, StoredCib.BEFORE_ALL));
     disk.lie(cluster.sabotage().disksLie());
   }
 
-  private static NodeConfiguration configuration(NodeName name, List<NodeName> all) {
+  private static NodeConfiguration configuration(NodeName name, List<NodeName> all, Theme theme) {
     ImmutableList<NodeConfiguration.Member> members =
         all.stream()
             .map(node -> new NodeConfiguration.Member(node, all.indexOf(node) + 1, "", 0))
@@ -95,14 +106,30 @@ final class SimNode {
             Optional.empty(),
             members),
         new NodeConfiguration.Agents(ImmutableList.of(), ImmutableList.of()),
-        NodeConfiguration.Supervision.DEFAULT);
+        theme == Theme.WATCHDOGS ? withWatchdog() : Supervision.DEFAULT);
+  }
+
+  /** A node with a watchdog is asked as often as its configuration file would have it. */
+  private static Supervision withWatchdog() {
+    Supervision usual = Supervision.DEFAULT;
+    Duration timeout = NodeConfiguration.Watchdog.DEFAULT_TIMEOUT;
+    return new Supervision(
+        Duration.ofSeconds(1),
+        timeout.dividedBy(2),
+        usual.startTimeout(),
+        usual.stopTimeout(),
+        usual.restartsPerMinute(),
+        usual.shutdownEscalation(),
+        Optional.of(new NodeConfiguration.Watchdog(Path.of("/simulated/watchdog"), timeout)),
+        Optional.empty());
   }
 
   Cluster cluster() {
     return cluster;
   }
 
-  NodeName name() {
+  @Override
+  public NodeName name() {
     return name;
   }
 
@@ -114,13 +141,33 @@ final class SimNode {
     return disk;
   }
 
-  Health health() {
+  @Override
+  public Health health() {
     return health;
   }
 
   /** The switches of all nodes. */
-  Power others() {
-    return others;
+  PowerSupply power() {
+    return power;
+  }
+
+  Optional<SimulatedWatchdog> watchdog() {
+    return watchdog;
+  }
+
+  /** The roles that this node runs. */
+  ImmutableList<Role> roles() {
+    return cluster.theme().isSupervised() ? ImmutableList.copyOf(Role.values()) : Role.SUPERVISED;
+  }
+
+  /** The process that starts all others. */
+  InProcessEngine init() {
+    return cluster.network().engine(name, "init");
+  }
+
+  /** Differs after each boot. */
+  String runId() {
+    return Long.toString(init().incarnation());
   }
 
   Handovers handovers() {
@@ -184,7 +231,8 @@ final class SimNode {
     return ++numbers;
   }
 
-  boolean isUp() {
+  @Override
+  public boolean isUp() {
     return cluster.network().isUp(name);
   }
 
@@ -207,25 +255,29 @@ final class SimNode {
     return daemon(role).flatMap(daemon -> daemon.observer().state(type));
   }
 
-  void boot() {
+  @Override
+  public void boot() {
     cluster.network().start(name);
     cluster.world().booted(name);
     shared = new SharedGroups();
     handovers = new Handovers();
-    for (Role role : Role.values()) {
-      cluster.promises().forgot(nameOf(role));
-    }
+    FileLayer _ = disk.folder(RUN);
+    watchdog.ifPresent(SimulatedWatchdog::booted);
+    Role.SUPERVISED.forEach(role -> cluster.promises().forgot(nameOf(role)));
+    manager =
+        Optional.of(
+            cluster.theme().isSupervised() ? new SupervisorUnit(this) : new InstantRestarts(this));
     startManager();
   }
 
   /** Starts the daemons on a node that is up. */
   void startManager() {
     left = false;
-    EnumSet.allOf(Role.class).forEach(this::startLater);
+    manager().start();
   }
 
-  /** Everything on the node ends at once. */
-  void crash() {
+  @Override
+  public void crash() {
     daemons.clear();
     marked.clear();
     cluster.network().crash(name);
@@ -235,18 +287,33 @@ final class SimNode {
     }
   }
 
-  /** A daemon is killed; the supervisor starts another. Its agents go on. */
+  /** The process of a daemon is killed, and started again. Its agents go on. */
   void kill(Role role) {
-    if (end(role)) {
-      startLater(role);
+    manager().kill(role);
+  }
+
+  /** The process of a daemon stands still. */
+  void pause(Role role) {
+    manager().processOf(role).forEach(one -> cluster.network().pauseProcess(name, one.word()));
+  }
+
+  void resume(Role role) {
+    if (isUp()) {
+      manager().processOf(role).forEach(one -> cluster.network().resumeProcess(name, one.word()));
     }
+  }
+
+  /** The node has learned that it counts as fenced, and ends its daemons and resources. */
+  void halt() {
+    cluster.story().told(name + " stops at once");
+    power.crash(this);
   }
 
   /** Replaces all daemons, as an update does. */
   void install(boolean other) {
     otherBuild = other;
     hadOtherBuild |= other;
-    EnumSet.allOf(Role.class).forEach(this::kill);
+    manager().replace();
   }
 
   boolean hadOtherBuild() {
@@ -258,16 +325,8 @@ final class SimNode {
     return otherBuild && message.is("propose") ? ConfigurationClient.misread(message) : message;
   }
 
-  /** The supervisor asks the controller to leave, and then ends all daemons. */
   void stopInOrder() {
-    daemon(Role.CONTROLLER)
-        .ifPresent(controller -> {
-          var _ =
-              controller
-                  .accept(supervisor(), ClientListener.NONE)
-                  .requestAsync(Element.of("leave"))
-                  .thenRun(this::leave);
-        });
+    manager().stopInOrder();
   }
 
   /** All daemons end. */
@@ -301,7 +360,8 @@ final class SimNode {
         .map(daemon -> daemon.accept(cluster.network().engine(name, "tool"), ClientListener.NONE));
   }
 
-  private boolean end(Role role) {
+  /** Ends a daemon, and returns whether it ran. */
+  boolean end(Role role) {
     Daemon daemon = daemons.remove(role);
     if (daemon != null) {
       daemon.died();
@@ -310,47 +370,25 @@ final class SimNode {
     return daemon != null;
   }
 
-  private void startLater(Role role) {
-    supervisor()
-        .after(
-            cluster.draws(Concern.DAEMONS).between(Duration.ofMillis(20), LONGEST_START),
-            () -> start(role));
+  /** Starts any daemon but the supervisor. */
+  Daemon start(Role role, Daemon.Identity identity) {
+    InProcessEngine process = cluster.network().engine(name, role.word());
+    return start(
+        role,
+        role == Role.EXECUTOR
+            ? new ExecutorRole(() -> new SimulatedConnection(cluster, process))
+            : PROGRAMS.create(role.word()).orElseThrow(),
+        identity);
   }
 
-  private InProcessEngine supervisor() {
-    return cluster.network().engine(name, "supervisor");
-  }
-
-  private void start(Role role) {
-    if (left || daemons.containsKey(role)) {
-      return;
-    }
-    if (health.suffers(Sickness.DAEMON_CANNOT_START, role)) {
-      supervisor().after(NEXT_ATTEMPT, () -> start(role));
-      return;
-    }
-    Daemon daemon = new Daemon(this, role, nextNumber());
+  Daemon start(Role role, io.systole.daemons.runtime.Role program, Daemon.Identity identity) {
+    Daemon daemon = new Daemon(this, role, program, identity);
     daemons.put(role, daemon);
     daemon.start();
-    if (role == Role.CONTROLLER) {
-      var _ = daemon.accept(supervisor(), new OwnFencing()).requestAsync(Element.of("subscribe"));
-    }
+    return daemon;
   }
 
-  /**
-   * The supervisor ends all daemons and resources when the controller reports the node's fencing.
-   */
-  private final class OwnFencing implements ClientListener {
-
-    @Override
-    public void event(Element body) {
-      cluster.story().told(name + " stops at once");
-      others.crash(SimNode.this);
-    }
-
-    @Override
-    public void closed(IpcException reason) {
-      // The next controller gets a connection of its own.
-    }
+  NodeManager manager() {
+    return manager.orElseThrow();
   }
 }

@@ -55,26 +55,14 @@ final class SimulatedAgents implements Agents {
                       + other));
     }
     observer.agentStarted(starts && !call.agent().isFenceDevice());
-    boolean fails = draws.chance(cluster.conditions().agentFailuresPerMille());
-    boolean hangs =
-        (fails && draws.chance(300))
-            || (!call.agent().isFenceDevice() && node.health().suffers(Sickness.AGENTS_HANG));
-    Duration takes =
-        hangs
-            ? call.limits().timeout()
-            : draws.between(Duration.ofMillis(10), Duration.ofMillis(1500));
-    ResourceActions actions = new ResourceActions(cluster, node.name());
-    actions.begin(call);
+    ResourceActions.Run run = new ResourceActions(cluster, node).begin(call);
     CompletableFuture<AgentResult> result = new CompletableFuture<>();
     InProcessEngine.Timer end =
         after(
-            takes,
+            run.takes(),
             () -> {
               node.marked().remove(call.mark());
-              result.complete(
-                  hangs
-                      ? result(OperationStatus.TIMEOUT, OcfExitCode.ERROR, takes)
-                      : result(OperationStatus.DONE, actions.end(call, !fails), takes));
+              result.complete(run.end().get());
             });
     Runnable kill =
         () -> {
@@ -93,12 +81,12 @@ final class SimulatedAgents implements Agents {
     boolean answers = works && !draws.chance(cluster.conditions().switchFailuresPerMille());
     Duration acts = draws.between(Duration.ofMillis(100), Duration.ofSeconds(2));
     Optional<FencingAction> action = FencingAction.ofWord(call.action().toString());
-    if (action.isPresent() && node.others().isSilent(call.device().id())) {
+    if (action.isPresent() && node.power().isSilent(call.device().id())) {
       return ending(call.timeout(), OperationStatus.TIMEOUT, OcfExitCode.ERROR);
     }
     if (works && action.isPresent() && !cluster.sabotage().switchesLie()) {
       NodeName target = new NodeName(call.target().orElseThrow().node());
-      after(acts, () -> node.others().turn(target, call.device().id(), action.get()));
+      after(acts, () -> node.power().turn(target, call.device().id(), action.get()));
     }
     Duration longest = Comparators.max(acts, call.timeout());
     Duration takes = (answers ? acts : draws.between(acts, longest)).plusMillis(100);
@@ -146,7 +134,7 @@ final class SimulatedAgents implements Agents {
     return cluster.network().engine(node.name(), "agents").after(delay, action);
   }
 
-  private static AgentResult result(OperationStatus status, OcfExitCode code, Duration took) {
+  static AgentResult result(OperationStatus status, OcfExitCode code, Duration took) {
     return new AgentResult(status, code.code(), "", Output.NONE, Output.NONE, took);
   }
 

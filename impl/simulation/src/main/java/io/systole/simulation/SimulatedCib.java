@@ -2,6 +2,7 @@ package io.systole.simulation;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedSet;
+import com.google.common.collect.Iterables;
 import io.systole.cib.Cib;
 import io.systole.cib.CibException;
 import io.systole.kernel.NodeName;
@@ -18,7 +19,8 @@ import java.util.stream.Collectors;
  * there to clean up.
  *
  * <p>The rich configuration also has a promotable clone with notifications, a resource that
- * migrates, one that requires unfencing, and a management board per node as the second level.
+ * migrates, one that requires unfencing, and a management board per node as the second level. Nodes
+ * with watchdogs have no fence devices.
  */
 public final class SimulatedCib {
 
@@ -34,7 +36,25 @@ public final class SimulatedCib {
   /** This node has two power supplies. The others have one. */
   private static final NodeName TWO_SUPPLIES = new NodeName("n2");
 
+  private static final ImmutableList<NodeName> REMOTE_NODES =
+      ImmutableList.of(new NodeName("r1"), new NodeName("r2"));
+
+  /** The group prefers one remote node, and the database the other. */
+  private static final String PREFERENCES =
+      """
+      <rsc_location id="web-on-r1" rsc="web" node="r1" score="100"/>
+      <rsc_location id="database-on-r2" rsc="database" node="r2" score="100"/>
+      """;
+
   private SimulatedCib() {}
+
+  static ImmutableList<NodeName> remoteNodes(Theme theme) {
+    return theme == Theme.REMOTE_NODES ? REMOTE_NODES : ImmutableList.of();
+  }
+
+  static boolean isRemote(String node) {
+    return REMOTE_NODES.stream().anyMatch(remote -> remote.value().equals(node));
+  }
 
   /** The devices that feed a node; it has power as long as one of them is on. */
   public static ImmutableList<String> devices(NodeName node) {
@@ -70,9 +90,11 @@ public final class SimulatedCib {
         <nvpair id="option-deadtime" name="dc-deadtime" value="5s"/>
         <nvpair id="option-fencing" name="fencing-enabled" value="true"/>
         <nvpair id="option-fatal" name="start-failure-is-fatal" value="false"/>
-        </cluster_property_set></crm_config>
-        <nodes>\
         """);
+    if (theme == Theme.WATCHDOGS) {
+      text.append("<nvpair id='option-watchdog' name='fencing-watchdog-timeout' value='30s'/>");
+    }
+    text.append("</cluster_property_set></crm_config><nodes>");
     int id = 0;
     for (NodeName node : nodes) {
       id++;
@@ -84,7 +106,11 @@ public final class SimulatedCib {
     text.append(primitive("address")).append(primitive("server")).append("</group>");
     text.append(primitive("database")).append(primitive("store"));
     StringBuilder levels = new StringBuilder(500);
-    for (NodeName node : nodes) {
+    remoteNodes(theme).forEach(node -> text.append(connection(node)));
+    for (NodeName node :
+        theme == Theme.WATCHDOGS
+            ? List.<NodeName>of()
+            : Iterables.concat(nodes, remoteNodes(theme))) {
       devices(node).forEach(device -> text.append(device(device, node)));
       levels.append(level(node, 1, devices(node)));
       if (rich) {
@@ -92,8 +118,9 @@ public final class SimulatedCib {
         levels.append(level(node, 2, List.of(board(node))));
       }
     }
-    text.append(rich ? richResources(nodes) : "").append("</resources><constraints/>");
-    if (rich) {
+    text.append(rich ? richResources(nodes) : "").append("</resources><constraints>");
+    text.append(theme == Theme.REMOTE_NODES ? PREFERENCES : "").append("</constraints>");
+    if (theme != Theme.STORM) {
       // Resources stay in place when a node returns, and leave a node where they keep failing.
       String defaults =
           pairs(
@@ -164,6 +191,11 @@ public final class SimulatedCib {
     </operations></primitive>\
     """
         .replace("ID", id);
+  }
+
+  private static String connection(NodeName node) {
+    return primitive(node.value())
+        .replace("provider=\"systole\" type=\"Dummy\"", "provider='pacemaker' type='remote'");
   }
 
   private static String device(String id, NodeName node) {

@@ -61,6 +61,10 @@ final class SimulatedEngine implements ClusterEngine {
     }
   }
 
+  private boolean hangs() {
+    return node.health().suffers(Sickness.ENGINE_HANGS);
+  }
+
   private final class Membership implements Group, EngineListener {
 
     private final String group;
@@ -76,14 +80,16 @@ final class SimulatedEngine implements ClusterEngine {
       return group.equals(EpochMessage.GROUP);
     }
 
-    /** The fencers' questions to each other pass no machine. */
+    /** The fencers' questions and the messages of watchdogs pass no machine that is observed. */
     private boolean isOfMachine() {
-      return !isOfEpochs() && !group.equals("fence-questions");
+      return !isOfEpochs() && !group.equals("fence-questions") && !group.equals("watchdog");
     }
 
     @Override
     public void multicast(Element message) {
-      place.ifPresent(joined -> joined.multicast(message));
+      if (!hangs()) {
+        place.ifPresent(joined -> joined.multicast(message));
+      }
     }
 
     @Override
@@ -112,6 +118,9 @@ final class SimulatedEngine implements ClusterEngine {
     /** The other roles end when they are cut off. */
     @Override
     public void disconnected(String reason) {
+      if (hangs()) {
+        return;
+      }
       long before = daemon.observer().steps();
       listener.disconnected(reason);
       if (daemon.kind() == Role.CIB && place.isPresent()) {
@@ -120,6 +129,9 @@ final class SimulatedEngine implements ClusterEngine {
     }
 
     private void pass(boolean needsStep, Object news, Runnable delivery) {
+      if (hangs()) {
+        return;
+      }
       long before = daemon.observer().steps();
       delivery.run();
       if (needsStep) {

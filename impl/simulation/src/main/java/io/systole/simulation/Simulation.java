@@ -2,6 +2,7 @@ package io.systole.simulation;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
+import com.google.common.collect.Iterables;
 import io.systole.cib.Cib;
 import io.systole.cluster.inprocess.InProcessNetwork;
 import io.systole.cluster.inprocess.InProcessOptions;
@@ -10,6 +11,7 @@ import io.systole.kernel.NodeName;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -17,12 +19,15 @@ import java.util.stream.Collectors;
 /** One run of a simulated cluster: calm, storm, and rest. */
 public final class Simulation {
 
-  private static final int LINES_KEPT = 4000;
+  /** A failure shows so many of the last steps. */
+  private static final int LINES_KEPT = Integer.getInteger("simulation.lines", 4000);
+
   private static final Duration LOOK_EVERY = Duration.ofSeconds(1);
 
   private final SimulationOptions options;
   private final Cluster cluster;
   private final ImmutableList<Strike> strikes;
+  private final PowerSupply power;
   private final Chaos chaos;
   private final ImmutableSortedMap<NodeName, SimNode> nodes;
   private final Rest rest;
@@ -50,21 +55,32 @@ public final class Simulation {
             new Chances(options.seed(), options.faults().longestSync()),
             new Conditions(),
             options.sabotage(),
-            options.trace());
+            options.trace(),
+            options.theme(),
+            new TreeMap<>());
     network.observe(fault -> story.told(fault.kind() + " " + fault.what()));
     Draws draws = cluster.draws(Concern.CHAOS);
     this.strikes = Strike.drawn(draws, options.faults(), options.stormy());
-    this.chaos = new Chaos(cluster, options.faults(), draws);
+    this.power = new PowerSupply(cluster);
+    this.chaos = new Chaos(cluster, options.faults(), draws, power);
     this.nodes = nodes(names);
     this.rest = new Rest(cluster, nodes);
     chaos.nodesAre(nodes);
+    for (NodeName name : SimulatedCib.remoteNodes(options.theme())) {
+      cluster.remotes().put(name, new RemoteNode(cluster, name));
+    }
+    machines().forEach(power::plugIn);
+  }
+
+  private Iterable<Machine> machines() {
+    return Iterables.concat(nodes.values(), cluster.remotes().values());
   }
 
   private ImmutableSortedMap<NodeName, SimNode> nodes(List<NodeName> names) {
     Cib cib = SimulatedCib.of(names, options.theme());
     ImmutableSortedMap.Builder<NodeName, SimNode> all = ImmutableSortedMap.naturalOrder();
     for (NodeName name : names) {
-      all.put(name, new SimNode(cluster, name, cib, chaos));
+      all.put(name, new SimNode(cluster, name, cib, power));
     }
     return all.buildOrThrow();
   }
@@ -78,15 +94,15 @@ public final class Simulation {
     try {
       boot();
       runFor(options.calm());
-      switch (options.theme()) {
-        case STORM, RICH_STORM -> storm();
-        case SICK_NODE -> {
-          SickNode sick = new SickNode(this);
-          sick.begin();
-          storm();
-          sick.outlast();
-        }
-        case ROUTINE -> new Administrator(this).work();
+      if (options.theme() == Theme.ROUTINE) {
+        new Administrator(this).work();
+      } else if (options.hasLastingFault()) {
+        SickNode sick = new SickNode(this);
+        sick.begin();
+        storm();
+        sick.outlast();
+      } else {
+        storm();
       }
       Duration converged = converge(SimulationOptions.TIME_TO_CONVERGE);
       return new SimulationResult(
@@ -124,11 +140,11 @@ public final class Simulation {
 
   /** Starts all nodes, at slightly different times. */
   void boot() {
-    for (SimNode node : nodes.values()) {
+    for (Machine machine : machines()) {
       time()
           .after(
               cluster.draws(Concern.POWER).between(Duration.ZERO, Duration.ofSeconds(2)),
-              () -> chaos.powerOn(node.name()));
+              () -> power.powerOn(machine));
     }
   }
 

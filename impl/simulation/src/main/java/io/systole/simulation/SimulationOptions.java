@@ -57,6 +57,16 @@ public record SimulationOptions(
         Trace.NONE);
   }
 
+  /** Whether one fault stays. Beside a sick node, the other one of two could not recover. */
+  boolean hasLastingFault() {
+    return nodes > 2
+        && switch (theme) {
+          case STORM, RICH_STORM, ROUTINE -> false;
+          case SICK_NODE -> true;
+          case WATCHDOGS, REMOTE_NODES -> seed % 2 != 0;
+        };
+  }
+
   /** When the nodes of a view may act for the whole cluster. */
   QuorumPolicy quorum() {
     return nodes == 2 ? QuorumPolicy.twoNodes() : QuorumPolicy.majority(nodes);

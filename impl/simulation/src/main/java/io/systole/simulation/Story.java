@@ -10,9 +10,11 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.logging.Formatter;
 import java.util.logging.Level;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
+import java.util.logging.SimpleFormatter;
 
 /**
  * What happened last, for a person to read, and a hash over all that happened, by which two runs
@@ -21,6 +23,7 @@ import java.util.logging.Logger;
 final class Story {
 
   private static final int LONGEST_LINE = 400;
+  private static final Formatter WORDING = new SimpleFormatter();
 
   private final VirtualTime time;
   private final int kept;
@@ -65,7 +68,9 @@ final class Story {
         new Logger(who, null) {
           @Override
           public void log(LogRecord record) {
-            add(new Line(time.now(), who, "logs: " + record.getMessage(), Optional.empty()));
+            add(
+                new Line(
+                    time.now(), who, "logs: " + WORDING.formatMessage(record), Optional.empty()));
           }
         };
     log.setLevel(Level.WARNING);

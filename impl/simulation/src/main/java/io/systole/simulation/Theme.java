@@ -9,9 +9,18 @@ public enum Theme {
   /** A rich storm in which one fault stays. The other nodes have to recover: promise 7. */
   SICK_NODE,
   /** An administrator works on the rich cluster, and nothing fails: promise 8. */
-  ROUTINE;
+  ROUTINE,
+  /** A storm without fence devices: each node has a watchdog. With an odd seed one fault stays. */
+  WATCHDOGS,
+  /** A storm in which resources run on two remote nodes. With an odd seed one fault stays. */
+  REMOTE_NODES;
 
   boolean isRich() {
+    return this == RICH_STORM || this == SICK_NODE || this == ROUTINE;
+  }
+
+  /** A plain storm has no supervisor, which would end a node whose daemons keep dying. */
+  boolean isSupervised() {
     return this != STORM;
   }
 }

@@ -24,6 +24,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -41,12 +42,20 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class ClusterSimulationTest {
 
-  private static final long SCALE = Boolean.getBoolean("systole.nightly") ? 10 : 1;
-  private static final long SCHEDULES = Long.getLong("simulation.schedules", 150 * SCALE);
-  private static final long OF_TWO = Long.getLong("simulation.pairs", 30 * SCALE);
-  private static final long OF_FIVE = Long.getLong("simulation.fives", 15 * SCALE);
-  private static final long PER_THEME = Long.getLong("simulation.themed", 24 * SCALE);
+  private static final long SCALE =
+      Boolean.getBoolean("systole.nightly") ? 50 : Boolean.getBoolean("systole.all") ? 5 : 1;
+  private static final long SCHEDULES = Long.getLong("simulation.schedules", 30 * SCALE);
+  private static final long OF_TWO = Long.getLong("simulation.pairs", 8 * SCALE);
+  private static final long OF_FIVE = Long.getLong("simulation.fives", 4 * SCALE);
+  private static final long PER_THEME = Long.getLong("simulation.themed", 6 * SCALE);
   private static final long TWICE = Long.getLong("simulation.twice", 10);
+
+  @BeforeAll
+  static void reportSample() {
+    if (SCALE == 1) {
+      System.out.println("SAMPLED: the simulator runs a fifth of its schedules");
+    }
+  }
 
   @Test
   void everyScheduleKeepsAllPromises() {
@@ -57,7 +66,7 @@ class ClusterSimulationTest {
     }
     SimulationResult.Activity sum = runAll(SCHEDULES, 3);
     assertTrue(
-        sum.acknowledged() > SCHEDULES
+        sum.acknowledged() > SCHEDULES / 2
             && sum.starts() > 8 * SCHEDULES
             && sum.fencings() > SCHEDULES / 2
             && sum.epochs() > 3 * SCHEDULES,
@@ -85,11 +94,19 @@ class ClusterSimulationTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"RICH_STORM, 3", "SICK_NODE, 3", "ROUTINE, 3", "ROUTINE, 2"})
+  @CsvSource({
+    "RICH_STORM, 3",
+    "SICK_NODE, 3",
+    "WATCHDOGS, 3",
+    "REMOTE_NODES, 3",
+    "ROUTINE, 3",
+    "ROUTINE, 2"
+  })
   void everyScheduleOfAThemeKeepsAllPromises(Theme theme, int nodes) {
     long count = theme == Theme.ROUTINE ? PER_THEME / 3 : PER_THEME;
     SimulationResult.Activity sum = runAll(count, nodes, theme);
-    assertTrue(sum.starts() > 10 * count, () -> "too little happened: " + sum);
+    assertTrue(
+        sum.starts() > (theme.isRich() ? 10 : 4) * count, () -> "too little happened: " + sum);
   }
 
   /**

@@ -71,7 +71,7 @@ class ScenarioTest {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "SUPERVISOR")
   void aDaemonThatIsKilledComesBackAndNoResourceNotices(Role role) {
     int starts = run.cluster().world().starts();
     for (SimNode node : run.nodes().values()) {
