@@ -51,7 +51,7 @@ public final class ClassArchiveTraining {
           ImmutableList.of("crm_resource", "--locate", "-r", "r1"),
           ImmutableList.of("crm_resource", "--move", "--force", "-r", "r1", "-N", "alone"),
           ImmutableList.of("crm_resource", "--clear", "-r", "r1"),
-          ImmutableList.of("crm_resource", "--ban", "-r", "r1"),
+          ImmutableList.of("crm_resource", "--ban", "-r", "r1", "-N", "alone"),
           ImmutableList.of("crm_resource", "--wait", "--timeout", "30"),
           ImmutableList.of("crm_resource", "--clear", "-r", "r1"),
           ImmutableList.of("crm_resource", "--wait", "--timeout", "30"),
