@@ -17,7 +17,7 @@ from campaign.options import Options
 from campaign.plan import PAIRS, Planned, draw_faults, kinds_for
 from campaign.registry import FAULTS
 from campaign.results import Results
-from campaign.sick_node import sick_node, time_to_serve
+from campaign.sick_node import await_named, sick_node, time_to_serve
 from campaign.switchboard import Switchboard, power_switch
 from campaign.wiring import wire
 from campaign.witness import current_spans
@@ -94,6 +94,8 @@ class Campaign:
         limit = self.options.bound + SICK_NODE_SECONDS
         with sick_node(self.actions, lasting):
             times.append(time_to_serve(self.actions, limit))
+            if lasting.kind.startswith("disk_"):
+                await_named(self.actions, limit)
             for fault in passing:
                 self.overlap([fault])
                 times.append(time_to_serve(self.actions, limit))

@@ -75,6 +75,8 @@ class Disk:
         run("chattr", "-R", "+i" if protected else "-i", str(self.folder))
         if protected:
             must("chattr", "-R", "+i", self.folder)
+        elif self.write_error() == errno.EPERM:
+            raise Failure(f"effect: the disk of {self.node} still refuses writes")
 
     def freeze(self) -> None:
         with self.lock:

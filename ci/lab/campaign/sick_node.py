@@ -1,4 +1,5 @@
 """Keeps one fault in place, and checks that the other nodes do their work meanwhile."""
+import re
 import threading
 import time
 from collections.abc import Iterator
@@ -49,6 +50,15 @@ def renewed(sickness: Sickness) -> Iterator[None]:
     if errors:
         raise errors[0]
     sickness.cure()
+
+
+def await_named(on: Actions, limit: float) -> None:
+    """Waits until the status of a healthy node names the sick disk. A change has to precede."""
+    def named() -> bool:
+        status = on.nodes.exec(on.healthy()[0], "systole", "status").stdout
+        return re.search(rf"{on.sick}\b.*sick: its disk", status) is not None
+
+    wait_until(named, limit, f"the status to name the disk of {on.sick}", GUARANTEE)
 
 
 def time_to_serve(on: Actions, limit: float) -> float:
