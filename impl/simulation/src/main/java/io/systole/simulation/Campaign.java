@@ -1,6 +1,7 @@
 package io.systole.simulation;
 
 import com.google.common.collect.ImmutableList;
+import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.atomic.LongAdder;
@@ -9,7 +10,12 @@ import java.util.stream.LongStream;
 /** Runs schedules on all processors until a number of faults has struck: {@code ci/simulate}. */
 public final class Campaign {
 
-  private static final int SCHEDULES_PER_REPORT = 200;
+  private static final int SCHEDULES_PER_REPORT = 65;
+
+  /**
+   * Longer than in the tests: faults pile up, and the start of the cluster costs less per fault.
+   */
+  private static final Duration STORM = Duration.ofMinutes(4);
 
   /** One long run can find several defects, but a defect that every schedule meets ends it. */
   private static final int MOST_BROKEN = 10;
@@ -104,6 +110,7 @@ public final class Campaign {
     int nodes = seed % 10 == 2 || seed % 10 == 5 ? (int) (seed % 10) : 3;
     Theme theme = THEMES.get(Math.floorMod(seed, THEMES.size()));
     return SimulationOptions.of(seed, nodes)
+        .withStorm(STORM)
         .with(theme == Theme.WATCHDOGS && nodes == 2 ? Theme.RICH_STORM : theme);
   }
 }

@@ -101,4 +101,14 @@ final class ConfigurationClient {
     }
     cluster.promises().changeAcknowledged(id, epoch.orElseThrow());
   }
+
+  /** The edit of {@code systole node standby}. */
+  static CibEdit standby(int id, NodeName node) {
+    Element pair = Element.of("nvpair", "id", "standby-" + id, "name", "standby", "value", "on");
+    return new CibEdit.Modify(
+        "nodes",
+        Element.of("node", "id", Integer.toString(id), "uname", node.value())
+            .plus(Element.of("instance_attributes", "id", "nodes-" + id).plus(pair)),
+        true);
+  }
 }

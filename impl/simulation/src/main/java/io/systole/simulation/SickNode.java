@@ -5,7 +5,9 @@ import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.Maps;
 import io.systole.kernel.NodeName;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 
 /** Keeps one node sick, and checks promise 7: the others recover within a stated time. */
 final class SickNode {
@@ -15,6 +17,9 @@ final class SickNode {
 
   /** A node whose agents hang stays off after its fourth fencing. Each takes two timeouts. */
   private static final Duration TIME_BESIDE_HANGING_AGENTS = Duration.ofMinutes(10);
+
+  /** In so many of a thousand schedules the repaired node has to serve alone. */
+  private static final int SERVING_PER_MILLE = 250;
 
   private static final Duration RENEW_EVERY = Duration.ofMillis(500);
   private static final Duration TIME_FOR_A_CHANGE = Duration.ofSeconds(5);
@@ -46,6 +51,9 @@ final class SickNode {
     node.health().fallSick(kind, role);
     if (kind == Sickness.DAEMON_CANNOT_START) {
       node.kill(role);
+    }
+    if (kind == Sickness.AGENTS_HANG && cluster.world().runningOn(node.name()).isEmpty()) {
+      run.chaos().crash(node); // An idle node runs agents only for the probes after a boot.
     }
     renew();
   }
@@ -104,6 +112,31 @@ final class SickNode {
     }
     node.health().cure();
     run.chaos().end();
+    if (cluster.draws(Concern.SICKNESS).chance(SERVING_PER_MILLE)) {
+      awaitServiceByRepairedNode();
+    }
+  }
+
+  /** The other nodes go on standby, so the repaired one has to run all resources. */
+  private void awaitServiceByRepairedNode() {
+    run.converge(SimulationOptions.TIME_TO_CONVERGE);
+    cluster.story().told("all nodes but " + node.name() + " go on standby");
+    for (NodeName other : healthy.keySet()) {
+      var _ = run.chaos().client().send(node, ConfigurationClient.standby(run.idOf(other), other));
+    }
+    run.await(
+        Promise.CONVERGES,
+        SimulationOptions.TIME_TO_CONVERGE,
+        () ->
+            cluster.world().runOnce().stream()
+                .filter(resource -> !runsBesideStandby(resource))
+                .map(resource -> resource + " does not move to the repaired " + node.name())
+                .collect(ImmutableList.toImmutableList()));
+  }
+
+  private boolean runsBesideStandby(String resource) {
+    Set<NodeName> places = cluster.world().runningOn(resource);
+    return !places.isEmpty() && Collections.disjoint(places, healthy.keySet());
   }
 
   private void await(Rest rest, Duration longest) {

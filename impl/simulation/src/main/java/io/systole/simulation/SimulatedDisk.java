@@ -240,7 +240,8 @@ final class SimulatedDisk implements Disk {
     }
 
     @Override
-    public void empty() {
+    public void empty() throws IOException {
+      folder.requireWritable();
       content.written.reset();
     }
 

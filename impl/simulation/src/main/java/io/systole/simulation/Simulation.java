@@ -198,6 +198,9 @@ public final class Simulation {
             + " -Dsimulation.nodes="
             + options.nodes()
             + (options.theme() == Theme.STORM ? "" : " -Dsimulation.theme=" + options.theme())
+            + (options.stormy().equals(SimulationOptions.USUAL_STORM)
+                ? ""
+                : " -Dsimulation.storm=" + options.stormy().toSeconds())
             + (options.spared().isEmpty() ? "" : " -Dsimulation.strikes=" + numbers())
             + "\n"
             + cluster.story().text()
@@ -216,6 +219,11 @@ public final class Simulation {
   /** All that is to strike in the storm, also what is spared. */
   ImmutableList<Strike> strikes() {
     return strikes;
+  }
+
+  /** The node's id in the CIB. */
+  int idOf(NodeName node) {
+    return nodes.keySet().asList().indexOf(node) + 1;
   }
 
   VirtualTime time() {

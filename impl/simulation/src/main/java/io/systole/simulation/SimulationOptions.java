@@ -32,6 +32,8 @@ public record SimulationOptions(
     Sabotage sabotage,
     Trace trace) {
 
+  static final Duration USUAL_STORM = Duration.ofSeconds(60);
+
   /** After the storm the cluster has this long to come to rest. */
   public static final Duration TIME_TO_CONVERGE = Duration.ofMinutes(6);
 
@@ -49,7 +51,7 @@ public record SimulationOptions(
         nodes,
         Theme.STORM,
         Duration.ofSeconds(40),
-        Duration.ofSeconds(60),
+        USUAL_STORM,
         FaultOptions.drawn(seed),
         ImmutableSortedSet.of(),
         false,
@@ -93,6 +95,12 @@ public record SimulationOptions(
         new SimulationOptions(
             seed, nodes, newTheme, calm, stormy, faults, spared, hashed, sabotage, trace);
     return newTheme == Theme.ROUTINE ? themed.quiet() : themed;
+  }
+
+  /** This schedule with a storm of another length. It begins with the same faults. */
+  public SimulationOptions withStorm(Duration length) {
+    return new SimulationOptions(
+        seed, nodes, theme, calm, length, faults, spared, hashed, sabotage, trace);
   }
 
   public SimulationOptions with(Sabotage newSabotage) {

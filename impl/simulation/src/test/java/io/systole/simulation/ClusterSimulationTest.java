@@ -13,6 +13,7 @@ import io.systole.kernel.trace.TraceReader;
 import io.systole.kernel.trace.TraceReport;
 import io.systole.kernel.trace.TraceWriter;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -120,6 +121,9 @@ class ClusterSimulationTest {
   private static SimulationOptions chosen(long seed) {
     SimulationOptions options =
         SimulationOptions.of(seed, Integer.getInteger("simulation.nodes", 3))
+            .withStorm(
+                Duration.ofSeconds(
+                    Long.getLong("simulation.storm", SimulationOptions.USUAL_STORM.toSeconds())))
             .with(Theme.valueOf(System.getProperty("simulation.theme", "STORM")));
     String strikes = System.getProperty("simulation.strikes", "");
     if (strikes.isEmpty()) {
