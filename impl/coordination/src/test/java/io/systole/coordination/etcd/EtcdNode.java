@@ -1,0 +1,120 @@
+package io.systole.coordination.etcd;
+
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableSortedSet;
+import com.google.protobuf.ByteString;
+import io.systole.coordination.StoreCalls;
+import io.systole.coordination.StoreServer;
+import io.systole.coordination.replica.StoreEffect;
+import io.systole.coordination.replica.StoreReplica;
+import io.systole.coordination.store.Store;
+import io.systole.coordination.wire.ReplicaWire.ReplicaMessage;
+import io.systole.kernel.NodeName;
+import io.systole.kernel.View;
+import io.systole.kernel.ViewId;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+
+/** The real store of one node behind its port on loopback. The test moves its clock. */
+final class EtcdNode implements StoreServer.World, AutoCloseable {
+  /** No wait of a test that passes takes so long. */
+  static final Duration PATIENCE = Duration.ofSeconds(60);
+
+  private static final NodeName NODE = new NodeName("n1");
+
+  /** Like the loop of a daemon, it drops the tasks that come after its end. */
+  private final ExecutorService thread =
+      new ThreadPoolExecutor(
+          1,
+          1,
+          0,
+          TimeUnit.SECONDS,
+          new LinkedBlockingQueue<>(),
+          new ThreadPoolExecutor.DiscardPolicy());
+
+  private final Deque<ReplicaMessage> messages = new ArrayDeque<>();
+  private final StoreServer store = new StoreServer(new StoreReplica(NODE, 1, 2 << 20), this);
+  private final InetSocketAddress address;
+  private final EtcdServer server;
+  private Duration now = Duration.ZERO;
+  private long views;
+
+  EtcdNode(Optional<Logins> logins) throws IOException {
+    try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      address = new InetSocketAddress(free.getInetAddress(), free.getLocalPort());
+    }
+    EtcdApi api =
+        new EtcdApi(
+            new StoreCalls(store, "test", "", ByteString.EMPTY, false),
+            task -> thread.execute(() -> turn(task)),
+            ImmutableMap.of("n1", "http://n1:2379"),
+            logins);
+    server = EtcdServer.listen(address, api, Optional.empty());
+    setQuorum(true);
+  }
+
+  InetSocketAddress address() {
+    return address;
+  }
+
+  void setQuorum(boolean quorate) {
+    ImmutableSortedSet<NodeName> nodes = ImmutableSortedSet.of(NODE);
+    run(() -> store.viewChanged(new View(new ViewId(++views, NODE), nodes, nodes, 1, quorate)));
+  }
+
+  /** Lets time pass, with a tick before and after it. */
+  void pass(Duration time) {
+    run(() -> {
+      store.tick();
+      now = now.plus(time);
+      store.tick();
+    });
+  }
+
+  Store committed() {
+    return CompletableFuture.supplyAsync(store::committed, thread).join();
+  }
+
+  @Override
+  public Duration now() {
+    return now;
+  }
+
+  @Override
+  public void multicast(ReplicaMessage message) {
+    messages.add(message);
+  }
+
+  @Override
+  public void save(StoreEffect.Save save) {
+    messages.add(save.afterwards());
+  }
+
+  @Override
+  public void close() {
+    server.close();
+    thread.shutdown();
+  }
+
+  private void run(Runnable task) {
+    CompletableFuture.runAsync(() -> turn(task), thread).join();
+  }
+
+  private void turn(Runnable task) {
+    task.run();
+    while (!messages.isEmpty()) {
+      store.delivered(NODE, messages.remove());
+    }
+  }
+}
