@@ -14,13 +14,13 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /** A daemon's real socket, at which the test answers. */
-final class PlayedDaemon implements AutoCloseable {
+public final class PlayedDaemon implements AutoCloseable {
 
   private final Inbox<IpcRequest> requests = new Inbox<>();
   private final IpcServer server;
   private Optional<Peer> client = Optional.empty();
 
-  PlayedDaemon(Path socket, String role) throws IpcException {
+  public PlayedDaemon(Path socket, String role) throws IpcException {
     this.server = IpcServer.open(ServerOptions.of(socket, role, "test"), requests::add);
   }
 
@@ -33,7 +33,7 @@ final class PlayedDaemon implements AutoCloseable {
   }
 
   /** Answers the next request, and returns it. */
-  Element answer(String name, Element answer) throws InterruptedException {
+  public Element answer(String name, Element answer) throws InterruptedException {
     IpcRequest request = asked(name);
     request.reply(answer);
     return request.body();
@@ -47,7 +47,7 @@ final class PlayedDaemon implements AutoCloseable {
   }
 
   /** Sends an event to the client that asked last. */
-  void tell(Element event) {
+  public void tell(Element event) {
     client.orElseThrow().event(event);
   }
 

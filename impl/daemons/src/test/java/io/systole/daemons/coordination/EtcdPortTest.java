@@ -1,0 +1,110 @@
+package io.systole.daemons.coordination;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.systole.daemons.local.LocalBus;
+import io.systole.daemons.remote.RemoteTls;
+import io.systole.daemons.remote.TestCertificates;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.KeyStore;
+import java.security.cert.CertificateFactory;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManagerFactory;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class EtcdPortTest {
+  private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
+
+  private final LocalBus bus = new LocalBus();
+
+  @AfterEach
+  void stop() {
+    bus.close();
+  }
+
+  @Test
+  void aTakenPortIsOpenedLaterAndEachClientNeedsACertificate(@TempDir Path folder)
+      throws Exception {
+    TestCertificates certificates = TestCertificates.make(folder, "node");
+    ServerSocket other = new ServerSocket(0, 1, LOOPBACK);
+    int number = other.getLocalPort();
+    String element =
+        "<coordination port='%d' certificate='../node.crt' key='../node.key' ca='../node.crt'/>"
+            .formatted(number);
+    try (other;
+        StoreNode node = new StoreNode(bus, "n1", folder, element)) {
+      EtcdPort port = open(node);
+      node.timers.await("etcd interface");
+      other.close();
+      node.timers.end("etcd interface");
+      assertTrue(node.onLoop(() -> true));
+      assertEquals(
+          "HTTP/1.1 200", version(RemoteTls.context(certificates.of("node", "node")), number));
+      SSLContext anonymous = trusting(folder.resolve("node.crt"));
+      assertThrows(IOException.class, () -> version(anonymous, number));
+      port.close();
+    }
+  }
+
+  @Test
+  void usersWithoutAccountsKeepThePortClosed(@TempDir Path folder) throws Exception {
+    int number;
+    try (ServerSocket free = new ServerSocket(0, 1, LOOPBACK)) {
+      number = free.getLocalPort();
+    }
+    String element =
+        "<coordination port='%d'><user name='patroni' prefix='/a'/></coordination>"
+            .formatted(number);
+    try (StoreNode node = new StoreNode(bus, "n1", folder, element)) {
+      EtcdPort port = open(node);
+      node.timers.await("etcd interface");
+      try (ServerSocket stillFree = new ServerSocket(number, 1, LOOPBACK)) {
+        assertTrue(stillFree.isBound());
+      }
+      port.close();
+    }
+  }
+
+  private static EtcdPort open(StoreNode node) {
+    EtcdPort port =
+        new EtcdPort(node, node.configuration().coordination().orElseThrow(), node.calls);
+    node.loop().execute(port::open);
+    return port;
+  }
+
+  private static String version(SSLContext client, int port) throws IOException {
+    try (Socket socket = client.getSocketFactory().createSocket(LOOPBACK, port)) {
+      socket.setSoTimeout(60_000);
+      socket.getOutputStream().write("GET /version HTTP/1.1\r\n\r\n".getBytes(US_ASCII));
+      byte[] status = new byte["HTTP/1.1 200".length()];
+      new DataInputStream(socket.getInputStream()).readFully(status);
+      return new String(status, US_ASCII);
+    }
+  }
+
+  private static SSLContext trusting(Path certificate) throws Exception {
+    KeyStore trusted = KeyStore.getInstance("JKS");
+    trusted.load(null, null);
+    try (InputStream in = Files.newInputStream(certificate)) {
+      trusted.setCertificateEntry(
+          "node", CertificateFactory.getInstance("X.509").generateCertificate(in));
+    }
+    TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
+    trust.init(trusted);
+    SSLContext context = SSLContext.getInstance("TLS");
+    context.init(null, trust.getTrustManagers(), null);
+    return context;
+  }
+}

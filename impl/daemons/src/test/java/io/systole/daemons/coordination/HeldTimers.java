@@ -1,0 +1,63 @@
+package io.systole.daemons.coordination;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.systole.daemons.runtime.EventLoop;
+import io.systole.daemons.runtime.LoopThread;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+
+/** The thread of a loop whose timers of 10 s or more run out only when the test ends them. */
+final class HeldTimers implements EventLoop.Driver {
+  private static final Duration LONG = Duration.ofSeconds(10);
+
+  private final LoopThread thread = new LoopThread("store");
+  private final Map<String, Runnable> held = new ConcurrentHashMap<>();
+
+  HeldTimers() {
+    thread.start();
+  }
+
+  /** Waits until a long timer of that name runs. */
+  synchronized void await(String what) throws InterruptedException {
+    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
+    while (!held.containsKey(what)) {
+      assertTrue(System.nanoTime() < end, () -> "no timer runs for: " + what);
+      TimeUnit.NANOSECONDS.timedWait(this, end - System.nanoTime());
+    }
+  }
+
+  /** Waits for that timer, and lets it run out. */
+  synchronized void end(String what) throws InterruptedException {
+    await(what);
+    thread.submit(what, Objects.requireNonNull(held.remove(what)));
+  }
+
+  @Override
+  public synchronized EventLoop.Timer schedule(Duration delay, String what, Runnable turn) {
+    if (delay.compareTo(LONG) < 0) {
+      return thread.schedule(delay, what, turn);
+    }
+    held.put(what, turn);
+    notifyAll();
+    return () -> held.remove(what, turn);
+  }
+
+  @Override
+  public void submit(String what, Runnable turn) {
+    thread.submit(what, turn);
+  }
+
+  @Override
+  public boolean isInTurn() {
+    return thread.isInTurn();
+  }
+
+  @Override
+  public void stop() {
+    thread.stop();
+  }
+}
