@@ -111,7 +111,7 @@ public final class Coordinator implements AutoCloseable {
                 if (!left.isPositive()) {
                   return Optional.<Entries>empty();
                 }
-                Entries _ = changes(prefix, now.revision(), left);
+                awaitChange(prefix, now.revision(), left);
                 now = list(prefix);
               }
               return Optional.of(now);
@@ -153,6 +153,17 @@ public final class Coordinator implements AutoCloseable {
 
   static long number(Element element, String name) {
     return Long.parseLong(element.attribute(name, "0"));
+  }
+
+  /** Changes that the store has forgotten end the wait too: the caller reads the keys again. */
+  private void awaitChange(String prefix, long after, Duration wait) throws IpcException {
+    try {
+      Entries _ = changes(prefix, after, wait);
+    } catch (IpcException e) {
+      if (!e.error().code().equals("compacted")) {
+        throw e;
+      }
+    }
   }
 
   private static boolean mayPass(IpcException failure) {

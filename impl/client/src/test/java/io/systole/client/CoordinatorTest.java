@@ -87,6 +87,24 @@ class CoordinatorTest extends WithStore {
   }
 
   @Test
+  void aWaitOutlastsTheHistoryOfTheStore() throws Exception {
+    Future<StoreDaemon.Held> watch = daemon.hold("changes");
+    Future<Entries> found =
+        inBackground(() -> store.await("k", now -> !now.all().isEmpty(), PATIENCE));
+    StoreDaemon.Held held = watch.get();
+    store.put("k", "v");
+    // The history has 4 MiB, and a change counts with its old and its new value.
+    for (int i = 0; i < 3; i++) {
+      store.put("large", "x".repeat(1_000_000));
+    }
+    IpcException forgotten =
+        assertThrows(IpcException.class, () -> store.changes("k", 1, Duration.ZERO));
+    assertEquals("compacted", forgotten.error().code());
+    held.pass();
+    assertEquals(List.of("k"), keys(found.get()));
+  }
+
+  @Test
   void withoutQuorumRequestsFailAndAreRepeated() throws Exception {
     daemon.setQuorum(false);
     IpcException refused =
