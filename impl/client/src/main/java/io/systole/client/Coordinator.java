@@ -119,7 +119,10 @@ public final class Coordinator implements AutoCloseable {
         .orElseThrow(TimeoutException::new);
   }
 
-  /** Repeats an attempt while the store is not available, at most for {@code timeout}. */
+  /**
+   * Repeats an attempt while the store is not available, at most for {@code timeout}. An interrupt
+   * of the thread ends it with the last failure.
+   */
   public <T> T retrying(Duration timeout, Attempt<T> attempt) throws IpcException {
     Stopwatch watch = Stopwatch.createStarted();
     while (true) {
@@ -129,6 +132,7 @@ public final class Coordinator implements AutoCloseable {
 
         // Nothing announces that the daemon or its quorum is back.
         if (!mayPass(e)
+            || Thread.currentThread().isInterrupted()
             || watch.elapsed().compareTo(timeout) >= 0
             || Uninterruptibles.awaitUninterruptibly(closed, PAUSE)) {
           throw e;

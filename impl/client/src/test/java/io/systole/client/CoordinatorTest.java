@@ -148,6 +148,22 @@ class CoordinatorTest extends WithStore {
   }
 
   @Test
+  void anInterruptEndsAWait() throws Exception {
+    store.put("k", "v");
+    AtomicInteger attempts = new AtomicInteger();
+    Coordinator.Attempt<Entries> interrupted =
+        () -> {
+          assertEquals(1, attempts.incrementAndGet());
+          Thread.currentThread().interrupt();
+          return store.changes("none", 1, PATIENCE);
+        };
+    IpcException end =
+        assertThrows(IpcException.class, () -> store.retrying(FOR_EVER, interrupted));
+    assertTrue(Thread.interrupted());
+    assertEquals("interrupted", end.error().code());
+  }
+
+  @Test
   void aReadinessReportCountsForOneServiceOnOneNodeUntilItIsReset() throws Exception {
     Readiness db = new Readiness(store, "n1", "db");
     new Readiness(store, "n1", "db2").report(PATIENCE);
