@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.Optional;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * A lock, or the lead in an election. Who asks first has it first. It excludes the holders of
@@ -25,7 +26,8 @@ public final class ClusterLock implements AutoCloseable {
    * holder.
    *
    * @param holder what others see, such as a node's name
-   * @throws TimeoutException if the time is over or the lease is lost first
+   * @throws TimeoutException if the time is over, the lease is lost, or the waiter's key is deleted
+   *     first
    */
   public static ClusterLock acquire(Lease lease, String name, String holder, Duration timeout)
       throws IpcException, TimeoutException {
@@ -33,11 +35,14 @@ public final class ClusterLock implements AutoCloseable {
     String key = name + "/" + lease.name();
     Function<Coordinator.Entries, Optional<Coordinator.Entry>> held =
         all -> first(name, all).filter(entry -> entry.key().equals(key));
+    Predicate<Coordinator.Entries> dropped =
+        queue ->
+            lease.lost().isDone()
+                || queue.all().stream().noneMatch(entry -> entry.key().equals(key));
     lease.put(key, holder);
     try {
       Coordinator.Entries queue =
-          store.await(
-              name + "/", all -> lease.lost().isDone() || held.apply(all).isPresent(), timeout);
+          store.await(name + "/", dropped.or(all -> held.apply(all).isPresent()), timeout);
       return new ClusterLock(
           lease,
           held.apply(queue).filter(_ -> !lease.lost().isDone()).orElseThrow(TimeoutException::new));

@@ -87,6 +87,14 @@ class ClusterLockTest extends WithStore {
   }
 
   @Test
+  void aWaiterWhoseKeyIsDeletedGivesUp() throws Exception {
+    ClusterLock _ = acquire("backup", "first");
+    Future<ClusterLock> waiter = queue(lease(), "second");
+    store.deleteAll("backup/");
+    assertInstanceOf(TimeoutException.class, failure(waiter));
+  }
+
+  @Test
   void holderAndQueueOutlastARestartOfTheDaemon() throws Exception {
     ClusterLock lock = acquire("backup", "first");
     Future<ClusterLock> waiter = queue(lease(), "second");
