@@ -28,6 +28,7 @@ public final class ClusterLock implements AutoCloseable {
    * @param holder what others see, such as a node's name
    * @throws TimeoutException if the time is over, the lease is lost, or the waiter's key is deleted
    *     first
+   * @throws IpcException if the store fails. Close the lease then, because its key may still wait
    */
   public static ClusterLock acquire(Lease lease, String name, String holder, Duration timeout)
       throws IpcException, TimeoutException {
@@ -39,8 +40,8 @@ public final class ClusterLock implements AutoCloseable {
         queue ->
             lease.lost().isDone()
                 || queue.all().stream().noneMatch(entry -> entry.key().equals(key));
-    lease.put(key, holder);
     try {
+      lease.put(key, holder);
       Coordinator.Entries queue =
           store.await(name + "/", dropped.or(all -> held.apply(all).isPresent()), timeout);
       return new ClusterLock(
@@ -48,6 +49,14 @@ public final class ClusterLock implements AutoCloseable {
           held.apply(queue).filter(_ -> !lease.lost().isDone()).orElseThrow(TimeoutException::new));
     } catch (TimeoutException e) {
       store.delete(key);
+      throw e;
+    } catch (IpcException e) {
+      // The key may be in the queue, where it would get the lock without a holder.
+      try {
+        store.delete(key);
+      } catch (IpcException undeleted) {
+        e.addSuppressed(undeleted);
+      }
       throw e;
     }
   }

@@ -95,6 +95,17 @@ class ClusterLockTest extends WithStore {
   }
 
   @Test
+  void aFailedAttemptDoesNotHoldTheLock() throws Exception {
+    Lease lease = lease();
+    Future<StoreDaemon.Held> put = daemon.hold("put");
+    Future<ClusterLock> attempt =
+        inBackground(() -> ClusterLock.acquire(lease, "backup", "first", PATIENCE));
+    put.get().passAndFail();
+    assertInstanceOf(IpcException.class, failure(attempt));
+    assertEquals(Optional.empty(), ClusterLock.holder(store, "backup"));
+  }
+
+  @Test
   void holderAndQueueOutlastARestartOfTheDaemon() throws Exception {
     ClusterLock lock = acquire("backup", "first");
     Future<ClusterLock> waiter = queue(lease(), "second");
