@@ -11,6 +11,7 @@ import io.systole.coordination.replica.StoreReplica;
 import io.systole.coordination.wire.ReplicaWire.ReplicaMessage;
 import io.systole.daemons.runtime.CoordinationSettings;
 import io.systole.daemons.runtime.EngineLink;
+import io.systole.daemons.runtime.EventLoop;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.View;
@@ -26,11 +27,14 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 
 /**
- * The engine and the disk of a replica. One whose disk fails leaves the group until it works again.
- * For the event loop.
+ * The engine and the disk of a replica. One whose disk fails or hangs leaves the group until it
+ * works again. For the event loop.
  */
 final class StoreGroup implements StoreServer.World, EngineListener {
   static final Duration RETRY = Duration.ofSeconds(10);
+
+  /** A new term waits for the disk of each member, and a commit of two nodes for both. */
+  private static final Duration WRITE_LIMIT = Duration.ofSeconds(10);
 
   private static final String GROUP = "store";
 
@@ -70,7 +74,9 @@ final class StoreGroup implements StoreServer.World, EngineListener {
   void leave() {
     engine.ifPresent(EngineLink::close);
     engine = Optional.empty();
-    writer.ifPresent(Thread::interrupt);
+    // An interrupt closes the journal, and that waits for a write that hangs.
+    writer.ifPresent(thread -> context.platform().aside("end of the journal", thread::interrupt));
+    writer = Optional.empty();
     server.reset(Copy.EMPTY);
   }
 
@@ -135,22 +141,21 @@ final class StoreGroup implements StoreServer.World, EngineListener {
     Path file = context.configuration().state().resolve(CoordinationRole.NAME).resolve("journal");
     try {
       Copy copy = StoreJournal.read(file);
+      EventLoop.Timer limit = limitWrite();
       try (StoreJournal journal = new StoreJournal(file, copy)) {
-        context
-            .loop()
-            .post(
-                "journal",
-                () -> {
-                  server.reset(copy);
-                  engine = Optional.of(EngineLink.open(context, ImmutableMap.of(GROUP, this)));
-                });
+        limit.cancel();
+        context.loop().post("journal", () -> enter(copy));
         while (true) {
           List<StoreEffect.Save> saves = new ArrayList<>(List.of(unsaved.take()));
           unsaved.drainTo(saves);
+          limit = limitWrite();
           journal.append(saves);
+          limit.cancel();
           // The last message says all that those before it do, or their view is over.
           context.loop().post("saved", () -> multicast(saves.getLast().afterwards()));
         }
+      } finally {
+        limit.cancel();
       }
     } catch (IOException e) {
       boolean _ = Thread.interrupted(); // or the loop would not take the event
@@ -159,6 +164,23 @@ final class StoreGroup implements StoreServer.World, EngineListener {
       context.log().fine("the journal is closed");
     } finally {
       var _ = context.loop().after(RETRY, "join", this::join);
+    }
+  }
+
+  private EventLoop.Timer limitWrite() {
+    return context
+        .loop()
+        .after(
+            WRITE_LIMIT,
+            "time limit",
+            () -> disconnected("its journal was not written in time; check the disk"));
+  }
+
+  /** The node may have left while the journal was opened. */
+  private void enter(Copy copy) {
+    if (writer.isPresent()) {
+      server.reset(copy);
+      engine = Optional.of(EngineLink.open(context, ImmutableMap.of(GROUP, this)));
     }
   }
 }

@@ -1,8 +1,10 @@
 package io.systole.daemons.coordination;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.daemons.local.LocalBus;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
@@ -49,6 +51,33 @@ class StoreGroupTest {
     n2.timers.end("join");
     n2.awaitMembers(2);
     assertEquals("still without n2", n2.get("k"));
+  }
+
+  @Test
+  void aLeaderWhoseDiskHangsLeavesAndComesBackOnlyWithAWorkingDisk() throws Exception {
+    fillJournals();
+    Path pipe = nextJournal(n1);
+    assertEquals(0, new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor());
+    var _ = n2.onLoop(() -> n2.calls.put(StoreNode.putting("k", "hangs")));
+    hangUntilTheLimit(pipe);
+    n2.put("k", "without n1");
+    n1.timers.end("join");
+    hangUntilTheLimit(pipe);
+    n2.awaitMembers(1);
+    Files.delete(pipe);
+    n1.timers.end("join");
+    n1.awaitMembers(2);
+    assertEquals("without n1", n1.get("k"));
+  }
+
+  /** The journal is larger than the pipe, so its write hangs while nobody reads on. */
+  private void hangUntilTheLimit(Path pipe) throws Exception {
+    try (InputStream disk = Files.newInputStream(pipe)) {
+      assertTrue(disk.read() >= 0);
+      n1.timers.end("time limit");
+      n1.timers.await("join");
+      n1.awaitMembers(0);
+    }
   }
 
   /** After this both replicas make their next write into a new file. */
