@@ -1,6 +1,8 @@
 package io.systole.conformance;
 
+import com.google.common.base.Throwables;
 import com.google.common.collect.ImmutableMap;
+import com.google.common.util.concurrent.Uninterruptibles;
 import io.systole.kernel.trace.Canonical;
 import io.systole.kernel.trace.Json;
 import io.systole.kernel.trace.JsonException;
@@ -13,8 +15,11 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 
 /**
@@ -25,12 +30,12 @@ public final class Suite {
 
   private static final Duration PATIENCE = Duration.ofSeconds(30);
 
-  private final Process program;
+  private final Duration patience;
   private final BufferedWriter events;
   private final BufferedReader steps;
 
-  private Suite(Process program) {
-    this.program = program;
+  private Suite(Process program, Duration patience) {
+    this.patience = patience;
     this.events = program.outputWriter(StandardCharsets.UTF_8);
     this.steps = program.inputReader(StandardCharsets.UTF_8);
   }
@@ -42,12 +47,18 @@ public final class Suite {
    */
   public static SpecCheck.Report run(
       Specifications specifications, Protocol protocol, List<String> command) throws IOException {
+    return run(specifications, protocol, command, PATIENCE);
+  }
+
+  static SpecCheck.Report run(
+      Specifications specifications, Protocol protocol, List<String> command, Duration patience)
+      throws IOException {
     List<String> example =
         Specifications.text("suite/" + protocol.word() + "/good.ndjson").lines().toList();
     Process program =
         new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();
     try {
-      return new Suite(program).play(specifications, protocol, example);
+      return new Suite(program, patience).play(specifications, protocol, example);
     } catch (JsonException e) {
       throw new IOException("an answer is no JSON: " + e.getMessage(), e);
     } finally {
@@ -82,22 +93,35 @@ public final class Suite {
   }
 
   private Json.Members ask(Object event) throws IOException, JsonException {
-    CompletableFuture<Boolean> answered = new CompletableFuture<>();
-    var _ =
-        answered
-            .orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS)
-            .exceptionally(_ -> program.toHandle().destroyForcibly());
-    events.write(Canonical.json(event) + "\n");
-    events.flush();
-    String line = steps.readLine();
-    answered.complete(true);
-    if (line == null) {
-      throw new IOException(
-          "it has ended, or has not written a line within " + PATIENCE.toSeconds() + " s");
-    }
+    String line =
+        exchange(Canonical.json(event))
+            .orElseThrow(() ->
+                new IOException(
+                    "it has ended, or has not written a line within "
+                        + patience.toSeconds()
+                        + " s"));
     if (Json.parse(line) instanceof Json.Members answer) {
       return answer;
     }
     throw new IOException("an answer is no JSON object");
+  }
+
+  /** Another thread reads, because a child of the program can keep the pipe open for ever. */
+  private Optional<String> exchange(String question) throws IOException {
+    FutureTask<Optional<String>> answer =
+        new FutureTask<>(() -> {
+          events.write(question + "\n");
+          events.flush();
+          return Optional.ofNullable(steps.readLine());
+        });
+    Thread.ofPlatform().daemon().name("suite").start(answer);
+    try {
+      return Uninterruptibles.getUninterruptibly(answer, patience);
+    } catch (TimeoutException e) {
+      return Optional.empty();
+    } catch (ExecutionException e) {
+      Throwables.throwIfInstanceOf(Objects.requireNonNull(e.getCause()), IOException.class);
+      throw new IllegalStateException(e);
+    }
   }
 }

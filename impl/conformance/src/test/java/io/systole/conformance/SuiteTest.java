@@ -9,10 +9,12 @@ import io.systole.kernel.trace.TraceProblem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -75,6 +77,16 @@ class SuiteTest {
             IOException.class,
             () -> Suite.run(specifications, Protocol.ELECTION, List.of("sh", "-c", program)));
     assertTrue(String.valueOf(failure.getMessage()).contains(reason), failure::getMessage);
+  }
+
+  @Test
+  void theWaitForAnAnswerEndsAlsoIfAChildOfTheProgramHangs() {
+    List<String> wrapper = List.of("sh", "-c", "sleep 130; true");
+    IOException failure =
+        assertThrows(
+            IOException.class,
+            () -> Suite.run(specifications, Protocol.ELECTION, wrapper, Duration.ofSeconds(1)));
+    assertEquals("it has ended, or has not written a line within 1 s", failure.getMessage());
   }
 
   private static List<String> answers() throws IOException {
