@@ -19,6 +19,12 @@ die() {
   exit 1
 }
 
+# Ends a test that cannot run here. ci/test lists the reason.
+skip() {
+  say "SKIPPED: $*"
+  exit 77
+}
+
 . "$top/ci/jdk.sh"
 . "$top/ci/modules.sh"
 
@@ -50,18 +56,28 @@ installed_jdk() {
   return 1
 }
 
-# Installs a Debian package, if this is Debian, we are root, and it knows the package.
-install_package() {
-  local output
-  [ "$(id -u)" = 0 ] && command -v apt-get >/dev/null || return 1
-  if ! apt-cache show "$1" >/dev/null 2>&1; then
-    apt-get update -qq >/dev/null 2>&1 || return 1
-    apt-cache show "$1" >/dev/null 2>&1 || return 1
+# Installs the Debian packages $@, if this is Debian, we are root, and it knows them. Scripts that run at once take turns.
+install_package() (
+  [ "$(id -u)" = 0 ] && command -v apt-get >/dev/null || exit 1
+  exec {lock}</etc/apt
+  flock --timeout 1800 "$lock" || exit 1
+  if ! apt-get install --simulate "$@" >/dev/null 2>&1; then
+    apt-get update -qq >/dev/null 2>&1 || exit 1
+    apt-cache show "$@" >/dev/null 2>&1 || exit 1
   fi
-  say "installing Debian's package $1"
-  output=$(DEBIAN_FRONTEND=noninteractive apt-get install -y -qq "$1" 2>&1) && return 0
-  say "the package $1 was not installed: $(tail -n 3 <<<"$output")"
-  return 1
+  say "installing Debian's $*"
+  output=$(DEBIAN_FRONTEND=noninteractive apt-get install -y -qq "$@" 2>&1 {lock}<&-) && exit 0
+  say "$* was not installed: $(tail -n 3 <<<"$output")"
+  exit 1
+)
+
+# Whether the Debian packages $@ are there. Those that are missing are installed first.
+have_packages() {
+  local package missing=()
+  for package; do
+    [[ $(dpkg-query -W -f='${Status}' "$package" 2>/dev/null) == *'ok installed'* ]] || missing+=("$package")
+  done
+  [ "${#missing[@]}" = 0 ] || install_package "${missing[@]}"
 }
 
 # Finds a JDK, or installs Debian's, or downloads one if the user agrees. Ends the script if there is none.
@@ -74,6 +90,14 @@ need_jdk() {
   fi
   export JAVA_HOME="$home"
   export PATH="$JAVA_HOME/bin:$PATH"
+}
+
+# Sets `image` to the one that SYSTOLE_IMAGE names, or builds one. Arguments are given to ci/build.
+# shellcheck disable=SC2120,SC2034 # few callers have arguments, and all read `image`
+need_image() {
+  need_jdk
+  image=${SYSTOLE_IMAGE:-$top/impl/dist/target/systole}
+  [ -n "${SYSTOLE_IMAGE:-}" ] || "$top/ci/build" "$@"
 }
 
 # Runs Maven on the whole project: the one on PATH, or the wrapper's.

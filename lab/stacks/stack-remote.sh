@@ -3,7 +3,7 @@
 # `systoled remote`.
 set -e
 here=$(dirname "$(readlink -f "$0")")
-# shellcheck source=/dev/null # ci/lab/lib.sh writes it when it deploys the stack
+# shellcheck source=/dev/null # lab/lib.sh writes it when it deploys the stack
 . "$here/stack.env"
 export JAVA_HOME
 

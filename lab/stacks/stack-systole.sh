@@ -7,7 +7,7 @@
 #   SYSTOLE_TRACE   where daemons write what they do; without it they don't
 #   SYSTOLE_CLOCK   a library (libfaketime) that adds what the node's file /run/systole/clock says to its daemons' clock
 here=$(dirname "$(readlink -f "$0")")
-# shellcheck source=/dev/null # ci/lab/lib.sh writes it when it deploys the stack
+# shellcheck source=/dev/null # lab/lib.sh writes it when it deploys the stack
 . "$here/stack.env"
 export JAVA_HOME
 home=$here/systole
@@ -37,6 +37,7 @@ boot)
   [ ! -e "$disk" ] || mount "$(cat "$disk")" /var/lib/pacemaker || exit
   corosync && "$0" start
   ;;
+configure) configure ;;
 start)
   running && exit 0
   configure

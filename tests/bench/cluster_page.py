@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""Writes the page of `ci/lab/bench`.
+"""Writes the page of `tests/bench/cluster`.
 
     table.py LAB_HOME REPEATS STACK...      the others are compared with the first stack
 """

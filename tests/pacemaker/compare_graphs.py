@@ -2,7 +2,7 @@
 """Compares the transition graphs of troubled clusters with those of Pacemaker 2.1.5.
 
 Both must have the same actions, and ours must wait wherever Pacemaker's does. A graph may differ
-only if ci/graph-differences.txt lists it, and a listed graph must differ.
+only if tests/pacemaker/graph-differences.txt lists it, and a listed graph must differ.
 """
 import argparse
 import os

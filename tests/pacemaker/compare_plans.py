@@ -1,7 +1,7 @@
 #!/usr/bin/python3
 """Compares the plans for random clusters with those of Pacemaker 2.1.5.
 
-Each seed is a cluster in six situations. A plan may differ only if ci/plan-differences.txt lists
+Each seed is a cluster in six situations. A plan may differ only if tests/pacemaker/plan-differences.txt lists
 it, and a listed plan must differ. The generator is black_box.py of the shared tools.
 """
 import argparse

@@ -1,4 +1,4 @@
-"""Tests of the scripts that make the page of ci/lab/bench."""
+"""Tests of the scripts that make the page of tests/bench/cluster."""
 import contextlib
 import io
 import subprocess
@@ -9,7 +9,7 @@ from pathlib import Path
 from unittest import mock
 
 import profile_failover
-import table
+import cluster_page
 
 STEPS = [
     ("controller", "00.100", "view 7: [node1, node3]"),
@@ -42,9 +42,9 @@ class BenchTest(unittest.TestCase):
             (stack / "profile.tsv").write_text(out)
             (stack / "summary.tsv").write_text("failover\tstarted_s\t5\t2.5\t2.0\t3.0\n")
             page = io.StringIO()
-            with mock.patch.object(sys, "argv", ["table.py", folder, "5", "systole", "compact"]), \
+            with mock.patch.object(sys, "argv", ["page", folder, "5", "systole", "compact"]), \
                     contextlib.redirect_stdout(page):
-                table.main()
+                cluster_page.main()
         self.assertIn("| **2.50** (2.00 to 3.00) | not measured |", page.getvalue())
         self.assertIn("| all | **450** (450 to 450) |", page.getvalue())
 

@@ -1,4 +1,4 @@
-"""Tests of ci/lab/campaign that need no lab."""
+"""Tests of lab/trials/campaign that need no lab."""
 import random
 import tempfile
 import unittest

@@ -12,7 +12,7 @@ from campaign.lab import EQUIPMENT_SOCKET, Failure
 from campaign.switchboard import Switchboard, Trouble
 from campaign.wiring import BOARD, STORAGE, UNITS, Plug, wire
 
-AGENT = Path(__file__).parent.parent / "lab" / "fence_equipment"
+AGENT = Path(__file__).parents[2] / "lab/agents/fence_equipment"
 NODES = ["node1", "node2", "node3"]
 
 

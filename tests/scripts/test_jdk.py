@@ -13,7 +13,7 @@ import threading
 import unittest
 from pathlib import Path
 
-CI = Path(__file__).resolve().parent.parent
+CI = Path(__file__).resolve().parents[2] / "ci"
 
 # A script like ci/build on a machine without a JDK, on which no package can be installed.
 SCRIPT = """

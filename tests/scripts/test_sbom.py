@@ -7,7 +7,7 @@ import unittest
 import zipfile
 from pathlib import Path
 
-SBOM = Path(__file__).resolve().parent.parent / "sbom.py"
+SBOM = Path(__file__).resolve().parents[2] / "ci/sbom.py"
 LICENCES = "| jar | licence | source |\n| `one`, `two` | MIT License | https://example.org |\n"
 
 

@@ -24,7 +24,8 @@ def start(nodes: Nodes, switchboard: Switchboard, options: Options) -> None:
         Path(WITNESS, name).touch()
     os.makedirs(f"{LAB}/stack/fence", exist_ok=True)
     for agent in ("fence_outlet", "fence_storage"):
-        shutil.copy(Path(__file__).parent.parent / "fence_equipment", f"{LAB}/stack/fence/{agent}")
+        shutil.copy(Path(__file__).parents[2] / "agents/fence_equipment",
+                    f"{LAB}/stack/fence/{agent}")
     switchboard.serve(EQUIPMENT_SOCKET)
     if options.watchdog:
         watchdogs.install(nodes, switchboard.equipment)

@@ -1,4 +1,4 @@
-"""The cluster of ci/lab/upgrades: its configuration, its client, and commands that are killed."""
+"""The cluster of lab/trials/upgrades: its configuration, its client, and commands that are killed."""
 import shlex
 import subprocess
 import sys
@@ -7,7 +7,7 @@ from collections.abc import Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
 
-from newcomer_nodes import NODE_TOOL, Failure, Node, call, say
+from machines.nodes import NODE_TOOL, Failure, Node, call, say
 
 TABLE = [(f"node{n}", f"192.0.2.1{n}", f"192.0.2.2{n}") for n in (1, 2, 3)]
 WEB = "192.0.2.100"

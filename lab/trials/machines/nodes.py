@@ -18,8 +18,8 @@ from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
 from pathlib import Path
 
-TOP = Path(__file__).resolve().parents[2]
-NODE_TOOL = str(TOP / "ci/lab/debian-node")
+TOP = Path(__file__).resolve().parents[3]
+NODE_TOOL = str(TOP / "lab/nodes/debian-node")
 COMMAND_SECONDS = 300  # for an installation on a busy machine
 BOOT_SECONDS = 90
 # Runs in a tree before it is copied: root logs in from node to node, and ipmitool is the test's.
@@ -66,7 +66,7 @@ def enter_own_mounts() -> bool:
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(1))  # so that the nodes are turned off
     check = subprocess.run([NODE_TOOL, "check"], stdout=subprocess.PIPE, text=True, check=False)
     if check.returncode != 0:
-        say(f"\nSKIPPED, no Debian nodes: {check.stdout.strip()}\n")
+        say(f"\nSKIPPED: no Debian nodes: {check.stdout.strip()}\n")
         return False
     if "SYSTOLE_OWN_MOUNTS" not in os.environ:
         os.environ["SYSTOLE_OWN_MOUNTS"] = "yes"
@@ -96,6 +96,7 @@ def debian_archive(needed: str, work: Path, without: str = "") -> Path:
         call(NODE_TOOL, "tree", str(tree), "openssh-server", seconds=3 * COMMAND_SECONDS)
         call(NODE_TOOL, "prepare", str(tree), "sh", "-euc", PREPARATION, "prepare", *wishes,
              seconds=3 * COMMAND_SECONDS)
+        archive.parent.mkdir(exist_ok=True)
         call("tar", "-cf", f"{archive}.new", "-C", str(tree), ".")
         os.replace(f"{archive}.new", archive)
         shutil.rmtree(tree)
@@ -121,7 +122,7 @@ class Node:
             folder.mkdir()
         layers = f"lowerdir={debian},upperdir={changes},workdir={work}"
         call("mount", "-t", "overlay", "-o", layers, "overlay", str(self.tree))
-        shutil.copy(TOP / "ci/lab/newcomer_ipmitool.py", self.tree / "usr/bin/ipmitool")
+        shutil.copy(TOP / "lab/agents/ipmitool", self.tree / "usr/bin/ipmitool")
         for file in files:
             shutil.copy(file, self.tree / "root")
         (self.tree / "etc/hostname").write_text(f"{self.name}\n", encoding="utf-8")

@@ -1,9 +1,9 @@
-"""The pieces of work of ci/lab/routine. Each begins and ends with a healthy cluster."""
+"""The pieces of work of lab/trials/routine. Each begins and ends with a healthy cluster."""
 from collections.abc import Callable
 
-from newcomer_nodes import Failure, Node
-from routine_cluster import LEDGER, WEB_GROUP, Shop
-from upgrades_cluster import INSTALL, primitive
+from machines.nodes import Failure, Node
+from machines.shop import LEDGER, WEB_GROUP, Shop
+from machines.cluster import INSTALL, primitive
 
 STEPS: dict[str, Callable[[Shop], None]] = {}
 RECONFIGURE = "dpkg-reconfigure --frontend=noninteractive"  # runs the scripts of an upgrade

@@ -1,11 +1,11 @@
-"""The cluster of ci/lab/routine, and the checks around each piece of work."""
+"""The cluster of lab/trials/routine, and the checks around each piece of work."""
 import time
 from collections.abc import Collection, Iterator, Sequence
 from contextlib import contextmanager
 from typing import NamedTuple
 
-from newcomer_nodes import BOOT_SECONDS, Failure, Node
-from upgrades_cluster import INSTALL, WEB, Cluster, primitive
+from machines.nodes import BOOT_SECONDS, Failure, Node
+from machines.cluster import INSTALL, WEB, Cluster, primitive
 
 LEDGER = "ocf:lab:Ledger"
 PREPARE = f"""

@@ -1,6 +1,6 @@
 """From Debian's Pacemaker to Systole and back. No request fails and no resource restarts."""
-from newcomer_nodes import Failure
-from upgrades_cluster import INSTALL, Cluster, primitive
+from machines.nodes import Failure
+from machines.cluster import INSTALL, Cluster, primitive
 
 STEPS = ("freeze", "stop", "prepare", "start", "load", "compare", "thaw")
 # It changes with each start, stop, promotion and demotion.

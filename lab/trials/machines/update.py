@@ -1,5 +1,5 @@
 """A rolling update from the last release, and the rest of the life of both packages."""
-from upgrades_cluster import INSTALL, Cluster
+from machines.cluster import INSTALL, Cluster
 
 UPDATE = "systole cluster update --with new.deb"
 STEPS = ("node2: copying", "node2: draining", "node2: installing", "node3: returning")

@@ -1,1 +1,1 @@
-"""Trials of remote nodes and bundles. ci/lab/remote-nodes starts them."""
+"""Trials of remote nodes and bundles. lab/trials/remote-nodes starts them."""

@@ -137,7 +137,7 @@ def main() -> int:
         file = prepare(Path(scratch))
         os.environ["SYSTOLE_CONFIG"] = str(file)
         with open(f"{scratch}/console", "w") as console, subprocess.Popen(
-                [f"{options.image}/bin/systoled", "supervisor", "--config", str(file)],
+                [f"{options.image}/bin/systoled", "node", "--config", str(file)],
                 stdout=console, stderr=console) as supervisor:
             host = Host(Path(scratch))
             try:

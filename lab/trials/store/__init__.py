@@ -1,1 +1,1 @@
-"""Trials of the store for applications. ci/lab/coordination starts them."""
+"""Trials of the store for applications. lab/trials/coordination starts them."""

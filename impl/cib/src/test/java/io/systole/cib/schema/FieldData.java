@@ -18,12 +18,12 @@ public final class FieldData {
 
   /** The scheduler's regression suite. */
   public static Path scheduler() {
-    return folder("systole.cts", "cts-scheduler");
+    return folder("cts-scheduler");
   }
 
   /** The cases of the upgrade. */
   public static Path upgrades() {
-    return folder("systole.cts.schemas", "cts-schemas");
+    return folder("cts-schemas");
   }
 
   public static Element read(Path file) throws IOException, XmlException {
@@ -32,13 +32,10 @@ public final class FieldData {
     }
   }
 
-  private static Path folder(String property, String name) {
-    Path folder = Path.of(System.getProperty(property, "../../../shared/" + name));
-    boolean there = Files.isDirectory(folder);
-    if (!there) {
-      System.err.println(folder + " is missing, so nothing is checked; name it with -D" + property);
-    }
-    assumeTrue(there, () -> folder + " is missing");
+  private static Path folder(String name) {
+    String suites = System.getenv().getOrDefault("SYSTOLE_SUITES", "../shared");
+    Path folder = Path.of("..", "..").resolve(suites).resolve(name).toAbsolutePath().normalize();
+    assumeTrue(Files.isDirectory(folder), () -> "there is no " + folder + "; see ci/suites");
     return folder;
   }
 }

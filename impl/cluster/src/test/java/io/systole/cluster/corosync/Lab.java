@@ -17,10 +17,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 
-/**
- * The lab, which makes nodes of namespaces. It lies beside the project, or where the environment
- * variable {@code SYSTOLE_LAB} says.
- */
+/** The nodes of {@code lab/nodes}, which are made of namespaces. */
 final class Lab {
 
   /** Where the lab runs, always. */
@@ -41,11 +38,8 @@ final class Lab {
 
   /** The lab, if it can be used here; if not, the test is skipped and says loudly why. */
   static Lab find() {
-    Path beside = Path.of("..", "..", "..", "shared", "lab");
-    Path folder =
-        Path.of(Optional.ofNullable(System.getenv("SYSTOLE_LAB")).orElse(beside.toString()));
-    Path script = folder.resolve("cluster.sh");
-    Optional<String> obstacle = obstacle(script);
+    Path script = Path.of("..", "..", "lab", "nodes", "cluster.sh");
+    Optional<String> obstacle = obstacle();
     obstacle.ifPresent(why -> {
       System.err.println("SKIPPED, Corosync was not tried: " + why);
       Assumptions.abort(why);
@@ -53,10 +47,7 @@ final class Lab {
     return new Lab(script.toAbsolutePath());
   }
 
-  private static Optional<String> obstacle(Path script) {
-    if (!Files.isExecutable(script)) {
-      return Optional.of("there is no lab at " + script + "; set SYSTOLE_LAB to its folder");
-    }
+  private static Optional<String> obstacle() {
     for (String command : COMMANDS) {
       if (!isCommand(command)) {
         return Optional.of(

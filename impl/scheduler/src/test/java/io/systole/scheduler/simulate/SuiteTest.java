@@ -35,8 +35,8 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
- * Pacemaker's own regression suite, where it is present: {@code -Dsystole.cts=FOLDER}, the
- * environment's SYSTOLE_CTS, or {@code shared/cts-scheduler} beside the checkout. What has passed
+ * Pacemaker's own regression suite, where it is present: {@code cts-scheduler} in the folder that
+ * SYSTOLE_SUITES names, by default {@code ../shared} from the checkout. What has passed
  * once (see {@code passing-graph.txt} and the like) must pass for ever.
  *
  * <p>{@code -Dsystole.cts.write=true} writes the lists anew.
@@ -83,18 +83,12 @@ class SuiteTest {
   }
 
   private static Path folder() {
-    String given = System.getProperty("systole.cts", "");
-    if (given.isEmpty()) {
-      given = System.getenv().getOrDefault("SYSTOLE_CTS", "");
-    }
-    if (!given.isEmpty()) {
-      return Path.of(given);
-    }
+    String suites = System.getenv().getOrDefault("SYSTOLE_SUITES", "../shared");
     Path here = Path.of("").toAbsolutePath();
     while (here.getParent() != null && !Files.isDirectory(here.resolve("impl/scheduler"))) {
       here = here.getParent();
     }
-    return here.resolveSibling("shared").resolve("cts-scheduler");
+    return here.resolve(suites).resolve("cts-scheduler").normalize();
   }
 
   private static final int CASES_PER_PART = 12;

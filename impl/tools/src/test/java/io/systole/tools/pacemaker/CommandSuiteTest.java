@@ -24,8 +24,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Pacemaker's own cases for {@code crm_mon}, where they are present: {@code -Dsystole.cli=FOLDER},
- * or {@code shared/cts-cli} beside the checkout. Times and versions may differ from what is
+ * Pacemaker's own cases for {@code crm_mon}, where they are present: {@code cts-cli} in the folder
+ * that SYSTOLE_SUITES names. Times and versions may differ from what is
  * expected, and so may white space and the order of XML attributes.
  */
 final class CommandSuiteTest {
@@ -36,24 +36,18 @@ final class CommandSuiteTest {
   @TempDir Path work;
 
   private static Path folder() {
-    String given = System.getProperty("systole.cli", "");
-    if (!given.isEmpty()) {
-      return Path.of(given);
-    }
+    String suites = System.getenv().getOrDefault("SYSTOLE_SUITES", "../shared");
     Path here = Path.of("").toAbsolutePath();
     while (here.getParent() != null && !Files.isDirectory(here.resolve("impl/tools"))) {
       here = here.getParent();
     }
-    return here.resolveSibling("shared").resolve("cts-cli");
+    return here.resolve(suites).resolve("cts-cli").normalize();
   }
 
   @Test
   void eachCaseIsAsExpected() throws Exception {
     Path file = folder().resolve("crm_mon.jsonl");
-    if (!Files.exists(file)) {
-      System.err.println("NOT TESTED: there is no " + file + "; name its folder: -Dsystole.cli");
-    }
-    assumeTrue(Files.exists(file), "there is no " + file);
+    assumeTrue(Files.exists(file), "there is no " + file + "; see ci/suites");
     List<String> failed = new ArrayList<>();
     for (String line : Files.readAllLines(file)) {
       Map<?, ?> entry = Json.object(line);

@@ -1,0 +1,93 @@
+#!/usr/bin/python3
+"""Runs a list of commands on the lab's nodes, and checks each: check_list.py LIST TRANSCRIPT
+
+A line is `COMMAND ## EXPECTATIONS`; README.md describes them.
+"""
+import re
+import shlex
+import subprocess
+import sys
+import time
+import xml.etree.ElementTree as ET
+from pathlib import Path
+
+from effects import LAB, Answer, missing_element, on_node, squeeze, wrong_effect
+
+EFFECTS = ("runs", "cib", "nocib", "then")
+EFFECT_SECONDS = 60
+MAX_FAILURES = 5  # later commands build on earlier ones, and each failure may take a minute
+
+
+def wrong_output(answer: Answer, expected: str) -> str | None:
+    kind, colon, value = expected.partition(":")
+    text = squeeze(answer.output)
+    match kind + colon:
+        case "xml:":
+            return missing_element(value, answer.document)
+        case "re:":
+            return None if re.search(value, answer.output, re.M) else f"no line like {value!r}"
+        case "not:":
+            return f"prints {value!r}" if squeeze(value) in text else None
+        case _:
+            return None if squeeze(expected) in text else f"does not print {expected!r}"
+
+
+def await_effect(expected: str) -> str | None:
+    kind, _, value = expected.partition(":")
+    end = time.monotonic() + EFFECT_SECONDS
+    while (problem := wrong_effect(kind, value)) and time.monotonic() < end:
+        time.sleep(0.3)
+    return problem
+
+
+def problems(answer: Answer, expectations: list[str]) -> list[str]:
+    status = next((int(each) for each in expectations if each.isdecimal()), 0)
+    effects = [each for each in expectations if ":" in each and each.split(":")[0] in EFFECTS]
+    found = [f"status {answer.status}, expected {status}" if answer.status != status else None]
+    found += [wrong_output(answer, each) for each in expectations
+              if not each.isdecimal() and each not in effects]
+    return list(filter(None, found if any(found) else map(await_effect, effects)))
+
+
+def prepare() -> None:
+    """Waits for the nodes, and gives them the resources that the lists use."""
+    subprocess.run([LAB / "cluster.sh", "wait-online", "120"], check=True)
+    for section in ET.parse(Path(__file__).with_name("base.xml")).getroot():
+        part = LAB / f"{section.tag}.xml"
+        part.write_bytes(ET.tostring(section))
+        whole = section.tag in ("resources", "constraints")
+        how = "--replace" if whole else "--modify --allow-create"
+        answer = on_node(f"cibadmin {how} --scope {section.tag} --xml-file {part}")
+        if answer.status:
+            sys.exit(f"the section {section.tag} was refused: {answer.output}")
+    for place in ("d1=node1", "h1=node3", "db=node2", "cl=node1,node2,node3"):
+        if problem := await_effect(f"runs:{place}"):
+            sys.exit(f"before the first command: {problem}")
+
+
+def main() -> int:
+    commands, transcript = map(Path, sys.argv[1:])
+    lines = [line for line in commands.read_text().splitlines() if line.strip() and line[0] != "#"]
+    prepare()
+    passed = failed = 0
+    with transcript.open("w") as file:
+        for line in lines:
+            command, _, expectations = line.removeprefix("! ").partition(" ## ")
+            answer = on_node(command.strip())
+            wrong = problems(answer, shlex.split(expectations))
+            print(f"# {command}", answer.output, *(f"WRONG: {each}" for each in wrong),
+                  sep="\n", file=file, flush=True)
+            if line.startswith("! "):
+                continue
+            passed, failed = passed + (not wrong), failed + bool(wrong)
+            if wrong:
+                print(f"FAILS {command}: {wrong[0]}: {squeeze(answer.output)[:200]}", flush=True)
+            if failed == MAX_FAILURES:
+                print("the remaining commands were not tried")
+                break
+    print(f"{commands.stem}: {passed} passed, {failed} failed")
+    return int(failed > 0 or passed == 0)
+
+
+if __name__ == "__main__":
+    sys.exit(main())

@@ -1,0 +1,1 @@
+"""Trials with one fault that stays. lab/trials/lasting-faults starts them."""

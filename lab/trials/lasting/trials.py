@@ -1,0 +1,103 @@
+"""The trials. Each starts its nodes, injects its fault, and checks the recovery."""
+import os
+from collections.abc import Callable
+from pathlib import Path
+
+from campaign.lab import LAB, Failure
+from lasting.site import DISK, Site, comes_true
+from services.cluster import expect, must
+
+TRIALS: dict[str, Callable[[Site], None]] = {}
+THREE = ("node1", "node2", "node3")
+
+
+def trial(function: Callable[[Site], None]) -> Callable[[Site], None]:
+    TRIALS[function.__name__.replace("_", "-")] = function
+    return function
+
+
+@trial
+def watchdog_cable(site: Site) -> None:
+    """The node with db is cut off."""
+    site.add_watchdogs(THREE)
+    site.start(3, db_on="node3")
+    site.switch("cut", "node3")
+    site.expect_move("node3", 120)
+
+
+@trial
+def watchdog_corosync_hangs(site: Site) -> None:
+    """Corosync hangs on the node with db. The watchdog has to reset that node."""
+    site.add_watchdogs(THREE)
+    site.start(3, db_on="node3")
+    site.do("node3", "kill -STOP $(cat /run/corosync.pid)")
+    site.expect_move("node3", 120)
+
+
+@trial
+def watchdog_stop_fails(site: Site) -> None:
+    """A stop fails. The node has to be down before db starts elsewhere."""
+    site.add_watchdogs(THREE)
+    site.start(3, db_on="node3")
+    site.do("node3", "touch /run/busy /run/sick")
+    site.expect_move("node3", 120)
+
+
+@trial
+def watchdog_two_nodes_and_a_remote(site: Site) -> None:
+    """Two nodes that know a remote node are parted. Neither may count the other as fenced."""
+    site.add_watchdogs(THREE[:2])
+    site.start(2, db_on="node2",
+               nodes="<nodes><node id='far1' uname='far1' type='remote'/></nodes>")
+    site.switch("cut", "node2")
+    site.moves_from("node2", 90)
+
+
+@trial
+def disk_hangs(site: Site) -> None:
+    """The disk of a node that runs nothing hangs. Then the node with db loses its power."""
+    site.add_disk("node2")
+    site.start(3, db_on="node3")
+    site.note("the disk of node2 hangs")
+    must("fsfreeze", "--freeze", str(DISK))
+    site.switch("kill", "node3")
+    site.expect_move("node3", 330)
+
+
+@trial
+def executor_cannot_start(site: Site) -> None:
+    """The executor of an idle node fails at each start. Then db crashes on a healthy node."""
+    site.start(3, db_on="node1")
+    site.do("node3", "cd /run/systole; rm executor.sock; mkdir -p executor.sock/content;"
+                     " kill -KILL $(cut -d' ' -f1 executor.sock.lock)")
+    log = Path(LAB, "nodes/node3/var/log/pacemaker/systole/supervisor.log")
+    if not comes_true(lambda: "gives up" in log.read_text(), 200):
+        raise Failure("effect: the supervisor did not give up on the executor")
+    site.expect_restart("node1", 300)
+
+
+@trial
+def disk_turns_read_only(site: Site) -> None:
+    """After an error, the disk of the node with db is read-only. Then db crashes."""
+    site.add_disk("node3")
+    site.start(3, db_on="node3")
+    site.note("the disk of node3 is read-only")
+    Path("/sys/fs/ext4", os.path.basename(site.device), "trigger_fs_error").write_text("trial")
+    if not comes_true(lambda: site.exec("node3", "touch", "/var/lib/pacemaker/x").returncode, 30):
+        raise Failure("effect: the disk still takes writes")
+    site.expect_restart("node3", 80)
+
+
+@trial
+def stop_with_a_systemd_resource(site: Site) -> None:
+    """systemd stops Systole on a node that runs a unit as a resource. Nobody is fenced."""
+    site.start(3, db_on="node1", resources=(
+        "<primitive id='unit' class='systemd' type='lab-demo'><operations>"
+        "<op id='unit-stop' name='stop' interval='0' timeout='20s'/></operations></primitive>"))
+    site.add("", "<rsc_location id='unit-at' rsc='unit' node='node2' score='INFINITY'/>")
+    site.settle()
+    expect(site.script("node2", "systemctl is-active lab-demo").strip(), "active", "the unit")
+    boot = site.pid("node2")
+    site.do("node2", "systemctl stop systole")
+    if comes_true(lambda: site.pid("node2") != boot, 15):
+        raise Failure("node2 was fenced")

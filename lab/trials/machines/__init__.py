@@ -1,0 +1,1 @@
+"""Whole Debian machines with packages, units and ssh, and the trials that need them."""
