@@ -1,10 +1,14 @@
 # shellcheck shell=bash
 # Shared by the scripts beside it: `. ci/lib.sh`, then `need_jdk` and `maven ARGUMENTS`.
-# Reads: JAVA_HOME, PATH, MVNW_REPOURL, SYSTOLE_YES, SYSTOLE_JDK_URL. Sets: top (the folder of the project), JAVA_HOME.
+# Reads: JAVA_HOME, PATH, MVNW_REPOURL, SYSTOLE_YES, SYSTOLE_JDK_URL, SYSTOLE_IMAGE, SYSTOLE_SUITES.
+# Sets: top (the folder of the project), suites, JAVA_HOME.
 # Each script has the option --yes, which answers its questions. It is taken out of the script's arguments here.
 
 top=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 readonly jdk_version=25
+# The folder of Pacemaker's test data. A relative path begins at the checkout, as it does for the Java tests.
+suites=${SYSTOLE_SUITES:-../shared}
+[[ $suites == /* ]] || suites=$top/$suites
 
 for argument; do
   shift

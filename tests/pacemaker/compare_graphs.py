@@ -2,9 +2,8 @@
 """Compares the transition graphs of troubled clusters with those of Pacemaker 2.1.5.
 
 Both must have the same actions, and ours must wait wherever Pacemaker's does. A graph may differ
-only if tests/pacemaker/graph-differences.txt lists it, and a listed graph must differ.
+only if graph-differences.txt lists it, and a listed graph must differ.
 """
-import argparse
 import os
 import re
 import subprocess
@@ -61,13 +60,7 @@ def read(file: Path) -> Graph:
 
 
 def main() -> int:
-    parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--image", type=Path, required=True)
-    parser.add_argument("--other", type=Path, default=Path("/usr/sbin"),
-                        help="the folder of Pacemaker's commands")
-    parser.add_argument("--seeds", type=int, default=1000, help="at most 1000 are listed")
-    parser.add_argument("--keep", type=Path, help="a folder for the CIBs and the graphs")
-    options = parser.parse_args()
+    options, seeds = compare_plans.parse_options(__doc__)
     with tempfile.TemporaryDirectory() as scratch, ThreadPoolExecutor(2) as threads:
         folder = options.keep or Path(scratch)
         for part in ("xml", "peer"):
@@ -81,7 +74,6 @@ def main() -> int:
                            env={**os.environ, "CIB_shadow_dir": scratch})
             return read(graph)
 
-        seeds = range(1, options.seeds + 1)
         peers = {f"{seed}-troubled": graph for seed, graph in zip(seeds, threads.map(peer, seeds))}
         compare_plans.simulate(options.image, folder, list(peers))
         ours, theirs = {}, {}

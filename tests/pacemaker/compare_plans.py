@@ -1,12 +1,12 @@
 #!/usr/bin/python3
 """Compares the plans for random clusters with those of Pacemaker 2.1.5.
 
-Each seed is a cluster in six situations. A plan may differ only if tests/pacemaker/plan-differences.txt lists
-it, and a listed plan must differ. The generator is black_box.py of the shared tools.
+Each seed is a cluster in six situations. A plan may differ only if plan-differences.txt lists it,
+and a listed plan must differ.
 """
 import argparse
 import collections
-import importlib
+import random
 import re
 import subprocess
 import sys
@@ -14,6 +14,10 @@ import tempfile
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
+import situations
+
+LISTED_SEEDS = range(1, 1001)
+REFUSED = "(refused, or no answer)"
 LIST = Path(__file__).with_name("plan-differences.txt")
 CASE = re.compile(r"\d+-(?:cold|settled|lost|aside|changed|failed|troubled)")
 
@@ -38,6 +42,11 @@ def changes(report: str) -> set[str]:
     return {re.sub(r"^(Start \S+:)\d+ ", r"\1N ", line) for line in plain}
 
 
+def plan(tools: Path, cib: Path) -> set[str]:
+    report = situations.simulate(tools, cib, "-R")
+    return {REFUSED} if report is None else changes(report)
+
+
 def simulate(image: Path, folder: Path, cases: list[str]) -> None:
     """One process plans all cases in `folder`/xml, and writes its results beside them."""
     (folder / "manifest.tsv").write_text(
@@ -55,11 +64,11 @@ def compare(ours: dict[str, set[str]], theirs: dict[str, set[str]], listed: dict
     """Prints the result, and returns how many cases contradict the list."""
     explained: collections.Counter[str] = collections.Counter()
     wrong = 0
-    for case, plan in ours.items():
-        if (plan != theirs[case]) != (case in listed):
+    for case, own in ours.items():
+        if (own != theirs[case]) != (case in listed):
             wrong += 1
             print(f"{case}: " + ("is listed and equal" if case in listed else "differs"))
-            for sign, lines in (("-", theirs[case] - plan), ("+", plan - theirs[case])):
+            for sign, lines in (("-", theirs[case] - own), ("+", own - theirs[case])):
                 print(*(f"  {sign} {line}\n" for line in sorted(lines)), sep="", end="")
         elif case in listed:
             explained[listed[case]] += 1
@@ -69,26 +78,37 @@ def compare(ours: dict[str, set[str]], theirs: dict[str, set[str]], listed: dict
     return wrong
 
 
-def main() -> int:
-    parser = argparse.ArgumentParser(description=__doc__)
+def parse_options(description: str) -> tuple[argparse.Namespace, list[int]]:
+    """The options of both comparisons, and the seeds of the clusters that they choose."""
+    parser = argparse.ArgumentParser(description=description)
     parser.add_argument("--image", type=Path, required=True)
-    parser.add_argument("--tools", required=True, help="the folder of black_box.py")
-    parser.add_argument("--other", default="/usr/sbin", help="the folder of Pacemaker's commands")
-    parser.add_argument("--seeds", type=int, default=100, help="at most 1000 are listed")
+    parser.add_argument("--other", type=Path, default=Path("/usr/sbin"),
+                        help="the folder of Pacemaker's commands")
+    parser.add_argument("--sample", type=int, default=len(LISTED_SEEDS),
+                        help="so many clusters, chosen by --seed")
+    parser.add_argument("--seed", type=int, default=0)
+    parser.add_argument("--keep", type=Path, help="a folder for the CIBs and the results")
     options = parser.parse_args()
-    sys.path.append(options.tools)
-    generator = importlib.import_module("black_box")
+    if not 0 < options.sample <= len(LISTED_SEEDS):
+        parser.error(f"--sample is from 1 to {len(LISTED_SEEDS)}")
+    if options.sample < len(LISTED_SEEDS):
+        print(f"SAMPLED: {options.sample} of {len(LISTED_SEEDS)} random clusters", flush=True)
+    return options, sorted(random.Random(options.seed).sample(LISTED_SEEDS, options.sample))
+
+
+def main() -> int:
+    options, seeds = parse_options(__doc__)
     with tempfile.TemporaryDirectory() as scratch, ThreadPoolExecutor(2) as threads:
-        inputs = Path(scratch, "xml")
-        inputs.mkdir()
+        folder = options.keep or Path(scratch)
+        (folder / "xml").mkdir(parents=True, exist_ok=True)
 
         def peer(seed: int) -> dict[str, set[str]]:
-            return {file.stem: generator.summary(options.other, file)
-                    for file in generator.situations(seed, set(), options.other, inputs)}
+            return {file.stem: plan(options.other, file)
+                    for file in situations.write_situations(seed, options.other, folder / "xml")}
 
-        theirs = {case: plan for plans in threads.map(peer, range(1, options.seeds + 1))
-                  for case, plan in plans.items()}
-        ours = our_plans(options.image, Path(scratch), list(theirs))
+        theirs = {case: lines for plans in threads.map(peer, seeds)
+                  for case, lines in plans.items()}
+        ours = our_plans(options.image, folder, list(theirs))
     return int(compare(ours, theirs, reasons(LIST.read_text())) > 0)
 
 

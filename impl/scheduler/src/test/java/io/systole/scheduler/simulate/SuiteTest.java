@@ -36,8 +36,8 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
  * Pacemaker's own regression suite, where it is present: {@code cts-scheduler} in the folder that
- * SYSTOLE_SUITES names, by default {@code ../shared} from the checkout. What has passed
- * once (see {@code passing-graph.txt} and the like) must pass for ever.
+ * SYSTOLE_SUITES names, by default {@code ../shared} from the checkout. A case that has passed once
+ * (see {@code passing-graph.txt} and the like) must pass for ever.
  *
  * <p>{@code -Dsystole.cts.write=true} writes the lists anew.
  */
@@ -102,11 +102,9 @@ class SuiteTest {
 
   @BeforeAll
   static void isPresent() {
-    boolean present = Files.isRegularFile(folder().resolve("manifest.tsv"));
-    if (!present) {
-      System.out.println("SKIPPED: no scheduler suite at " + folder());
-    }
-    assumeTrue(present);
+    assumeTrue(
+        Files.isRegularFile(folder().resolve("manifest.tsv")),
+        () -> "there is no " + folder() + "; see ci/suites");
   }
 
   /** In parts, small cases first, so that a mutation run stops early. */

@@ -25,8 +25,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Pacemaker's own cases for {@code crm_mon}, where they are present: {@code cts-cli} in the folder
- * that SYSTOLE_SUITES names. Times and versions may differ from what is
- * expected, and so may white space and the order of XML attributes.
+ * that SYSTOLE_SUITES names. Times and versions may differ from what is expected, and so may white
+ * space and the order of XML attributes.
  */
 final class CommandSuiteTest {
 
