@@ -1,32 +1,32 @@
 #!/usr/bin/python3
 """Writes the page of `tests/bench/cluster`.
 
-    table.py LAB_HOME REPEATS STACK...      the others are compared with the first stack
+    cluster_page.py LAB_HOME REPEATS STACK...      the others are compared with the first stack
 """
 import os
 import sys
 from pathlib import Path
 
 FIGURES = [
-    ("failover", "started_s", "node killed until its resource runs elsewhere", "2.3"),
-    ("failover", "membership_s", "of that, until the view", ""),
-    ("failover", "view_to_request_s", "of that, from the view to the fence request", "0.1"),
-    ("failover-dc", "started_s", "the same, the DC killed", "2.4"),
-    ("failover-dc", "view_to_request_s", "of that, from the view to the fence request", "0.1"),
-    ("fence", "command_s", "manual reboot of an online node", "0.3"),
-    ("off", "command_s", "manual off of an online node", "0.3"),
-    ("on", "command_s", "unfence (on)", "0.09"),
-    ("move", "started_s", "move until started", "0.12"),
-    ("ban", "started_s", "ban until started", "0.10"),
-    ("move", "settled_s", "move and wait until settled", "0.3"),
-    ("join", "online_s", "daemon start on a stopped node until online", "1.5"),
-    ("join", "clone_started_s", "the same until its clone instance has started", "1.8"),
-    ("first-start", "online_s", "first start of the whole cluster", "5"),
-    ("idle", "dc_pss_kb", "idle DC, proportional memory (MB)", "150"),
-    ("idle", "other_pss_kb", "idle other node, proportional memory (MB)", "150"),
-    ("idle", "dc_cpu_s", "idle DC, own CPU in 60 s", "0.3"),
-    ("idle", "other_cpu_s", "idle other node, own CPU in 60 s", "0.3"),
-    ("idle", "dc_child_cpu_s", "idle DC, its agents' CPU in 60 s", "0.14"),
+    ("failover", "started_s", "node killed until its resource runs elsewhere"),
+    ("failover", "membership_s", "of that, until the view"),
+    ("failover", "view_to_request_s", "of that, from the view to the fence request"),
+    ("failover-dc", "started_s", "the same, the DC killed"),
+    ("failover-dc", "view_to_request_s", "of that, from the view to the fence request"),
+    ("fence", "command_s", "manual reboot of an online node"),
+    ("off", "command_s", "manual off of an online node"),
+    ("on", "command_s", "unfence (on)"),
+    ("move", "started_s", "move until started"),
+    ("ban", "started_s", "ban until started"),
+    ("move", "settled_s", "move and wait until settled"),
+    ("join", "online_s", "daemon start on a stopped node until online"),
+    ("join", "clone_started_s", "the same until its clone instance has started"),
+    ("first-start", "online_s", "first start of the whole cluster"),
+    ("idle", "dc_pss_kb", "idle DC, proportional memory (MB)"),
+    ("idle", "other_pss_kb", "idle other node, proportional memory (MB)"),
+    ("idle", "dc_cpu_s", "idle DC, own CPU in 60 s"),
+    ("idle", "other_cpu_s", "idle other node, own CPU in 60 s"),
+    ("idle", "dc_child_cpu_s", "idle DC, its agents' CPU in 60 s"),
 ]
 
 
@@ -79,14 +79,14 @@ def table(header: list[str], lines: list[list[str]]) -> None:
 
 def comparison(stacks: list[str], known: dict[str, dict[tuple[str, str], Figure]]) -> None:
     lines = []
-    for experiment, key, what, goal in FIGURES:
+    for experiment, key, what in FIGURES:
         cells = [known[stack].get((experiment, key)) for stack in stacks]
         if not any(cells):
             continue
         base, others = cells[0], [other for other in cells[1:] if other]
         ratios = [f"{other[0] / base[0]:.2f}" for other in others] if base and base[0] else []
-        lines.append([what, *(cell(figure, key) for figure in cells), ", ".join(ratios), goal])
-    table(["figure", *stacks, "ratio", "goal"], lines)
+        lines.append([what, *(cell(figure, key) for figure in cells), ", ".join(ratios)])
+    table(["figure", *stacks, "ratio"], lines)
 
 
 def main() -> None:

@@ -1,6 +1,7 @@
-"""Tests of the scripts that make the page of tests/bench/cluster."""
+"""Tests of the scripts that make the page of `ci/bench cluster` and the README's table."""
 import contextlib
 import io
+import shutil
 import subprocess
 import sys
 import tempfile
@@ -8,8 +9,9 @@ import unittest
 from pathlib import Path
 from unittest import mock
 
-import profile_failover
 import cluster_page
+import profile_failover
+import readme_figures
 
 STEPS = [
     ("controller", "00.100", "view 7: [node1, node3]"),
@@ -47,6 +49,21 @@ class BenchTest(unittest.TestCase):
                 cluster_page.main()
         self.assertIn("| **2.50** (2.00 to 3.00) | not measured |", page.getvalue())
         self.assertIn("| all | **450** (450 to 450) |", page.getvalue())
+
+    def test_the_readme_has_to_follow_the_measurements(self) -> None:
+        top = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        self.enterContext(contextlib.redirect_stdout(io.StringIO()))
+        shutil.copytree(readme_figures.TOP / "docs/measurements", top / "docs/measurements")
+        (top / "README.md").write_text("before\n| what | Systole | other |\n| old |\nafter\n")
+        page = top / "docs/measurements/scheduler.md"
+        page.write_text("| workload | the peer, s | ours, s |\n| 32 x 1000 running | - | 0.5 |\n")
+        self.assertEqual(1, readme_figures.main(top, write=False))
+        readme_figures.main(top, write=True)
+        self.assertEqual(0, readme_figures.main(top, write=False))
+        self.assertRegex((top / "README.md").read_text(),
+                         r"(?s)^before\n.*scheduler.md\) \| 0.5 s \| not measured \|.*\nafter\n$")
+        page.write_text(page.read_text().replace("0.5", "0.6"))
+        self.assertEqual(1, readme_figures.main(top, write=False))
 
 
 if __name__ == "__main__":

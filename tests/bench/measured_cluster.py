@@ -1,0 +1,159 @@
+"""The lab's cluster as a measurement sees it. It uses only commands that both managers have."""
+import os
+import re
+import subprocess
+import time
+import xml.etree.ElementTree as ET
+from collections.abc import Callable, Sequence
+from contextlib import suppress
+from pathlib import Path
+from typing import NamedTuple
+
+from campaign.lab import LAB, POWER_LOG, Failure, run
+from campaign.nodes import state_file
+from services.cluster import Cluster
+from services.configuration import pairs
+
+LIMIT_SECONDS = 120
+
+
+class Switching(NamedTuple):
+    time: float
+    request: str
+
+
+class Usage(NamedTuple):
+    kilobytes: int
+    seconds: float
+    child_seconds: float
+
+
+def poll(condition: Callable[[], object], what: str, pause: float = 0.05) -> None:
+    end = time.monotonic() + LIMIT_SECONDS
+    while not condition():
+        if time.monotonic() > end:
+            raise Failure(f"waited {LIMIT_SECONDS} s in vain for {what}")
+        time.sleep(pause)
+
+
+def idle_share() -> float:
+    """Waits for a quiet machine, at most 90 s. Returns how idle it was in the last second."""
+    def ticks() -> tuple[int, int]:
+        values = [int(word) for word in Path("/proc/stat").read_text().split()[1:9]]
+        return values[3] + values[4], sum(values)
+
+    for _ in range(90):
+        before = ticks()
+        time.sleep(1)
+        idle, total = (after - earlier for after, earlier in zip(ticks(), before))
+        if idle >= 0.75 * total:
+            break
+    return idle / max(1, total)
+
+
+def dummy(name: str, provider: str = "pacemaker") -> str:
+    operations = "".join(
+        f"<op id='{name}-{action}' name='{action}' interval='{interval}' timeout='20s'/>"
+        for action, interval in (("monitor", "10s"), ("start", "0s"), ("stop", "0s")))
+    return (f"<primitive id='{name}' class='ocf' provider='{provider}' type='Dummy'>"
+            + pairs("instance_attributes", name, {"state": f"/run/lab-state/{name}.state"})
+            + f"<operations>{operations}</operations></primitive>")
+
+
+class MeasuredCluster(Cluster):
+    def exec(self, node: str, *command: str,
+             timeout: float = LIMIT_SECONDS) -> subprocess.CompletedProcess[str]:
+        """Enters the node directly, because the start of cluster.sh would be measured too."""
+        return run("nsenter", "-t", str(self.pid(node)), "-m", "-u", "-i", "-n", "-p", "--wd=/",
+                   "env", "-i", "HOME=/root", "LANG=C.UTF-8", f"PATH={os.environ['LAB_PATH']}",
+                   *command, timeout=timeout)
+
+    def configure(self) -> None:
+        """A fence device, six single resources, a group of three, and a clone."""
+        options = {"stonith-enabled": "true", "stonith-timeout": "60s", "no-quorum-policy": "stop",
+                   # One node is fenced again and again, and has to take the resource back.
+                   "fencing-hold-limit": "0"}
+        for name, value in options.items():
+            self.must("node1", "crm_attribute", "-n", name, "-v", value)
+        self.must("node1", "crm_attribute", "-t", "rsc_defaults", "-n", "resource-stickiness",
+                  "-v", "100")
+        self.add("<primitive id='st' class='stonith' type='fence_lab'>"
+                 + pairs("instance_attributes", "st", {"pcmk_host_list": " ".join(self.names)})
+                 + "<operations><op id='st-monitor' name='monitor' interval='60s' timeout='20s'/>"
+                 "</operations></primitive>"
+                 + "".join(dummy(f"r{number}") for number in range(1, 6)) + dummy("h1", "heartbeat")
+                 + f"<group id='g1'>{dummy('ga')}{dummy('gb')}{dummy('gc')}</group>"
+                 f"<clone id='c1-clone'>{pairs('meta_attributes', 'c1', {'interleave': 'true'})}"
+                 f"{dummy('c1')}</clone>",
+                 "<rsc_location id='loc-r1' rsc='r1' node='node2' score='50'/>")
+        self.settle()
+
+    def online(self, asked: str) -> set[str]:
+        try:
+            status = ET.fromstring(self.exec(asked, "crm_mon", "-1", "--output-as=xml").stdout)
+        except ET.ParseError:  # the node's daemons do not answer yet
+            return set()
+        return {node.attrib["name"] for node in status.findall(
+            "./nodes/node[@online='true'][@pending='false'][@unclean='false']")}
+
+    def rest(self, nodes: Sequence[str] = ()) -> None:
+        """Waits until these nodes, by default all, are online and nothing is left to do."""
+        wanted = set(nodes or self.names)
+        poll(lambda: self.online(self.up()[0]) == wanted, f"{sorted(wanted)} to be online")
+        self.exec(self.up()[0], "crm_resource", "--wait")
+
+    def coordinator(self) -> str:
+        return self.must(self.up()[0], "crmadmin", "-D").split()[-1]
+
+    def place(self, resource: str, node: str) -> None:
+        if self.places(resource) != [node]:
+            self.must("node1", "crm_resource", "--move", "-r", resource, "-N", node)
+            poll(lambda: self.places(resource) == [node], f"{resource} on {node}")
+            self.must("node1", "crm_resource", "--clear", "-r", resource)
+        self.rest()
+
+    def started_at(self, resource: str, nodes: Sequence[str], since: float) -> float:
+        """Waits for a start on one of the nodes. The agent's state file has its time."""
+        starts: list[float] = []
+
+        def look() -> bool:
+            for node in nodes:
+                with suppress(FileNotFoundError):
+                    # The clock of files is coarse.
+                    if (moment := state_file(node, resource).stat().st_mtime) >= since - 0.005:
+                        starts.append(moment)
+            return bool(starts)
+
+        poll(look, f"the start of {resource}", 0.002)
+        return starts[0]
+
+    def switchings(self, node: str, since: float) -> list[Switching]:
+        rows = (line.split("\t") for line in Path(POWER_LOG).read_text().splitlines())
+        return [Switching(float(row[0]), row[1]) for row in rows
+                if float(row[0]) >= since and row[2] == node and row[1] != "status"]
+
+    def ring_formed_at(self, node: str, since: float) -> float:
+        year = time.localtime(since).tm_year
+        log = Path(LAB, "nodes", node, "var/log/corosync/corosync.log").read_text()
+        for second, fraction in re.findall(r"^(.{15})(\.\d{3}).*A new membership", log, re.M):
+            moment = time.mktime(time.strptime(f"{year} {second}", "%Y %b %d %H:%M:%S"))
+            if moment + float(fraction) >= since - 0.01:
+                return moment + float(fraction)
+        raise Failure(f"Corosync on {node} has logged no new ring")
+
+    def usage(self, node: str) -> dict[int, Usage]:
+        """For each process of the cluster manager on a node."""
+        namespace, found = os.readlink(f"/proc/{self.pid(node)}/ns/pid"), {}
+        for process in Path("/proc").glob("[0-9]*"):
+            with suppress(OSError):  # the process has just ended
+                name = (process / "comm").read_text().strip()
+                if (os.readlink(process / "ns/pid") != namespace
+                        or name in ("tini", "sleep", "systemd", "dbus-daemon", "corosync")):
+                    continue
+                children = (process / "stat").read_text().rpartition(")")[2].split()[13:15]
+                memory = re.findall(r"^Pss: +(\d+)", (process / "smaps_rollup").read_text(), re.M)
+                nanoseconds = sum(int(task.read_text().split()[0])
+                                  for task in process.glob("task/*/schedstat"))
+                found[int(process.name)] = Usage(sum(map(int, memory)), nanoseconds / 1e9,
+                                                 sum(map(int, children)) / os.sysconf("SC_CLK_TCK"))
+        return found
