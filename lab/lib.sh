@@ -1,4 +1,4 @@
-# shellcheck shell=bash
+# shellcheck shell=bash disable=SC2154 # ci/lib.sh sets top
 # Deploys Systole on the lab's nodes and starts them: `. lab/lib.sh` after ci/lib.sh.
 # The lab runs from a copy in /tmp/lab, so a machine has one lab.
 

@@ -34,8 +34,10 @@ class Difference(Exception):
 
 def free_ports(count: int) -> list[int]:
     with ExitStack() as sockets:
-        return [sockets.enter_context(socket.create_server(("127.0.0.1", 0))).getsockname()[1]
-                for _ in range(count)]
+        servers = [sockets.enter_context(socket.create_server(("127.0.0.1", 0)))
+                   for _ in range(count)]
+        ports = [server.getsockname()[1] for server in servers]
+    return ports
 
 
 def tool_environment(tools: Path, home: Path) -> dict[str, str]:

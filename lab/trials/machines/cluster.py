@@ -1,4 +1,4 @@
-"""The cluster of lab/trials/upgrades: its configuration, its client, and commands that are killed."""
+"""The cluster of the upgrades: its configuration, its client, and commands that are killed."""
 import shlex
 import subprocess
 import sys

@@ -1,0 +1,95 @@
+"""The command line of ci/test, which calls it in the checkout."""
+import os
+import shutil
+import signal
+import sys
+import time
+from collections.abc import Sequence
+from pathlib import Path
+
+from runner import history, junit, selection
+from runner.catalogue import CONCERNS, Catalogue
+from runner.report import Report
+from runner.stages import Runner, Stage
+
+USAGE = "usage: ci/test [lab [TRIAL...] | all | stage NAME...] [-OPTION OF MAVEN...]"
+
+Plan = tuple[list[Stage], dict[str, str]]  # the stages, and the reasons for leaving others out
+
+
+def fast(catalogue: Catalogue) -> Plan:
+    stages = [*catalogue.sources(), catalogue.image(needs="java"), *catalogue.comparisons()]
+    return stages, {"the lab": "run ci/test lab"}
+
+
+def whole(catalogue: Catalogue) -> Plan:
+    in_lab = sorted([*catalogue.in_every_lab_run(), *catalogue.trials()],
+                    key=lambda stage: -stage.seconds)
+    return [*fast(catalogue)[0], *in_lab], {}
+
+
+def lab(catalogue: Catalogue) -> Plan:
+    changed = history.changed_files()
+    wanted = set(CONCERNS) if changed is None else selection.concerned(CONCERNS, changed)
+    stages, left_out = selection.choose([catalogue.java_in_lab(), *catalogue.in_every_lab_run()],
+                                        catalogue.trials(), wanted, catalogue.seed)
+    return [catalogue.image(), *stages], left_out | {"the fast stages": "run ci/test"}
+
+
+def named(catalogue: Catalogue, names: Sequence[str]) -> Plan:
+    known = {stage.name: stage for stage in [
+        *catalogue.comparisons(), catalogue.java_in_lab(), *catalogue.in_every_lab_run(),
+        *catalogue.trials()]}
+    if unknown := set(names) - set(known):
+        sys.exit(f"there is no stage {min(unknown)}; there are {', '.join(known)}")
+    stages = [catalogue.image(), *(known[name] for name in dict.fromkeys(names))]
+    return stages, {"the other stages": "they were not named"}
+
+
+def number(variable: str, default: int, least: int) -> int:
+    text = os.environ.get(variable) or str(default)
+    if not text.isdecimal() or int(text) < least:
+        sys.exit(f"{variable} is '{text}'; it has to be a whole number of at least {least}")
+    return int(text)
+
+
+def main() -> int:
+    begun = time.monotonic()
+    first_option = next((i for i, word in enumerate(sys.argv) if word.startswith("-")), None)
+    words, maven = sys.argv[1:first_option], sys.argv[first_option:] if first_option else []
+    if {"-h", "--help"} & set(maven) or words[:1] not in ([], ["lab"], ["all"], ["stage"]):
+        sys.exit(USAGE)
+    seed, jobs = number("SYSTOLE_SEED", history.tree_seed(), 0), number("SYSTOLE_JOBS", 2, 1)
+    out = Path("target/test", words[0] if words else "fast")
+    catalogue = Catalogue(seed, words == ["all"], out, maven)
+    budget = float("inf")
+    match words:
+        case []:
+            stages, left_out = fast(catalogue)
+        case ["all"]:
+            stages, left_out = whole(catalogue)
+        case ["lab"]:
+            stages, left_out = lab(catalogue)
+            budget = selection.BUDGET_SECONDS
+        case ["lab" | "stage", *names] if names:
+            stages, left_out = named(catalogue, names)
+        case _:
+            sys.exit(USAGE)
+
+    shutil.rmtree(out, ignore_errors=True)
+    out.mkdir(parents=True)
+    print(f"SYSTOLE_SEED={seed}; stages: {', '.join(stage.name for stage in stages)};"
+          f" logs: {out}", flush=True)
+    for each in (signal.SIGINT, signal.SIGTERM, signal.SIGHUP):
+        signal.signal(each, lambda *_: sys.exit(130))  # so that the stages are ended
+    results = Runner(out, jobs, budget).run(stages)
+    report = Report(results, junit.read_reports(out), left_out, time.monotonic() - begun, seed)
+    text = "\n".join(report.lines())
+    (out / "report.txt").write_text(f"{text}\n")
+    (out / "figures").write_text(f"{report.tests.figures()}\n")
+    print(text)
+    return 0 if report.passed() else 1
+
+
+if __name__ == "__main__":
+    sys.exit(main())

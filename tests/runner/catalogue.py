@@ -1,0 +1,117 @@
+"""All stages, with their commands and times, and the folders that each trial concerns."""
+import subprocess
+from collections.abc import Sequence
+from dataclasses import dataclass, replace
+from pathlib import Path
+
+from runner.stages import Stage
+
+IMAGE = "target/test/image"
+LAB = "/tmp/lab"  # a machine has one
+PACKAGES = "target/*.deb"  # the trials on Debian machines make and delete these files
+
+DAEMONS = "impl/daemons/src/main/java/io/systole/daemons/"
+TOOLS = "impl/tools/src/main/java/io/systole/tools/"
+PROTOCOLS = "impl/protocols/src/main/java/io/systole/protocol/"
+MACHINES = ("lab/nodes/debian-node", "lab/trials/machines/", "ci/package", "impl/dist/src/package/",
+            "impl/dist/src/libexec/", "impl/dist/src/units/")
+
+# A trial is chosen if the path of a changed file begins with one of these.
+CONCERNS: dict[str, Sequence[str]] = {
+    "package": (*MACHINES, "lab/trials/package", "impl/dist/", "impl/demo/src/main/", "pom.xml"),
+    "manual": (*MACHINES, "lab/trials/newcomer", "docs/install.md", "docs/start.md",
+               f"{TOOLS}cluster/"),
+    "takeover": (*MACHINES, "lab/trials/upgrades", f"{TOOLS}takeover/", f"{TOOLS}report/",
+                 f"{TOOLS}preflight/", f"{TOOLS}metrics/"),
+    "update": (*MACHINES, "lab/trials/upgrades", f"{TOOLS}cluster/", "schemas/ipc/",
+               "impl/cluster/src/main/", PROTOCOLS),
+    "routine": (*MACHINES, "lab/trials/routine", f"{TOOLS}node/", f"{DAEMONS}supervisor/",
+                f"{DAEMONS}executor/", f"{PROTOCOLS}controller/"),
+    "services": ("lab/trials/services/", "lab/trials/real-services", "impl/agents/src/main/",
+                 "impl/scheduler/src/main/", f"{TOOLS}pacemaker/"),
+    "remote": ("lab/trials/remote", "lab/stacks/", "impl/remote/src/main/", f"{DAEMONS}remote/",
+               f"{DAEMONS}executor/"),
+    "store": ("lab/trials/store/", "lab/trials/coordination", "impl/coordination/src/main/",
+              "impl/client/src/main/", f"{DAEMONS}coordination/", f"{TOOLS}coordination/"),
+    "lasting": ("lab/trials/lasting", "lab/stacks/", f"{PROTOCOLS}watchdog/",
+                f"{PROTOCOLS}fencing/", f"{DAEMONS}fencer/", f"{DAEMONS}supervisor/"),
+}
+
+
+def on_image(name: str, command: str, seconds: float, lock: str = "") -> Stage:
+    return Stage(name, ["env", f"SYSTOLE_IMAGE={Path(IMAGE).absolute()}", *command.split()],
+                 seconds, needs="image", lock=lock)
+
+
+@dataclass(frozen=True)
+class Catalogue:
+    """Paths are relative to the checkout, which has to be the working folder."""
+
+    seed: int
+    whole: bool  # no stage takes a sample
+    out: Path
+    maven: Sequence[str] = ()
+
+    def java(self, tests: str) -> list[str]:
+        return ["tests/runner/java", tests, str(self.out), f"-Dsystole.seed={self.seed}",
+                *self.maven]
+
+    def sample(self, count: int) -> str:
+        return "" if self.whole else f"--sample {count} --seed {self.seed}"
+
+    def one_of(self, stage: Stage, choices: Sequence[str]) -> Stage:
+        """The stage's command runs all choices unless it is given one."""
+        if self.whole:
+            return replace(stage, seconds=stage.seconds * len(choices))
+        # The remainder of the seed chooses the trial in turn, so it must not choose here too.
+        choice = choices[self.seed // len(CONCERNS) % len(choices)]
+        return replace(stage, command=[*stage.command, choice],
+                       sample=f"only {choice}, 1 of {len(choices)}")
+
+    def sources(self) -> list[Stage]:
+        java = Stage("java", self.java("all" if self.whole else "fast"),
+                     3600 if self.whole else 660)
+        return [java, Stage("lint", ["ci/lint"], 50)]
+
+    def image(self, needs: str = "") -> Stage:
+        return Stage("image", ["tests/runner/image", IMAGE, *(["--built"] if needs else [])],
+                     120, needs=needs)
+
+    def comparisons(self) -> list[Stage]:
+        compare = "tests/pacemaker/compare"
+        return [
+            on_image("commands", f"{compare} commands", 120),
+            on_image("file-cases", f"tests/acceptance/file_cases.py --bin {IMAGE}/bin", 60),
+            on_image("releases", "tests/releases/check", 40),
+            on_image("plans", f"{compare} plans {self.sample(20)}", 600 if self.whole else 15),
+            on_image("graphs", f"{compare} graphs {self.sample(200)}", 60 if self.whole else 15)]
+
+    def java_in_lab(self) -> Stage:
+        return Stage("java-lab", self.java("lab"), 180, needs="image", lock=LAB)
+
+    def in_every_lab_run(self) -> list[Stage]:
+        lists = sorted(file.stem for file in Path("lab/front-ends/commands").glob("*.txt"))
+        cases = f"tests/acceptance/cluster_cases.py --image {IMAGE} {self.sample(8)}"
+        return [on_image("faults", "ci/faults --seed 1 --count 10", 300, LAB),
+                on_image("cluster-cases", cases, 1800 if self.whole else 160),
+                self.one_of(on_image("front-ends", "lab/front-ends/run", 150), lists)]
+
+    def trials(self) -> list[Stage]:
+        lasting = subprocess.check_output(["lab/trials/lasting-faults", "--list"], text=True)
+        services = on_image("services", "ci/services --stacks systole", 360, LAB)
+        routine = on_image("routine", "lab/trials/routine", 1200, PACKAGES)
+        if not self.whole:
+            services = replace(services, command=[*services.command, "--only", "unit redis"],
+                               seconds=150, sample="only a unit and Redis")
+            routine = replace(routine, command=[*routine.command, "--nodes", "2"],
+                              seconds=600, sample="only on two nodes")
+        return [
+            on_image("package", "lab/trials/package", 180, PACKAGES),
+            on_image("manual", "lab/trials/newcomer", 270, PACKAGES),
+            on_image("takeover", "lab/trials/upgrades --kills yes takeover", 300, PACKAGES),
+            on_image("update", "lab/trials/upgrades --kills yes update", 300, PACKAGES),
+            routine, services,
+            on_image("remote", "lab/trials/remote-nodes", 240, LAB),
+            on_image("store", "lab/trials/coordination 3 answers commands patroni", 240, LAB),
+            self.one_of(on_image("lasting", "lab/trials/lasting-faults", 150, LAB),
+                        lasting.split())]

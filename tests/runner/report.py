@@ -1,0 +1,57 @@
+"""The end of a run's output: times, failures, everything that was left out, and the verdict."""
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass
+
+from runner.junit import JavaTests
+from runner.stages import Result, Status
+
+SLOWEST_CLASSES = 20
+
+
+def clock(seconds: float) -> str:
+    return "{}:{:02}".format(*divmod(round(seconds), 60))
+
+
+@dataclass(frozen=True)
+class Report:
+    results: Sequence[Result]
+    tests: JavaTests
+    left_out: Mapping[str, str]  # stages that were not begun, with the reason
+    seconds: float
+    seed: int
+
+    def failed_stages(self) -> list[str]:
+        return [result.name for result in self.results if result.status == Status.FAILED]
+
+    def passed(self) -> bool:
+        return not self.failed_stages() and not self.tests.failed
+
+    def omissions(self) -> list[str]:
+        lines = [f"{result.name}: {text}" for result in self.results for text in result.omissions]
+        lines += [f"{name} ({count} {'test' if count == 1 else 'tests'}): {reason}"
+                  for (name, reason), count in self.tests.skip_reasons.items()]
+        return lines + [f"{name}: {reason}" for name, reason in self.left_out.items()]
+
+    def verdict(self) -> str:
+        if not self.passed():
+            return f"FAILED: {', '.join(self.failed_stages()) or 'Java tests'}"
+        if self.omissions() or self.tests.skipped:
+            return "the checks that ran have passed; those of the list above did not run"
+        return "all checks passed"
+
+    def lines(self) -> Iterator[str]:
+        yield "\nstages, in minutes and seconds:"
+        for result in self.results:
+            yield f"  {clock(result.seconds):>6}  {result.name:14} {result.status.value}"
+        if self.tests.seconds:
+            yield "\nslowest test classes:"
+        for name, seconds in self.tests.seconds.most_common(SLOWEST_CLASSES):
+            yield f"  {clock(seconds):>6}  {name}"
+        for title, items in (("failed tests", self.tests.failures),
+                             ("skipped or sampled", self.omissions())):
+            if items:
+                yield f"\n{title}:"
+            yield from (f"  {item}" for item in items)
+        yield f"\n{self.verdict()} ({clock(self.seconds)}, SYSTOLE_SEED={self.seed})"
+        if self.tests.seconds:
+            yield self.tests.figures()

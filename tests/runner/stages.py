@@ -1,0 +1,147 @@
+"""Runs stages, several at once, each with a log of its own."""
+import os
+import re
+import signal
+import subprocess
+import time
+from collections.abc import Iterable, Sequence
+from contextlib import suppress
+from dataclasses import dataclass
+from enum import Enum
+from pathlib import Path
+
+SKIP_STATUS = 77
+POLL_SECONDS = 0.1
+CLEAN_UP_SECONDS = 120
+OMISSION = re.compile(r"^(?:SKIPPED|SAMPLED): (.*)", re.M)
+
+
+@dataclass(frozen=True)
+class Stage:
+    name: str
+    command: Sequence[str]
+    seconds: float  # on an idle machine with 2 processors
+    needs: str = ""  # the stage that has to pass first
+    lock: str = ""  # stages with the same lock run in turn
+    optional: bool = False  # it begins only if it can end within the budget
+    sample: str = ""  # describes the part that the command leaves out
+
+    def limit(self) -> float:
+        """After so many seconds the stage counts as hanging."""
+        return 4 * self.seconds + 1200
+
+
+class Status(Enum):
+    PASSED = "passed"
+    FAILED = "FAILED"
+    SKIPPED = "skipped"
+
+
+@dataclass(frozen=True)
+class Result:
+    name: str
+    status: Status
+    seconds: float = 0
+    omissions: Sequence[str] = ()
+
+
+class Running:
+    """The process of a stage. Its output goes to a file, which daemons may keep open."""
+
+    def __init__(self, stage: Stage, log: Path) -> None:
+        self.stage, self.log, self.begun = stage, log, time.monotonic()
+        self.shown = 0
+        with log.open("wb") as file:
+            self.process = subprocess.Popen(stage.command, stdin=subprocess.DEVNULL, stdout=file,
+                                            stderr=subprocess.STDOUT, start_new_session=True)
+
+    def show_output(self) -> None:
+        with self.log.open("rb") as file:
+            file.seek(self.shown)
+            new = file.read()
+        if self.process.returncode is None:
+            new = new[:new.rfind(b"\n") + 1]
+        self.shown += len(new)
+        for line in filter(str.strip, new.decode(errors="replace").splitlines()):
+            print(f"[{self.stage.name}] {line}", flush=True)
+
+    def end(self) -> None:
+        """Gives the stage time to switch off its nodes."""
+        with suppress(ProcessLookupError):
+            os.killpg(self.process.pid, signal.SIGTERM)
+        try:
+            self.process.wait(CLEAN_UP_SECONDS)
+        except subprocess.TimeoutExpired:
+            os.killpg(self.process.pid, signal.SIGKILL)
+            self.process.wait()
+
+    def result(self) -> Result | None:
+        """None while the stage runs."""
+        seconds = time.monotonic() - self.begun
+        hangs = self.process.poll() is None and seconds > self.stage.limit()
+        if hangs:
+            print(f"[{self.stage.name}] no end after {seconds:.0f} s", flush=True)
+            self.end()
+        self.show_output()
+        code = self.process.returncode
+        if code is None:
+            return None
+        omissions = list(dict.fromkeys(OMISSION.findall(self.log.read_text(errors="replace"))))
+        if code == SKIP_STATUS and not hangs:
+            return Result(self.stage.name, Status.SKIPPED, seconds,
+                          omissions or ["it cannot run on this machine"])
+        status = Status.PASSED if code == 0 and not hangs else Status.FAILED
+        return Result(self.stage.name, status, seconds,
+                      omissions + ([self.stage.sample] if self.stage.sample else []))
+
+
+class Runner:
+    """Begins each stage as soon as it can, in the order of the list."""
+
+    def __init__(self, logs: Path, jobs: int, budget: float = float("inf")) -> None:
+        self.logs, self.jobs, self.end = logs, jobs, time.monotonic() + budget
+        self.running: list[Running] = []
+        self.results: dict[str, Result] = {}
+
+    def run(self, stages: Iterable[Stage]) -> list[Result]:
+        waiting = list(stages)
+        names = [stage.name for stage in waiting]
+        for place, stage in enumerate(waiting):
+            if stage.needs and stage.needs not in names[:place]:
+                raise ValueError(f"{stage.name} needs {stage.needs}, which does not precede it")
+        try:
+            while waiting or self.running:
+                waiting = [stage for stage in waiting if not self.dispatch(stage)]
+                time.sleep(POLL_SECONDS)
+                self.collect()
+        finally:
+            for each in self.running:
+                each.end()
+        return [self.results[name] for name in names]
+
+    def dispatch(self, stage: Stage) -> bool:
+        """Begins or skips a stage. False if it has to wait."""
+        if stage.needs and stage.needs not in self.results:
+            return False
+        if stage.needs and self.results[stage.needs].status != Status.PASSED:
+            return self.skip(stage, f"the stage {stage.needs} has not passed")
+        if stage.optional and time.monotonic() + stage.seconds > self.end:
+            return self.skip(stage, "the time was used up")
+        if len(self.running) == self.jobs or stage.lock and any(
+                each.stage.lock == stage.lock for each in self.running):
+            return False
+        print(f"== {stage.name} begins", flush=True)
+        self.running.append(Running(stage, self.logs / f"{stage.name}.log"))
+        return True
+
+    def skip(self, stage: Stage, reason: str) -> bool:
+        self.results[stage.name] = Result(stage.name, Status.SKIPPED, 0, [reason])
+        return True
+
+    def collect(self) -> None:
+        for each in list(self.running):
+            if result := each.result():
+                self.running.remove(each)
+                self.results[result.name] = result
+                print(f"== {result.name}: {result.status.value} after {result.seconds:.0f} s",
+                      flush=True)
