@@ -67,21 +67,14 @@ public final class LiveRun {
     throw new IllegalArgumentException(set + " is no set");
   }
 
-  /** What is not as the manifest has it; empty if all is. */
-  static String faults(Manifest manifest, Model model) throws TlcException {
-    long begun = System.nanoTime();
+  static ModelRun.Outcome check(Manifest manifest, Model model) throws TlcException {
     LiveRun run;
     try {
       run = of(manifest, model, ModelRun.spec(manifest, model));
     } catch (IOException e) {
       throw new TlcException("could not read the text of " + model.name(), e);
     }
-    List<String> faults = new ArrayList<>(run.faults());
-    long seconds = (System.nanoTime() - begun) / 1_000_000_000;
-    if (seconds > model.seconds()) {
-      faults.add("took " + seconds + " s, more than " + model.seconds());
-    }
-    return faults.isEmpty() ? "" : model.name() + ": " + String.join("; ", faults);
+    return ModelRun.Outcome.of(model, run.faults(), run.walk.steps());
   }
 
   /**

@@ -13,7 +13,7 @@ import com.google.common.collect.ImmutableList;
  * @param edges how many steps TLC takes between them
  * @param depth the most states on a shortest path; of a model that is violated, the states of the
  *     behaviour that TLC shows
- * @param seconds after which the run counts as failed
+ * @param seconds that it may take on an idle machine; {@code ci/models} reports a longer run
  * @param nightly whether it is too large for every build
  * @param ends operators whose values are sets: what is in one leaves it in the end
  * @param settles operators whose values are true from some time on

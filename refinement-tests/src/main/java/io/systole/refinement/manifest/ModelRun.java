@@ -5,7 +5,6 @@ import io.systole.conformance.tlc.TlcResult;
 import io.systole.conformance.tlc.TlcResult.Verdict;
 import io.systole.conformance.tlc.TlcSpec;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -17,26 +16,33 @@ public final class ModelRun {
 
   private ModelRun() {}
 
-  /** What is not as the manifest has it; empty if all is. */
-  public static String faults(Manifest manifest, Model model) throws TlcException {
-    if (model.isLive()) {
-      return LiveRun.faults(manifest, model);
+  /**
+   * The outcome of a run.
+   *
+   * @param faults the differences from the manifest; empty if there are none
+   * @param steps how many steps TLC took
+   */
+  public record Outcome(String faults, long steps) {
+
+    static Outcome of(Model model, List<String> faults, long steps) {
+      return new Outcome(
+          faults.isEmpty() ? "" : model.name() + ": " + String.join("; ", faults), steps);
     }
-    long begun = System.nanoTime();
+  }
+
+  /** Runs TLC on the model. */
+  public static Outcome check(Manifest manifest, Model model) throws TlcException {
+    if (model.isLive()) {
+      return LiveRun.check(manifest, model);
+    }
     TlcSpec spec = spec(manifest, model);
-    boolean small = model.edges() != Model.UNKNOWN && model.edges() < FEW_EDGES;
+    boolean small = model.edges() == Model.UNKNOWN ? !model.holds() : model.edges() < FEW_EDGES;
     TlcResult result = small ? spec.checkBriefly() : spec.check(1);
-    Duration took = Duration.ofNanos(System.nanoTime() - begun);
     List<String> faults = new ArrayList<>();
     Verdict expected = model.holds() ? Verdict.HOLDS : Verdict.VIOLATES;
     if (result.verdict() != expected) {
-      return model.name()
-          + " "
-          + result.verdict()
-          + " instead of "
-          + expected
-          + ":\n"
-          + result.tail();
+      faults.add(result.verdict() + " instead of " + expected + ":\n" + result.tail());
+      return Outcome.of(model, faults, result.edges());
     }
     if (!result.property().isEmpty() && !result.property().equals(model.property())) {
       faults.add("violates " + result.property() + " instead of " + model.property());
@@ -44,26 +50,24 @@ public final class ModelRun {
     differs(faults, "distinct states", model.distinct(), result.distinct());
     differs(faults, "edges", model.edges(), result.edges());
     differs(faults, "depth", model.depth(), result.depth());
-    if (took.toSeconds() > model.seconds()) {
-      faults.add("took " + took.toSeconds() + " s, more than " + model.seconds());
-    }
-    return faults.isEmpty() ? "" : model.name() + ": " + String.join("; ", faults);
+    return Outcome.of(model, faults, result.edges());
   }
 
-  /**
-   * The same of a model that has been walked for its graph, so that it need not be checked again.
-   */
-  public static String faults(Manifest manifest, Model model, TlcSpec.Walk walk)
+  /** The same for a model that was walked for its graph, so that TLC need not run again. */
+  public static Outcome check(Manifest manifest, Model model, TlcSpec.Walk walk)
       throws TlcException {
-    if (!walk.violated().isEmpty()) {
-      // TLC tells the shortest way there.
-      return walk.violated() + " do not hold:\n" + faults(manifest, model);
-    }
     List<String> faults = new ArrayList<>();
+    if (!walk.violated().isEmpty()) {
+      // TLC shows the shortest path to the violation.
+      faults.add(walk.violated() + " do not hold:\n" + check(manifest, model).faults());
+      return Outcome.of(model, faults, walk.steps());
+    }
     differs(faults, "distinct states", model.distinct(), walk.graph().size());
     differs(faults, "edges", model.edges(), walk.steps());
     differs(faults, "depth", model.depth(), walk.graph().depth());
-    return faults.isEmpty() ? "" : model.name() + ": " + String.join("; ", faults);
+    long labelled = manifest.graphs().getOrDefault(model.name(), Model.UNKNOWN);
+    differs(faults, "labelled edges", labelled, walk.graph().edgeCount());
+    return Outcome.of(model, faults, walk.steps());
   }
 
   static void differs(List<String> faults, String what, long expected, long found) {

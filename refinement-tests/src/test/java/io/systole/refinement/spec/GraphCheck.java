@@ -1,36 +1,30 @@
 package io.systole.refinement.spec;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.google.common.hash.Hasher;
-import com.google.common.hash.Hashing;
 import io.systole.conformance.graph.StateGraph;
 import io.systole.conformance.tlc.TlcException;
 import io.systole.conformance.tlc.TlcSpec;
+import io.systole.refinement.checked.Check;
+import io.systole.refinement.checked.CheckFailedException;
+import io.systole.refinement.checked.Inputs;
 import io.systole.refinement.graph.Bounds;
 import io.systole.refinement.graph.Composition;
 import io.systole.refinement.graph.Explorer;
 import io.systole.refinement.graph.GraphComparer;
 import io.systole.refinement.graph.GraphDifference;
+import io.systole.refinement.graph.GraphDigest;
 import io.systole.refinement.manifest.Configuration;
 import io.systole.refinement.manifest.Coverage;
-import io.systole.refinement.manifest.Decisions;
 import io.systole.refinement.manifest.Manifest;
 import io.systole.refinement.manifest.Model;
 import io.systole.refinement.manifest.ModelRun;
-import io.systole.refinement.manifest.Mutants;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
@@ -39,10 +33,11 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 
 /**
- * The comparison of a protocol's graphs, one test a model; what their edges cover; and that the
- * comparison sees it when a guard of the specification is dropped.
+ * Compares the code's graphs with those of a specification, one test per model. Further tests check
+ * the coverage of their edges, and that the comparison finds a dropped guard. The code is always
+ * explored. TLC walks a model only if its result is repeated, or if the digests differ.
  */
-public final class GraphCheck {
+public final class GraphCheck implements Check.Graphs {
 
   /**
    * Where graphs are kept that TLC has found, so that the code alone is walked; normally nowhere.
@@ -51,13 +46,10 @@ public final class GraphCheck {
 
   private static final ConcurrentHashMap<Path, TlcSpec.Walk> KNOWN = new ConcurrentHashMap<>();
 
-  /** How many guards of a protocol are dropped; all of them in a nightly build. */
-  private static final int GUARDS =
-      Specs.NIGHTLY ? Integer.MAX_VALUE : Integer.getInteger("systole.guards", 1);
-
   private final Manifest manifest;
   private final BiFunction<String, Bounds, Composition<?>> code;
   private final Map<String, StateGraph> graphs = new TreeMap<>();
+  private final Map<String, TlcSpec.Walk> walks = new TreeMap<>();
 
   private GraphCheck(Manifest manifest, BiFunction<String, Bounds, Composition<?>> code) {
     this.manifest = manifest;
@@ -83,45 +75,60 @@ public final class GraphCheck {
   public static Stream<DynamicTest> sameGraphs(
       String protocol, BiFunction<String, Bounds, Composition<?>> code) {
     GraphCheck check = new GraphCheck(Specs.manifest(protocol), code);
-    Stream<DynamicTest> comparisons =
-        check
-            .graphs()
-            .map(graph ->
-                DynamicTest.dynamicTest(
-                    graph.getKey(), () -> check.same(graph.getKey(), graph.getValue())));
-    // What only a graph of the night has counts in the night.
+    List<Check.OfGraph> models = Specs.checks(check.manifest, Check.OfGraph.class);
+    List<DynamicTest> tests = new ArrayList<>();
+    for (Check.OfGraph model : models) {
+      tests.add(DynamicTest.dynamicTest(model.model().name(), () -> check.same(model)));
+    }
+    // Coverage counts only if all graphs are compared.
     boolean counted =
-        check.graphs().count() == check.manifest.graphs().size()
-            && check.graphs().noneMatch(graph -> graph.getValue() == Model.UNKNOWN);
-    return counted && Specs.wantsAll() && KEPT.isEmpty()
-        ? Stream.of(
-                comparisons,
-                Stream.of(DynamicTest.dynamicTest("coverage", check::coverage)),
-                check.guards())
-            .flatMap(Function.identity())
-        : comparisons;
+        models.size() == check.manifest.graphs().size()
+            && !check.manifest.graphs().containsValue(Model.UNKNOWN);
+    if (counted && Specs.wantsAll() && KEPT.isEmpty()) {
+      tests.add(DynamicTest.dynamicTest("coverage", check::coverage));
+      for (Check guard : Specs.checks(check.manifest, Check.OfGuard.class)) {
+        tests.add(DynamicTest.dynamicTest(guard.name(), () -> StoredResults.of(guard, check)));
+      }
+    }
+    return tests.stream();
   }
 
-  private Stream<Map.Entry<String, Long>> graphs() {
-    return manifest.graphs().entrySet().stream()
-        .filter(graph -> Specs.NIGHTLY || !manifest.model(graph.getKey()).nightly())
-        .filter(graph -> Specs.wants(graph.getKey()));
-  }
-
-  private void same(String model, long edges) throws IOException, TlcException {
-    TlcSpec.Walk walk = walked(model);
-    assertEquals("", ModelRun.faults(manifest, manifest.model(model), walk), model);
-    StateGraph spec = walk.graph();
-    graphs.put(model, spec);
+  private void same(Check.OfGraph check) throws IOException, TlcException, CheckFailedException {
+    String model = check.model().name();
+    String digest = StoredResults.of(check, this).digest();
     String config = Files.readString(manifest.folder().resolve(model + ".cfg"));
     Bounds bounds = new Bounds(Configuration.constants(config));
     StateGraph ours = Explorer.explore(code.apply(model, bounds));
-    assertEquals(
-        "", GraphComparer.compare(spec, ours).map(GraphDifference::toString).orElse(""), model);
-    assertEquals(spec.size(), ours.size(), () -> "states of " + model);
-    if (edges != Model.UNKNOWN) {
-      assertEquals(edges, spec.edgeCount(), () -> "labelled edges of " + model);
+    String ourDigest = GraphDigest.of(ours);
+    if (walks.containsKey(model) || !ourDigest.equals(digest)) {
+      StateGraph spec = walk(check.model()).graph();
+      walks.remove(model);
+      assertEquals(
+          "", GraphComparer.compare(spec, ours).map(GraphDifference::toString).orElse(""), model);
+      assertEquals(spec.size(), ours.size(), () -> "states of " + model);
     }
+    assertEquals(digest, ourDigest, () -> StoredResults.wrong(check));
+    graphs.put(model, ours);
+  }
+
+  @Override
+  public StateGraph graph(Model model) throws TlcException {
+    StateGraph same = graphs.get(model.name());
+    return same == null ? walk(model).graph() : same;
+  }
+
+  @Override
+  public TlcSpec.Walk walk(Model model) throws TlcException {
+    TlcSpec.Walk walk = walks.get(model.name());
+    if (walk == null) {
+      try {
+        walk = walked(model.name());
+      } catch (IOException e) {
+        throw new TlcException("could not read the modules of " + model.name(), e);
+      }
+      walks.put(model.name(), walk);
+    }
+    return walk;
   }
 
   private TlcSpec.Walk walked(String model) throws IOException, TlcException {
@@ -129,65 +136,14 @@ public final class GraphCheck {
     if (KEPT.isEmpty()) {
       return spec.walk();
     }
-    Path file = Path.of(KEPT).resolve(manifest.protocol() + "-" + model + "-" + texts(model));
+    String inputs = Inputs.hash(new Check.OfGraph(manifest, manifest.model(model)));
+    Path file = Path.of(KEPT).resolve(manifest.protocol() + "-" + model + "-" + inputs);
     TlcSpec.Walk known = KNOWN.get(file);
     if (known == null) {
       known = spec.walkKeptIn(file);
       KNOWN.put(file, known);
     }
     return known;
-  }
-
-  /** Tells one text of a model from another. */
-  private String texts(String model) throws IOException {
-    Hasher hasher = Hashing.sha256().newHasher();
-    for (Path folder : manifest.libraries()) {
-      try (Stream<Path> files = Files.list(folder)) {
-        for (Path file : files.filter(f -> f.toString().endsWith(".tla")).sorted().toList()) {
-          hasher.putUnencodedChars(Files.readString(file));
-        }
-      }
-    }
-    Path config = manifest.folder().resolve(model + ".cfg");
-    return hasher.putUnencodedChars(Files.readString(config)).hash().toString();
-  }
-
-  /** Some guards, others for each text of the specification. */
-  private Stream<DynamicTest> guards() {
-    try {
-      List<String> names = new ArrayList<>();
-      for (String guard : new Mutants(manifest).guards().keySet()) {
-        if (!manifest.unreached().containsKey(Decisions.row(guard))) {
-          names.add(guard);
-        }
-      }
-      Path machine = manifest.folder().resolve(manifest.machine() + ".tla");
-      Collections.shuffle(names, new Random(Files.readString(machine).hashCode()));
-      return names.stream()
-          .limit(GUARDS)
-          .sorted()
-          .map(guard ->
-              DynamicTest.dynamicTest("is seen when dropped: " + guard, () -> isSeen(guard)));
-    } catch (IOException e) {
-      throw new UncheckedIOException("no guards of " + manifest.machine(), e);
-    }
-  }
-
-  /** Without the guard the graph differs, first in a step of an action in which it decides. */
-  private void isSeen(String guard) throws IOException, TlcException {
-    Decisions decisions = Decisions.of(manifest);
-    String row = Decisions.row(guard);
-    String model =
-        graphs.entrySet().stream()
-            .filter(graph -> graph.getValue().hasLabel(l -> decisions.ofEdge(l).contains(row)))
-            .min(Comparator.comparingLong(graph -> graph.getValue().edgeCount()))
-            .orElseThrow(() -> new AssertionError("no graph of those compared has " + row))
-            .getKey();
-    StateGraph known = Objects.requireNonNull(graphs.get(model));
-    String seen = new Mutants(manifest).seenWithout(guard, model, known);
-    assertTrue(
-        decisions.actionsOf(guard).stream().anyMatch(action -> seen.contains(action + "(")),
-        () -> guard + " was dropped in " + model + ", and the comparison says: " + seen);
   }
 
   private void coverage() throws IOException {

@@ -2,14 +2,13 @@ package io.systole.refinement.spec;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.systole.refinement.checked.Check;
 import io.systole.refinement.manifest.Configuration;
 import io.systole.refinement.manifest.Manifest;
 import io.systole.refinement.manifest.Model;
-import io.systole.refinement.manifest.ModelRun;
 import io.systole.refinement.manifest.Mutants;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -22,8 +21,6 @@ import org.junit.jupiter.api.TestFactory;
  * code's are looked at there, on the way, and not once more here.
  */
 class ModelsTest {
-
-  private record Case(Manifest manifest, Model model) {}
 
   /** {@link SpecMutationTest} sees them caught. */
   @Test
@@ -45,16 +42,9 @@ class ModelsTest {
 
   @TestFactory
   Stream<DynamicTest> models() throws IOException {
-    List<Case> cases =
-        Specs.manifests().stream()
-            .flatMap(manifest -> manifest.models().stream().map(model -> new Case(manifest, model)))
-            .filter(c -> !c.manifest().graphs().containsKey(c.model().name()))
-            .filter(c -> (Specs.NIGHTLY || !c.model().nightly()) && Specs.wants(c.model().name()))
-            .toList();
     return Specs.sideBySide(
-        cases,
-        c -> c.manifest().protocol() + "/" + c.model().name(),
-        c -> ModelRun.faults(c.manifest(), c.model()),
-        faults -> assertEquals("", faults));
+        Specs.manifests().stream()
+            .flatMap(manifest -> Specs.checks(manifest, Check.OfModel.class).stream())
+            .toList());
   }
 }

@@ -6,22 +6,25 @@ import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Multiset;
 import io.systole.conformance.TracedKind;
+import io.systole.refinement.checked.Check;
+import io.systole.refinement.checked.Checks;
+import io.systole.refinement.checked.Result;
+import io.systole.refinement.checked.TlcGraphs;
 import io.systole.refinement.manifest.Coverage;
 import io.systole.refinement.manifest.CoverageReport;
 import io.systole.refinement.manifest.Manifest;
+import io.systole.refinement.manifest.Model;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
-import org.junit.jupiter.api.function.ThrowingConsumer;
 
 /** The folder of the specifications, and tests that run side by side. */
 public final class Specs {
@@ -30,6 +33,20 @@ public final class Specs {
 
   /** Whether what is too large for every build is checked as well. */
   static final boolean NIGHTLY = Boolean.getBoolean("systole.nightly");
+
+  /** {@code -Dsystole.mutant=TEXT} tries only the mutants whose names have the text. */
+  static final String MUTANT = System.getProperty("systole.mutant", "");
+
+  /** {@code -Dsystole.mutants=N} and {@code -Dsystole.guards=N} try more per protocol. */
+  private static final Checks CHECKS =
+      NIGHTLY
+          ? Checks.NIGHTLY
+          : new Checks(
+              false,
+              Integer.getInteger(
+                  "systole.mutants",
+                  MUTANT.isEmpty() ? Checks.STORED.mutants() : Integer.MAX_VALUE),
+              Integer.getInteger("systole.guards", Checks.STORED.guards()));
 
   private static final Path REPORTS = Path.of("target", "coverage");
 
@@ -42,8 +59,21 @@ public final class Specs {
     return only.isEmpty() ? Manifest.all(FOLDER) : only.stream().map(Specs::manifest).toList();
   }
 
+  /** The checks of one kind that this run has. */
+  static <C extends Check> List<C> checks(Manifest manifest, Class<C> kind) {
+    try {
+      return CHECKS.of(manifest).stream()
+          .filter(kind::isInstance)
+          .filter(check -> check.models().stream().map(Model::name).allMatch(Specs::wants))
+          .map(kind::cast)
+          .toList();
+    } catch (IOException e) {
+      throw new UncheckedIOException("could not read " + manifest.folder(), e);
+    }
+  }
+
   /** Whether a model is wanted: all are, or the one that {@code -Dsystole.model} names. */
-  static boolean wants(String model) {
+  private static boolean wants(String model) {
     String only = System.getProperty("systole.model", "");
     return only.isEmpty() || model.equals(only);
   }
@@ -78,29 +108,23 @@ public final class Specs {
     covers(manifest, Coverage.ofTraces(manifest, steps));
   }
 
-  /** A test for each item; the work of all is done on as many threads as there are processors. */
-  static <T, R> Stream<DynamicTest> sideBySide(
-      List<T> items, Function<T, String> name, Work<T, R> work, ThrowingConsumer<R> check) {
+  /** A test for each check. TLC runs on as many threads as there are processors. */
+  static Stream<DynamicTest> sideBySide(List<? extends Check> checks) {
     ExecutorService threads =
         Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors());
-    List<Future<R>> results =
-        items.stream().map(item -> threads.submit((Callable<R>) () -> work.on(item))).toList();
+    List<DynamicTest> tests = new ArrayList<>();
+    for (Check check : checks) {
+      Future<Result> result =
+          threads.submit(() -> StoredResults.of(check, new TlcGraphs(check.manifest())));
+      tests.add(DynamicTest.dynamicTest(Repetitions.id(check), () -> await(result)));
+    }
     threads.shutdown();
-    return Stream.iterate(0, i -> i < items.size(), i -> i + 1)
-        .map(i ->
-            DynamicTest.dynamicTest(
-                name.apply(items.get(i)), () -> check.accept(get(results.get(i)))));
+    return tests.stream();
   }
 
-  /** What is done for an item. */
-  @FunctionalInterface
-  interface Work<T, R> {
-    R on(T item) throws Exception;
-  }
-
-  private static <R> R get(Future<R> future) throws InterruptedException {
+  private static void await(Future<Result> future) throws InterruptedException {
     try {
-      return future.get();
+      future.get();
     } catch (ExecutionException e) {
       throw new AssertionError(e.getCause());
     }
