@@ -45,11 +45,13 @@ public final class AttributesComposition implements Composition<AttributesWorld>
   private final Names names;
   private final AttributesBinding binding;
   private final Map<AttributesState, Tla> seen = new HashMap<>();
+  private final Function<Bus<AttributesMessage>, Tla> buses;
 
   public AttributesComposition(Bounds bounds) {
     this.bounds = bounds;
     this.names = Names.count(bounds.size("Node"));
     this.binding = new AttributesBinding(names);
+    this.buses = Bus.values(names, binding::message);
   }
 
   @Override
@@ -193,7 +195,7 @@ public final class AttributesComposition implements Composition<AttributesWorld>
         "open", each(world, node -> Tla.set(node.open().stream().map(Tla::of).toList())),
         "answers", each(world, node -> Tla.of(node.answers())),
         "asked", Tla.of(world.asked()),
-        "bus", world.bus().tla(names, binding::message));
+        "bus", buses.apply(world.bus()));
   }
 
   private Tla each(AttributesWorld world, Function<Manager, Tla> variable) {

@@ -3,12 +3,15 @@ package io.systole.refinement.bus;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
+import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
 import io.systole.conformance.binding.Names;
 import io.systole.conformance.tla.Tla;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.View;
 import io.systole.kernel.ViewId;
+import io.systole.refinement.graph.Memo;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -115,18 +118,24 @@ public record Bus<M>(
     return new Bus<>(views, ImmutableSortedMap.copyOfSorted(newAt), deaf.inbox());
   }
 
-  /** The specification's value. */
-  public Tla tla(Names names, Function<M, Tla> message) {
+  /** Gives the specification's value of a bus. Each different part is made once. */
+  public static <M> Function<Bus<M>, Tla> values(Names names, Function<M, Tla> message) {
+    Function<Item<M>, Tla> items = Memo.of(item -> tla(item, names, message));
+    Function<Map<NodeName, Optional<View>>, Tla> places = Memo.of(at -> places(at, names));
+    return Memo.of(bus -> {
+      TreeMap<Tla, Tla> inboxes = new TreeMap<>();
+      bus.inbox.forEach((node, inbox) ->
+          inboxes.put(names.node(node), Tla.tuple(Lists.transform(inbox, items::apply))));
+      return Tla.record(
+          "views", Tla.of(bus.views), "at", places.apply(bus.at), "inbox", Tla.function(inboxes));
+    });
+  }
+
+  private static Tla places(Map<NodeName, Optional<View>> at, Names names) {
     TreeMap<Tla, Tla> places = new TreeMap<>();
     at.forEach((node, view) ->
         places.put(names.node(node), view.map(v -> names.view(v.id())).orElse(Tla.tuple())));
-    TreeMap<Tla, Tla> inboxes = new TreeMap<>();
-    inbox.forEach((node, items) ->
-        inboxes.put(
-            names.node(node),
-            Tla.tuple(items.stream().map(item -> tla(item, names, message)).toList())));
-    return Tla.record(
-        "views", Tla.of(views), "at", Tla.function(places), "inbox", Tla.function(inboxes));
+    return Tla.function(places);
   }
 
   private static <M> Tla tla(Item<M> item, Names names, Function<M, Tla> message) {

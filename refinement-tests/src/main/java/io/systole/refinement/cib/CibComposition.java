@@ -21,18 +21,26 @@ import io.systole.protocol.cib.CibMessage;
 import io.systole.protocol.cib.CibState;
 import io.systole.refinement.bus.Bus;
 import io.systole.refinement.graph.Composition;
-import java.util.HashMap;
+import io.systole.refinement.graph.Memo;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /** Replicas over the bus: {@code spec/cib/Cib.tla}, made of the code. */
 public final class CibComposition implements Composition<CibWorld> {
 
   private final CibBounds bounds;
   private final CibBinding binding;
-  private final Map<CibState, Tla> seen = new HashMap<>();
+  private final Function<CibState, Tla> states;
+  private final Function<StoredCib, Tla> stored;
+  private final Function<Bus<CibMessage>, Tla> buses;
+  private final Function<List<View>, Tla> views;
+  private final Function<List<CibWorld.Request>, Tla> requests =
+      Memo.of(all -> Tla.tuple(all.stream().map(this::request).toList()));
+  private final Function<CibWorld.Faults, Tla> faults = Memo.of(this::faults);
 
   private final ReplicaMoves.Replicas replicas;
 
@@ -44,7 +52,11 @@ public final class CibComposition implements Composition<CibWorld> {
   public CibComposition(CibBounds bounds, Machine<CibState, CibEvent, CibEffect> machine) {
     this.bounds = bounds;
     this.binding = binding(bounds);
-    this.replicas = new ReplicaMoves.Replicas(machine, bounds);
+    this.states = Memo.of(binding::state);
+    this.stored = Memo.of(binding::stored);
+    this.buses = Bus.values(bounds.names(), binding::message);
+    this.views = Memo.of(all -> Tla.tuple(all.stream().map(binding::view).toList()));
+    this.replicas = new ReplicaMoves.Replicas(machine, bounds, Memo.of(ReplicaMoves.Asked::change));
   }
 
   /** How the specification sees these replicas. */
@@ -232,11 +244,9 @@ public final class CibComposition implements Composition<CibWorld> {
         .nodes()
         .forEach((name, node) -> {
           Tla n = bounds.names().node(name);
-          replicas.put(
-              n,
-              node.replica().map(s -> seen.computeIfAbsent(s, binding::state)).orElse(Tla.tuple()));
-          disks.put(n, binding.stored(node.disk()));
-          storing.put(n, node.storing().map(s -> Tla.tuple(binding.stored(s))).orElse(Tla.tuple()));
+          replicas.put(n, node.replica().map(states).orElse(Tla.tuple()));
+          disks.put(n, stored.apply(node.disk()));
+          storing.put(n, node.storing().map(s -> Tla.tuple(stored.apply(s))).orElse(Tla.tuple()));
           heard.put(
               n,
               node.heard()
@@ -249,11 +259,11 @@ public final class CibComposition implements Composition<CibWorld> {
         "disk", Tla.function(disks),
         "storing", Tla.function(storing),
         "retrying", bounds.names().nodes(retrying),
-        "bus", world.bus().tla(bounds.names(), binding::message),
-        "views", Tla.tuple(world.views().stream().map(binding::view).toList()),
-        "requests", Tla.tuple(world.requests().stream().map(this::request).toList()),
+        "bus", buses.apply(world.bus()),
+        "views", views.apply(world.views()),
+        "requests", requests.apply(world.requests()),
         "heard", Tla.function(heard),
-        "world", faults(world.faults()));
+        "world", faults.apply(world.faults()));
   }
 
   private Tla request(CibWorld.Request request) {

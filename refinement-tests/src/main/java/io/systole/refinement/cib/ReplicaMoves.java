@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** All that may happen to one replica. */
@@ -37,13 +38,25 @@ final class ReplicaMoves {
   private final CibState state;
   private final Moves<CibWorld> moves;
   private final Machine<CibState, CibEvent, CibEffect> machine;
+  private final Function<Asked, CibChange> changes;
 
   /** The machine that replicas are made of, and the bounds within which they move. */
-  record Replicas(Machine<CibState, CibEvent, CibEffect> machine, CibBounds bounds) {}
+  record Replicas(
+      Machine<CibState, CibEvent, CibEffect> machine,
+      CibBounds bounds,
+      Function<Asked, CibChange> changes) {}
+
+  /** The arguments of {@link CibChanges#of}. */
+  record Asked(String kind, long request, Optional<Epoch> under) {
+    CibChange change() {
+      return CibChanges.of(kind, request, under);
+    }
+  }
 
   ReplicaMoves(Replicas replicas, CibWorld world, NodeName self, Moves<CibWorld> moves) {
     this.machine = replicas.machine();
     this.bounds = replicas.bounds();
+    this.changes = replicas.changes();
     this.world = world;
     this.self = self;
     this.node = world.node(self);
@@ -74,7 +87,8 @@ final class ReplicaMoves {
     for (long request : state.proposals().keySet()) {
       stray(
           "ChangeRepeated",
-          new CibEvent.ChangeProposed(request, CibChanges.of("stat", request, Optional.empty())),
+          new CibEvent.ChangeProposed(
+              request, changes.apply(new Asked("stat", request, Optional.empty()))),
           arguments("q", Tla.of(request)));
     }
     for (boolean old : new boolean[] {true, false}) {
@@ -104,7 +118,7 @@ final class ReplicaMoves {
     Epoch epoch = old ? never : copy.seen();
     ViewId nowhere = new ViewId(0, first);
     ViewId view = old ? nowhere : state.view().map(View::id).orElse(nowhere);
-    CibChange change = CibChanges.of("conf", 0, Optional.of(never));
+    CibChange change = changes.apply(new Asked("conf", 0, Optional.of(never)));
     return ImmutableList.of(
         new CibMessage.SnapshotWanted(epoch, view, first, true),
         new CibMessage.Summary(epoch, true, copy.summary()),
@@ -205,7 +219,8 @@ final class ReplicaMoves {
             number == 0
                 ? Optional.empty()
                 : Optional.of(new Epoch(number, bounds.names().nodes().getFirst()));
-        CibEvent event = new CibEvent.ChangeProposed(request, CibChanges.of(kind, request, under));
+        CibEvent event =
+            new CibEvent.ChangeProposed(request, changes.apply(new Asked(kind, request, under)));
         boolean taken = machine.step(state, event).refusal().isEmpty();
         CibWorld.Request asked =
             new CibWorld.Request(self, kind, CibWorld.Request.OPEN, Optional.empty());
@@ -262,6 +277,9 @@ final class ReplicaMoves {
   }
 
   private CibWorld carryOut(CibWorld from, Step<CibState, CibEffect> step) {
+    if (step.effects().isEmpty() && step.state().equals(state)) {
+      return from;
+    }
     CibWorld.Node before = from.node(self);
     Bus<CibMessage> bus = from.bus();
     Optional<StoredCib> storing = before.storing();

@@ -41,6 +41,7 @@ public final class ElectionComposition implements Composition<ElectionWorld> {
   private final Names names;
   private final ElectionBinding binding;
   private final Map<ElectionState, Tla> seen = new HashMap<>();
+  private final Function<Bus<Vote>, Tla> buses;
 
   public ElectionComposition(ElectionBounds bounds) {
     this(bounds, Election::new);
@@ -54,6 +55,7 @@ public final class ElectionComposition implements Composition<ElectionWorld> {
     this.bounds = bounds;
     this.names = Names.count(bounds.nodes());
     this.binding = new ElectionBinding(names);
+    this.buses = Bus.values(names, binding::vote);
   }
 
   @Override
@@ -236,7 +238,7 @@ public final class ElectionComposition implements Composition<ElectionWorld> {
         "timers", Tla.function(timers),
         "told", Tla.function(told),
         "opened", Tla.set(world.opened().stream().map(names::epoch).toList()),
-        "bus", world.bus().tla(names, binding::vote));
+        "bus", buses.apply(world.bus()));
   }
 
   private Tla told(ElectionEffect.DeclareWinner winner) {

@@ -375,6 +375,9 @@ final class FencerMoves {
   }
 
   private FencingWorld carryOut(FencingWorld from, Step<FencingState, FencingEffect> step) {
+    if (step.effects().isEmpty() && step.state().equals(self.state())) {
+      return from;
+    }
     FencingWorld.Node before = from.node(self.name());
     Set<FencingTimer> timers = new LinkedHashSet<>(before.timers());
     Set<Agent> agents = new LinkedHashSet<>(before.agents());

@@ -28,6 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /** Fencers over the bus: {@code spec/fencing/Fencing.tla}, made of the code. */
 public final class FencingComposition implements Composition<FencingWorld> {
@@ -35,6 +36,7 @@ public final class FencingComposition implements Composition<FencingWorld> {
   private final FencingModel model;
   private final FencingBinding binding;
   private final Map<FencingState, Tla> seen = new HashMap<>();
+  private final Function<Bus<FencingMessage>, Tla> buses;
 
   private final FencerMoves.Fencers fencers;
 
@@ -50,6 +52,7 @@ public final class FencingComposition implements Composition<FencingWorld> {
     this.model = model;
     this.binding = binding;
     this.fencers = new FencerMoves.Fencers(machine, model);
+    this.buses = Bus.values(model.names(), binding.values()::message);
   }
 
   @Override
@@ -182,7 +185,7 @@ public final class FencingComposition implements Composition<FencingWorld> {
         });
     return Map.of(
         "fencer", Tla.function(fencers),
-        "bus", world.bus().tla(model.names(), values::message),
+        "bus", buses.apply(world.bus()),
         "timers", Tla.function(timers),
         "agents", Tla.function(agents),
         "asks", Tla.function(asks),

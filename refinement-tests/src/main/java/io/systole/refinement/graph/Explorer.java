@@ -43,14 +43,18 @@ public final class Explorer<W> {
 
   private StateGraph walk() {
     graph.addInitial(number(composition.initial()));
-    while (!todo.isEmpty()) {
+    for (int next = 0; !todo.isEmpty(); next++) {
       W world = todo.remove();
+      int from = next;
       List<StateGraph.Edge> edges = new ArrayList<>();
       composition.moves(
           world,
-          (action, arguments, next) ->
-              edges.add(new StateGraph.Edge(label(action, arguments), number(next))));
-      graph.addEdges(number(world), edges);
+          (action, arguments, after) -> {
+            // A refusal leaves the same parts, which compare faster than they hash.
+            int to = after.equals(world) ? from : number(after);
+            edges.add(new StateGraph.Edge(label(action, arguments), to));
+          });
+      graph.addEdges(from, edges);
     }
     return graph;
   }

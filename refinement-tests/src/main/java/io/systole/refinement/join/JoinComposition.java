@@ -33,6 +33,7 @@ public final class JoinComposition implements Composition<JoinWorld> {
   private final Names names;
   private final JoinBinding binding;
   private final Map<JoinState, Tla> seen = new HashMap<>();
+  private final Function<Bus<JoinWorld.Said>, Tla> buses;
 
   private final JoinMoves.Nodes nodes;
 
@@ -47,6 +48,7 @@ public final class JoinComposition implements Composition<JoinWorld> {
     this.bounds = bounds;
     this.names = Names.count(bounds.nodes());
     this.binding = new JoinBinding(names);
+    this.buses = Bus.values(names, this::said);
     this.nodes = new JoinMoves.Nodes(machine, bounds, names);
   }
 
@@ -147,7 +149,7 @@ public final class JoinComposition implements Composition<JoinWorld> {
     variables.put("elections", Tla.of(world.elections()));
     variables.put("opened", Tla.set(world.opened().stream().map(names::epoch).toList()));
     variables.put("replicas", Tla.of(world.replicas()));
-    variables.put("bus", world.bus().tla(names, this::said));
+    variables.put("bus", buses.apply(world.bus()));
     return variables;
   }
 

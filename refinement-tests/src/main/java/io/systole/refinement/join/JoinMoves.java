@@ -278,6 +278,9 @@ final class JoinMoves {
   }
 
   private JoinWorld carryOut(JoinWorld from, Step<JoinState, JoinEffect> step) {
+    if (step.effects().isEmpty() && step.state().equals(node.state())) {
+      return from;
+    }
     JoinWorld.Node before = from.node(self);
     TreeSet<JoinTimer> timers = new TreeSet<>(before.timers());
     ImmutableSortedSet<JoinEffect.Synchronise> orders = before.orders();

@@ -20,6 +20,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /** The nodes' process groups: {@code spec/messaging/Messaging.tla}, made of the code. */
 public final class MessagingComposition implements Composition<MessagingWorld> {
@@ -29,12 +30,14 @@ public final class MessagingComposition implements Composition<MessagingWorld> {
   private final Names groups;
   private final MessagingBinding binding;
   private final Map<GroupsState, Tla> seen = new HashMap<>();
+  private final Function<Bus<NodeMessage>, Tla> buses;
 
   public MessagingComposition(MessagingBounds bounds) {
     this.bounds = bounds;
     this.names = Names.count(bounds.nodes());
     this.groups = Names.count(bounds.groups());
     this.binding = new MessagingBinding(names, groups);
+    this.buses = Bus.values(names, binding::message);
   }
 
   @Override
@@ -142,7 +145,7 @@ public final class MessagingComposition implements Composition<MessagingWorld> {
         "spoken", Tla.of(world.spoken()),
         "said", Tla.set(world.said().stream().map(this::said).toList()),
         "faults", Tla.of(world.faults()),
-        "bus", world.bus().tla(names, binding::message));
+        "bus", buses.apply(world.bus()));
   }
 
   private Tla given(GroupsEffect.Deliver given) {

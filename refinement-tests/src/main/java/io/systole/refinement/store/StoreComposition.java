@@ -39,15 +39,14 @@ import org.pcollections.TreePMap;
  * {@code spec/store/Store.tla}, made of {@link StoreReplica}. Whether a step is possible, the
  * machine decides.
  */
-public final class StoreComposition implements Composition<String> {
+public final class StoreComposition implements Composition<ImmutableList<Tla>> {
   private final Bounds bounds;
   private final int size;
 
-  /**
-   * By the text of its variables: one world for all that differ only in the order of their
-   * messages.
-   */
-  private final Map<String, StoreWorld> worlds = new HashMap<>();
+  private final StoreVariables variables = new StoreVariables();
+
+  /** One world for all that differ only in the order of their messages, by its variables. */
+  private final Map<ImmutableList<Tla>, StoreWorld> worlds = new HashMap<>();
 
   public StoreComposition(Bounds bounds) {
     this.bounds = bounds;
@@ -55,7 +54,7 @@ public final class StoreComposition implements Composition<String> {
   }
 
   @Override
-  public String initial() {
+  public ImmutableList<Tla> initial() {
     return known(
         new StoreWorld(
             TreePMap.from(Maps.toMap(without(0), _ -> ReplicaState.of(Copy.EMPTY))),
@@ -66,12 +65,12 @@ public final class StoreComposition implements Composition<String> {
   }
 
   @Override
-  public Map<String, Tla> variables(String world) {
-    return Objects.requireNonNull(worlds.get(world)).variables();
+  public Map<String, Tla> variables(ImmutableList<Tla> world) {
+    return variables.of(Objects.requireNonNull(worlds.get(world)));
   }
 
   @Override
-  public void moves(String from, Moves<String> moves) {
+  public void moves(ImmutableList<Tla> from, Moves<ImmutableList<Tla>> moves) {
     StoreWorld world = Objects.requireNonNull(worlds.get(from));
     for (int out = 0; out <= size && world.views() < bounds.number("Views"); out++) {
       if (size == 3 ? out == 3 - world.views() : (world.views() > 0 || out == 0)) {
@@ -182,10 +181,10 @@ public final class StoreComposition implements Composition<String> {
         node, new StoreReplica(name(node), size, Long.MAX_VALUE).step(world.replica(node), event));
   }
 
-  private String known(StoreWorld world) {
-    String variables = world.variables().toString();
-    worlds.putIfAbsent(variables, world);
-    return variables;
+  private ImmutableList<Tla> known(StoreWorld world) {
+    ImmutableList<Tla> values = variables.of(world).values().asList();
+    worlds.putIfAbsent(values, world);
+    return values;
   }
 
   private List<Integer> without(int out) {

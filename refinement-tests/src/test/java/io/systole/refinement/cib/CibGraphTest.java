@@ -1,6 +1,7 @@
 package io.systole.refinement.cib;
 
 import io.systole.protocol.cib.CibReplica;
+import io.systole.refinement.graph.Memo;
 import io.systole.refinement.spec.GraphCheck;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
@@ -15,6 +16,7 @@ class CibGraphTest {
         "cib",
         bounds ->
             new CibComposition(
-                CibBounds.of(bounds), new CibReplica(bounds.number("MaxProposals"))));
+                CibBounds.of(bounds),
+                Memo.ofMachine(new CibReplica(bounds.number("MaxProposals")))));
   }
 }
