@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.base.Splitter;
-import com.google.common.io.Resources;
 import io.systole.simulation.Campaign;
-import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;
+import java.io.StringWriter;
+import java.lang.reflect.Method;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.charset.StandardCharsets;
@@ -16,18 +16,24 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import javax.tools.StandardJavaFileManager;
+import javax.tools.StandardLocation;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.engine.JupiterTestEngine;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.platform.engine.FilterResult;
+import org.junit.platform.engine.TestSource;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
+import org.junit.platform.launcher.PostDiscoveryFilter;
 import org.junit.platform.launcher.core.LauncherConfig;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
@@ -35,8 +41,9 @@ import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 
 /**
  * Plants each mistake of {@code mistakes.txt} in today's code, and sees a test find it. {@code
- * -Dsystole.mistake=TEXT} plants only those whose description has that text, and {@code
- * -Dsystole.mistakes.third=0}, 1 or 2 every third.
+ * -Dsystole.mistake=TEXT} plants only those whose description has that text. The seed or method
+ * that found a mistake is tried first, and the search follows if it no longer does. {@code
+ * -Dsystole.mistakes.write=true} stores the seeds and methods of this run.
  */
 class PlantedMistakesTest {
 
@@ -44,34 +51,31 @@ class PlantedMistakesTest {
   private static final String SIMULATION = "simulation";
   private static final int SCHEDULES = 150;
 
-  /** Mistakes of shells show in the first schedules, or in a test class of their own. */
-  record Mistake(String description, String file, String right, String wrong, String test) {
-    @Override
-    public String toString() {
-      return description;
-    }
-  }
+  private static final boolean WRITE = Boolean.getBoolean("systole.mistakes.write");
+  private static final Pattern SEED = Pattern.compile("\\d+");
+
+  /** Only these packages use the module {@code daemons}, which has most of the mistakes. */
+  private static final List<String> FROM_DAEMONS =
+      List.of("io.systole.daemons.", "io.systole.simulation.", "io.systole.refinement.");
+
+  /** It keeps the indexes of the jars for all compilations. */
+  @AutoClose
+  private static final StandardJavaFileManager FILES =
+      ToolProvider.getSystemJavaCompiler()
+          .getStandardFileManager(null, Locale.ROOT, StandardCharsets.UTF_8);
+
+  /**
+   * How a mistake was found.
+   *
+   * @param first the seed or the method
+   */
+  private record Finding(String first, String report) {}
 
   static Stream<Mistake> mistakes() throws IOException {
-    String text = Resources.toString(Resources.getResource("mistakes.txt"), StandardCharsets.UTF_8);
-    return Splitter.on("\n\n")
-        .splitToStream(text.strip())
-        .filter(block -> !block.startsWith("#"))
-        .map(block -> block.lines().map(line -> line.replaceFirst("^  \\w+: ?", "")).toList())
-        .map(is -> new Mistake(is.get(0), is.get(1), is.get(2), is.get(3), is.get(4)))
-        .filter(
-            mistake -> mistake.description().contains(System.getProperty("systole.mistake", "")));
+    String wanted = System.getProperty("systole.mistake", "");
+    return Mistake.all().filter(mistake -> mistake.description().contains(wanted));
   }
 
-  static Stream<Mistake> sample() throws IOException {
-    List<Mistake> all = mistakes().toList();
-    Integer third = Integer.getInteger("systole.mistakes.third");
-    return IntStream.range(0, all.size())
-        .filter(i -> third == null || i % 3 == third)
-        .mapToObj(all::get);
-  }
-
-  /** Also those outside the sample, so that the change that outdates one is the one that fails. */
   @ParameterizedTest
   @MethodSource("mistakes")
   void fitsTheCode(Mistake mistake, @TempDir Path planted) throws IOException {
@@ -79,33 +83,57 @@ class PlantedMistakesTest {
   }
 
   @ParameterizedTest
-  @MethodSource("sample")
+  @MethodSource("mistakes")
   void isFound(Mistake mistake, @TempDir Path planted) throws Exception {
     compile(mistake, planted);
     Thread thread = Thread.currentThread();
     ClassLoader usual = thread.getContextClassLoader();
-    try (URLClassLoader loader = new OwnClassesFirst(classPath(planted), usual)) {
+    List<String> own =
+        mistake.file().startsWith("daemons ") ? FROM_DAEMONS : List.of("io.systole.");
+    try (URLClassLoader loader = new OwnClassesFirst(classPath(planted), usual, own)) {
       thread.setContextClassLoader(loader);
-      Optional<?> found =
-          mistake.test().equals(SIMULATION) ? simulated(loader) : tested(loader, mistake.test());
+      Optional<Finding> found = Optional.empty();
+      if (mistake.first().isPresent()) {
+        found = find(loader, mistake.test(), mistake.first());
+      }
+      if (found.isEmpty()) {
+        System.out.println(
+            mistake + ": searching; -Dsystole.mistakes.write=true stores the result");
+        found = find(loader, mistake.test(), Optional.empty());
+      }
       assertTrue(found.isPresent(), () -> mistake.test() + " does not notice it");
-      System.out.println(mistake + ": " + found.get());
+      System.out.println(mistake + ": " + found.get().report());
+      if (WRITE) {
+        mistake.storeFirst(found.get().first());
+      }
     } finally {
       thread.setContextClassLoader(usual);
     }
   }
 
-  private static Optional<?> simulated(ClassLoader loader) throws ReflectiveOperationException {
-    return (Optional<?>)
-        loader
-            .loadClass(Campaign.class.getName())
-            .getMethod("firstBroken", int.class)
-            .invoke(null, SCHEDULES);
+  /** Runs the seed or the method {@code only}, or else all. */
+  private static Optional<Finding> find(ClassLoader loader, String test, Optional<String> only)
+      throws ReflectiveOperationException {
+    return test.equals(SIMULATION) ? simulated(loader, only) : tested(loader, test, only);
+  }
+
+  private static Optional<Finding> simulated(ClassLoader loader, Optional<String> seed)
+      throws ReflectiveOperationException {
+    Method run =
+        seed.isPresent()
+            ? loader.loadClass(Schedule.class.getName()).getMethod("broken", int.class)
+            : loader.loadClass(Campaign.class.getName()).getMethod("firstBroken", int.class);
+    return ((Optional<?>) run.invoke(null, seed.map(Integer::valueOf).orElse(SCHEDULES)))
+        .map(Object::toString)
+        .map(report ->
+            new Finding(SEED.matcher(report).results().findFirst().orElseThrow().group(), report));
   }
 
   /** Only a failed assertion counts: a test that can't even run has noticed nothing. */
-  private static Optional<String> tested(ClassLoader loader, String test)
+  private static Optional<Finding> tested(ClassLoader loader, String test, Optional<String> only)
       throws ClassNotFoundException {
+    PostDiscoveryFilter wanted =
+        one -> FilterResult.includedIf(only.map(method(one.getSource())::equals).orElse(true));
     SummaryGeneratingListener results = new SummaryGeneratingListener();
     LauncherFactory.create(
             LauncherConfig.builder()
@@ -115,12 +143,21 @@ class PlantedMistakesTest {
         .execute(
             LauncherDiscoveryRequestBuilder.request()
                 .selectors(DiscoverySelectors.selectClass(loader.loadClass("io.systole." + test)))
+                .filters(wanted)
                 .build(),
             results);
     return results.getSummary().getFailures().stream()
         .filter(failure -> failure.getException() instanceof AssertionError)
-        .map(failure -> test + " " + failure.getTestIdentifier().getDisplayName())
+        .map(failure -> failure.getTestIdentifier())
+        .map(one -> new Finding(method(one.getSource()), test + " " + one.getDisplayName()))
         .findFirst();
+  }
+
+  private static String method(Optional<TestSource> source) {
+    return source.orElse(null)
+            instanceof org.junit.platform.engine.support.descriptor.MethodSource method
+        ? method.getMethodName()
+        : "";
   }
 
   /** Writes the changed source. White space in the text to be replaced matches any. */
@@ -148,27 +185,27 @@ class PlantedMistakesTest {
 
   private static void compile(Mistake mistake, Path planted) throws IOException {
     Path changed = plant(mistake, planted);
-    ByteArrayOutputStream errors = new ByteArrayOutputStream();
-    int status =
+    FILES.setLocationFromPaths(StandardLocation.CLASS_PATH, ownClassPath());
+    FILES.setLocationFromPaths(StandardLocation.CLASS_OUTPUT, List.of(planted));
+    StringWriter errors = new StringWriter();
+    boolean compiled =
         ToolProvider.getSystemJavaCompiler()
-            .run(
-                null,
-                errors,
-                errors,
-                "-proc:none",
-                "-cp",
-                System.getProperty("java.class.path"),
-                "-d",
-                planted.toString(),
-                changed.toString());
-    assertEquals(0, status, () -> errors.toString(StandardCharsets.UTF_8));
+            .getTask(
+                errors, FILES, null, List.of("-proc:none"), null, FILES.getJavaFileObjects(changed))
+            .call();
+    assertTrue(compiled, errors::toString);
+  }
+
+  private static List<Path> ownClassPath() {
+    return Splitter.on(File.pathSeparator)
+        .splitToStream(System.getProperty("java.class.path"))
+        .map(Path::of)
+        .toList();
   }
 
   private static URL[] classPath(Path planted) throws IOException {
     List<Path> places = new ArrayList<>(List.of(planted));
-    Splitter.on(File.pathSeparator)
-        .split(System.getProperty("java.class.path"))
-        .forEach(place -> places.add(Path.of(place)));
+    places.addAll(ownClassPath());
     try (Stream<Path> modules = Files.list(MODULES)) {
       modules.forEach(module -> places.add(module.resolve("target/test-classes")));
     }
@@ -179,17 +216,20 @@ class PlantedMistakesTest {
     return urls;
   }
 
-  /** Loads all of Systole anew, and shares the libraries. */
+  /** Loads some packages anew. The others are shared, and the JVM has compiled them already. */
   private static final class OwnClassesFirst extends URLClassLoader {
 
-    OwnClassesFirst(URL[] places, ClassLoader libraries) {
+    private final List<String> own;
+
+    OwnClassesFirst(URL[] places, ClassLoader libraries, List<String> own) {
       super(places, libraries);
+      this.own = own;
     }
 
     @Override
     protected synchronized Class<?> loadClass(String name, boolean resolve)
         throws ClassNotFoundException {
-      if (!name.startsWith("io.systole.")) {
+      if (own.stream().noneMatch(name::startsWith)) {
         return super.loadClass(name, resolve);
       }
       Class<?> loaded = findLoadedClass(name);
