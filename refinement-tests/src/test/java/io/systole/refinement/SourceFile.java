@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import javax.tools.JavaCompiler;
@@ -29,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 /** A Java source with what the rules of style ask about. */
 record SourceFile(Path path, ImmutableList<String> lines, ImmutableList<Finding> findings) {
 
-  /** With a class path the compiler would search all its jars for plug-ins, once for each file. */
+  /** With a class path the compiler would search all its jars for plug-ins. */
   private static final ImmutableList<String> PARSING_ONLY =
       ImmutableList.of("-proc:none", "-classpath", "");
 
@@ -48,19 +49,28 @@ record SourceFile(Path path, ImmutableList<String> lines, ImmutableList<Finding>
   record Finding(Kind kind, String where, long line, long size) {}
 
   static SourceFile read(Path path) throws IOException {
-    ImmutableList<String> lines =
-        ImmutableList.copyOf(Files.readAllLines(path, StandardCharsets.UTF_8));
+    return read(List.of(path)).getFirst();
+  }
+
+  /** One compiler parses all files: its start takes longer than a file. */
+  static ImmutableList<SourceFile> read(List<Path> paths) throws IOException {
     JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
     try (StandardJavaFileManager files =
         compiler.getStandardFileManager(null, Locale.ROOT, StandardCharsets.UTF_8)) {
       JavacTask task =
           (JavacTask)
               compiler.getTask(
-                  null, files, null, PARSING_ONLY, null, files.getJavaFileObjects(path.toFile()));
-      CompilationUnitTree unit = task.parse().iterator().next();
-      Scanner scanner = new Scanner(unit, Trees.instance(task).getSourcePositions());
-      scanner.scan(unit, null);
-      return new SourceFile(path, lines, scanner.findings.build());
+                  null, files, null, PARSING_ONLY, null, files.getJavaFileObjectsFromPaths(paths));
+      ImmutableList.Builder<SourceFile> sources = ImmutableList.builder();
+      Iterator<? extends CompilationUnitTree> units = task.parse().iterator();
+      for (Path path : paths) {
+        CompilationUnitTree unit = units.next();
+        Scanner scanner = new Scanner(unit, Trees.instance(task).getSourcePositions());
+        scanner.scan(unit, null);
+        ImmutableList<String> lines = ImmutableList.copyOf(Files.readAllLines(path));
+        sources.add(new SourceFile(path, lines, scanner.findings.build()));
+      }
+      return sources.build();
     }
   }
 

@@ -103,9 +103,7 @@ class StyleTest {
     ImmutableList.Builder<SourceFile> sources = ImmutableList.builder();
     for (Path root : new Path[] {TOP.resolve("impl"), TOP.resolve("refinement-tests")}) {
       try (Stream<Path> paths = Files.walk(root)) {
-        for (Path path : paths.filter(p -> isSource(p)).sorted().toList()) {
-          sources.add(SourceFile.read(path));
-        }
+        sources.addAll(SourceFile.read(paths.filter(p -> isSource(p)).sorted().toList()));
       } catch (IOException e) {
         throw new UncheckedIOException("could not read the sources below " + root, e);
       }
