@@ -11,12 +11,14 @@ import io.systole.protocol.cib.CibReplica;
 import io.systole.protocol.cib.CibState;
 import io.systole.refinement.spec.WalkCheck;
 import java.io.IOException;
+import java.util.List;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
 /** What three replicas do in a long time is what their specification says, step by step. */
 class CibTraceTest {
 
+  private static final List<Integer> RARE_WALKS = List.of(0, 1, 8, 51, 58, 59);
   private static final Names NAMES = Names.count(3);
 
   @Test
@@ -42,6 +44,8 @@ class CibTraceTest {
                 CibEffect.class,
                 NAMES,
                 CibComposition.bindingOf(bounds)))
-        .walk(walk -> new CibComposition(bounds, walk.watched(new CibReplica(), CibState::self)));
+        .walk(
+            walk -> new CibComposition(bounds, walk.watched(new CibReplica(), CibState::self)),
+            RARE_WALKS);
   }
 }

@@ -9,6 +9,7 @@ import io.systole.conformance.tla.Tla;
 import io.systole.conformance.tlc.TlcException;
 import io.systole.conformance.tlc.TlcSpec;
 import io.systole.refinement.manifest.Manifest;
+import io.systole.refinement.spec.Sampling;
 import io.systole.refinement.spec.Specs;
 import io.systole.simulation.BrokenPromise;
 import io.systole.simulation.FaultKind;
@@ -22,7 +23,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** Simulated daemons take no step that the one page in {@code spec/cluster} does not have. */
@@ -35,14 +35,21 @@ class ClusterRefinementTest {
 
   @Test
   void everyStepOfASimulatedClusterIsAStepOfTheSpecification() throws TlcException {
-    Set<Happening.Kind> kinds = EnumSet.noneOf(Happening.Kind.class);
+    EnumSet<Happening.Kind> kinds = EnumSet.noneOf(Happening.Kind.class);
     try (TlcSpec.Evaluator spec = spec()) {
-      for (int seed = 0; seed < SEEDS; seed++) {
+      int done = 0;
+      for (int seed : Sampling.rotated(SEEDS)) {
+        if (done >= Sampling.atLeast(SEEDS, "systole.cluster.seeds")
+            && EnumSet.complementOf(kinds).isEmpty()) {
+          break;
+        }
+        done++;
         List<Observed> steps = new ArrayList<>();
         var _ = observed(SimulationOptions.of(seed, seed % 4 == 3 ? 2 : 3), steps).run();
         steps.forEach(step -> kinds.add(step.happening().kind()));
         assertEquals("Taken", firstRefusal(spec, steps), "seed " + seed);
       }
+      Sampling.report(done, SEEDS, "simulated clusters of ClusterRefinementTest");
     }
     assertEquals(EnumSet.allOf(Happening.Kind.class), kinds);
   }

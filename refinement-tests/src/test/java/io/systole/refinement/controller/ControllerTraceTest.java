@@ -6,12 +6,15 @@ import io.systole.conformance.tla.Tla;
 import io.systole.conformance.tlc.TlcException;
 import io.systole.conformance.tlc.TlcSpec;
 import io.systole.refinement.manifest.Manifest;
+import io.systole.refinement.spec.Sampling;
 import io.systole.refinement.spec.Specs;
 import io.systole.simulation.Simulation;
 import io.systole.simulation.SimulationOptions;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Simulated controllers treat orders, results and failures as {@code spec/controller} says. */
@@ -21,6 +24,9 @@ class ControllerTraceTest {
 
   /** Some decisions are rare. Further runs are made until each has come up, but no more than so. */
   private static final int MOST_SEEDS = SEEDS + 200;
+
+  /** These runs have rare decisions and come first. The output names the runs that add one. */
+  private static final List<Integer> RARE_SEEDS = List.of(38, 63);
 
   private static final List<String> WANTED =
       List.of(
@@ -38,7 +44,20 @@ class ControllerTraceTest {
     TlcSpec spec = new TlcSpec(manifest.folder(), "Controller", "MCDc", manifest.libraries());
     Set<String> kinds = new TreeSet<>();
     try (TlcSpec.Evaluator evaluator = spec.evaluator()) {
-      for (int seed = 0; seed < (missing(kinds).isEmpty() ? SEEDS : MOST_SEEDS); seed++) {
+      Set<Integer> order = new LinkedHashSet<>(RARE_SEEDS);
+      order.addAll(Sampling.rotated(SEEDS));
+      int least =
+          Math.min(
+              order.size(),
+              RARE_SEEDS.size() + Sampling.atLeast(SEEDS, "systole.controller.seeds"));
+      IntStream.range(SEEDS, MOST_SEEDS).forEach(order::add);
+      int done = 0;
+      for (int seed : order) {
+        List<String> before = missing(kinds);
+        if (done >= least && before.isEmpty()) {
+          break;
+        }
+        done++;
         ControllerDecisions decisions = new ControllerDecisions();
         var _ = new Simulation(SimulationOptions.of(seed).with(decisions)).run();
         for (ControllerDecisions.Decision made : decisions.all()) {
@@ -56,7 +75,11 @@ class ControllerTraceTest {
               .forEach(effect ->
                   kinds.add(made.event().get("type") + " " + ((Tla.Function) effect).get("type")));
         }
+        if (!missing(kinds).equals(before)) {
+          System.out.println("after seed " + seed + " the runs lack " + missing(kinds));
+        }
       }
+      Sampling.report(done, SEEDS, "simulated clusters of ControllerTraceTest");
     }
     assertEquals(List.of(), missing(kinds), () -> "the runs had only " + kinds);
   }

@@ -9,10 +9,13 @@ import io.systole.protocol.fencing.FencingMachine;
 import io.systole.protocol.fencing.FencingState;
 import io.systole.refinement.spec.WalkCheck;
 import java.io.IOException;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** What three fencers do in a long time is what their specification says, step by step. */
 class FencingTraceTest {
+
+  private static final List<Integer> RARE_WALKS = List.of(1, 13, 22, 23);
 
   @Test
   void walksAreAsSpecified() throws TlcException, IOException {
@@ -27,10 +30,12 @@ class FencingTraceTest {
                 FencingEffect.class,
                 FencingModels.BINDING.values().names(),
                 FencingModels.BINDING))
-        .walk(walk ->
-            new FencingComposition(
-                FencingModels.large(),
-                FencingModels.BINDING,
-                walk.watched(new FencingMachine(), FencingState::self)));
+        .walk(
+            walk ->
+                new FencingComposition(
+                    FencingModels.large(),
+                    FencingModels.BINDING,
+                    walk.watched(new FencingMachine(), FencingState::self)),
+            RARE_WALKS);
   }
 }

@@ -12,6 +12,7 @@ import io.systole.protocol.join.JoinEvent;
 import io.systole.protocol.join.JoinState;
 import io.systole.refinement.spec.WalkCheck;
 import java.io.IOException;
+import java.util.List;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Test;
  */
 class JoinTraceTest {
 
+  private static final List<Integer> RARE_WALKS = List.of(0, 2, 3, 4, 7, 9, 12, 25, 53, 56, 78, 79);
   private static final Names NAMES = Names.count(3);
   private static final JoinBounds BOUNDS =
       new JoinBounds(
@@ -65,7 +67,9 @@ class JoinTraceTest {
                 JoinEffect.class,
                 NAMES,
                 new JoinBinding(NAMES)))
-        .walk(walk ->
-            new JoinComposition(BOUNDS, node -> walk.watched(new Join(node), _ -> node.self())));
+        .walk(
+            walk ->
+                new JoinComposition(BOUNDS, node -> walk.watched(new Join(node), _ -> node.self())),
+            RARE_WALKS);
   }
 }

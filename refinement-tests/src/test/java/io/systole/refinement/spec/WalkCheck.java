@@ -4,24 +4,30 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Multiset;
+import com.google.common.collect.Multisets;
 import io.systole.conformance.TraceValidator;
+import io.systole.conformance.TracedKind;
 import io.systole.conformance.tlc.TlcException;
 import io.systole.conformance.tlc.TlcSpec;
 import io.systole.kernel.Trace;
 import io.systole.refinement.graph.Composition;
+import io.systole.refinement.manifest.Coverage;
 import io.systole.refinement.manifest.Manifest;
 import io.systole.refinement.trace.RandomWalk;
 import java.io.IOException;
-import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /**
  * Walks a protocol's machines at random, far beyond its models, and holds each step against the
  * specification. {@code -Dsystole.trace.seed=N} begins elsewhere, {@code -Dsystole.trace.walks=N}
- * walks more often.
+ * walks more often. A sample goes on until it covers all that the manifest demands.
  *
  * @param walks how often and how far
  * @param told what the composition keeps of a state
@@ -57,23 +63,50 @@ public record WalkCheck<S, E, F>(
     }
   }
 
-  /** Fails at the first step that is not as specified, and counts the others for coverage. */
-  public void walk(Function<RandomWalk<S, E, F>, Composition<?>> composition)
+  /**
+   * Fails at the first step that is not as specified, and counts the others for coverage.
+   *
+   * @param rare the walks that take rare steps. They come first, so that a sample ends soon. The
+   *     output names the walks that have added coverage.
+   */
+  public void walk(Function<RandomWalk<S, E, F>, Composition<?>> composition, List<Integer> rare)
       throws TlcException, IOException {
-    List<Trace.TracedStep> trace = new ArrayList<>();
-    for (int i = 0; i < Integer.getInteger("systole.trace.walks", walks.count()); i++) {
-      RandomWalk<S, E, F> walk =
-          new RandomWalk<>(
-              new RandomWalk.Form<>(walks.protocol() + " " + i, told, hearing, walks.undecided()));
-      trace.addAll(walk.walk(composition.apply(walk), new Random(SEED + i), walks.steps()));
-    }
+    int count = Integer.getInteger("systole.trace.walks", walks.count());
+    Set<Integer> order = new LinkedHashSet<>(rare);
+    int least = Math.max(Sampling.atLeast(count, "systole.trace.walks"), rare.size() + 1);
+    order.addAll(Sampling.rotated(count));
     Manifest manifest = Specs.manifest(walks.protocol());
     TlcSpec spec =
         new TlcSpec(manifest.folder(), walks.module(), walks.model(), manifest.libraries());
     try (TlcSpec.Evaluator evaluator = spec.evaluator()) {
       TraceValidator<S, E, F> validator = new TraceValidator<>(evaluator, form);
-      assertEquals(ImmutableList.of(), validator.validate(trace), () -> "seed " + SEED);
+      Set<String> missing = new TreeSet<>(Coverage.ofTraces(manifest, validator.kinds()).missing());
+      missing.removeAll(manifest.untraced().keySet());
+      int done = 0;
+      for (int i : order) {
+        if (done >= least && missing.isEmpty()) {
+          break;
+        }
+        done++;
+        Set<TracedKind> before = validator.kinds().elementSet();
+        assertEquals(
+            ImmutableList.of(), validator.validate(steps(composition, i)), "seed " + (SEED + i));
+        Multiset<TracedKind> added = Multisets.filter(validator.kinds(), k -> !before.contains(k));
+        if (missing.retainAll(Coverage.ofTraces(manifest, added).missing())) {
+          System.out.println("walk " + i + " of " + walks.protocol() + " adds coverage");
+        }
+      }
+      Sampling.report(done, count, "random walks of " + walks.protocol());
       Specs.traced(walks.protocol(), validator.kinds());
     }
+  }
+
+  private List<Trace.TracedStep> steps(
+      Function<RandomWalk<S, E, F>, Composition<?>> composition, int number) {
+    RandomWalk<S, E, F> walk =
+        new RandomWalk<>(
+            new RandomWalk.Form<>(
+                walks.protocol() + " " + number, told, hearing, walks.undecided()));
+    return walk.walk(composition.apply(walk), new Random(SEED + number), walks.steps());
   }
 }

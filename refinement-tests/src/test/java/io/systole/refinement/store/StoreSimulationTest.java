@@ -13,6 +13,7 @@ import io.systole.coordination.wire.EtcdWire.LeaseResponse;
 import io.systole.coordination.wire.EtcdWire.PutRequest;
 import io.systole.coordination.wire.EtcdWire.RangeRequest;
 import io.systole.kernel.NodeName;
+import io.systole.refinement.spec.Sampling;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -68,12 +69,15 @@ class StoreSimulationTest {
         Integer.getInteger(
             "systole.store.seeds", Boolean.getBoolean("systole.nightly") ? 1000 : 150);
     long revisions = 0;
-    for (int seed = 1; seed <= seeds; seed++) {
+    int runs = Sampling.atLeast(seeds, "systole.store.seeds");
+    Sampling.report(runs, seeds, "histories of StoreSimulationTest");
+    for (int number : Sampling.rotated(seeds).subList(0, runs)) {
+      int seed = number + 1;
       Observations seen = run(seed);
       assertEquals(List.of(), seen.faults, "seed " + seed);
       revisions += seen.values.size();
     }
-    assertTrue(revisions > 20L * seeds, revisions + " revisions were seen");
+    assertTrue(revisions > 20L * runs, revisions + " revisions were seen");
   }
 
   private static Observations run(int seed) throws StoreException {

@@ -37,6 +37,7 @@ import io.systole.protocol.transition.TransitionEvent;
 import io.systole.protocol.transition.TransitionState;
 import io.systole.refinement.cib.RunningReplicas;
 import io.systole.refinement.manifest.Manifest;
+import io.systole.refinement.spec.Sampling;
 import io.systole.refinement.spec.Specs;
 import io.systole.simulation.SimulatedCib;
 import io.systole.simulation.Simulation;
@@ -45,7 +46,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -73,7 +74,10 @@ class SimulationTraceTest {
           .collect(ImmutableList.toImmutableList());
 
   private static final long FIRST = Long.getLong("systole.trace.seed", 4);
-  private static final long SEEDS = Long.getLong("systole.trace.seeds", 40);
+  private static final int SEEDS = Integer.getInteger("systole.trace.seeds", 40);
+
+  /** Each machine takes more steps per run, on average. */
+  private static final int FEW_STEPS = 20;
 
   /** A run and the steps of the machines in it. */
   private record Run(
@@ -105,7 +109,24 @@ class SimulationTraceTest {
 
   @BeforeAll
   static void run() {
-    LongStream.range(FIRST, FIRST + SEEDS).mapToObj(Run::of).forEach(RUNS::add);
+    for (int i : Sampling.rotated(SEEDS)) {
+      if (RUNS.size() < Sampling.atLeast(SEEDS, "systole.trace.seeds")
+          || !hasEnoughSteps(2)
+          || !hasEnoughSteps(3)) {
+        RUNS.add(Run.of(FIRST + i));
+      }
+    }
+    Sampling.report(RUNS.size(), SEEDS, "simulated clusters of SimulationTraceTest");
+  }
+
+  private static boolean hasEnoughSteps(int nodes) {
+    List<Run> runs = RUNS.stream().filter(run -> run.has(nodes)).toList();
+    return Stream.of("Election", "Join", "Transition", "Cib", "Fencing")
+        .allMatch(machine -> steps(runs, machine) > FEW_STEPS * runs.size());
+  }
+
+  private static int steps(List<Run> runs, String machine) {
+    return runs.stream().mapToInt(run -> run.parts().get(machine).size()).sum();
   }
 
   /** What other tests in this process do with the memory is theirs. */
@@ -186,8 +207,9 @@ class SimulationTraceTest {
     List<Run> runs = RUNS.stream().filter(chosen).toList();
     assumeFalse(runs.isEmpty(), "the seeds that were asked for have no run of that size");
     // A run in which nothing goes wrong may be a short one.
-    int all = runs.stream().mapToInt(run -> run.parts().get(subject.machine()).size()).sum();
-    assertTrue(all > 20 * runs.size(), () -> subject.machine() + " took but " + all + " steps");
+    int all = steps(runs, subject.machine());
+    assertTrue(
+        all > FEW_STEPS * runs.size(), () -> subject.machine() + " took but " + all + " steps");
     Manifest manifest = Specs.manifest(subject.protocol());
     TlcSpec spec =
         new TlcSpec(manifest.folder(), subject.module(), subject.model(), manifest.libraries());

@@ -14,12 +14,14 @@ import io.systole.protocol.transition.TransitionState;
 import io.systole.refinement.spec.WalkCheck;
 import java.io.IOException;
 import java.util.Collections;
+import java.util.List;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
 /** What a DC does with many transitions, one after another, is what is specified. */
 class TransitionTraceTest {
 
+  private static final List<Integer> RARE_WALKS = List.of(1, 2);
   private static final Names NAMES = Names.count(1);
   private static final int TRANSITIONS = 100;
 
@@ -36,13 +38,15 @@ class TransitionTraceTest {
                 TransitionEffect.class,
                 NAMES,
                 new TransitionBinding()))
-        .walk(walk ->
-            new TransitionComposition(
-                TransitionGraphTest.graphs(),
-                ImmutableList.copyOf(
-                    Collections.nCopies(
-                        TRANSITIONS,
-                        ImmutableSortedSet.copyOf(TransitionGraphTest.graphs().keySet()))),
-                walk.watched(new Transition(), _ -> NAMES.nodes().getFirst())));
+        .walk(
+            walk ->
+                new TransitionComposition(
+                    TransitionGraphTest.graphs(),
+                    ImmutableList.copyOf(
+                        Collections.nCopies(
+                            TRANSITIONS,
+                            ImmutableSortedSet.copyOf(TransitionGraphTest.graphs().keySet()))),
+                    walk.watched(new Transition(), _ -> NAMES.nodes().getFirst())),
+            RARE_WALKS);
   }
 }
