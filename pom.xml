@@ -73,6 +73,7 @@
     <version.alloy>6.2.0</version.alloy>
     <version.maven-antrun-plugin>3.1.0</version.maven-antrun-plugin>
     <version.maven-assembly-plugin>3.7.1</version.maven-assembly-plugin>
+    <version.maven-clean-plugin>3.5.0</version.maven-clean-plugin>
     <version.maven-compiler-plugin>3.16.0</version.maven-compiler-plugin>
     <version.maven-dependency-plugin>3.8.1</version.maven-dependency-plugin>
     <version.maven-surefire-plugin>3.6.1</version.maven-surefire-plugin>
@@ -85,9 +86,16 @@
     <version.zstd-jni>1.5.7-28</version.zstd-jni>
 
     <!-- Given to every JVM that tests fork. -->
-    <test.jvm>--enable-native-access=ALL-UNNAMED -XX:+UseSerialGC -XX:TieredStopAtLevel=4</test.jvm>
-    <!-- How many JVMs run a module's test classes at once: two where tests wait for processes and nodes, or search long. -->
+    <test.jvm>--enable-native-access=ALL-UNNAMED -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:TieredStopAtLevel=${test.tier}</test.jvm>
+    <!-- 4 adds the JVM's optimising compiler. It pays only where a module's tests compute for a minute. -->
+    <test.tier>1</test.tier>
+    <!-- How many JVMs run a module's test classes at once. With several, one computes while another waits for processes. -->
     <test.forks>1</test.forks>
+    <!-- The tags of the tests that run (empty: any), and of those that do not. -->
+    <test.tags/>
+    <test.excludedTags>lab</test.excludedTags>
+    <!-- Whether the compiler runs without Error Prone and NullAway. -->
+    <unchecked>false</unchecked>
   </properties>
 
   <dependencyManagement>
@@ -323,6 +331,8 @@
           <configuration>
             <argLine>${test.jvm}</argLine>
             <forkCount>${test.forks}</forkCount>
+            <groups>${test.tags}</groups>
+            <excludedGroups>${test.excludedTags}</excludedGroups>
             <trimStackTrace>false</trimStackTrace>
           </configuration>
         </plugin>
@@ -417,6 +427,9 @@ java.lang.Thread#sleep(java.time.Duration)
     <profile>
       <!-- The inner loop: javac alone, without the checks that every commit has to pass. -->
       <id>quick</id>
+      <properties>
+        <unchecked>true</unchecked>
+      </properties>
       <build>
         <pluginManagement>
           <plugins>
@@ -428,11 +441,109 @@ java.lang.Thread#sleep(java.time.Duration)
                 <compilerArgs combine.self="override">
                   <arg>-Xlint:none</arg>
                 </compilerArgs>
+                <annotationProcessorPaths combine.self="override"/>
+                <generatedSourcesDirectory>${project.build.directory}/unchecked</generatedSourcesDirectory>
               </configuration>
             </plugin>
           </plugins>
         </pluginManagement>
       </build>
+    </profile>
+    <profile>
+      <!-- Only the tests with the tag lab. It compiles like the profile quick. -->
+      <id>lab</id>
+      <properties>
+        <unchecked>true</unchecked>
+        <spotless.check.skip>true</spotless.check.skip>
+        <forbiddenapis.skip>true</forbiddenapis.skip>
+        <test.tags>lab</test.tags>
+        <test.excludedTags/>
+      </properties>
+      <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId>
+              <artifactId>maven-compiler-plugin</artifactId>
+              <configuration>
+                <failOnWarning>false</failOnWarning>
+                <compilerArgs combine.self="override">
+                  <arg>-Xlint:none</arg>
+                </compilerArgs>
+                <annotationProcessorPaths combine.self="override"/>
+                <generatedSourcesDirectory>${project.build.directory}/unchecked</generatedSourcesDirectory>
+              </configuration>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+      </build>
+    </profile>
+    <profile>
+      <!-- The profiles quick and lab leave the folder target/unchecked. A build with checks then compiles the module again. -->
+      <id>recheck</id>
+      <activation>
+        <file>
+          <exists>${basedir}/target/unchecked</exists>
+        </file>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-clean-plugin</artifactId>
+            <version>${version.maven-clean-plugin}</version>
+            <executions>
+              <execution>
+                <id>forget-unchecked-classes</id>
+                <phase>initialize</phase>
+                <goals>
+                  <goal>clean</goal>
+                </goals>
+                <configuration>
+                  <skip>${unchecked}</skip>
+                  <excludeDefaultDirectories>true</excludeDefaultDirectories>
+                  <filesets>
+                    <fileset>
+                      <directory>${project.build.directory}</directory>
+                      <includes>
+                        <include>classes/**</include>
+                        <include>test-classes/**</include>
+                        <include>maven-status/**</include>
+                        <include>unchecked/**</include>
+                      </includes>
+                    </fileset>
+                  </filesets>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- A complete run includes the tag lab. -->
+      <id>all</id>
+      <activation>
+        <property>
+          <name>systole.all</name>
+          <value>true</value>
+        </property>
+      </activation>
+      <properties>
+        <test.excludedTags/>
+      </properties>
+    </profile>
+    <profile>
+      <!-- A test that is named with -Dtest runs with any tag. -->
+      <id>named</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <test.excludedTags/>
+      </properties>
     </profile>
     <profile>
       <!-- What ci/mutation changes the compiled code with. -->

@@ -16,7 +16,8 @@
   <description>state graphs, traces, import rules</description>
 
   <properties>
-    <test.forks>2</test.forks>
+    <test.forks>3</test.forks>
+    <test.tier>4</test.tier>
   </properties>
 
   <dependencies>
@@ -111,6 +112,20 @@
       <artifactId>systole-demo</artifactId>
       <version>${project.version}</version>
       <scope>test</scope>
+    </dependency>
+    <dependency>
+      <!-- For the order of the modules only: tests start the image, so it must be complete. -->
+      <groupId>io.systole</groupId>
+      <artifactId>systole-dist</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>org.alloytools</groupId>

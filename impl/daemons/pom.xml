@@ -16,7 +16,7 @@
   <description>a thin shell round each core, and the supervisor</description>
 
   <properties>
-    <test.forks>2</test.forks>
+    <test.forks>3</test.forks>
   </properties>
 
   <dependencies>

@@ -15,6 +15,10 @@
   <name>Systole scheduler</name>
   <description>CIB to transition graph, and why</description>
 
+  <properties>
+    <test.tier>4</test.tier>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.systole</groupId>

@@ -15,6 +15,10 @@
   <name>Systole simulation</name>
   <description>the daemons under virtual time, with faults and an observer of the promises</description>
 
+  <properties>
+    <test.tier>4</test.tier>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.systole</groupId>
