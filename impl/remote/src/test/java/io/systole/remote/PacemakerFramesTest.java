@@ -1,26 +1,30 @@
-package io.systole.daemons.remote;
+package io.systole.remote;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.systole.remote.PacemakerFrames;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import io.systole.xml.XmlLimits;
+import java.io.BufferedOutputStream;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
+import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HexFormat;
 import java.util.Optional;
 import java.util.Random;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Frames as Pacemaker's tools send them. */
 final class PacemakerFramesTest {
@@ -69,6 +73,37 @@ final class PacemakerFramesTest {
     assertTrue(String.valueOf(refused.getMessage()).contains("not accepted"));
   }
 
+  @Test
+  void anEndWithinAFrameIsAnError() {
+    for (int length : new int[] {1, PacemakerFrames.HEADER, login().length - 1}) {
+      assertThrows(EOFException.class, () -> read(Arrays.copyOf(login(), length)));
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, 1, no frame", "24, 127, 127 bytes", "28, 41, 126 bytes", "32, 9, compressed"})
+  void aDamagedHeaderIsRefused(int at, int value, String reason) {
+    byte[] frame =
+        ByteBuffer.wrap(login()).order(ByteOrder.LITTLE_ENDIAN).putInt(at, value).array();
+    String refusal =
+        String.valueOf(assertThrows(IOException.class, () -> read(frame)).getMessage());
+    assertTrue(refusal.contains(reason), refusal);
+  }
+
+  @Test
+  void aPayloadOfZerosAloneIsRefused() {
+    byte[] frame = login();
+    Arrays.fill(frame, PacemakerFrames.HEADER, frame.length, (byte) 0);
+    assertThrows(IOException.class, () -> read(frame));
+  }
+
+  @Test
+  void aLongMessageIsReadWhole() throws Exception {
+    Element message =
+        Element.of("long").withChildren(Collections.nCopies(20_000, Element.of("part")));
+    assertEquals(Optional.of(message), read(written(message)));
+  }
+
   /** Whatever comes, it is read or refused, and what is read can be written. */
   @Property(tries = 2000)
   void anyBytesAreReadOrRefused(@ForAll long seed) throws Exception {
@@ -94,7 +129,7 @@ final class PacemakerFramesTest {
 
   private static byte[] written(Element message) throws IOException {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
-    PacemakerFrames.write(out, 1, message);
+    PacemakerFrames.write(new BufferedOutputStream(out), 1, message);
     return out.toByteArray();
   }
 
