@@ -1,0 +1,194 @@
+package io.systole.daemons.runtime;
+
+import io.systole.cluster.ClusterEngine;
+import io.systole.cluster.EngineException;
+import io.systole.ipc.ClientListener;
+import io.systole.ipc.Conversation;
+import io.systole.ipc.IpcException;
+import io.systole.kernel.Trace;
+import io.systole.xml.Element;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.logging.Handler;
+import java.util.logging.LogRecord;
+import java.util.logging.Logger;
+import java.util.logging.SimpleFormatter;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** The surroundings of a role on a {@link ManualLoop}. The test plays all other roles. */
+public final class ManualNode implements RoleContext, Platform {
+
+  private final NodeConfiguration configuration;
+  private final ManualLoop driver = new ManualLoop();
+  private final EventLoop loop = new EventLoop("test", driver, this::fatal);
+  private final Logger log = Logger.getAnonymousLogger();
+  private final List<String> logged = new CopyOnWriteArrayList<>();
+  private final Map<String, PlayedRole> roles = new ConcurrentHashMap<>();
+
+  /** Makes the node {@code n1}, whose {@code systole.xml} has this content. */
+  public ManualNode(Path folder, String content) throws IOException, ConfigurationException {
+    String root = "<systole cluster='c' node='n1' state='state' run='run' log='log'>";
+    configuration =
+        NodeConfiguration.read(
+            Files.writeString(folder.resolve("systole.xml"), root + content + "</systole>"));
+    Files.createDirectories(configuration.run());
+    log.setUseParentHandlers(false);
+    log.addHandler(new Lines());
+  }
+
+  /** The {@code <engine>} of a cluster with the nodes {@code n1} to {@code nCOUNT}. */
+  public static String engine(int count) {
+    return IntStream.rangeClosed(1, count)
+        .mapToObj(
+            i -> "<member node='n%d' id='%d' address='127.0.0.1' port='%d'/>".formatted(i, i, i))
+        .collect(Collectors.joining("", "<engine type='jgroups'>", "</engine>"));
+  }
+
+  public ManualLoop driver() {
+    return driver;
+  }
+
+  /** The lines of the log that have this text, each with its level first. */
+  public List<String> logged(String text) {
+    return logged.stream().filter(line -> line.contains(text)).toList();
+  }
+
+  /** Another role of the node. */
+  public PlayedRole played(String role) {
+    return roles.computeIfAbsent(role, _ -> new PlayedRole());
+  }
+
+  /** Sends a request to a role, and handles the events that follow at once. */
+  public PlayedRequest ask(Role role, Element body) {
+    PlayedRequest request = new PlayedRequest(body);
+    loop.post("request", () -> role.requested(request));
+    driver.settle();
+    return request;
+  }
+
+  @Override
+  public String role() {
+    return "test";
+  }
+
+  @Override
+  public NodeConfiguration configuration() {
+    return configuration;
+  }
+
+  @Override
+  public EventLoop loop() {
+    return loop;
+  }
+
+  @Override
+  public Logger log() {
+    return log;
+  }
+
+  @Override
+  public String build() {
+    return Builds.installed();
+  }
+
+  @Override
+  public long incarnation() {
+    return 1;
+  }
+
+  @Override
+  public Optional<Path> image() {
+    return Optional.empty();
+  }
+
+  @Override
+  public ClusterEngine openEngine() throws EngineException {
+    throw new EngineException("the test has no engine");
+  }
+
+  @Override
+  public void fatal(Throwable cause) {
+    logged.add("FATAL " + cause);
+    throw new AssertionError(cause);
+  }
+
+  @Override
+  public Platform platform() {
+    return this;
+  }
+
+  @Override
+  public long nowMillis() {
+    return driver.nowMillis();
+  }
+
+  @Override
+  public long draw(long bound) {
+    return 0;
+  }
+
+  @Override
+  public int processors() {
+    return 1;
+  }
+
+  @Override
+  public String runId() {
+    return RunMark.of(NodeAgents.memory(this), log);
+  }
+
+  @Override
+  public Disk disk() {
+    return new LocalDisk();
+  }
+
+  @Override
+  public Agents agents() {
+    return new ProcessAgents(this);
+  }
+
+  @Override
+  public void aside(String name, Runnable work) {
+    driver.aside(work);
+  }
+
+  @Override
+  public Worker worker(String name) {
+    return new LinuxPlatform(this).worker(name);
+  }
+
+  @Override
+  public Conversation connect(String role, ClientListener listener) throws IpcException {
+    return played(role).connect(listener);
+  }
+
+  @Override
+  public Trace trace(String machine) {
+    return Trace.NONE;
+  }
+
+  private final class Lines extends Handler {
+
+    @Override
+    public void publish(LogRecord record) {
+      logged.add(record.getLevel() + " " + new SimpleFormatter().formatMessage(record));
+    }
+
+    @Override
+    public void flush() {
+      // Nothing is held back.
+    }
+
+    @Override
+    public void close() {
+      // It holds no resource.
+    }
+  }
+}
