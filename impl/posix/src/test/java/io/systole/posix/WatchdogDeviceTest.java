@@ -41,6 +41,6 @@ class WatchdogDeviceTest {
     PosixException refused =
         assertThrows(
             PosixException.class, () -> WatchdogDevice.open(Path.of("/dev/null"), TIMEOUT));
-    assertTrue(refused.reason().contains("does not take a timeout of 15 s"), refused::reason);
+    assertEquals("the watchdog /dev/null does not take a timeout of 15 s", refused.reason());
   }
 }

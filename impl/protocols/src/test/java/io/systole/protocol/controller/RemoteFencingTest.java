@@ -13,8 +13,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.common.collect.ImmutableSortedMap;
+import io.systole.cib.graph.GraphReader;
+import io.systole.cib.graph.TransitionGraph;
+import io.systole.protocol.transition.TransitionRun;
+import io.systole.protocol.transition.TransitionState;
+import io.systole.xml.Element;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -72,5 +79,51 @@ class RemoteFencingTest {
 
     assertEquals(
         empty, RemoteFencing.isEmpty(step, step.state().coordination().orElseThrow(), REMOTE));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"r, remote, true", "r, member, false", "other, remote, false"})
+  void aNodeWithoutAStateIsRemoteByTheConfiguration(String name, String type, boolean remote)
+      throws Exception {
+    String node = "<node id='7' uname='%s' type='%s'/>".formatted(name, type);
+
+    assertEquals(remote, RemoteFencing.isRemote(member(node, ""), REMOTE));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    // The operation of the connection, the planned fencing and its target, the mark in the CIB.
+    "start, reboot, r, 0, true",
+    "start, reboot, r, 5, false",
+    "start, on, r, 0, false",
+    "start, reboot, n1, 0, false",
+    "stop, reboot, r, 0, false"
+  })
+  void aConnectionDoesNotStartBeforeItsPlannedFencingIsRecorded(
+      String operation, String fencing, String target, int fenced, boolean forbidden)
+      throws Exception {
+    Element connect =
+        TestGraphs.operation(2, "r", operation, 1)
+            .withChildren(
+                List.of(
+                    Element.of(
+                        "primitive",
+                        "id",
+                        "r",
+                        "class",
+                        "ocf",
+                        "provider",
+                        "pacemaker",
+                        "type",
+                        "remote")));
+    Element fence =
+        TestGraphs.event(1, "stonith", 1, "CRM_meta_stonith_action", fencing)
+            .with("on_node", target);
+    TransitionGraph graph = GraphReader.read(TestGraphs.graph(fence, connect));
+    TransitionRun run = TransitionRun.at(graph, ImmutableSortedMap.of(), Optional.empty());
+    StepContext step = dc(remote("node_fenced='" + fenced + "'", ""));
+    step.set(step.state().withTransition(new TransitionState(1, Optional.of(run))));
+
+    assertEquals(forbidden, RemoteFencing.forbids(step, graph.synapses().getLast().action()));
   }
 }

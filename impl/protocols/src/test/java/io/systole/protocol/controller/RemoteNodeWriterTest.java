@@ -35,6 +35,13 @@ class RemoteNodeWriterTest {
   }
 
   @Test
+  void anEntryOtherThanTheLastOperationChangesNothing() throws Exception {
+    Element result = Xml.parse(connection("start", 0).replace("r_last_0", "r_last_failure_0"));
+
+    assertEquals(List.of(), RemoteNodeWriter.after(member(remote("", DB)), result));
+  }
+
+  @Test
   void aHandoverDropsTheMonitorsOnly() throws Exception {
     assertEquals(
         List.of(modified(UP), HistoryEdits.remove(Xml.parse(MONITOR))),

@@ -15,6 +15,7 @@ import io.systole.protocol.join.JoinConstants;
 import io.systole.protocol.transition.Transition;
 import io.systole.xml.Xml;
 import io.systole.xml.XmlException;
+import java.time.Duration;
 
 /** Steps of the DC {@code n1} in a cluster with the remote node {@code r}. */
 final class RemoteSteps {
@@ -26,16 +27,27 @@ final class RemoteSteps {
 
   /** A step of a controller that is no DC, and whose CIB has these elements in its status. */
   static StepContext member(String status) throws XmlException, CibException {
+    return member("", status);
+  }
+
+  static StepContext member(String nodes, String status) throws XmlException, CibException {
+    return step(Duration.ZERO, "<crm_config/><nodes>" + nodes + "</nodes>", status);
+  }
+
+  /** The same on a node with a watchdog, and with these options and nodes. */
+  static StepContext step(Duration watchdog, String configuration, String status)
+      throws XmlException, CibException {
     Cib cib =
         Cib.of(
             Xml.parse(
-                "<cib admin_epoch='0' epoch='1' num_updates='0'><configuration><crm_config/>"
-                    + "<nodes/><resources/><constraints/></configuration><status>"
+                "<cib admin_epoch='0' epoch='1' num_updates='0'><configuration>"
+                    + configuration
+                    + "<resources/><constraints/></configuration><status>"
                     + status
                     + "</status></cib>"));
     ControllerState state = ControllerState.initial(SELF);
     return new StepContext(
-        new ControllerConstants(SELF, ImmutableSortedMap.of(SELF, "1"), "uuid"),
+        new ControllerConstants(SELF, ImmutableSortedMap.of(SELF, "1"), "uuid", watchdog),
         new StepContext.Machines(
             new Election(new ElectionConstants(SELF, ImmutableSortedSet.of(SELF))),
             new Join(new JoinConstants(SELF, ControllerConstants.MESSAGE_VERSION)),

@@ -76,6 +76,14 @@ class ManagedResourceTest {
   }
 
   @Test
+  void anUnknownResourceHoldsNothing() {
+    ManagedResource unknown = ManagedResource.unknown("web", Samples.DUMMY);
+
+    assertTrue(unknown.isForgettable());
+    assertFalse(unknown.isHeld());
+  }
+
+  @Test
   void anyPartKeepsAResourceFromBeingForgotten() {
     Call probe = call(1, "monitor");
 
