@@ -1,6 +1,5 @@
 package io.systole.daemons.supervisor;
 
-import com.google.common.collect.ImmutableList;
 import io.systole.kernel.Machine;
 import io.systole.kernel.Step;
 import java.util.Optional;
@@ -276,11 +275,5 @@ public final class SupervisorMachine
 
   static SupervisorEffect alarm(String text) {
     return new SupervisorEffect.Report(true, text);
-  }
-
-  /** A step's effects with more behind them. */
-  static ImmutableList<SupervisorEffect> plus(
-      Iterable<SupervisorEffect> effects, SupervisorEffect more) {
-    return ImmutableList.<SupervisorEffect>builder().addAll(effects).add(more).build();
   }
 }
