@@ -17,6 +17,8 @@
 
   <properties>
     <test.forks>3</test.forks>
+    <!-- The hash of a password is too slow without the optimising compiler. -->
+    <test.tier>4</test.tier>
   </properties>
 
   <dependencies>
