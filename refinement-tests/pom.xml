@@ -16,7 +16,7 @@
   <description>state graphs, traces, import rules</description>
 
   <properties>
-    <test.forks>3</test.forks>
+    <test.forks>2</test.forks>
     <test.tier>4</test.tier>
   </properties>
 

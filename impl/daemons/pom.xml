@@ -16,7 +16,7 @@
   <description>a thin shell round each core, and the supervisor</description>
 
   <properties>
-    <test.forks>3</test.forks>
+    <test.forks>2</test.forks>
     <!-- The hash of a password is too slow without the optimising compiler. -->
     <test.tier>4</test.tier>
   </properties>
