@@ -32,7 +32,7 @@ def lab(catalogue: Catalogue) -> Plan:
     changed = history.changed_files()
     wanted = set(CONCERNS) if changed is None else selection.concerned(CONCERNS, changed)
     stages, left_out = selection.choose([catalogue.java_in_lab(), *catalogue.in_every_lab_run()],
-                                        catalogue.trials(), wanted, catalogue.seed)
+                                        catalogue.trials(), wanted, catalogue.turn)
     return [catalogue.image(), *stages], left_out | {"the fast stages": "run ci/test"}
 
 
@@ -61,7 +61,7 @@ def main() -> int:
         sys.exit(USAGE)
     seed, jobs = number("SYSTOLE_SEED", history.tree_seed(), 0), number("SYSTOLE_JOBS", 2, 1)
     out = Path("target/test", words[0] if words else "fast")
-    catalogue = Catalogue(seed, words == ["all"], out, maven)
+    catalogue = Catalogue(seed, words == ["all"], out, maven, history.turn())
     budget = float("inf")
     match words:
         case []:

@@ -51,6 +51,7 @@ class Catalogue:
     whole: bool  # no stage takes a sample
     out: Path
     maven: Sequence[str] = ()
+    turn: int = 0  # chooses the trial, the lasting fault and the front end
 
     def java(self, tests: str) -> list[str]:
         return ["tests/runner/java", tests, str(self.out), f"-Dsystole.seed={self.seed}",
@@ -63,8 +64,7 @@ class Catalogue:
         """The stage's command runs all choices unless it is given one."""
         if self.whole:
             return replace(stage, seconds=stage.seconds * len(choices))
-        # The remainder of the seed chooses the trial in turn, so it must not choose here too.
-        choice = choices[self.seed // len(CONCERNS) % len(choices)]
+        choice = choices[self.turn % len(choices)]
         return replace(stage, command=[*stage.command, choice],
                        sample=f"only {choice}, 1 of {len(choices)}")
 

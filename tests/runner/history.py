@@ -3,6 +3,7 @@ import subprocess
 
 RECENT_COMMITS = 10
 SEEDS = 1_000_000
+SECONDS_PER_DAY = 86_400
 
 
 def git(*words: str) -> str | None:
@@ -17,6 +18,11 @@ def git(*words: str) -> str | None:
 def tree_seed() -> int:
     """Depends on the committed files, and not on the commit's message or time."""
     return int(git("rev-parse", "HEAD^{tree}") or "0", 16) % SEEDS
+
+
+def turn() -> int:
+    """The day of the last commit. So a correction meets the trial that has found its fault."""
+    return int(git("log", "-1", "--format=%ct") or "0") // SECONDS_PER_DAY
 
 
 def changed_files() -> set[str] | None:

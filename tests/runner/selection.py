@@ -23,9 +23,9 @@ def concerned(concerns: Mapping[str, Sequence[str]], changed: Collection[str]) -
 
 
 def choose(fixed: Sequence[Stage], trials: Sequence[Stage], wanted: Collection[str],
-           seed: int) -> tuple[list[Stage], dict[str, str]]:
+           turn: int) -> tuple[list[Stage], dict[str, str]]:
     """The stages in the order in which they begin, and why each other trial is left out."""
-    turn = seed % len(trials)
+    turn %= len(trials)
     in_turn, *others = [*trials[turn:], *trials[:turn]]
     chosen, left_out = [*fixed, in_turn], {}
     for trial in others:
