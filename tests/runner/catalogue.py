@@ -93,7 +93,8 @@ class Catalogue:
         lists = sorted(file.stem for file in Path("lab/front-ends/commands").glob("*.txt"))
         cases = f"tests/acceptance/cluster_cases.py --image {IMAGE} {self.sample(8)}"
         return [on_image("faults", "ci/faults --seed 1 --count 10", 300, LAB),
-                on_image("cluster-cases", cases, 1800 if self.whole else 160),
+                # They need no lab, but their time limits do not hold beside its nodes.
+                on_image("cluster-cases", cases, 1800 if self.whole else 160, LAB),
                 self.one_of(on_image("front-ends", "lab/front-ends/run", 150), lists)]
 
     def trials(self) -> list[Stage]:
