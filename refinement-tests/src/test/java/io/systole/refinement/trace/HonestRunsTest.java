@@ -7,6 +7,7 @@ import com.google.common.collect.ImmutableSet;
 import io.systole.conformance.run.RunCheck;
 import io.systole.kernel.Trace;
 import io.systole.kernel.trace.JsonException;
+import io.systole.protocol.controller.ControllerEffect;
 import io.systole.simulation.FaultKind;
 import io.systole.simulation.FaultOptions;
 import io.systole.simulation.SimulationOptions;
@@ -17,6 +18,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -67,6 +69,24 @@ class HonestRunsTest {
     for (int part = 0; part < PARTS; part++) {
       assertEquals(Map.of(), RunCheck.of(part(files, random)).asMap(), "part " + part);
     }
+  }
+
+  @Test
+  void aRunInWhichAControllerStandsAsideIsAccepted() throws JsonException {
+    FaultOptions faults =
+        FaultOptions.of(Duration.ofSeconds(4), FaultKind.DAEMON_PAUSE, FaultKind.DAEMON_KILL);
+    List<Trace.TracedStep> steps =
+        LongStream.range(0, 20)
+            .mapToObj(seed -> SimulatedTraces.steps(SimulationOptions.of(seed).with(faults)))
+            .filter(run -> run.stream().anyMatch(HonestRunsTest::standsAside))
+            .findFirst()
+            .orElseThrow();
+
+    assertEquals(Map.of(), RunCheck.of(Map.of("run", SimulatedTraces.text(steps))).asMap());
+  }
+
+  private static boolean standsAside(Trace.TracedStep step) {
+    return step.effects().stream().anyMatch(ControllerEffect.LeaveGroups.class::isInstance);
   }
 
   /** A controller and its parts have one file. */

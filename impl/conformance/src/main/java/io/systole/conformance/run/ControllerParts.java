@@ -92,7 +92,9 @@ final class ControllerParts implements Check {
       case "VoteDelivered" -> Optional.of(Value.of("sender", sender, "vote", message.at("vote")));
       case "MessageDelivered" ->
           Optional.of(Value.of("sender", sender, "message", message.at("message")));
-      case "ViewChanged" -> Optional.of(whole.args().only("view"));
+      // A controller that stands aside makes a view of its own when a daemon's time is over.
+      case "ViewChanged" ->
+          Optional.of(whole.args().only("view")).filter(_ -> !whole.action().equals("TimerFired"));
       case "CibTold" -> Optional.of(whole.args().only("held"));
       case "Synchronised" -> Optional.of(whole.args().only("epoch"));
       default -> Optional.empty();
