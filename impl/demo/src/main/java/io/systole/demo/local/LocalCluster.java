@@ -141,7 +141,9 @@ public final class LocalCluster implements AutoCloseable {
   public ImmutableList<String> wrongWords() throws IOException {
     ImmutableList.Builder<String> found = ImmutableList.builder();
     for (LocalNode node : layout.nodes()) {
-      try (Stream<Path> files = Files.walk(node.folder())) {
+      // A walk through the whole node would meet sockets that a stopping daemon removes.
+      Path logs = node.folder().resolve("log");
+      try (Stream<Path> files = Files.isDirectory(logs) ? Files.list(logs) : Stream.empty()) {
         for (Path file : files.filter(LocalCluster::isRoleLog).toList()) {
           Files.readString(file).lines().filter(l -> l.contains(WRONG_WORD)).forEach(found::add);
         }
