@@ -41,8 +41,8 @@ import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 
 /**
  * Plants each mistake of {@code mistakes.txt} in today's code, and sees a test find it. {@code
- * -Dsystole.mistake=TEXT} plants only those whose description has that text. The seed or method
- * that found a mistake is tried first, and the search follows if it no longer does. {@code
+ * -Dsystole.mistake=TEXT} plants only those whose description has that text. The stored seed or
+ * method of a mistake is tried first. If it misses the mistake, a search follows. {@code
  * -Dsystole.mistakes.write=true} stores the seeds and methods of this run.
  */
 class PlantedMistakesTest {
