@@ -5,6 +5,8 @@ from collections import Counter
 from dataclasses import dataclass, field
 from pathlib import Path
 
+REASON_LENGTH = 300
+
 
 @dataclass
 class JavaTests:
@@ -27,15 +29,15 @@ class JavaTests:
         name = suite.get("name", "").rpartition(".")[2]
         self.seconds[name] += round(float(suite.get("time", "0").replace(",", "")))
         for test in suite.iter("testcase"):
-            if test.find("failure") is not None or test.find("error") is not None:
-                self.failures.append(f"{name}.{test.get('name')}")
+            for failure in [*test.findall("failure"), *test.findall("error")][:1]:
+                self.failures.append(f"{name}.{test.get('name')}: {reason(failure)}")
             for skip in test.findall("skipped"):
                 self.skip_reasons[name, reason(skip)] += 1
 
 
-def reason(skip: ET.Element) -> str:
-    """An annotation leaves a message. A failed assumption may leave only its stack trace."""
-    text = (skip.get("message") or skip.text or "").strip().partition("\n")[0]
+def reason(outcome: ET.Element) -> str:
+    """The first line of a skip or a failure. Some have no message, but only a stack trace."""
+    text = (outcome.get("message") or outcome.text or "").strip().partition("\n")[0][:REASON_LENGTH]
     return re.sub(r"^(\S+Exception(: |$))?(Assumption failed: )?", "", text) or "no reason is given"
 
 

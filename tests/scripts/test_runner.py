@@ -113,6 +113,11 @@ class ReportTest(InFolder):
             self.assertFalse(report.passed())
             self.assertEqual(1, len(report.tests.failures))
 
+    def test_a_failed_test_is_listed_with_its_reason(self) -> None:
+        failure = '<error message="nobody listens&#10;at all"/>'
+        Path("TEST-a.xml").write_text(REPORT.format(failures=1, failure=failure))
+        self.assertIn("  SlowTest.works: nobody listens", list(self.report().lines()))
+
     def test_a_failed_stage_fails_the_run(self) -> None:
         self.assertEqual("FAILED: lint", self.report(Result("lint", Status.FAILED)).verdict())
 

@@ -99,11 +99,11 @@ final class DaemonFaultsTest {
     long pid = awaitNewProcess(victim, role, killed.pid());
     assertNotEquals(killed.pid(), pid);
     cluster.setProperty(other, "after-" + role, "kept");
-    cluster.awaitAllRun(other);
-    cluster.awaitAllRun(victim);
     for (LocalNode node : cluster.nodes()) {
-      awaitProperty(node, "before-" + role);
+      // The new process may not listen yet. Once it has the later change, it does.
       awaitProperty(node, "after-" + role);
+      awaitProperty(node, "before-" + role);
+      cluster.awaitAllRun(node);
     }
     assertEquals(before, cluster.agentLog().entries(), "no agent started or stopped anything");
   }

@@ -67,9 +67,11 @@ class ControllerRoleTest {
   void aControllerThatIsPutOutOfAGroupEnds(String group) throws Exception {
     try (PlayedDaemon cib = play("cib");
         PlayedDaemon executor = play("executor")) {
+      executor.answer("subscribe", Element.of("subscribed"));
+      executor.answer("history", Element.of("lrm_resources"));
       cib.answer("subscribe", Cib.empty().root());
       cib.answer("state", Element.of("cib-state"));
-      executor.answer("subscribe", Element.of("subscribed"));
+      // Once it has the CIB, the controller asks again, and then enters its groups.
       executor.answer("history", Element.of("lrm_resources"));
       bus.putOut(SELF, group);
       assertTrue(node.end().contains("cut off"));
