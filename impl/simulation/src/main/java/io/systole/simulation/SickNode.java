@@ -1,5 +1,9 @@
 package io.systole.simulation;
 
+import io.systole.cib.CibEdit;
+import io.systole.xml.Element;
+import java.util.concurrent.Future;
+import java.util.concurrent.CompletableFuture;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.Maps;
@@ -121,9 +125,7 @@ final class SickNode {
   private void awaitServiceByRepairedNode() {
     run.converge(SimulationOptions.TIME_TO_CONVERGE);
     cluster.story().told("all nodes but " + node.name() + " go on standby");
-    for (NodeName other : healthy.keySet()) {
-      var _ = run.chaos().client().send(node, ConfigurationClient.standby(run.idOf(other), other));
-    }
+    healthy.keySet().forEach(this::putOnStandby);
     run.await(
         Promise.CONVERGES,
         SimulationOptions.TIME_TO_CONVERGE,
@@ -132,6 +134,21 @@ final class SickNode {
                 .filter(resource -> !runsBesideStandby(resource))
                 .map(resource -> resource + " does not move to the repaired " + node.name())
                 .collect(ImmutableList.toImmutableList()));
+  }
+
+  /** A disk that was full refuses changes until it is tried again, so the client repeats them. */
+  private void putOnStandby(NodeName other) {
+    CibEdit edit = ConfigurationClient.standby(run.idOf(other), other);
+    run.await(
+        Promise.CONVERGES,
+        TIME_TO_RECOVER,
+        () -> {
+          CompletableFuture<Element> answer = run.chaos().client().send(node, edit);
+          run.runFor(TIME_FOR_A_CHANGE);
+          return answer.state() == Future.State.SUCCESS
+              ? ImmutableList.of()
+              : ImmutableList.of("the repaired " + node.name() + " takes no change");
+        });
   }
 
   private boolean runsBesideStandby(String resource) {

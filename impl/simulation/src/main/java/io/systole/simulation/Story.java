@@ -23,6 +23,10 @@ import java.util.logging.SimpleFormatter;
 final class Story {
 
   private static final int LONGEST_LINE = 400;
+
+  /** Far more events than the busiest second of a storm among five nodes has. */
+  private static final int MOST_PER_SECOND = 50_000;
+
   private static final Formatter WORDING = new SimpleFormatter();
 
   private final VirtualTime time;
@@ -31,6 +35,8 @@ final class Story {
   private final Deque<Line> lines = new ArrayDeque<>();
   private final Hasher hasher = Hashing.sha256().newHasher();
   private long count;
+  private long second;
+  private long countAtSecond;
 
   /**
    * @param kept how many lines are kept for the reader
@@ -95,6 +101,7 @@ final class Story {
 
   private void add(Line line) {
     count++;
+    checkPace(line);
     if (hashed) {
       hasher.putString(
           line.at() + line.who() + line.what() + line.refusal() + "\n", StandardCharsets.UTF_8);
@@ -102,6 +109,16 @@ final class Story {
     lines.add(line);
     if (lines.size() > kept) {
       lines.remove();
+    }
+  }
+
+  /** A daemon that repeats a step without a pause would keep the schedule from ending. */
+  private void checkPace(Line line) {
+    if (line.at().toSeconds() != second) {
+      second = line.at().toSeconds();
+      countAtSecond = count;
+    } else if (count - countAtSecond == MOST_PER_SECOND) {
+      throw new BrokenPromise(Promise.NOTHING_CRASHES, "a daemon spins: " + line.text());
     }
   }
 }

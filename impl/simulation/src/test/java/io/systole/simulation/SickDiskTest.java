@@ -1,5 +1,6 @@
 package io.systole.simulation;
 
+import org.junit.jupiter.api.Test;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -88,6 +89,26 @@ class SickDiskTest {
     run.runFor(Duration.ofSeconds(5));
     assertEquals(1, run.chaos().client().acknowledged());
     assertEquals(0, run.cluster().world().fencings());
+  }
+
+  @Test
+  void aFullDiskIsTriedOnceASecondHoweverManyChangesHaveFailed() {
+    Simulation run = atRest(3);
+    sicken(run.node("n3"), false);
+    for (int i = 0; i < 40; i++) {
+      run.chaos().client().change(run.node("n1"));
+      run.runFor(Duration.ofMillis(310));
+    }
+    long before = run.cluster().story().count();
+    run.runFor(Duration.ofSeconds(10));
+
+    List<String> lines = run.cluster().story().text().lines().toList();
+    long retries =
+        lines.reversed().stream()
+            .limit(run.cluster().story().count() - before)
+            .filter(line -> line.contains("n3 cib StoringRetried"))
+            .count();
+    assertTrue(0 < retries && retries <= 10, retries + " retries in 10 s");
   }
 
   private static Simulation atRest(int nodes) {

@@ -52,9 +52,6 @@ public final class CibRole implements Role {
   /** The group of the replicas. */
   private static final String GROUP = "cib";
 
-  /** How long a full disk is left alone before it is tried again. */
-  private static final Duration STORE_RETRY = Duration.ofSeconds(1);
-
   /**
    * How long an engine that was lost is left alone; one that is lost again and again costs little.
    */
@@ -296,10 +293,7 @@ public final class CibRole implements Role {
                   feed(result);
                 });
       }
-      case CibEffect.RetryStoring _ ->
-          now.context()
-              .loop()
-              .after(STORE_RETRY, "retry of storing", () -> feed(new CibEvent.StoringRetried()));
+      case CibEffect.RetryStoring _ -> now.disk().retryLater(() -> feed(new CibEvent.StoringRetried()));
       case CibEffect.TellChanged changed ->
           clients.changeDone(changed.request(), CibMessages.changed(changed.version()));
       case CibEffect.TellRefused refused -> {

@@ -14,6 +14,9 @@ final class DiskWatch implements AutoCloseable {
   /** The limit after a slow write. Disks that are all slow could otherwise never begin a term. */
   static final Duration SLOW_STORE_LIMIT = Duration.ofSeconds(30);
 
+  /** How long a full disk is left alone before it is tried again. */
+  private static final Duration RETRY = Duration.ofSeconds(1);
+
   private static final String HANGS = "its disk does not store the CIB in time";
 
   private final RoleContext context;
@@ -22,6 +25,7 @@ final class DiskWatch implements AutoCloseable {
   private Optional<String> fault = Optional.empty();
   private boolean slow;
   private boolean overdue;
+  private boolean retryPlanned;
 
   /** {@code changed} runs when {@link #fault} or {@link #isOverdue} has changed. */
   DiskWatch(RoleContext context, Runnable changed) {
@@ -65,6 +69,17 @@ final class DiskWatch implements AutoCloseable {
             : Optional.empty();
     if (!fault.equals(before)) {
       changed.run();
+    }
+  }
+
+  /** Each change can cause a failed write. They share one retry, so that retries do not pile up. */
+  void retryLater(Runnable retry) {
+    if (!retryPlanned) {
+      retryPlanned = true;
+      context.loop().after(RETRY, "retry of storing", () -> {
+        retryPlanned = false;
+        retry.run();
+      });
     }
   }
 

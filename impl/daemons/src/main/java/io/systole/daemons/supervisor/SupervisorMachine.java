@@ -67,9 +67,12 @@ public final class SupervisorMachine
           case SupervisorEvent.WatchdogInherited _ -> WatchdogRules.inherited(state);
           case SupervisorEvent.WatchdogFailed failed -> WatchdogRules.failed(state, failed);
         };
-    return step.refusal().isPresent()
-        ? Step.refuse(before, step.refusal().get())
-        : SupervisorCourse.proceed(step);
+    if (step.refusal().isPresent()) {
+      return Step.refuse(before, step.refusal().get());
+    }
+    // A request that has just failed would fail again. It is repeated with the next event.
+    boolean leaveFailed = e instanceof SupervisorEvent.LeaveEnded ended && !ended.left();
+    return leaveFailed ? step : SupervisorCourse.proceed(step);
   }
 
   /** The supervisor's waking time goes on by what it can have been awake for. */

@@ -178,6 +178,15 @@ class SupervisorMachineTest {
   }
 
   @Test
+  void aControllerWithoutAConnectionIsAskedAgainAtTheNextTick() {
+    startAll();
+    step(new SupervisorEvent.StopAsked(true, now));
+    assertEquals(
+        ImmutableList.of(), acts(step(new SupervisorEvent.LeaveEnded(false, "no link", now))));
+    assertTrue(acts(step(new SupervisorEvent.Ticked(now))).contains(new SupervisorEffect.AskLeave()));
+  }
+
+  @Test
   void aClusterThatDoesNotLetGoIsLeftAnyway() {
     startAll();
     step(new SupervisorEvent.StopAsked(true, now));

@@ -131,19 +131,11 @@ final class FencingEffectHandler {
   private static void unfenced(StepContext step, NodeName node, int action, long nowSeconds) {
     Optional<GraphAction> done =
         step.state().transition().run().flatMap(run -> run.graph().action(action));
-    attribute(step, node, UNFENCED, Long.toString(nowSeconds));
+    TransientAttributesWriter.setBeforePlanning(step, node, UNFENCED, Long.toString(nowSeconds));
     DIGESTS.forEach((name, meta) ->
         done.flatMap(known -> known.attribute(meta))
             .filter(digests -> !digests.isEmpty())
-            .ifPresent(digests -> attribute(step, node, name, digests)));
-    step.startTimer(Timer.Kind.SCHEDULE_RETRY);
-  }
-
-  private static void attribute(StepContext step, NodeName node, String name, String value) {
-    step.emit(new ControllerEffect.UpdateAttribute(node, name, Optional.of(value)));
-    step.state()
-        .coordination()
-        .ifPresent(dc -> step.set(step.state().withDc(dc.owing(node, name))));
+            .ifPresent(digests -> TransientAttributesWriter.setBeforePlanning(step, node, name, digests)));
   }
 
   /** Whether the fencing was to bring the node down, and succeeded. */

@@ -6,7 +6,6 @@ import io.systole.cib.options.ClusterOption;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.SortedCollections;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -26,7 +25,8 @@ final class RestlessNodes {
   /** Any controller may be the DC when the node is back, so all of them count. */
   static void remember(StepContext step, ControllerEvent.FencingsRemembered past) {
     Duration period = step.state().daemons().options().duration(ClusterOption.FENCING_HOLD_PERIOD);
-    int lately = (int) past.ago().stream().filter(ago -> ago.compareTo(period) <= 0).count();
+    // Requests that one reset has answered end at the same time, and count once.
+    int lately = (int) past.ago().stream().distinct().filter(ago -> ago.compareTo(period) <= 0).count();
     change(step, SortedCollections.with(recent(step), past.target(), lately));
   }
 
@@ -51,17 +51,9 @@ final class RestlessNodes {
         SortedCollections.only(
             dc.members(), node -> limit > 0 && recent.getOrDefault(node, 0) >= limit);
     for (NodeName node : restless) {
-      attribute(step, node, ATTRIBUTE, Integer.toString(recent.getOrDefault(node, 0)));
-      attribute(step, node, STANDBY, "on");
+      TransientAttributesWriter.setBeforePlanning(step, node, ATTRIBUTE, Integer.toString(recent.getOrDefault(node, 0)));
+      TransientAttributesWriter.setBeforePlanning(step, node, STANDBY, "on");
     }
-  }
-
-  /** The scheduler is asked only once it can see the attribute. */
-  private static void attribute(StepContext step, NodeName node, String name, String value) {
-    step.emit(new ControllerEffect.UpdateAttribute(node, name, Optional.of(value)));
-    step.state()
-        .coordination()
-        .ifPresent(dc -> step.set(step.state().withDc(dc.owing(node, name))));
   }
 
   private static ImmutableSortedMap<NodeName, Integer> recent(StepContext step) {

@@ -60,7 +60,7 @@ class RestlessNodesTest {
 
   @Test
   void theSchedulerIsAskedOnlyOnceItSeesThatTheNodeIsHeldBack() {
-    comeAndGo(Duration.ZERO, MINUTE, MINUTE);
+    comeAndGo(Duration.ZERO, MINUTE, MINUTE.multipliedBy(2));
     int told = cluster.story.lastIndexOf("n2's attribute standby is on");
     int asked = cluster.story.lastIndexOf("n1 asks the scheduler");
     int joined = cluster.story.lastIndexOf("n2's controller is back");
@@ -68,6 +68,23 @@ class RestlessNodesTest {
     assertFalse(
         cluster.story.subList(joined, told).contains("n1 asks the scheduler"),
         cluster.story::toString);
+  }
+
+  @Test
+  void theSchedulerIsAskedAlsoIfTheNodeWasHeldBackAlready() {
+    cluster.attributesAreKnown = true;
+    comeAndGo(Duration.ZERO, MINUTE, MINUTE.multipliedBy(2));
+    cluster.fire(1, Timer.of(Timer.Kind.SCHEDULE_RETRY));
+    assertTrue(
+        cluster.story.lastIndexOf("n2's controller is back")
+            < cluster.story.lastIndexOf("n1 asks the scheduler"),
+        cluster.story::toString);
+  }
+
+  @Test
+  void requestsThatOneResetHasAnsweredCountOnce() {
+    comeAndGo(Duration.ZERO, Duration.ZERO, MINUTE, MINUTE);
+    assertFalse(attributes().containsKey("standby"), cluster.story::toString);
   }
 
   @Test
@@ -80,7 +97,7 @@ class RestlessNodesTest {
   void aNodeIsHeldBackWhateverTheOthersDo() {
     standby(1, "on");
     standby(3, "true");
-    comeAndGo(Duration.ZERO, MINUTE, MINUTE);
+    comeAndGo(Duration.ZERO, MINUTE, MINUTE.multipliedBy(2));
     assertEquals("on", attributes().get("standby"));
   }
 
@@ -91,7 +108,7 @@ class RestlessNodesTest {
         "crm_config",
         Element.of("cluster_property_set", "id", "cib-bootstrap-options")
             .plus(Element.of("nvpair", "id", "o", "name", "fencing-hold-limit", "value", "0")));
-    comeAndGo(Duration.ZERO, MINUTE, MINUTE);
+    comeAndGo(Duration.ZERO, MINUTE, MINUTE.multipliedBy(2));
     assertFalse(attributes().containsKey("standby"), cluster.story::toString);
   }
 }

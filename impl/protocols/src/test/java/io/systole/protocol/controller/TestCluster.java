@@ -43,6 +43,10 @@ final class TestCluster {
   final TreeSet<NodeName> reachable = new TreeSet<>();
   final TreeSet<NodeName> members = new TreeSet<>();
   final TreeMap<NodeName, TreeMap<String, String>> attributes = new TreeMap<>();
+
+  /** The attribute managers report no value that they have already. */
+  boolean attributesAreKnown;
+
   private final TreeMap<NodeName, Element> histories = new TreeMap<>();
   private final Deque<Runnable> queue = new ArrayDeque<>();
   private final int expected;
@@ -489,7 +493,9 @@ final class TestCluster {
     } else {
       values.remove(update.name());
     }
-    toAll(new ControllerEvent.AttributeChanged(update.node(), update.name(), value));
+    if (!attributesAreKnown) {
+      toAll(new ControllerEvent.AttributeChanged(update.node(), update.name(), value));
+    }
   }
 
   private ImmutableSortedMap<NodeName, ImmutableSortedMap<String, String>> table() {
