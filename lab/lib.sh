@@ -71,7 +71,8 @@ lab_deploy() {
   for name in crm_mon crm_resource crmadmin cibadmin stonith_admin crm_node crm_attribute attrd_updater; do
     ln -s systole "$lab_stack/field/$name"
   done
-  env -u SYSTOLE_ARCHIVE "$lab_stack/systole/bin/systole-archive" || say "no class archives: the daemons start more slowly"
+  env -u SYSTOLE_ARCHIVE "$lab_stack/systole/bin/systole-archive" --if-missing ||
+    say "no class archives: the daemons start more slowly"
 }
 
 # Prepares the cluster manager $1 for lab_up: pacemaker, systole (as it is installed), or systoled's mode supervisor or

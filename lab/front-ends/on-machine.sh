@@ -35,7 +35,8 @@ install_systole() {
   ln -sf systole.service $units/pacemaker.service # as `systemctl enable` does
   # The nodes find the JDK where the launchers look for a package's runtime.
   ln -s "$JAVA_HOME" /usr/lib/systole/runtime
-  env -u SYSTOLE_ARCHIVE /usr/lib/systole/bin/systole-archive || echo "no class archives: commands start more slowly"
+  env -u SYSTOLE_ARCHIVE /usr/lib/systole/bin/systole-archive --if-missing ||
+    echo "no class archives: commands start more slowly"
 }
 
 echo hacluster:secret | chpasswd

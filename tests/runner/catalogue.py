@@ -87,7 +87,8 @@ class Catalogue:
             on_image("graphs", f"{compare} graphs {self.sample(200)}", 60 if self.whole else 15)]
 
     def java_in_lab(self) -> Stage:
-        return Stage("java-lab", self.java("lab"), 180, needs="image", lock=LAB)
+        archives = f"SYSTOLE_ARCHIVE={Path(IMAGE).absolute()}/archive"
+        return Stage("java-lab", ["env", archives, *self.java("lab")], 180, needs="image", lock=LAB)
 
     def in_every_lab_run(self) -> list[Stage]:
         lists = sorted(file.stem for file in Path("lab/front-ends/commands").glob("*.txt"))

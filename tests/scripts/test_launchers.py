@@ -24,16 +24,29 @@ class LaunchersTest(unittest.TestCase):
         (self.jdk / "bin/java").write_text(JAVA)
         (self.jdk / "bin/java").chmod(0o755)
 
-    def test_daemons_have_a_locale_with_all_letters(self) -> None:
-        """Otherwise a question mark stands in the place of a letter of a password."""
-        result = subprocess.run(
-            ["sh", self.image / "bin/systoled", "executor"],
+    def launch(self, script: str, *arguments: str) -> list[str]:
+        return subprocess.run(
+            ["sh", self.image / "bin" / script, *arguments],
             env={"PATH": os.environ["PATH"], "JAVA_HOME": str(self.jdk), "LANG": "C"},
             capture_output=True,
             text=True,
             check=True,
-        )
-        said = result.stdout.splitlines()
+        ).stdout.splitlines()
+
+    def test_archives_of_another_build_are_not_used(self) -> None:
+        """Some JDKs would run the old classes under the name of the new build."""
+        (self.image / "archive").mkdir()
+        for kind, *command in (("executor", "systoled", "executor"), ("tools", "systole", "why")):
+            archive = self.image / f"archive/{kind}.1-old.aot"
+            archive.touch()
+            for build, used in (("1-old", [f"-XX:AOTCache={archive}"]), ("1-new", [])):
+                (self.image / "build-id").write_text(build)
+                said = self.launch(*command)
+                self.assertEqual(used, [word for word in said if "AOTCache" in word])
+
+    def test_daemons_have_a_locale_with_all_letters(self) -> None:
+        """Otherwise a question mark stands in the place of a letter of a password."""
+        said = self.launch("systoled", "executor")
         self.assertEqual(said[0], "locale C.UTF-8")
         self.assertIn("-XX:+ErrorFileToStderr", said)
         self.assertEqual(said[-2:], ["io.systole.daemons.Systoled", "executor"])

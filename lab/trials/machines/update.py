@@ -23,7 +23,7 @@ def run(cluster: Cluster, rounds: list[bool]) -> None:
                 cluster.interrupt(UPDATE, step)
             cluster.run(UPDATE, seconds=900)
         cluster.each(f"grep -qF {build} /var/log/systole/core.log;"
-                     "test -s /usr/lib/systole/archive/tools.aot")
+                     f"test -s /usr/lib/systole/archive/tools.{build}.aot")
         cluster.expect("crm_mon -1", "Online: [ node1 node2 node3 ]", "nginx): Started")
         cluster.expect("systole node drain node3; ssh node3 systole node stop;"
                        "! systole node drain node2", "node3 is drained", "would have no quorum")

@@ -58,7 +58,7 @@ set_class_path() {
   class_path=${class_path#:}
 }
 
-# Sets java, class_path, archive and common_options, or ends with what to do.
+# Sets java, class_path, archive, build and common_options, or ends with what to do.
 prepare_java() {
   if ! find_java; then
     echo "${0##*/}: Systole needs Java 25: install a JDK 25 and set JAVA_HOME to it" >&2
@@ -68,6 +68,9 @@ prepare_java() {
   # What every process of ours is started with. SYSTOLE_ARCHIVE is the folder of the archives of loaded classes that
   # systole-archive makes; a JVM that has none, or that is another than the one that made it, starts without, and slower.
   archive=${SYSTOLE_ARCHIVE:-$systole_home/archive}
+  # The build is part of an archive's name. Before 25.0.4, Java takes the archived classes also if the jars have changed (JDK-8377932).
+  build=
+  [ ! -r "$systole_home/build-id" ] || read -r build <"$systole_home/build-id" || true # the line has no end
   # With the classes that zstd-jni has for Java 22 and later, its first use takes four times as long.
   common_options="-Djdk.util.jar.version=21 -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData --enable-native-access=ALL-UNNAMED
     --sun-misc-unsafe-memory-access=allow -Dsystole.home=$systole_home -Djffi.boot.library.path=$systole_home/lib/posix/jni"
@@ -106,8 +109,8 @@ run_tool() {
   case ${LC_ALL:-${LC_CTYPE:-${LANG:-C}}} in
     C | POSIX | *[Uu][Tt][Ff]*8) export LC_ALL=C.UTF-8 ;; # another UTF-8 locale may not be installed
   esac
-  if [ -r "$archive/tools.aot" ]; then
-    common_options="$common_options -XX:AOTCache=$archive/tools.aot -Xlog:disable"
+  if [ -r "$archive/tools.$build.aot" ]; then
+    common_options="$common_options -XX:AOTCache=$archive/tools.$build.aot -Xlog:disable"
   fi
   find_temporary
   # shellcheck disable=SC2086
