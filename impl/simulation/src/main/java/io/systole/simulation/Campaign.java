@@ -4,8 +4,8 @@ import com.google.common.collect.ImmutableList;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.concurrent.atomic.LongAdder;
-import java.util.stream.LongStream;
+import java.util.OptionalLong;
+import java.util.stream.IntStream;
 
 /** Runs schedules on all processors until a number of faults has struck: {@code ci/simulate}. */
 public final class Campaign {
@@ -37,48 +37,80 @@ public final class Campaign {
           Theme.ROUTINE,
           Theme.STORM);
 
-  private Campaign() {}
+  private final long wanted;
+  private final long firstSeed;
+  private final long begunNanos = System.nanoTime();
+  private long begun;
+  private long ended;
+  private long broken;
+  private long faults;
+  private long lasting;
+  private long besideLasting;
+  private long steps;
+
+  private Campaign(long wanted, long firstSeed) {
+    this.wanted = wanted;
+    this.firstSeed = firstSeed;
+  }
 
   /** Arguments: how many faults, and the first seed. Ends with 1 if a promise was broken. */
   public static void main(String[] arguments) {
-    long wanted = Long.parseLong(arguments[0]);
-    long seed = Long.parseLong(arguments[1]);
-    long begun = System.nanoTime();
-    LongAdder faults = new LongAdder();
-    LongAdder lasting = new LongAdder();
-    LongAdder beside = new LongAdder();
-    LongAdder steps = new LongAdder();
-    LongAdder broken = new LongAdder();
-    for (long done = 0; faults.sum() < wanted && broken.sum() < MOST_BROKEN; ) {
-      LongStream.range(seed + done, seed + done + SCHEDULES_PER_REPORT)
-          .parallel()
-          .mapToObj(Campaign::run)
-          .forEach(result ->
-              result.ifPresentOrElse(
-                  kept -> {
-                    faults.add(kept.activity().faults());
-                    steps.add(kept.events());
-                    if (options(kept.seed()).hasLastingFault()) {
-                      lasting.increment();
-                      beside.add(kept.activity().faults());
-                    }
-                  },
-                  broken::increment));
-      done += SCHEDULES_PER_REPORT;
-      double seconds = (System.nanoTime() - begun) / 1e9;
-      System.out.printf(
-          Locale.ROOT,
-          "%d schedules, %d faults, %d of them beside %d that stay, %d steps in %.0f s:"
-              + " %.0f faults per second%n",
-          done,
-          faults.sum(),
-          beside.sum(),
-          lasting.sum(),
-          steps.sum(),
-          seconds,
-          faults.sum() / seconds);
+    Campaign campaign = new Campaign(Long.parseLong(arguments[0]), Long.parseLong(arguments[1]));
+    IntStream.range(0, Runtime.getRuntime().availableProcessors())
+        .parallel()
+        .forEach(_ -> campaign.work());
+    System.exit(campaign.finish());
+  }
+
+  private void work() {
+    for (OptionalLong seed = nextSeed(); seed.isPresent(); seed = nextSeed()) {
+      count(run(seed.getAsLong()));
     }
-    System.exit(broken.sum() == 0 ? 0 : 1);
+  }
+
+  private synchronized OptionalLong nextSeed() {
+    return faults < wanted && broken < MOST_BROKEN
+        ? OptionalLong.of(firstSeed + begun++)
+        : OptionalLong.empty();
+  }
+
+  private synchronized void count(Optional<SimulationResult> kept) {
+    if (kept.isPresent()) {
+      SimulationResult result = kept.get();
+      faults += result.activity().faults();
+      steps += result.events();
+      if (options(result.seed()).hasLastingFault()) {
+        lasting++;
+        besideLasting += result.activity().faults();
+      }
+    } else {
+      broken++;
+    }
+    if (++ended % SCHEDULES_PER_REPORT == 0) {
+      report();
+    }
+  }
+
+  /** The status of the program. */
+  private synchronized int finish() {
+    report();
+    System.out.println(broken + " of " + ended + " schedules broke a promise");
+    return broken == 0 ? 0 : 1;
+  }
+
+  private synchronized void report() {
+    double seconds = (System.nanoTime() - begunNanos) / 1e9;
+    System.out.printf(
+        Locale.ROOT,
+        "%d schedules, %d faults, %d of them beside %d that stay, %d steps in %.0f s:"
+            + " %.0f faults per second%n",
+        ended,
+        faults,
+        besideLasting,
+        lasting,
+        steps,
+        seconds,
+        faults / seconds);
   }
 
   /** What the first of so many schedules breaks that breaks anything. */
@@ -97,7 +129,7 @@ public final class Campaign {
     try {
       return Optional.of(new Simulation(options(seed)).run());
     } catch (BrokenPromise e) {
-      String.valueOf(e.getMessage()).lines().limit(2).forEach(System.out::println);
+      System.out.println(String.join("\n", String.valueOf(e.getMessage()).lines().limit(2).toList()));
       return Optional.empty();
     }
   }

@@ -1,7 +1,6 @@
 package io.systole.cluster.inprocess;
 
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.PriorityQueue;
 
 /**
@@ -10,14 +9,19 @@ import java.util.PriorityQueue;
  */
 public final class VirtualTime {
 
-  private final PriorityQueue<Due> queue =
-      new PriorityQueue<>(Comparator.comparingLong(Due::nanos).thenComparingLong(Due::seq));
+  private final PriorityQueue<Due> queue = new PriorityQueue<>(VirtualTime::compare);
   private long nowNanos;
   private long nextSeq;
 
   private record Due(long nanos, long seq, Runnable action) {}
 
   VirtualTime() {}
+
+  private static int compare(Due one, Due other) {
+    return one.nanos() == other.nanos()
+        ? Long.compare(one.seq(), other.seq())
+        : Long.compare(one.nanos(), other.nanos());
+  }
 
   /** How long the simulation has lasted. */
   public Duration now() {

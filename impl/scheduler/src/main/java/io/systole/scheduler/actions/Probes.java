@@ -186,8 +186,26 @@ final class Probes {
         .anyMatch(c -> c.configId().equals(resource.configId()) && c.status().knownOn(node));
   }
 
+  /**
+   * A node that is fenced while it is held back has to stay off, but a watchdog can only reset it.
+   * Probes that fail there would keep the resources from running on the healthy nodes.
+   */
+  private boolean shouldBeOff(Node node) {
+    if (!node.held()) {
+      return false;
+    }
+    var options = actions.cluster.options();
+    ClusterOption wait = ClusterOption.FENCING_WATCHDOG_TIMEOUT;
+    return (options.text(wait).startsWith("-") || options.millis(wait) > 0)
+        && Values.integer(node.attribute("fencing-hold"), 0)
+            > options.number(ClusterOption.FENCING_HOLD_LIMIT);
+  }
+
   private boolean wanted(Resource resource, Node node) {
     if (known(resource, node) || resource.orphan()) {
+      return false;
+    }
+    if (shouldBeOff(node) && actions.assignment.location(resource) != node) {
       return false;
     }
     boolean allowed = actions.assignment.scores(resource).has(node.index());

@@ -144,6 +144,25 @@ class HeldNodesTest {
         fencings(two().ran("h", "a", "start=0 stop=1").attribute("n", "standby", "on")));
   }
 
+  @Test
+  void ifAWatchdogBringsItBackItIsProbedOnlyForWhatItHasToRun() {
+    TinyCib back =
+        TinyCib.nodes("h", "n")
+            .status("h", "standby", "on")
+            .status("h", "fencing-hold", "4")
+            .resources(primitive("a"), primitive("b"))
+            .constraints(ban("a", "n"));
+    List<String> both = List.of("a_monitor_0 h", "b_monitor_0 h");
+    assertEquals(both, probesOfHeld(back));
+    assertEquals(both, probesOfHeld(two().option("fencing-watchdog-timeout", "30s")));
+    assertEquals(
+        List.of("a_monitor_0 h"), probesOfHeld(back.option("fencing-watchdog-timeout", "30s")));
+  }
+
+  private static List<String> probesOfHeld(TinyCib cib) {
+    return cib.plan().probes().stream().filter(probe -> probe.endsWith(" h")).toList();
+  }
+
   private static List<String> fencings(TinyCib cib) {
     return cib.fencing().plan().work().stream()
         .filter(action -> action.startsWith("stonith-"))
