@@ -72,9 +72,28 @@ final class SupervisorClock {
       SupervisorState state, Watched role) {
     long due = role.heard() + state.limits().peace();
     if (isOver(state, due, state.limits().pingTimeout())) {
-      return stuck(state, role);
+      Watched failing = role.forgiven();
+      return failing.hung() >= SupervisorLimits.MINUTE && isWanted(state)
+          ? keepsHanging(state, failing)
+          : stuck(state, failing.hungUntil(state.awake()));
     }
     return isOver(state, due, 0) ? ping(state, role) : Step.to(state);
+  }
+
+  private static boolean isWanted(SupervisorState state) {
+    return state.phase() == NodePhase.UP || state.phase() == NodePhase.LEAVING;
+  }
+
+  /**
+   * Each successor joins the cluster before it hangs. So the peers would never fence the node, but
+   * start nothing while they wait for it.
+   */
+  private static Step<SupervisorState, SupervisorEffect> keepsHanging(
+      SupervisorState state, Watched role) {
+    return Step.to(
+        state.ending(NodePhase.ABANDONED, Ending.GIVE_UP, 0),
+        SupervisorMachine.alarm(
+            role.name() + " is stuck again and again: the node gives up, and its peers take over"));
   }
 
   private static boolean isOver(SupervisorState state, long since, long limit) {

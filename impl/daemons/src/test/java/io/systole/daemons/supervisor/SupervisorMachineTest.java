@@ -187,6 +187,52 @@ class SupervisorMachineTest {
   }
 
   @Test
+  void aNodeGivesUpWhenARoleIsStuckForMoreThanAMinuteInARow() {
+    startAll();
+    long begun = now;
+    while (state.phase() == NodePhase.UP) {
+      assertTrue(now - begun < 3 * SupervisorLimits.MINUTE, "the node has not given up");
+      controllerHangs();
+    }
+    assertEquals(Optional.of(Ending.GIVE_UP), state.ending());
+    assertTrue(now - begun > SupervisorLimits.MINUTE);
+  }
+
+  @Test
+  void aRoleThatWorksForAMinuteInBetweenMayBeStuckAnyNumberOfTimes() {
+    startAll();
+    for (int i = 0; i < 2 * SupervisorLimits.FAILURES_IN_A_ROW; i++) {
+      for (long end = now + SupervisorLimits.MINUTE; now <= end; ) {
+        tickWithAnswers("cib", "controller");
+      }
+      controllerHangs();
+      assertEquals(NodePhase.UP, state.phase());
+    }
+  }
+
+  /** The controller is silent until it is killed. Unless the node gives up, another is started. */
+  private void controllerHangs() {
+    long pid = state.role("controller").orElseThrow().pid();
+    while (phase("controller") != RolePhase.KILLED) {
+      tickWithAnswers("cib");
+    }
+    if (state.phase() == NodePhase.UP) {
+      step(exited("controller", pid));
+      while (phase("controller") != RolePhase.SOUGHT) {
+        tickWithAnswers("cib");
+      }
+      start("controller", pid + 1);
+    }
+  }
+
+  private void tickWithAnswers(String... roles) {
+    for (String role : roles) {
+      step(new SupervisorEvent.Ponged(role, state.role(role).orElseThrow().pid(), "b1", now));
+    }
+    tick(LIMITS.tick());
+  }
+
+  @Test
   void aClusterThatDoesNotLetGoIsLeftAnyway() {
     startAll();
     step(new SupervisorEvent.StopAsked(true, now));
