@@ -64,8 +64,15 @@ final class Handovers {
 
   /** Whether the event is as it was handed on, if it is of that kind at all. */
   boolean isOffered(Object event) {
-    boolean remote = event instanceof ControllerEvent.Executed e && remoteOrders.contains(e.key());
+    boolean remote = event instanceof ControllerEvent.Executed e && isRemote(e);
     return remote || taken(event).map(offered::contains).orElse(true);
+  }
+
+  /** A restarted executor also probes its remote nodes without an order. */
+  private boolean isRemote(ControllerEvent.Executed executed) {
+    return remoteOrders.contains(executed.key())
+        || executed.result().children().stream()
+            .anyMatch(operation -> SimulatedCib.isRemote(operation.attribute("on_node", "")));
   }
 
   private static Optional<List<Object>> offered(Object effect) {
