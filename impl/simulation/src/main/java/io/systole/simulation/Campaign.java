@@ -129,7 +129,8 @@ public final class Campaign {
     try {
       return Optional.of(new Simulation(options(seed)).run());
     } catch (BrokenPromise e) {
-      System.out.println(String.join("\n", String.valueOf(e.getMessage()).lines().limit(2).toList()));
+      System.out.println(
+          String.join("\n", String.valueOf(e.getMessage()).lines().limit(2).toList()));
       return Optional.empty();
     }
   }

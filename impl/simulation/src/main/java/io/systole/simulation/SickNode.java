@@ -1,17 +1,17 @@
 package io.systole.simulation;
 
-import io.systole.cib.CibEdit;
-import io.systole.xml.Element;
-import java.util.concurrent.Future;
-import java.util.concurrent.CompletableFuture;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.Maps;
+import io.systole.cib.CibEdit;
 import io.systole.kernel.NodeName;
+import io.systole.xml.Element;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 
 /** Keeps one node sick, and checks promise 7: the others recover within a stated time. */
 final class SickNode {

@@ -293,7 +293,8 @@ public final class CibRole implements Role {
                   feed(result);
                 });
       }
-      case CibEffect.RetryStoring _ -> now.disk().retryLater(() -> feed(new CibEvent.StoringRetried()));
+      case CibEffect.RetryStoring _ ->
+          now.disk().retryLater(() -> feed(new CibEvent.StoringRetried()));
       case CibEffect.TellChanged changed ->
           clients.changeDone(changed.request(), CibMessages.changed(changed.version()));
       case CibEffect.TellRefused refused -> {

@@ -76,10 +76,15 @@ final class DiskWatch implements AutoCloseable {
   void retryLater(Runnable retry) {
     if (!retryPlanned) {
       retryPlanned = true;
-      context.loop().after(RETRY, "retry of storing", () -> {
-        retryPlanned = false;
-        retry.run();
-      });
+      context
+          .loop()
+          .after(
+              RETRY,
+              "retry of storing",
+              () -> {
+                retryPlanned = false;
+                retry.run();
+              });
     }
   }
 

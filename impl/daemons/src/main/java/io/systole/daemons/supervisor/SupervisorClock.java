@@ -86,12 +86,15 @@ final class SupervisorClock {
 
   /**
    * Each successor joins the cluster before it hangs. So the peers would never fence the node, but
-   * start nothing while they wait for it.
+   * start nothing while they wait for it. The supervisor does not end at once, since systemd would
+   * start it again.
    */
   private static Step<SupervisorState, SupervisorEffect> keepsHanging(
       SupervisorState state, Watched role) {
+    // The end of the supervisor leaves a watchdog to reset the node.
+    long away = state.limits().watchdogTimeout() == 0 ? SupervisorLimits.STAY_AWAY : 0;
     return Step.to(
-        state.ending(NodePhase.ABANDONED, Ending.GIVE_UP, 0),
+        state.ending(NodePhase.ABANDONED, Ending.GIVE_UP, state.awake() + away),
         SupervisorMachine.alarm(
             role.name() + " is stuck again and again: the node gives up, and its peers take over"));
   }

@@ -244,7 +244,7 @@ final class SupervisorCourse {
       }
     }
     boolean down = state.roles().stream().allMatch(role -> role.phase() == RolePhase.DOWN);
-    return down
+    return down && state.awake() >= state.stopAt()
         ? WatchdogRules.end(state, state.ending().orElse(Ending.GIVE_UP))
         : Step.to(state, kills.build());
   }

@@ -45,6 +45,9 @@ public record SupervisorLimits(
   /** The rests keep a role that cannot start below the restarts per minute for ever. */
   static final int FAILURES_IN_A_ROW = 20;
 
+  /** A node that gives up for hanging roles stays away until its peers have fenced it. */
+  static final long STAY_AWAY = 120_000;
+
   public static SupervisorLimits of(Supervision configured) {
     return new SupervisorLimits(
         configured.pingInterval().toMillis(),

@@ -219,6 +219,9 @@ public final class SupervisorMachine
           state.ending(NodePhase.STOPPING, Ending.STOP, 0),
           alarm("the node stops while its roles are replaced; its resources are not stopped"));
     }
+    if (state.phase() == NodePhase.ABANDONED && state.stopAt() > state.awake()) {
+      return Step.to(state.ending(NodePhase.ABANDONED, Ending.GIVE_UP, 0));
+    }
     return switch (state.phase()) {
       case UP, LEAVING -> {
         SupervisorEffect report = report("the node stops");

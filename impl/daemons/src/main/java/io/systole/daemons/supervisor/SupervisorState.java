@@ -17,7 +17,7 @@ import java.util.Optional;
  * @param awake how long the supervisor has been awake, in milliseconds: a supervisor that was
  *     stopped for a while did not listen, and does not hold the silence against its roles
  * @param ending why the node stops, if it does
- * @param stopAt when a leaving node stops anyway
+ * @param stopAt when a leaving node stops anyway, or one that has given up ends at the earliest
  * @param leaveAsked whether the controller has been asked and has not answered yet
  * @param watchdog of the node, and what decides whether it is fed
  */

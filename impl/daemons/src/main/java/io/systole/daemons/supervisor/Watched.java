@@ -40,7 +40,8 @@ public record Watched(
   /** The process answered. */
   Watched answered(String newBuild, long now) {
     long begun = phase == RolePhase.RUNNING ? since : now;
-    return new Watched(name, RolePhase.RUNNING, pid, newBuild, begun, now, failures, hung, restarts);
+    return new Watched(
+        name, RolePhase.RUNNING, pid, newBuild, begun, now, failures, hung, restarts);
   }
 
   /** In another phase with the same process. */
@@ -63,6 +64,7 @@ public record Watched(
 
   /** It has not answered until now. */
   Watched hungUntil(long now) {
-    return new Watched(name, phase, pid, build, since, heard, failures, hung + now - heard, restarts);
+    return new Watched(
+        name, phase, pid, build, since, heard, failures, hung + now - heard, restarts);
   }
 }

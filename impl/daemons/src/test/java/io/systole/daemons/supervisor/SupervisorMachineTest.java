@@ -183,7 +183,8 @@ class SupervisorMachineTest {
     step(new SupervisorEvent.StopAsked(true, now));
     assertEquals(
         ImmutableList.of(), acts(step(new SupervisorEvent.LeaveEnded(false, "no link", now))));
-    assertTrue(acts(step(new SupervisorEvent.Ticked(now))).contains(new SupervisorEffect.AskLeave()));
+    assertTrue(
+        acts(step(new SupervisorEvent.Ticked(now))).contains(new SupervisorEffect.AskLeave()));
   }
 
   @Test
@@ -196,6 +197,18 @@ class SupervisorMachineTest {
     }
     assertEquals(Optional.of(Ending.GIVE_UP), state.ending());
     assertTrue(now - begun > SupervisorLimits.MINUTE);
+
+    state.roles().forEach(role -> step(exited(role.name(), role.pid())));
+    SupervisorState away = state;
+    long gaveUp = now;
+    while (state.phase() == NodePhase.ABANDONED && now - gaveUp <= SupervisorLimits.STAY_AWAY) {
+      tickWithAnswers();
+    }
+    assertEquals(SupervisorLimits.STAY_AWAY, now - gaveUp);
+
+    state = away;
+    step(new SupervisorEvent.StopAsked(true, now));
+    assertEquals(NodePhase.ENDED, state.phase(), "an administrator need not wait");
   }
 
   @Test

@@ -135,7 +135,8 @@ final class FencingEffectHandler {
     DIGESTS.forEach((name, meta) ->
         done.flatMap(known -> known.attribute(meta))
             .filter(digests -> !digests.isEmpty())
-            .ifPresent(digests -> TransientAttributesWriter.setBeforePlanning(step, node, name, digests)));
+            .ifPresent(
+                digests -> TransientAttributesWriter.setBeforePlanning(step, node, name, digests)));
   }
 
   /** Whether the fencing was to bring the node down, and succeeded. */

@@ -26,7 +26,8 @@ final class RestlessNodes {
   static void remember(StepContext step, ControllerEvent.FencingsRemembered past) {
     Duration period = step.state().daemons().options().duration(ClusterOption.FENCING_HOLD_PERIOD);
     // Requests that one reset has answered end at the same time, and count once.
-    int lately = (int) past.ago().stream().distinct().filter(ago -> ago.compareTo(period) <= 0).count();
+    int lately =
+        (int) past.ago().stream().distinct().filter(ago -> ago.compareTo(period) <= 0).count();
     change(step, SortedCollections.with(recent(step), past.target(), lately));
   }
 
@@ -51,7 +52,8 @@ final class RestlessNodes {
         SortedCollections.only(
             dc.members(), node -> limit > 0 && recent.getOrDefault(node, 0) >= limit);
     for (NodeName node : restless) {
-      TransientAttributesWriter.setBeforePlanning(step, node, ATTRIBUTE, Integer.toString(recent.getOrDefault(node, 0)));
+      TransientAttributesWriter.setBeforePlanning(
+          step, node, ATTRIBUTE, Integer.toString(recent.getOrDefault(node, 0)));
       TransientAttributesWriter.setBeforePlanning(step, node, STANDBY, "on");
     }
   }
