@@ -44,6 +44,11 @@ record SimulatedHost(SimNode node, SupervisorUnit unit) implements NodeHost {
   }
 
   @Override
+  public boolean hasServiceManager() {
+    return true;
+  }
+
+  @Override
   public void notifyManager(String line) {
     // The unit acts on the supervisor's end alone.
   }

@@ -26,7 +26,8 @@ final class Supervisors {
   /** A supervisor adopts the roles. Their answers are as old as can be. */
   void start(WatchdogWorld world) {
     SupervisorLimits limits =
-        new SupervisorLimits(1, NEVER, NEVER, NEVER, NEVER, 1, timeoutTicks * WatchdogWorld.TICK);
+        new SupervisorLimits(
+            1, NEVER, NEVER, NEVER, NEVER, 1, timeoutTicks * WatchdogWorld.TICK, 0);
     world.supervisor = Optional.of(SupervisorState.initial(limits, BUILD, ROLES));
     step(
         world,

@@ -78,6 +78,11 @@ public final class LinuxHost implements NodeHost {
   }
 
   @Override
+  public boolean hasServiceManager() {
+    return manager.isPresent();
+  }
+
+  @Override
   public void notifyManager(String line) {
     if (manager.isPresent()) {
       try {

@@ -37,6 +37,8 @@ public interface NodeHost {
   /** Restarts the machine without waiting for anything. */
   void restartMachine();
 
+  boolean hasServiceManager();
+
   /** Sends a line of the protocol of {@code sd_notify}, if a service manager listens. */
   void notifyManager(String line);
 

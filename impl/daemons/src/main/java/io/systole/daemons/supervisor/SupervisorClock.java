@@ -74,7 +74,7 @@ final class SupervisorClock {
     if (isOver(state, due, state.limits().pingTimeout())) {
       Watched failing = role.forgiven();
       return failing.hung() >= SupervisorLimits.MINUTE && isWanted(state)
-          ? keepsHanging(state, failing)
+          ? SupervisorCourse.giveUp(state, role, role.name() + " is stuck again and again")
           : stuck(state, failing.hungUntil(state.awake()));
     }
     return isOver(state, due, 0) ? ping(state, role) : Step.to(state);
@@ -82,21 +82,6 @@ final class SupervisorClock {
 
   private static boolean isWanted(SupervisorState state) {
     return state.phase() == NodePhase.UP || state.phase() == NodePhase.LEAVING;
-  }
-
-  /**
-   * Each successor joins the cluster before it hangs. So the peers would never fence the node, but
-   * start nothing while they wait for it. The supervisor does not end at once, since systemd would
-   * start it again.
-   */
-  private static Step<SupervisorState, SupervisorEffect> keepsHanging(
-      SupervisorState state, Watched role) {
-    // The end of the supervisor leaves a watchdog to reset the node.
-    long away = state.limits().watchdogTimeout() == 0 ? SupervisorLimits.STAY_AWAY : 0;
-    return Step.to(
-        state.ending(NodePhase.ABANDONED, Ending.GIVE_UP, state.awake() + away),
-        SupervisorMachine.alarm(
-            role.name() + " is stuck again and again: the node gives up, and its peers take over"));
   }
 
   private static boolean isOver(SupervisorState state, long since, long limit) {

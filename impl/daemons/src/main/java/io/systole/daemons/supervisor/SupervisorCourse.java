@@ -32,12 +32,8 @@ final class SupervisorCourse {
     Watched failed = role.failed(soon);
     Optional<String> excess = state.limits().excess(restarts.size(), failed);
     if (excess.isPresent()) {
-      return Step.to(
-          counted
-              .with(role.without(RolePhase.DOWN, state.awake()))
-              .ending(NodePhase.ABANDONED, Ending.GIVE_UP, 0),
-          report,
-          SupervisorMachine.alarm(excess.get() + ": the node gives up, and its peers take over"));
+      return giveUp(
+          counted.with(role.without(RolePhase.DOWN, state.awake())), role, excess.get(), report);
     }
     long rest = SupervisorLimits.rest(failed.failures());
     return rest == 0
@@ -46,6 +42,21 @@ final class SupervisorCourse {
             report,
             new SupervisorEffect.Find(role.name()))
         : Step.to(counted.with(failed.without(RolePhase.RESTING, state.awake() + rest)), report);
+  }
+
+  /**
+   * Ends all roles. One that fails only after it has answered lets the node join each time, so the
+   * peers would never fence it, but start nothing while they wait for it. Then the node stays away.
+   */
+  static Step<SupervisorState, SupervisorEffect> giveUp(
+      SupervisorState state, Watched failing, String why, SupervisorEffect... reports) {
+    long away = failing.phase() == RolePhase.RUNNING ? state.limits().stayAway() : 0;
+    return Step.to(
+        state.ending(NodePhase.ABANDONED, Ending.GIVE_UP, state.awake() + away),
+        ImmutableList.<SupervisorEffect>builder()
+            .add(reports)
+            .add(SupervisorMachine.alarm(why + ": the node gives up, and its peers take over"))
+            .build());
   }
 
   /** A role can't work as it is configured: it is not started again, and the node is no use. */
@@ -73,10 +84,7 @@ final class SupervisorCourse {
             + role.pid()
             + ") was killed and does not end; it may wait for a disk, see the kernel's log";
     return switch (state.phase()) {
-      case UP, LEAVING ->
-          Step.to(
-              without.ending(NodePhase.ABANDONED, Ending.GIVE_UP, 0),
-              SupervisorMachine.alarm(what + ": the node gives up, and its peers take over"));
+      case UP, LEAVING -> giveUp(without, role, what);
       case STOPPING, ABANDONED, ENDED -> Step.to(without, SupervisorMachine.alarm(what));
     };
   }

@@ -13,6 +13,7 @@ import java.util.Optional;
  * @param leaveTimeout until a node that leaves stops without its cluster's consent
  * @param restartsPerMinute more of them, and the node gives up
  * @param watchdogTimeout after which the watchdog resets the node; 0 if there is none
+ * @param stayAway for how long a supervisor that has given up on a failing role puts off its end
  */
 public record SupervisorLimits(
     long pingInterval,
@@ -21,7 +22,8 @@ public record SupervisorLimits(
     long stopTimeout,
     long leaveTimeout,
     int restartsPerMinute,
-    long watchdogTimeout) {
+    long watchdogTimeout,
+    long stayAway) {
 
   /** How long a stuck process may take to write its stacks. */
   static final long DUMP = 2_000;
@@ -45,10 +47,17 @@ public record SupervisorLimits(
   /** The rests keep a role that cannot start below the restarts per minute for ever. */
   static final int FAILURES_IN_A_ROW = 20;
 
-  /** A node that gives up for hanging roles stays away until its peers have fenced it. */
+  /** Long enough for the peers to fence the node. */
   static final long STAY_AWAY = 120_000;
 
-  public static SupervisorLimits of(Supervision configured) {
+  /**
+   * The limits of a node.
+   *
+   * @param restarted whether a service manager starts another supervisor when this one fails
+   */
+  public static SupervisorLimits of(Supervision configured, boolean restarted) {
+    // The end of the supervisor leaves a watchdog to reset the node.
+    boolean wouldReturn = restarted && configured.watchdog().isEmpty();
     return new SupervisorLimits(
         configured.pingInterval().toMillis(),
         configured.pingTimeout().toMillis(),
@@ -56,7 +65,8 @@ public record SupervisorLimits(
         configured.stopTimeout().toMillis(),
         configured.shutdownEscalation().toMillis(),
         configured.restartsPerMinute(),
-        configured.watchdog().map(watchdog -> watchdog.timeout().toMillis()).orElse(0L));
+        configured.watchdog().map(watchdog -> watchdog.timeout().toMillis()).orElse(0L),
+        wouldReturn ? STAY_AWAY : 0);
   }
 
   /**

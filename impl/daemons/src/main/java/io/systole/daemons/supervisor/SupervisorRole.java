@@ -70,11 +70,13 @@ public final class SupervisorRole implements Role {
 
   @Override
   public void start(RoleContext context) throws RoleException {
-    SupervisorLimits limits = SupervisorLimits.of(context.configuration().supervision());
+    NodeHost host = hosts.apply(context);
+    SupervisorLimits limits =
+        SupervisorLimits.of(context.configuration().supervision(), host.hasServiceManager());
     begun =
         new Begun(
             context,
-            hosts.apply(context),
+            host,
             MachineShell.runner(
                 context,
                 new MachineShell.Parts<>(

@@ -17,7 +17,7 @@ class FencedNodeTest {
   private static final ImmutableList<String> ROLES =
       ImmutableList.of("messaging", "executor", "controller");
   private static final SupervisorLimits LIMITS =
-      new SupervisorLimits(1_000, 30_000, 60_000, 10_000, 300_000, 3, TIMEOUT);
+      new SupervisorLimits(1_000, 30_000, 60_000, 10_000, 300_000, 3, TIMEOUT, 0);
 
   private final SupervisorMachine machine = new SupervisorMachine();
   private SupervisorState state = SupervisorState.initial(LIMITS, "b1", ROLES);

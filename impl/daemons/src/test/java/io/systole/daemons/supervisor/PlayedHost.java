@@ -105,6 +105,11 @@ final class PlayedHost implements NodeHost, NodeHost.Watchdog {
   }
 
   @Override
+  public boolean hasServiceManager() {
+    return false;
+  }
+
+  @Override
   public void notifyManager(String line) {
     notices.add(line);
   }

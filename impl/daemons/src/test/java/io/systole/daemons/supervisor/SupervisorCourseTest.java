@@ -18,7 +18,7 @@ class SupervisorCourseTest {
   private static final int LAST_STEPS = 200;
 
   private static final SupervisorLimits LIMITS =
-      new SupervisorLimits(1_000, 5_000, 5_000, 5_000, 20_000, 5, 10_000);
+      new SupervisorLimits(1_000, 5_000, 5_000, 5_000, 20_000, 5, 10_000, 0);
 
   @Property(tries = 300)
   void invariantsHoldAndAStopEnds(@ForAll long seed) {

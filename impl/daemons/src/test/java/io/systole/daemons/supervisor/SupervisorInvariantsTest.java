@@ -14,7 +14,7 @@ class SupervisorInvariantsTest {
 
   private static final SupervisorState UP =
       SupervisorState.initial(
-          new SupervisorLimits(1_000, 5_000, 9_000, 9_000, 9_000, 1, 15_000),
+          new SupervisorLimits(1_000, 5_000, 9_000, 9_000, 9_000, 1, 15_000, 0),
           "b1",
           List.of("cib", "controller"));
   private static final SupervisorState STOPPING = UP.ending(NodePhase.STOPPING, Ending.STOP, 0);

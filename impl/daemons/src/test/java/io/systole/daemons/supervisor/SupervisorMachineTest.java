@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.daemons.runtime.NodeConfiguration.Supervision;
 import io.systole.kernel.Refusal;
 import io.systole.kernel.Step;
 import java.util.Optional;
@@ -13,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class SupervisorMachineTest {
 
   private static final SupervisorLimits LIMITS =
-      new SupervisorLimits(1_000, 30_000, 60_000, 10_000, 300_000, 3, 0);
+      new SupervisorLimits(1_000, 30_000, 60_000, 10_000, 300_000, 3, 0, 0);
 
   private final SupervisorMachine machine = new SupervisorMachine();
   private SupervisorState state =
@@ -56,7 +57,7 @@ class SupervisorMachineTest {
 
   @Test
   void aRoleThatAnswersIsLeftInPeaceAndHasTheWholeTimeoutAfterwards() {
-    beginWithOneRole(new SupervisorLimits(5_000, 30_000, 60_000, 10_000, 300_000, 3, 0));
+    beginWithOneRole(new SupervisorLimits(5_000, 30_000, 60_000, 10_000, 300_000, 3, 0, 0));
     start("cib", 10);
     for (int second = 1; second < 34; second++) {
       now += 1_000;
@@ -71,7 +72,7 @@ class SupervisorMachineTest {
 
   @Test
   void aCalmNodeIsLookedAtOncePerPingAndASilentRoleEachSecond() {
-    beginWithOneRole(new SupervisorLimits(5_000, 30_000, 60_000, 10_000, 300_000, 3, 0));
+    beginWithOneRole(new SupervisorLimits(5_000, 30_000, 60_000, 10_000, 300_000, 3, 0, 0));
     assertEquals(1_000, SupervisorClock.untilNextLook(state));
     start("cib", 10);
     assertEquals(5_000, SupervisorClock.untilNextLook(state));
@@ -87,7 +88,7 @@ class SupervisorMachineTest {
 
   @Test
   void aNodeWithAWatchdogIsNeverCalm() {
-    beginWithOneRole(new SupervisorLimits(3_000, 7_000, 60_000, 10_000, 300_000, 3, 15_000));
+    beginWithOneRole(new SupervisorLimits(3_000, 7_000, 60_000, 10_000, 300_000, 3, 15_000, 0));
     start("cib", 10);
     assertEquals(1_000, SupervisorClock.untilNextLook(state));
   }
@@ -189,7 +190,7 @@ class SupervisorMachineTest {
 
   @Test
   void aNodeGivesUpWhenARoleIsStuckForMoreThanAMinuteInARow() {
-    startAll();
+    startAllUnderSystemd();
     long begun = now;
     while (state.phase() == NodePhase.UP) {
       assertTrue(now - begun < 3 * SupervisorLimits.MINUTE, "the node has not given up");
@@ -223,6 +224,33 @@ class SupervisorMachineTest {
     }
   }
 
+  @Test
+  void aNodeStaysAwayAlsoIfARoleCrashesSoonAfterEachStart() {
+    startAllUnderSystemd();
+    for (long pid = 11; state.phase() == NodePhase.UP; pid++) {
+      step(exited("controller", pid));
+      if (state.phase() == NodePhase.UP) {
+        restartController(pid + 1);
+      }
+    }
+    step(exited("cib", 10));
+    assertEquals(NodePhase.ABANDONED, state.phase());
+    assertEquals(SupervisorLimits.STAY_AWAY, state.stopAt() - state.awake());
+  }
+
+  private void startAllUnderSystemd() {
+    SupervisorLimits limits = SupervisorLimits.of(Supervision.DEFAULT, true);
+    state = SupervisorState.initial(limits, "b1", ImmutableList.of("cib", "controller"));
+    startAll();
+  }
+
+  private void restartController(long pid) {
+    while (phase("controller") != RolePhase.SOUGHT) {
+      tickWithAnswers("cib");
+    }
+    start("controller", pid);
+  }
+
   /** The controller is silent until it is killed. Unless the node gives up, another is started. */
   private void controllerHangs() {
     long pid = state.role("controller").orElseThrow().pid();
@@ -231,10 +259,7 @@ class SupervisorMachineTest {
     }
     if (state.phase() == NodePhase.UP) {
       step(exited("controller", pid));
-      while (phase("controller") != RolePhase.SOUGHT) {
-        tickWithAnswers("cib");
-      }
-      start("controller", pid + 1);
+      restartController(pid + 1);
     }
   }
 
@@ -348,7 +373,7 @@ class SupervisorMachineTest {
   void aRoleThatNeverLastsEndsTheNodeWhateverItsPace() {
     state =
         SupervisorState.initial(
-            new SupervisorLimits(1_000, 600_000, 60_000, 10_000, 300_000, 20, 0),
+            new SupervisorLimits(1_000, 600_000, 60_000, 10_000, 300_000, 20, 0, 0),
             "b1",
             ImmutableList.of("cib", "controller"));
     startAll();

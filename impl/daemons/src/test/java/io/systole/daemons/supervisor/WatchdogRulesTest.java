@@ -139,7 +139,7 @@ class WatchdogRulesTest {
 
   private static SupervisorState initial(long timeout) {
     return SupervisorState.initial(
-        new SupervisorLimits(1_000, 30_000, 60_000, 10_000, 300_000, 1, timeout), "b1", ROLES);
+        new SupervisorLimits(1_000, 30_000, 60_000, 10_000, 300_000, 1, timeout, 0), "b1", ROLES);
   }
 
   private void play(String story) {
