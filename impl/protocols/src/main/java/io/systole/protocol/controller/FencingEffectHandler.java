@@ -64,10 +64,12 @@ final class FencingEffectHandler {
     if (!step.state().daemons().has(Service.FENCER)) {
       return;
     }
-    String how =
+    String planned =
         action
             .attribute("CRM_meta_stonith_action")
             .orElseGet(() -> step.state().daemons().options().choice(ClusterOption.FENCING_ACTION));
+    String how =
+        planned.equals("reboot") && RestlessNodes.mustStayOff(step, target) ? "off" : planned;
     Duration timeout =
         step.state()
             .transition()

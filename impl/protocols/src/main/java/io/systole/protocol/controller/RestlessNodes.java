@@ -58,6 +58,21 @@ final class RestlessNodes {
     }
   }
 
+  /**
+   * Whether a node has returned from far too many fencings without a controller that lasts. It
+   * can't be held back, and each return interrupts the recovery on the other nodes.
+   */
+  static boolean mustStayOff(StepContext step, NodeName node) {
+    long limit = step.state().daemons().options().number(ClusterOption.FENCING_HOLD_LIMIT);
+    return limit > 0
+        && recent(step).getOrDefault(node, 0) > 2 * limit
+        && step.state()
+            .join()
+            .view()
+            .filter(view -> view.nodes().contains(node) && !view.members().contains(node))
+            .isPresent();
+  }
+
   private static ImmutableSortedMap<NodeName, Integer> recent(StepContext step) {
     return step.state().presence().recent();
   }

@@ -1,5 +1,6 @@
 package io.systole.protocol.controller;
 
+import static com.google.common.collect.ImmutableList.toImmutableList;
 import static io.systole.protocol.controller.TestCluster.node;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -10,7 +11,10 @@ import io.systole.xml.Element;
 import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class RestlessNodesTest {
 
@@ -85,6 +89,25 @@ class RestlessNodesTest {
   void requestsThatOneResetHasAnsweredCountOnce() {
     comeAndGo(Duration.ZERO, Duration.ZERO, MINUTE, MINUTE);
     assertFalse(attributes().containsKey("standby"), cluster.story::toString);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"6,reboot", "7,off"})
+  void aNodeThatKeepsReturningWithoutAControllerIsSwitchedOff(int fencings, String action) {
+    cluster.scheduler =
+        cib ->
+            WebService.state(cib, 2, "crmd").equals("offline")
+                    && WebService.state(cib, 2, "expected").equals("member")
+                ? TestGraphs.graph(
+                    TestGraphs.event(1, "stonith", 2, "CRM_meta_stonith_action", "reboot"))
+                : TestGraphs.graph();
+    cluster.killController(2);
+    ImmutableList<Duration> ago =
+        IntStream.range(0, fencings).mapToObj(MINUTE::multipliedBy).collect(toImmutableList());
+    cluster.happen(1, new ControllerEvent.FencingsRemembered(node(2), ago));
+    cluster.fire(1, Timer.of(Timer.Kind.RETURN_HOLD));
+    cluster.fire(1, new Timer(Timer.Kind.RETURN_LIMIT, "n2"));
+    assertTrue(cluster.story.contains("n1 has n2 fenced: " + action), cluster.story::toString);
   }
 
   @Test
