@@ -12,6 +12,7 @@ import io.systole.demo.local.LocalLayout.LocalNode;
 import io.systole.demo.local.Placement;
 import io.systole.demo.local.StatusWatch;
 import io.systole.tools.ClusterClient;
+import io.systole.tools.ExitCode;
 import io.systole.tools.ToolException;
 import io.systole.tools.status.ClusterStatus;
 import io.systole.xml.Element;
@@ -167,26 +168,31 @@ final class RealCluster implements AutoCloseable {
 
   /** The process of a role, as the node's supervisor knows it. */
   ProcessHandle process(LocalNode node, String role) throws ToolException {
-    try (ClusterClient client = client(node)) {
-      return client.supervisorState().children("role").stream()
-          .filter(state -> state.attribute("name", "").equals(role))
-          .map(state -> Long.parseLong(state.attribute("pid", "0")))
-          .flatMap(pid -> ProcessHandle.of(pid).stream())
-          .findFirst()
-          .orElseThrow(() -> new AssertionError(node.name() + " has no process for " + role));
-    }
+    return Optional.ofNullable(processIds(node).get(role))
+        .flatMap(ProcessHandle::of)
+        .orElseThrow(() -> new AssertionError(node.name() + " has no process for " + role));
   }
 
   /** The processes of all roles of a node. */
   SortedMap<String, Long> processIds(LocalNode node) throws ToolException {
-    try (ClusterClient client = client(node)) {
-      SortedMap<String, Long> ids = new TreeMap<>();
-      client
-          .supervisorState()
-          .children("role")
-          .forEach(role ->
-              ids.put(role.attribute("name", ""), Long.parseLong(role.attribute("pid", "0"))));
-      return ids;
+    SortedMap<String, Long> ids = new TreeMap<>();
+    for (Element role : supervisorState(node).children("role")) {
+      ids.put(role.attribute("name", ""), Long.parseLong(role.attribute("pid", "0")));
+    }
+    return ids;
+  }
+
+  /** Beside the clusters of other tests, a supervisor can miss the limit of a greeting. */
+  private Element supervisorState(LocalNode node) throws ToolException {
+    long deadline = System.nanoTime() + PATIENCE.toNanos();
+    while (true) {
+      try (ClusterClient client = client(node)) {
+        return client.supervisorState();
+      } catch (ToolException e) {
+        if (e.code() != ExitCode.TIMEOUT || System.nanoTime() > deadline) {
+          throw e;
+        }
+      }
     }
   }
 

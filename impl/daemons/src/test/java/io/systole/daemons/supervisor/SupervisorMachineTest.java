@@ -4,22 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
-import io.systole.daemons.runtime.NodeConfiguration.Supervision;
-import io.systole.kernel.Refusal;
-import io.systole.kernel.Step;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** Courses of events, told step by step. */
-class SupervisorMachineTest {
-
-  private static final SupervisorLimits LIMITS =
-      new SupervisorLimits(1_000, 30_000, 60_000, 10_000, 300_000, 3, 0, 0);
-
-  private final SupervisorMachine machine = new SupervisorMachine();
-  private SupervisorState state =
-      SupervisorState.initial(LIMITS, "b1", ImmutableList.of("cib", "controller"));
-  private long now = 1;
+class SupervisorMachineTest extends SupervisorSteps {
 
   @Test
   void rolesAreStartedOneAfterAnother() {
@@ -186,88 +175,6 @@ class SupervisorMachineTest {
         ImmutableList.of(), acts(step(new SupervisorEvent.LeaveEnded(false, "no link", now))));
     assertTrue(
         acts(step(new SupervisorEvent.Ticked(now))).contains(new SupervisorEffect.AskLeave()));
-  }
-
-  @Test
-  void aNodeGivesUpWhenARoleIsStuckForMoreThanAMinuteInARow() {
-    startAllUnderSystemd();
-    long begun = now;
-    while (state.phase() == NodePhase.UP) {
-      assertTrue(now - begun < 3 * SupervisorLimits.MINUTE, "the node has not given up");
-      controllerHangs();
-    }
-    assertEquals(Optional.of(Ending.GIVE_UP), state.ending());
-    assertTrue(now - begun > SupervisorLimits.MINUTE);
-
-    state.roles().forEach(role -> step(exited(role.name(), role.pid())));
-    SupervisorState away = state;
-    long gaveUp = now;
-    while (state.phase() == NodePhase.ABANDONED && now - gaveUp <= SupervisorLimits.STAY_AWAY) {
-      tickWithAnswers();
-    }
-    assertEquals(SupervisorLimits.STAY_AWAY, now - gaveUp);
-
-    state = away;
-    step(new SupervisorEvent.StopAsked(true, now));
-    assertEquals(NodePhase.ENDED, state.phase(), "an administrator need not wait");
-  }
-
-  @Test
-  void aRoleThatWorksForAMinuteInBetweenMayBeStuckAnyNumberOfTimes() {
-    startAll();
-    for (int i = 0; i < 2 * SupervisorLimits.FAILURES_IN_A_ROW; i++) {
-      for (long end = now + SupervisorLimits.MINUTE; now <= end; ) {
-        tickWithAnswers("cib", "controller");
-      }
-      controllerHangs();
-      assertEquals(NodePhase.UP, state.phase());
-    }
-  }
-
-  @Test
-  void aNodeStaysAwayAlsoIfARoleCrashesSoonAfterEachStart() {
-    startAllUnderSystemd();
-    for (long pid = 11; state.phase() == NodePhase.UP; pid++) {
-      step(exited("controller", pid));
-      if (state.phase() == NodePhase.UP) {
-        restartController(pid + 1);
-      }
-    }
-    step(exited("cib", 10));
-    assertEquals(NodePhase.ABANDONED, state.phase());
-    assertEquals(SupervisorLimits.STAY_AWAY, state.stopAt() - state.awake());
-  }
-
-  private void startAllUnderSystemd() {
-    SupervisorLimits limits = SupervisorLimits.of(Supervision.DEFAULT, true);
-    state = SupervisorState.initial(limits, "b1", ImmutableList.of("cib", "controller"));
-    startAll();
-  }
-
-  private void restartController(long pid) {
-    while (phase("controller") != RolePhase.SOUGHT) {
-      tickWithAnswers("cib");
-    }
-    start("controller", pid);
-  }
-
-  /** The controller is silent until it is killed. Unless the node gives up, another is started. */
-  private void controllerHangs() {
-    long pid = state.role("controller").orElseThrow().pid();
-    while (phase("controller") != RolePhase.KILLED) {
-      tickWithAnswers("cib");
-    }
-    if (state.phase() == NodePhase.UP) {
-      step(exited("controller", pid));
-      restartController(pid + 1);
-    }
-  }
-
-  private void tickWithAnswers(String... roles) {
-    for (String role : roles) {
-      step(new SupervisorEvent.Ponged(role, state.role(role).orElseThrow().pid(), "b1", now));
-    }
-    tick(LIMITS.tick());
   }
 
   @Test
@@ -491,50 +398,5 @@ class SupervisorMachineTest {
   private void beginWithOneRole(SupervisorLimits limits) {
     state = SupervisorState.initial(limits, "b1", ImmutableList.of("cib"));
     step(new SupervisorEvent.Began(now));
-  }
-
-  private void startAll() {
-    step(new SupervisorEvent.Began(now));
-    start("cib", 10);
-    start("controller", 11);
-  }
-
-  private void start(String role, long pid) {
-    step(new SupervisorEvent.Missed(role, now));
-    step(new SupervisorEvent.Launched(role, pid, now));
-    step(new SupervisorEvent.Ponged(role, pid, "b1", now));
-    assertEquals(RolePhase.RUNNING, phase(role));
-  }
-
-  private SupervisorEvent exited(String role, long pid) {
-    return new SupervisorEvent.Exited(role, pid, "b1", RoleEnd.of("it ended"), now);
-  }
-
-  private ImmutableList<SupervisorEffect> tick(long millis) {
-    now += millis;
-    return acts(step(new SupervisorEvent.Ticked(now)));
-  }
-
-  private ImmutableList<SupervisorEffect> step(SupervisorEvent event) {
-    Step<SupervisorState, SupervisorEffect> step = machine.step(state, event);
-    assertEquals(Optional.empty(), step.refusal(), event::toString);
-    assertEquals(ImmutableList.of(), SupervisorInvariants.ALL.broken(step.state()));
-    state = step.state();
-    return step.effects();
-  }
-
-  private Optional<Refusal> refusal(SupervisorEvent event) {
-    return machine.step(state, event).refusal();
-  }
-
-  /** Those effects that do something. */
-  private static ImmutableList<SupervisorEffect> acts(ImmutableList<SupervisorEffect> effects) {
-    return effects.stream()
-        .filter(effect -> !(effect instanceof SupervisorEffect.Report))
-        .collect(ImmutableList.toImmutableList());
-  }
-
-  private RolePhase phase(String role) {
-    return state.role(role).orElseThrow().phase();
   }
 }

@@ -43,10 +43,7 @@ final class TestCluster {
   final TreeSet<NodeName> reachable = new TreeSet<>();
   final TreeSet<NodeName> members = new TreeSet<>();
   final TreeMap<NodeName, TreeMap<String, String>> attributes = new TreeMap<>();
-
-  /** The attribute managers report no value that they have already. */
-  boolean attributesAreKnown;
-
+  boolean attributesAreKnown; // so their managers report no change
   private final TreeMap<NodeName, Element> histories = new TreeMap<>();
   private final Deque<Runnable> queue = new ArrayDeque<>();
   private final int expected;
@@ -488,11 +485,8 @@ final class TestCluster {
       value = Optional.of(Integer.toString(old + 1));
     }
     note(update.node() + "'s attribute " + update.name() + " is " + value.orElse("removed"));
-    if (value.isPresent()) {
-      values.put(update.name(), value.get());
-    } else {
-      values.remove(update.name());
-    }
+    values.remove(update.name());
+    value.ifPresent(text -> values.put(update.name(), text));
     if (!attributesAreKnown) {
       toAll(new ControllerEvent.AttributeChanged(update.node(), update.name(), value));
     }
