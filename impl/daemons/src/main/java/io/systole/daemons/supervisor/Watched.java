@@ -62,7 +62,7 @@ public record Watched(
         : new Watched(name, phase, pid, build, since, heard, 0, 0, restarts);
   }
 
-  /** It has not answered until now. */
+  /** With the time since its last answer added to {@link #hung}. */
   Watched hungUntil(long now) {
     return new Watched(
         name, phase, pid, build, since, heard, failures, hung + now - heard, restarts);
