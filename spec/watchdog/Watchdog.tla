@@ -112,8 +112,8 @@ Granted ==
 Revoked ==
   /\ Supervised
   /\ revoked
-  /\ supervisor' = Some(N!Revoked(The(supervisor)))
-  /\ UNCHANGED <<setup, left, power, runs, marked, admitted, engine, lag, revoked, peer>>
+  /\ Take(N!Revoked(The(supervisor)))
+  /\ UNCHANGED <<setup, power, runs, admitted, engine, lag, revoked, peer>>
 
 Looked(o) ==
   /\ Supervised
@@ -244,6 +244,10 @@ FencedIsHarmless == peer.phase = "succeeded" => ~runs
 
 (* A target that is a member learns of the order as soon as the peer has seen it. *)
 MemberIsTold == (power /\ peer.member /\ peer.known /\ peer.phase = "waiting") => revoked
+
+(* Promise 7: the device of a supervisor that has learned of it counts. *)
+FencedIsArmed ==
+  (IsSome(supervisor) /\ The(supervisor).revoked) => The(supervisor).device # "STOPPED"
 
 (* A supervisor that has learned of it feeds no more, also without resources. *)
 FencedIsNotFed ==

@@ -40,7 +40,12 @@ Answered(s, holding, quorate) ==
      ELSE Taken(t, <<>>)
 
 Granted(s) == [s EXCEPT !.lease = Fresh]
-Revoked(s) == [s EXCEPT !.revoked = TRUE]
+
+(* A node whose executor has never answered is reset too: as a member it would block its peers. *)
+Revoked(s) ==
+  LET t == [s EXCEPT !.revoked = TRUE]
+  IN IF t.device = "STOPPED" THEN Taken([t EXCEPT !.device = "ARMED"], <<"open">>)
+     ELSE Taken(t, <<>>)
 
 LookedOutcome(s) ==
   IF s.revoked THEN "FENCED"

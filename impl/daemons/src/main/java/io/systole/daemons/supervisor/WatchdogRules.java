@@ -16,7 +16,8 @@ import java.util.Optional;
  *   <li>The device is opened when the executor has answered for the first time. Before that no
  *       resource can be started here. To open it feeds it, so a device that an earlier supervisor
  *       has left counting is opened only when it may be fed.
- *   <li>It is never fed again once the cluster fences the node.
+ *   <li>It is never fed again once the cluster fences the node. If it does not count yet, it is
+ *       opened then: a member whose executor cannot start has to be reset, too.
  *   <li>A node that holds resources needs quorum, a lease, and recent answers of all roles.
  *   <li>A node without resources needs a lease while its controller could be ordered to start one.
  *   <li>An executor that is silent or has crashed counts as holding resources.
@@ -39,7 +40,12 @@ final class WatchdogRules {
     if (state.watchdog().load().left() && state.phase() != NodePhase.UP) {
       return Step.to(state);
     }
-    NodeWatchdog watchdog = state.watchdog().with(new Load(told.holding(), told.asked(), false));
+    return armedIfStopped(
+        state, state.watchdog().with(new Load(told.holding(), told.asked(), false)));
+  }
+
+  private static Step<SupervisorState, SupervisorEffect> armedIfStopped(
+      SupervisorState state, NodeWatchdog watchdog) {
     boolean arms =
         watchdog.timeout() > 0
             && watchdog.device() == Device.STOPPED
@@ -57,7 +63,8 @@ final class WatchdogRules {
         new Lease(
             Math.max(before.until(), told.lease().until()),
             before.revoked() || told.lease().revoked());
-    return Step.to(state.with(state.watchdog().with(lease)));
+    NodeWatchdog watchdog = state.watchdog().with(lease);
+    return lease.revoked() ? armedIfStopped(state, watchdog) : Step.to(state.with(watchdog));
   }
 
   /** A role has crashed. An executor may have started a resource since its last answer. */

@@ -52,6 +52,7 @@ class WatchdogRulesTest {
           late-idle 0                                     | open NO_QUORUM
           busy quorate lease revoke 0 lease 0             | open FENCED FENCED
           idle revoke 0                                   | open FENCED
+          revoke 0 revoke 0                               | open FENCED FENCED
           idle quorate crash-controller 0                 | open feed
           idle quorate crash-messaging lease 0            | open feed
           idle quorate crash-executor 0                   | open NO_SIGN_OF_LIFE
