@@ -123,7 +123,7 @@ final class ExecutorMessages {
   }
 
   /** What the executor knows, in numbers. */
-  static Element state(ExecutorState state) {
+  static Element state(ExecutorState state, boolean forgotten) {
     long waiting = state.resources().values().stream().mapToLong(r -> r.waiting().size()).sum();
     Element.Builder told =
         Element.builder("executor-state")
@@ -132,6 +132,9 @@ final class ExecutorMessages {
             .attribute("limit", state.limit())
             .attribute("resources", state.resources().size())
             .attribute("active", state.held());
+    if (forgotten) {
+      told.attribute("forgotten", "true");
+    }
     EpochCodec.write(state.epoch(), "epoch", "coordinator", told);
     return told.build();
   }

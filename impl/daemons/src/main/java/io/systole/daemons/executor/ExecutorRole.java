@@ -138,7 +138,10 @@ public final class ExecutorRole implements Role {
           subscribers.add(request.peer());
           request.reply(history(body));
         }
-        case "executor-state" -> request.reply(ExecutorMessages.state(parts().local().state()));
+        case "executor-state" ->
+            request.reply(
+                ExecutorMessages.state(
+                    parts().local().state(), parts().local().store().hasForgotten()));
         case "finish" -> {
           finishing.add(request);
           answerFinishing();

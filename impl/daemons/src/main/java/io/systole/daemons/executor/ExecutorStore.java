@@ -32,7 +32,8 @@ import java.util.logging.Logger;
  *
  * <p>In a full folder nothing is remembered rather than something outdated: the journal is emptied,
  * which needs no room, and written anew when there is some. A restart in between forgets, and the
- * cluster probes.
+ * cluster probes. An empty file marks that for the rest of the node's run, since a resource may be
+ * active of which the executor knows nothing.
  */
 final class ExecutorStore implements AutoCloseable {
 
@@ -46,6 +47,10 @@ final class ExecutorStore implements AutoCloseable {
   static final String REMOTE = "remote-";
 
   private static final String DAMAGED = "journal.damaged";
+
+  /** Begins the name of the file that exists while the journal lacks something of this run. */
+  private static final String INCOMPLETE = "incomplete-";
+
   static final String RUN = "run";
 
   /** A journal of more than this and twice its size when it was last written whole is rewritten. */
@@ -60,6 +65,7 @@ final class ExecutorStore implements AutoCloseable {
   private Optional<Disk.OpenFile> stateLock = Optional.empty();
   private long rewriteAt;
   private boolean broken;
+  private boolean forgotten;
 
   private ExecutorStore(Disk disk, Path folder, String mark, Logger log)
       throws IOException, RoleException {
@@ -74,6 +80,7 @@ final class ExecutorStore implements AutoCloseable {
       throw inUse(folder);
     }
     this.journal = disk.open(folder.resolve(JOURNAL));
+    this.forgotten = disk.exists(folder.resolve(incomplete()));
   }
 
   static RoleException inUse(Path folder) {
@@ -110,6 +117,9 @@ final class ExecutorStore implements AutoCloseable {
       for (Map.Entry<String, byte[]> former : journals.descendingMap().entrySet()) {
         disk.folder(folder.resolve(former.getKey()))
             .write(JOURNAL, first ? former.getValue() : new byte[0]);
+        if (!first) {
+          markForgotten();
+        }
       }
     } catch (IOException e) {
       abandon(e);
@@ -132,17 +142,28 @@ final class ExecutorStore implements AutoCloseable {
 
   /** What was remembered in this run of the node, on top of {@code initial}. */
   ExecutorState recall(ExecutorState initial) {
+    ExecutorState state;
     try {
-      ExecutorState state = read(initial);
-      rewrite(state);
-      return state;
+      state = read(initial);
     } catch (IOException e) {
+      forgotten = true;
       abandon(e);
       return initial;
     } catch (XmlException | IllegalArgumentException | ArithmeticException e) {
       setAside(e);
       return initial;
     }
+    try {
+      rewrite(state);
+    } catch (IOException e) {
+      abandon(e);
+    }
+    return state;
+  }
+
+  /** Whether resources may be active that are missing from what was recalled. */
+  boolean hasForgotten() {
+    return forgotten;
   }
 
   /**
@@ -177,10 +198,12 @@ final class ExecutorStore implements AutoCloseable {
     return !broken;
   }
 
-  /** Empties the journal. */
+  /** Empties the journal when the node holds nothing. */
   void forget() {
     try {
       journal.empty();
+      disk.folder(folder).delete(incomplete());
+      forgotten = false;
     } catch (IOException e) {
       log.log(Level.WARNING, "an outdated history stays in " + folder, e);
     }
@@ -238,6 +261,9 @@ final class ExecutorStore implements AutoCloseable {
     journal = next;
     rewriteAt = Math.max(SMALL_BYTES, 2 * journal.size());
     if (broken) {
+      if (!forgotten) {
+        files.delete(incomplete());
+      }
       broken = false;
       log.info("the history of the resources is kept again in " + folder);
     }
@@ -253,6 +279,10 @@ final class ExecutorStore implements AutoCloseable {
           new Object[] {folder, cause});
     }
     try {
+      // Neither step needs room. The next rewrite makes a new journal.
+      if (disk.exists(folder.resolve(JOURNAL))) {
+        disk.folder(folder).rename(JOURNAL, incomplete());
+      }
       journal.empty();
     } catch (IOException e) {
       throw new IllegalStateException("an outdated history stays in " + folder, e);
@@ -266,11 +296,21 @@ final class ExecutorStore implements AutoCloseable {
             + " {2}",
         new Object[] {folder, DAMAGED, cause});
     try {
+      markForgotten();
       disk.folder(folder).rename(JOURNAL, DAMAGED);
       broken = true;
     } catch (IOException e) {
       abandon(e);
     }
+  }
+
+  private void markForgotten() throws IOException {
+    forgotten = true;
+    disk.open(folder.resolve(incomplete())).close();
+  }
+
+  private String incomplete() {
+    return INCOMPLETE + URLEncoder.encode(mark, StandardCharsets.UTF_8);
   }
 
   private static byte[] lines(ImmutableList<Element> elements) {

@@ -46,7 +46,7 @@ record RoleQuestions(Told told, LongSupplier now, boolean condition) {
   }
 
   private void holdingTold(Element state, long asked) {
-    boolean holding = !state.attribute("active", "").equals("0");
+    boolean holding = !state.attribute("active", "").equals("0") || state.has("forgotten");
     told.step(new SupervisorEvent.HoldingTold(holding, asked, now.getAsLong()), "resources");
   }
 

@@ -298,7 +298,7 @@ final class ExecutorRoleTest {
       node.limitFiles("0");
       node.order(node.order("b", "monitor", 0));
       assertEquals("b_monitor_0 0:7", node.next());
-      assertEquals(0, Files.size(folder.resolve("run/executor/journal")));
+      assertFalse(Files.exists(folder.resolve("run/executor/journal")));
       node.crash();
       assertTrue(Collections.disjoint(agents, node.living()), "the start goes on unwatched");
     }

@@ -1,6 +1,7 @@
 package io.systole.daemons.executor;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -99,6 +100,7 @@ final class ExecutorStoreTest {
     assertEquals(NOTHING, recall("run"));
     assertTrue(Files.exists(folder.resolve("journal.damaged")));
     assertEquals(remember("run", 2), recall("run"));
+    assertTrue(hasForgotten("run"));
   }
 
   @Test
@@ -200,10 +202,35 @@ final class ExecutorStoreTest {
       Files.createSymbolicLink(folder.resolve("journal.new"), Path.of("/dev/full"));
       do {
         store.remember(ExecutorJournalCodec.all(one), one);
-      } while (Files.size(journal) > 0 && Files.size(journal) < 4 << 20);
-      assertEquals(0, Files.size(journal), "the rewrite that found no room left what was there");
+      } while (store.isComplete() && Files.size(journal) < 4 << 20);
+      assertFalse(Files.exists(journal), "the rewrite that found no room left what was there");
       store.remember(ExecutorJournalCodec.all(one), one);
     }
     assertEquals(one, recall("run"), "there is room again");
+    assertFalse(hasForgotten("run"));
+  }
+
+  @Test
+  void aLostHistoryIsKnownUntilTheNodeRestartsOrStopsInOrder() throws Exception {
+    ExecutorState state = remember("run", 2);
+    Files.createSymbolicLink(folder.resolve("journal.new"), Path.of("/dev/full"));
+    try (ExecutorStore store = ExecutorStore.open(new LocalDisk(), folder, "run", LOG)) {
+      assertEquals(state, store.recall(NOTHING), "the history could be read");
+      assertFalse(store.isComplete() || store.hasForgotten());
+    }
+    assertEquals(NOTHING, recall("run"));
+    assertTrue(hasForgotten("run"), "also after the journal was written anew");
+    assertFalse(hasForgotten("next run"));
+    try (ExecutorStore store = ExecutorStore.open(new LocalDisk(), folder, "run", LOG)) {
+      store.forget();
+    }
+    assertFalse(hasForgotten("run"));
+  }
+
+  private boolean hasForgotten(String mark) throws RoleException {
+    try (ExecutorStore store = ExecutorStore.open(new LocalDisk(), folder, mark, LOG)) {
+      ExecutorState _ = store.recall(NOTHING);
+      return store.hasForgotten();
+    }
   }
 }
