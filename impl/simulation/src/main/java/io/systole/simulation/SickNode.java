@@ -70,7 +70,7 @@ final class SickNode {
     }
     node.daemon(role)
         .filter(daemon -> !daemon.process().isPaused())
-        .filter(_ -> health.suffers(Sickness.DAEMON_PAUSED))
+        .filter(_ -> canBeFenced() && health.suffers(Sickness.DAEMON_PAUSED))
         .ifPresent(_ -> node.pause(role));
     for (NodeName other : healthy.keySet()) {
       if (health.suffers(Sickness.MUTE) || health.has(Sickness.ENGINE_HANGS)) {
@@ -83,6 +83,11 @@ final class SickNode {
     if (health.has(kind)) {
       run.time().after(RENEW_EVERY, this::renew);
     }
+  }
+
+  /** Nothing resets a node whose supervisor hangs before it has opened the watchdog. */
+  private boolean canBeFenced() {
+    return role != Role.SUPERVISOR || node.watchdog().map(SimulatedWatchdog::counts).orElse(true);
   }
 
   private void cutUnlessCut(NodeName from, NodeName to) {

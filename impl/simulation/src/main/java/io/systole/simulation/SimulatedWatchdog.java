@@ -24,9 +24,13 @@ final class SimulatedWatchdog implements NodeHost.Watchdog {
     this.reset = reset;
   }
 
+  boolean counts() {
+    return counting;
+  }
+
   @Override
   public boolean isInherited() {
-    return counting;
+    return counts();
   }
 
   @Override
