@@ -159,6 +159,17 @@ final class DcLifecycle {
           .filter(node -> !view.members().contains(node) && !new NodeState(state).isRemote())
           .ifPresent(node -> gone(step, view, state, node, edits));
     }
+    // A node that was never seen has no state. Without one it would be fenced again.
+    NodeTracker presence = step.state().presence();
+    for (NodeName node : presence.fencings().keySet()) {
+      if (presence.isFenced(node)
+          && !view.members().contains(node)
+          && cib.nodeState(node).isEmpty()
+          && NodeIds.isListed(cib, node)
+          && !RemoteFencing.isRemote(step, node)) {
+        edits.addAll(NodeStates.fenced(NodeIds.of(step, node), node));
+      }
+    }
     return edits.build();
   }
 

@@ -3,6 +3,7 @@ package io.systole.protocol.controller;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Maps;
 import com.google.common.primitives.Longs;
+import io.systole.cib.Cib;
 import io.systole.cib.graph.GraphAction;
 import io.systole.cib.options.ClusterOption;
 import io.systole.kernel.Epoch;
@@ -43,8 +44,25 @@ final class FencingEffectHandler {
       return;
     }
     step.set(step.state().withDc(dc.get().fencing(target, action.id())));
+    if (!action.attribute("CRM_meta_stonith_action").equals(Optional.of(ON))) {
+      forgetUnfencing(step, target);
+    }
     if (!EarlyFencing.isRequested(step, target)) {
       ask(step, action, target);
+    }
+  }
+
+  /** A device may cut the node off even if its success is never reported. */
+  private static void forgetUnfencing(StepContext step, NodeName node) {
+    boolean unfenced =
+        step.state()
+            .daemons()
+            .attributes()
+            .map(all -> all.get(node))
+            .filter(attributes -> attributes.containsKey(UNFENCED))
+            .isPresent();
+    if (unfenced) {
+      step.emit(new ControllerEffect.UpdateAttribute(node, UNFENCED, Optional.empty()));
     }
   }
 
@@ -210,7 +228,11 @@ final class FencingEffectHandler {
     Optional<DcState> dc = step.state().coordination();
     if (dc.isPresent()) {
       step.set(step.state().withDc(dc.get().down(node)));
-      CibProposer.want(step, Purpose.UPKEEP, NodeStates.fenced(NodeIds.of(step, node), node));
+      Cib cib = step.state().daemons().cib();
+      // A machine that only a fence device knows gets no entry.
+      if (NodeIds.isListed(cib, node) || cib.nodeState(node).isPresent()) {
+        CibProposer.want(step, Purpose.UPKEEP, NodeStates.fenced(NodeIds.of(step, node), node));
+      }
       step.emit(new ControllerEffect.PurgeAttributes(node));
     }
   }

@@ -31,6 +31,11 @@ final class NodeIds {
         .orElse(node.value());
   }
 
+  /** Whether the nodes section has the node. */
+  static boolean isListed(Cib cib, NodeName node) {
+    return cib.nodes().stream().anyMatch(known -> isOf(known, node));
+  }
+
   /**
    * The edits that list a member in the nodes section. An entry of a removed node with the same id
    * goes first, so that the member does not inherit its attributes.

@@ -9,14 +9,22 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
+import io.systole.cib.CibEdit;
+import io.systole.cib.CibEdits;
+import io.systole.cib.EditResult;
 import io.systole.kernel.Epoch;
+import io.systole.kernel.NodeName;
 import io.systole.kernel.Refusal;
 import io.systole.kernel.View;
 import io.systole.kernel.ViewId;
+import io.systole.xml.Element;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -174,5 +182,61 @@ class ControllerFencingTest {
     assertFalse(cluster.story.contains(stops), cluster.story::toString);
     cluster.happen(2, new ControllerEvent.FencingHeard(node(2), "off", true, now, false));
     assertTrue(cluster.story.contains(stops), cluster.story::toString);
+  }
+
+  @Test
+  void aNodeWithoutAStateThatIsFencedBetweenTwoRoundsIsNotFencedAgain() {
+    TestCluster cluster = running();
+    cluster.fencingSucceeds = false;
+    cluster.crash(2);
+    ImmutableSortedSet<NodeName> rest = ImmutableSortedSet.of(node(1), node(3));
+    cluster
+        .at(1)
+        .happen(
+            new ControllerEvent.ViewChanged(
+                new View(new ViewId(50, node(1)), rest, rest, 2, true)));
+    assertTrue(cluster.at(1).state().coordination().isEmpty());
+    CibEdit unseen = new CibEdit.Delete("status", Element.of("node_state", "id", "2"));
+    cluster.changeCib(
+        ((EditResult.Applied) CibEdits.apply(cluster.cib, ImmutableList.of(unseen))).cib());
+    cluster
+        .at(1)
+        .happen(new ControllerEvent.FenceEnded(new Epoch(2, node(1)), node(2), "off", true, ""));
+    cluster.story.clear();
+    cluster.formView();
+    cluster.run();
+    assertEquals("down", state(cluster.cib.root(), 2, "expected"), cluster.story::toString);
+  }
+
+  @Test
+  void aMachineOutsideTheCibGetsNoState() {
+    TestCluster cluster = running();
+    NodeName spare = new NodeName("spare");
+    cluster.happen(1, new ControllerEvent.FencingHeard(spare, "off", true, Optional.empty()));
+    assertTrue(cluster.at(1).state().presence().isFenced(spare));
+    cluster.formView();
+    cluster.run();
+    assertEquals(Optional.empty(), cluster.cib.nodeState(spare));
+  }
+
+  @Test
+  void anOrderToFenceEndsTheUnfencingWhateverComesOfIt() {
+    TestCluster cluster = running();
+    String unfenced = "#node-unfenced";
+    cluster.happen(1, new ControllerEvent.AttributeChanged(node(2), unfenced, Optional.of("7")));
+    assertTrue(attributesOf(cluster, 2).containsKey(unfenced));
+    cluster.fencingSucceeds = false;
+    cluster.crash(2);
+    assertFalse(attributesOf(cluster, 2).containsKey(unfenced), cluster.story::toString);
+  }
+
+  private static Map<String, String> attributesOf(TestCluster cluster, int node) {
+    return cluster
+        .at(1)
+        .state()
+        .daemons()
+        .attributes()
+        .orElseThrow()
+        .getOrDefault(node(node), ImmutableSortedMap.of());
   }
 }
