@@ -29,10 +29,10 @@ final class Attempts {
     this.timeout = call.device().timeout(call.action(), call.timeout());
   }
 
-  /** Makes the command of one try. */
+  /** Makes the command of one try, or fails because the agent is not installed. */
   @FunctionalInterface
   interface Commands {
-    Command of(FenceCall call, Path program, Duration timeout);
+    Command of(FenceCall call, Path program, Duration timeout) throws AgentException;
   }
 
   CompletableFuture<AgentResult> begin() {
@@ -71,6 +71,9 @@ final class Attempts {
     Command command;
     try {
       command = commandOf.of(call, program, left());
+    } catch (AgentException e) {
+      return AgentResult.notRun(
+          OperationStatus.NOT_INSTALLED, OcfExitCode.NOT_INSTALLED, String.valueOf(e.getMessage()));
     } catch (IllegalArgumentException e) {
       return AgentResult.notRun(
           OperationStatus.ERROR, OcfExitCode.NOT_CONFIGURED, String.valueOf(e.getMessage()));

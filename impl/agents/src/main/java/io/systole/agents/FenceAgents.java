@@ -4,6 +4,7 @@ import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ImmutableSortedSet;
+import com.google.common.collect.Maps;
 import io.systole.kernel.AgentName;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
@@ -25,7 +26,8 @@ import java.util.stream.Stream;
 
 /**
  * Runs fence agents as the outside world expects to be run: options on standard input, a name and a
- * value a line. Whatever is wrong with a call comes back as a result. Safe to use from any thread.
+ * value a line. {@link FencePlugins} has the differences of Linux-HA's plugins. Whatever is wrong
+ * with a call comes back as a result. Safe to use from any thread.
  *
  * <p>Source: the fence agent API of the fence-agents project.
  */
@@ -41,6 +43,11 @@ public final class FenceAgents {
 
   private static final String HOST_ARGUMENT = "pcmk_host_argument";
 
+  /** Each real call has a target, and agents refuse to validate without one. */
+  private static final FenceTarget ANY_TARGET = FenceTarget.named("node1");
+
+  private static final String NOT_INSTALLED = "; install it on this node";
+
   private static final String NODE_ID = "nodeid";
 
   /** The value of a parameter that has the cluster put the target in its place. */
@@ -52,7 +59,8 @@ public final class FenceAgents {
 
   private final AgentSettings settings;
   private final CommandRunner commands;
-  private final Map<Path, Known> known = new ConcurrentHashMap<>();
+  private final FencePlugins plugins;
+  private final Map<String, Known> known = new ConcurrentHashMap<>();
 
   public FenceAgents(AgentSettings settings) {
     this(settings, new CommandRunner(new ProcessGroups()));
@@ -61,10 +69,19 @@ public final class FenceAgents {
   public FenceAgents(AgentSettings settings, CommandRunner commands) {
     this.settings = settings;
     this.commands = commands;
+    this.plugins = new FencePlugins(settings, commands);
   }
 
-  /** The program of that name, if it is installed. */
+  /** Whether the reason of a failed fencing is that a node lacks the agent. */
+  public static boolean tellsOfMissingAgent(String reason) {
+    return reason.contains(NOT_INSTALLED);
+  }
+
+  /** The program that runs for an agent, if it is installed. */
   public Optional<Path> find(String agent) {
+    if (FencePlugins.isPlugin(agent)) {
+      return plugins.program();
+    }
     if (!AgentName.isSafe(agent) || !agent.startsWith("fence_")) {
       return Optional.empty();
     }
@@ -79,8 +96,9 @@ public final class FenceAgents {
   }
 
   /** The names of all that are installed. */
-  public ImmutableSortedSet<String> installed() {
+  public ImmutableSortedSet<String> installed() throws AgentException {
     ImmutableSortedSet.Builder<String> names = ImmutableSortedSet.naturalOrder();
+    names.addAll(plugins.installed());
     for (Path folder : folders()) {
       try (DirectoryStream<Path> programs = Files.newDirectoryStream(folder, "fence_*")) {
         for (Path program : programs) {
@@ -113,12 +131,12 @@ public final class FenceAgents {
     Path program = find(agent).orElseThrow(() -> new AgentException(missing(agent)));
     try {
       FileTime changed = Files.getLastModifiedTime(program);
-      Known before = known.get(program);
-      if (before != null && before.changed().equals(changed)) {
+      Known before = known.get(agent);
+      if (before != null && before.program().equals(program) && before.changed().equals(changed)) {
         return before.metadata();
       }
       AgentMetadata metadata = AgentMetadata.parse(askForMetadata(agent, program));
-      known.put(program, new Known(changed, metadata));
+      known.put(agent, new Known(program, changed, metadata));
       return metadata;
     } catch (IOException | XmlException e) {
       throw new AgentException("the metadata of " + agent + " is not understood", e);
@@ -210,13 +228,34 @@ public final class FenceAgents {
     };
   }
 
-  private record Known(FileTime changed, AgentMetadata metadata) {}
+  private record Known(Path program, FileTime changed, AgentMetadata metadata) {}
 
   private String askForMetadata(String agent, Path program) throws AgentException {
+    if (!FencePlugins.isPlugin(agent)) {
+      return ask(agent, ImmutableList.of(program.toString(), "-o", "metadata"));
+    }
+    requirePlugin(agent);
+    String text = ask(agent, FencePlugins.metadataArguments(program, agent));
+    try {
+      return Xml.writeIndented(
+          FencePlugins.withFenceActions(Xml.parse(AgentMetadata.withoutDocumentType(text))));
+    } catch (XmlException e) {
+      throw new AgentException("the metadata of " + agent + " is not understood", e);
+    }
+  }
+
+  /** The program describes any name below {@code external/}, and fails at it without a reason. */
+  private void requirePlugin(String agent) throws AgentException {
+    if (!plugins.installed().contains(agent)) {
+      throw new AgentException(missing(agent));
+    }
+  }
+
+  private String ask(String agent, ImmutableList<String> argv) throws AgentException {
     CommandResult result =
         commands.run(
             new Command(
-                ImmutableList.of(program.toString(), "-o", "metadata"),
+                argv,
                 AgentEnvironment.ofFenceAgents(settings),
                 METADATA_INPUT,
                 new Command.Limits(METADATA_TIMEOUT, Command.METADATA_BYTES)));
@@ -234,7 +273,10 @@ public final class FenceAgents {
     return meaning.output().text();
   }
 
-  private Command command(FenceCall call, Path program, Duration timeout) {
+  private Command command(FenceCall call, Path program, Duration timeout) throws AgentException {
+    if (FencePlugins.isPlugin(call.device().agent())) {
+      return pluginCommand(call, program, timeout);
+    }
     return new Command(
         ImmutableList.of(program.toString()),
         AgentEnvironment.ofFenceAgents(settings),
@@ -242,10 +284,26 @@ public final class FenceAgents {
         Command.Limits.of(timeout));
   }
 
+  private Command pluginCommand(FenceCall call, Path program, Duration timeout)
+      throws AgentException {
+    FenceDevice device = call.device();
+    requirePlugin(device.agent());
+    if (call.action() == FenceAction.VALIDATE) {
+      for (AgentMetadata.Parameter parameter : metadata(device.agent()).parameters()) {
+        if (parameter.required() && !device.parameters().containsKey(parameter.name())) {
+          throw new IllegalArgumentException("the parameter " + parameter.name() + " is missing");
+        }
+      }
+    }
+    return plugins.command(
+        call, program, Maps.filterKeys(device.parameters(), FenceAgents::isForAgent), timeout);
+  }
+
   private String input(FenceCall call) {
     FenceDevice device = call.device();
     SortedMap<String, String> options = new TreeMap<>();
     call.target()
+        .or(() -> Optional.of(ANY_TARGET).filter(_ -> call.action() == FenceAction.VALIDATE))
         .ifPresent(target -> {
           options.put("nodename", target.node());
           if (target.id().isPresent() && takesNodeId(device.agent())) {
@@ -321,11 +379,14 @@ public final class FenceAgents {
   }
 
   private String missing(String agent) {
-    return String.format(
-        Locale.ROOT,
-        "fence agent %s is not in %s or %s; install it on this node",
-        agent,
-        settings.own().resolve("fence"),
-        settings.fenceFolders());
+    return FencePlugins.isPlugin(agent)
+        ? "fence agent " + agent + " is no installed plugin of cluster-glue" + NOT_INSTALLED
+        : String.format(
+            Locale.ROOT,
+            "fence agent %s is not in %s or %s%s",
+            agent,
+            settings.own().resolve("fence"),
+            settings.fenceFolders(),
+            NOT_INSTALLED);
   }
 }

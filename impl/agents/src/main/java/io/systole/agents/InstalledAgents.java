@@ -22,7 +22,7 @@ public final class InstalledAgents {
    * The agents of a class by their types.
    *
    * @param provider of OCF agents; empty for those of all
-   * @throws AgentException if systemd can't be asked for its units
+   * @throws AgentException if systemd or cluster-glue can't be asked
    */
   public ImmutableSortedSet<String> types(ResourceClass standard, String provider)
       throws AgentException {

@@ -8,12 +8,9 @@ import io.systole.agents.FenceAction;
 import io.systole.agents.FenceAgents;
 import io.systole.agents.FenceCall;
 import io.systole.agents.FenceDevice;
-import io.systole.daemons.runtime.NodeAgents;
-import io.systole.daemons.runtime.NodeConfiguration;
 import io.systole.daemons.runtime.Secrets;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
-import io.systole.tools.Image;
 import io.systole.tools.ToolException;
 import io.systole.tools.pacemaker.FencingOutput.Kind;
 import io.systole.xml.Element;
@@ -27,26 +24,26 @@ final class FencingAgents {
   private static final Kind INSTALLED =
       new Kind("Installed fence devices", "fence device", "fence devices");
 
-  private final NodeConfiguration configuration;
+  private final Context context;
   private final FenceAgents agents;
   private final FencingOutput output;
 
-  private FencingAgents(NodeConfiguration configuration, FenceAgents agents, FencingOutput output) {
-    this.configuration = configuration;
+  private FencingAgents(Context context, FenceAgents agents, FencingOutput output) {
+    this.context = context;
     this.agents = agents;
     this.output = output;
   }
 
   static FencingAgents of(Context context, FencingOutput output) throws ToolException {
-    NodeConfiguration configuration = context.configuration();
-    return new FencingAgents(
-        configuration,
-        new FenceAgents(NodeAgents.settings(configuration, Optional.of(Image.home()))),
-        output);
+    return new FencingAgents(context, new FenceAgents(context.agents()), output);
   }
 
-  void list() {
-    output.list(INSTALLED, agents.installed().asList());
+  void list() throws ToolException {
+    try {
+      output.list(INSTALLED, agents.installed().asList());
+    } catch (AgentException e) {
+      throw new ToolException(ExitCode.UNAVAILABLE, String.valueOf(e.getMessage()), "");
+    }
   }
 
   void metadata(String agent) throws ToolException {
@@ -74,7 +71,10 @@ final class FencingAgents {
   ExitCode validate(FenceDevice device, Duration timeout, boolean quiet) throws ToolException {
     ImmutableSortedMap<String, String> parameters;
     try {
-      parameters = Secrets.of(configuration).reveal(device.id(), device.parameters());
+      parameters =
+          device.parameters().containsValue(Secrets.ELSEWHERE)
+              ? Secrets.of(context.configuration()).reveal(device.id(), device.parameters())
+              : device.parameters();
     } catch (Secrets.SecretException e) {
       throw new ToolException(
           ExitCode.CONFIGURATION,

@@ -1,0 +1,145 @@
+package io.systole.agents;
+
+import com.google.common.base.Splitter;
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSortedMap;
+import com.google.common.collect.ImmutableSortedSet;
+import io.systole.xml.Element;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The fence plugins of Linux-HA, such as {@code external/ipmi}. The program {@code stonith} of
+ * cluster-glue runs them, with their parameters in its environment.
+ *
+ * <p>Source: stonith(8).
+ */
+final class FencePlugins {
+
+  private static final Pattern NAME = Pattern.compile("(?:external/|rhcs/)?\\w[\\w.-]{0,127}");
+  private static final Duration LIST_TIMEOUT = Duration.ofSeconds(10);
+
+  /** The metadata of a plugin has the actions of a resource, and none of these. */
+  private static final ImmutableList<String> ACTIONS =
+      ImmutableList.of("on", "off", "reboot", "list", "validate-all");
+
+  private final AgentSettings settings;
+  private final CommandRunner commands;
+
+  FencePlugins(AgentSettings settings, CommandRunner commands) {
+    this.settings = settings;
+    this.commands = commands;
+  }
+
+  /** Whether an agent of this name would be a plugin. */
+  static boolean isPlugin(String agent) {
+    return !agent.startsWith("fence_") && NAME.matcher(agent).matches();
+  }
+
+  /** The program that runs all plugins, if cluster-glue is installed. */
+  Optional<Path> program() {
+    return settings.fenceFolders().stream()
+        .map(folder -> folder.resolve("stonith"))
+        .filter(Files::isRegularFile)
+        .findFirst();
+  }
+
+  /** The names of the installed plugins. */
+  ImmutableSortedSet<String> installed() throws AgentException {
+    Optional<Path> program = program();
+    if (program.isEmpty()) {
+      return ImmutableSortedSet.of();
+    }
+    Command list =
+        new Command(
+            ImmutableList.of(program.get().toString(), "-L"),
+            AgentEnvironment.ofFenceAgents(settings),
+            "",
+            Command.Limits.of(LIST_TIMEOUT));
+    AgentResult result = AgentResults.of(commands.run(list), "stonith -L");
+    if (!result.isOk()) {
+      throw new AgentException(
+          program.get() + " does not list its plugins: " + result.errors().lastLine());
+    }
+    return ImmutableSortedSet.copyOf(
+        Splitter.on('\n').trimResults().omitEmptyStrings().split(result.output().text()));
+  }
+
+  static ImmutableList<String> metadataArguments(Path program, String plugin) {
+    return ImmutableList.of(program.toString(), "-t", plugin, "-m");
+  }
+
+  /**
+   * The metadata with the actions of a fence agent. A plugin's {@code status} is that of the device
+   * and not of a node's power, so it is left out.
+   */
+  static Element withFenceActions(Element metadata) {
+    Stream<Element> own =
+        metadata.child("actions").stream()
+            .flatMap(actions -> actions.children().stream())
+            .filter(action -> !action.attribute("name", "").equals("status"));
+    Stream<Element> added = ACTIONS.stream().map(name -> Element.of("action", "name", name));
+    return metadata
+        .withoutChildren(child -> child.is("actions"))
+        .plus(Element.of("actions").withChildren(Stream.concat(own, added).toList()));
+  }
+
+  /**
+   * The command for a call.
+   *
+   * @param parameters those of the device that are for the plugin
+   * @throws IllegalArgumentException if no plugin has the action
+   */
+  Command command(FenceCall call, Path program, Map<String, String> parameters, Duration timeout) {
+    SortedMap<String, String> environment = new TreeMap<>(parameters);
+    call.target().ifPresent(target -> environment.put("nodename", target.node()));
+    environment.putAll(AgentEnvironment.ofFenceAgents(settings));
+    return new Command(
+        ImmutableList.<String>builder()
+            .add(program.toString(), "-t", call.device().agent())
+            .addAll(arguments(call))
+            .build(),
+        ImmutableSortedMap.copyOfSorted(environment),
+        "",
+        Command.Limits.of(timeout));
+  }
+
+  private static ImmutableList<String> arguments(FenceCall call) {
+    String action = call.device().agentAction(call.action());
+    return switch (action) {
+      case "reboot", "reset" -> power("reset", call);
+      case "off", "poweroff" -> power("off", call);
+      case "on", "poweron" -> power("on", call);
+      case "list", "hostlist" -> ImmutableList.of("-E", "-l");
+      case "monitor", "status", "stat" -> status(call);
+      case "validate-all" -> ImmutableList.of("-n");
+      default -> throw new IllegalArgumentException("no fence plugin has the action " + action);
+    };
+  }
+
+  private static ImmutableList<String> power(String request, FenceCall call) {
+    FenceTarget target =
+        call.target().orElseThrow(() -> new IllegalArgumentException(request + " needs a node"));
+    return ImmutableList.of("-E", "-T", request, "--", target.node());
+  }
+
+  /**
+   * Most plugins switch their one machine whatever node is named. If a healthy device counted as
+   * knowing a node, it would reset the wrong machine and report a success. So that takes the
+   * administrator's word.
+   */
+  private static ImmutableList<String> status(FenceCall call) {
+    boolean trusted = "status".equals(call.device().parameters().get("pcmk_host_check"));
+    if (call.action() == FenceAction.STATUS && !trusted) {
+      throw new IllegalArgumentException(call.device().agent() + " can't tell the state of a node");
+    }
+    return ImmutableList.of("-E", "-S");
+  }
+}
