@@ -2,9 +2,7 @@ package io.systole.cib;
 
 import io.systole.cib.options.OptionValues;
 import io.systole.cib.resources.AttributeSets;
-import io.systole.cib.resources.References;
 import io.systole.cib.resources.SetKind;
-import io.systole.cib.rules.RuleInput;
 import io.systole.xml.Element;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -24,15 +22,14 @@ public final class ClusterOptions {
    * @param cib the whole document
    */
   public static OptionValues of(Element cib, long nowEpochSeconds) {
-    return of(cib.at("configuration", "crm_config"), References.of(cib), nowEpochSeconds);
+    return of(cib.at("configuration", "crm_config"), new AttributeSets(cib), nowEpochSeconds);
   }
 
   private static OptionValues of(
-      Optional<Element> section, References references, long nowEpochSeconds) {
+      Optional<Element> section, AttributeSets sets, long nowEpochSeconds) {
     Map<String, String> values = new LinkedHashMap<>();
     section.ifPresent(crmConfig ->
-        new AttributeSets(references)
-            .read(crmConfig, SetKind.CLUSTER_OPTIONS, RuleInput.at(nowEpochSeconds), values));
+        sets.read(crmConfig, SetKind.CLUSTER_OPTIONS, sets.at(nowEpochSeconds), values));
     return OptionValues.of(values);
   }
 
@@ -46,7 +43,7 @@ public final class ClusterOptions {
     return of(
         cib.at("configuration", "crm_config")
             .map(section -> section.withoutChildren(set -> set.child("rule").isPresent())),
-        References.of(cib),
+        new AttributeSets(cib),
         0);
   }
 }

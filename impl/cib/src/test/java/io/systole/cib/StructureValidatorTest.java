@@ -64,7 +64,6 @@ final class StructureValidatorTest {
         "<resource_ref id='g'/>, <resource_ref id='h'/>, 'h' is the id of nothing here",
         "id-ref='d-m', id-ref='d-n', id-ref 'd-n' is a nvpair",
         "template='t', template='u', template 'u' is the id of nothing here",
-        "devices='f', `devices='f,g2'`, devices 'g2' is the id of nothing here",
         "<role id='reader'/>, <role id='readr'/>, did you mean 'reader'?",
         "id='o2', id='o', the rsc_order 'o' is there already",
         "uname='n1'/>, />, it has no uname",

@@ -96,7 +96,17 @@ public final class Xml {
   /** The tree with a declaration, an element a line, indented by two spaces. */
   public static String writeIndented(Element root) {
     StringBuilder out = new StringBuilder("<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n");
-    XmlWriter.indented(root, 0, out);
+    XmlWriter.indented(root, 0, false, out);
+    return out.toString();
+  }
+
+  /**
+   * The tree as Pacemaker writes it: indented, without a declaration, and with each text that is a
+   * document itself in a CDATA section.
+   */
+  public static String writeBare(Element root) {
+    StringBuilder out = new StringBuilder();
+    XmlWriter.indented(root, 0, true, out);
     return out.toString();
   }
 

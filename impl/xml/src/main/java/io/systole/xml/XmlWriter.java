@@ -25,7 +25,7 @@ final class XmlWriter {
     close(element, out);
   }
 
-  static void indented(Element element, int depth, StringBuilder out) {
+  static void indented(Element element, int depth, boolean sections, StringBuilder out) {
     out.repeat(' ', 2 * depth);
     if (element.is(Xml.COMMENT)) {
       compact(element, out);
@@ -41,9 +41,11 @@ final class XmlWriter {
     if (element.text().isEmpty()) {
       out.append('\n');
       for (Element child : element.children()) {
-        indented(child, depth + 1, out);
+        indented(child, depth + 1, sections, out);
       }
       out.repeat(' ', 2 * depth);
+    } else if (sections && isQuotableDocument(element)) {
+      out.append("<![CDATA[").append(element.text()).append("]]>");
     } else {
       // White space beside text would become part of it.
       escape(element.text(), false, out);
@@ -51,6 +53,15 @@ final class XmlWriter {
     }
     close(element, out);
     out.append('\n');
+  }
+
+  /** A CDATA section can hold neither its own end nor a carriage return. */
+  private static boolean isQuotableDocument(Element element) {
+    String text = element.text();
+    return element.children().isEmpty()
+        && text.startsWith("<")
+        && !text.contains("]]>")
+        && text.indexOf('\r') < 0;
   }
 
   private static boolean isEmpty(Element element) {

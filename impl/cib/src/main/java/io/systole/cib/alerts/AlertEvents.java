@@ -7,9 +7,7 @@ import com.google.common.primitives.Longs;
 import io.systole.cib.Cib;
 import io.systole.cib.graph.TransitionKey;
 import io.systole.cib.resources.AttributeSets;
-import io.systole.cib.resources.References;
 import io.systole.cib.resources.SetKind;
-import io.systole.cib.rules.RuleInput;
 import io.systole.kernel.NodeName;
 import io.systole.xml.Element;
 import java.util.Map;
@@ -163,9 +161,9 @@ public final class AlertEvents {
   private static Map<String, String> values(
       Cib cib, Optional<Element> transientAttributes, long nowEpochSeconds) {
     Map<String, String> values = new TreeMap<>();
-    AttributeSets sets = new AttributeSets(References.of(cib.root()));
+    AttributeSets sets = new AttributeSets(cib.root());
     transientAttributes.ifPresent(
-        all -> sets.read(all, SetKind.PARAMETERS, RuleInput.at(nowEpochSeconds), values));
+        all -> sets.read(all, SetKind.PARAMETERS, sets.at(nowEpochSeconds), values));
     return values;
   }
 

@@ -5,7 +5,6 @@ import com.google.common.collect.ImmutableSortedMap;
 import io.systole.cib.Cib;
 import io.systole.cib.CibSection;
 import io.systole.cib.resources.AttributeSets;
-import io.systole.cib.resources.References;
 import io.systole.cib.resources.SetKind;
 import io.systole.cib.rules.RuleInput;
 import io.systole.cib.values.Values;
@@ -33,8 +32,8 @@ public final class Alerts {
 
   private Alerts(Cib cib, long nowEpochSeconds) {
     this.alerts = cib.section(CibSection.ALERTS).children("alert");
-    this.sets = new AttributeSets(References.of(cib.root()));
-    this.input = RuleInput.at(nowEpochSeconds);
+    this.sets = new AttributeSets(cib.root());
+    this.input = sets.at(nowEpochSeconds);
   }
 
   /**

@@ -3,6 +3,7 @@ package io.systole.cib.check;
 import com.google.common.collect.ImmutableList;
 import io.systole.cib.Finding;
 import io.systole.xml.Element;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -29,6 +30,24 @@ public final class ConfigurationLinter {
         place -> {
           if (!place.isIn("status")) {
             options.check(place);
+          }
+        });
+    return ImmutableList.copyOf(findings);
+  }
+
+  /**
+   * The warnings for somebody who brings a CIB from Pacemaker. Pacemaker has no such findings.
+   *
+   * @param machine the time zone in which Pacemaker would read the rules
+   */
+  public static ImmutableList<Finding> hints(Element cib, ZoneId machine) {
+    List<Finding> findings = new ArrayList<>();
+    Hints hints = new Hints(cib, machine, findings);
+    Place.walk(
+        cib,
+        place -> {
+          if (!place.isIn("status")) {
+            hints.check(place);
           }
         });
     return ImmutableList.copyOf(findings);

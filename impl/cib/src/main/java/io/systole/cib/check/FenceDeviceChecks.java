@@ -6,6 +6,7 @@ import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableSortedSet;
 import io.systole.cib.ClusterOptions;
 import io.systole.cib.Finding;
+import io.systole.cib.SpellingSuggestions;
 import io.systole.cib.options.ClusterOption;
 import io.systole.cib.resources.FenceDevices;
 import io.systole.xml.Element;
@@ -52,7 +53,9 @@ final class FenceDeviceChecks {
         findings.add(
             place.warning(
                 lenientFormat("there is no fence device '%s', so the level fails", device),
-                "name devices that are configured"));
+                SpellingSuggestions.suggest(device, devices)
+                    .map(other -> lenientFormat("did you mean '%s'?", other))
+                    .orElse("name devices that are configured")));
       }
     }
   }

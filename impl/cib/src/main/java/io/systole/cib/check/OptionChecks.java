@@ -91,15 +91,14 @@ final class OptionChecks {
   }
 
   /**
-   * A cluster option that nobody knows does nothing. Of the others people and agents have their
-   * own, so only what looks like a slip is told.
+   * People and agents keep their own values among the options, so only a name that looks like a
+   * slip is reported.
    */
   private void unknown(Place place, OptionScope scope, String name) {
     Optional<String> near = SpellingSuggestions.suggest(name, scope.names().keySet());
     boolean ours =
         switch (scope) {
-          case CLUSTER -> !name.startsWith("silence-"); // systole cluster check reads those
-          case RESOURCE, OPERATION -> near.isPresent();
+          case CLUSTER, RESOURCE, OPERATION -> near.isPresent();
           case FENCING -> name.startsWith(SPECIAL_FENCING_PARAMETER);
         };
     if (ours) {

@@ -2,12 +2,10 @@ package io.systole.cib.check;
 
 import static com.google.common.base.Strings.lenientFormat;
 
-import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSetMultimap;
 import com.google.common.collect.ImmutableSortedSet;
 import io.systole.cib.Finding;
-import io.systole.cib.SpellingSuggestions;
 import io.systole.cib.values.Values;
 import io.systole.xml.Element;
 import java.util.ArrayList;
@@ -198,23 +196,10 @@ public final class Structure {
                 "write a whole number, INFINITY or -INFINITY"));
   }
 
+  /** A level may name a device that is not there: the fencer goes on with the next level. */
   private void fencingLevel(Place place) {
     Element level = place.element();
     require(place, "id", "index", "devices");
-    ImmutableSortedSet<String> primitives = ImmutableSortedSet.of("primitive");
-    Splitter devices = Splitter.on(',').trimResults().omitEmptyStrings();
-    for (String device : devices.split(level.attribute("devices", ""))) {
-      if (kinds.containsKey(device)) {
-        refer(place, "devices", device, primitives);
-      } else {
-        fault(
-            place,
-            lenientFormat("its devices '%s' is the id of nothing here", device),
-            SpellingSuggestions.suggest(device, kinds.keySet())
-                .map(other -> lenientFormat("did you mean '%s'?", other))
-                .orElse("create it first, or remove the reference"));
-      }
-    }
     if (!level.has("target") && !level.has("target-pattern") && !level.has("target-attribute")) {
       fault(place, "it has no target", "name the node that it fences");
     }
@@ -232,14 +217,9 @@ public final class Structure {
     }
   }
 
+  /** Checks that the attribute names one of the wanted elements, if it names any. */
   private void refer(Place place, String attribute, ImmutableSortedSet<String> wanted) {
-    refer(place, attribute, place.element().attribute(attribute, ""), wanted);
-  }
-
-  /**
-   * Checks that {@code id}, if there is such a one, is that of an element of one of {@code wanted}.
-   */
-  private void refer(Place place, String attribute, String id, ImmutableSortedSet<String> wanted) {
+    String id = place.element().attribute(attribute, "");
     ImmutableList<String> found = kinds.get(id).asList();
     if (!found.isEmpty() && found.stream().noneMatch(wanted::contains)) {
       fault(

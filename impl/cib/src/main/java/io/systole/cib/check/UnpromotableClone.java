@@ -5,7 +5,6 @@ import com.google.common.collect.ImmutableSet;
 import io.systole.cib.Finding;
 import io.systole.cib.options.ResourceOption;
 import io.systole.cib.resources.AttributeSets;
-import io.systole.cib.resources.References;
 import io.systole.cib.resources.SetKind;
 import io.systole.cib.values.Values;
 import io.systole.xml.Element;
@@ -17,7 +16,7 @@ public record UnpromotableClone(Element collective, Element primitive) {
 
   /** All of a whole CIB. */
   public static ImmutableList<UnpromotableClone> all(Element cib) {
-    AttributeSets sets = new AttributeSets(References.of(cib));
+    AttributeSets sets = new AttributeSets(cib);
     return cib.at("configuration", "resources").stream()
         .flatMap(all -> all.children().stream())
         .filter(resource -> isPromotable(sets, resource))

@@ -7,6 +7,7 @@ import static io.systole.cib.options.FactsDraft.score;
 import static io.systole.cib.options.FactsDraft.share;
 import static io.systole.cib.options.FactsDraft.text;
 import static io.systole.cib.options.FactsDraft.time;
+import static io.systole.cib.options.FactsDraft.zone;
 
 /** What {@code crm_config} may set (Pacemaker Explained, "Cluster-Wide Options"). */
 public enum ClusterOption implements CibOption {
@@ -65,6 +66,12 @@ public enum ClusterOption implements CibOption {
           .means(
               "Whether the cluster keeps its hands off all resources: none is started, stopped or"
                   + " monitored.")),
+  TIME_ZONE(
+      zone("time-zone", "UTC")
+          .since("Systole 1.0")
+          .means(
+              "The time zone of the hours and days in rules, and of dates without an offset."
+                  + " It counts only in a set without a rule.")),
   START_FAILURE_IS_FATAL(
       flag("start-failure-is-fatal", true)
           .means(

@@ -51,6 +51,10 @@ final class FactsDraft {
     return new FactsDraft(word, OptionType.DATE, "");
   }
 
+  static FactsDraft zone(String word, String standard) {
+    return new FactsDraft(word, OptionType.ZONE, standard);
+  }
+
   static FactsDraft text(String word, String standard) {
     return new FactsDraft(word, OptionType.TEXT, standard);
   }

@@ -72,7 +72,7 @@ public record OptionFacts(
     return switch (type) {
       case TIME -> Optional.of("s");
       case SHARE -> Optional.of("%");
-      case FLAG, NUMBER, SCORE, CHOICE, DATE, TEXT -> Optional.empty();
+      case FLAG, NUMBER, SCORE, CHOICE, DATE, ZONE, TEXT -> Optional.empty();
     };
   }
 }

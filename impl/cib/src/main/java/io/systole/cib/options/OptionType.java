@@ -1,6 +1,7 @@
 package io.systole.cib.options;
 
 import io.systole.cib.rules.Dates;
+import io.systole.cib.values.TimeZones;
 import io.systole.cib.values.Values;
 import java.util.regex.Pattern;
 
@@ -13,6 +14,7 @@ public enum OptionType {
   SHARE("percentage", "a number with % behind it"),
   CHOICE("select", "one of its choices"),
   DATE("date", "a date as ISO 8601 writes it"),
+  ZONE("string", "a time zone such as Europe/Berlin, or an offset such as +09:00"),
   TEXT("string", "any text");
 
   private static final Pattern SHARE_OF_100 =
@@ -44,6 +46,7 @@ public enum OptionType {
       case TIME -> Values.strictDuration(text).isPresent();
       case SHARE -> SHARE_OF_100.matcher(text).matches();
       case DATE -> Dates.parse(text).isPresent();
+      case ZONE -> TimeZones.read(text).isPresent();
       case CHOICE, TEXT -> true;
     };
   }

@@ -1,15 +1,20 @@
 package io.systole.cib.resources;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.cib.options.ClusterOption;
 import io.systole.cib.rules.RuleInput;
 import io.systole.cib.rules.Rules;
+import io.systole.cib.values.TimeZones;
 import io.systole.cib.values.Values;
 import io.systole.xml.Element;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -22,9 +27,37 @@ public final class AttributeSets {
   private static final String FIRST_CLUSTER_SET = "cib-bootstrap-options";
 
   private final References references;
+  private final ZoneId zone;
 
-  public AttributeSets(References references) {
+  /** For the sets of a whole document. */
+  public AttributeSets(Element cib) {
+    this(cib, References.of(cib));
+  }
+
+  AttributeSets(Element cib, References references) {
     this.references = references;
+    this.zone =
+        cib.at("configuration", "crm_config").flatMap(this::configuredZone).orElse(ZoneOffset.UTC);
+  }
+
+  /** A rule needs the zone, so a set with a rule can't give it. */
+  private Optional<ZoneId> configuredZone(Element options) {
+    return sets(options, SetKind.CLUSTER_OPTIONS).stream()
+        .filter(set -> set.child("rule").isEmpty())
+        .flatMap(set -> set.children().stream())
+        .filter(pair -> pair.attribute("name", "").equals(ClusterOption.TIME_ZONE.word()))
+        .findFirst()
+        .flatMap(pair -> TimeZones.read(references.resolve(pair).attribute("value", "")));
+  }
+
+  /** The cluster's time zone. */
+  public ZoneId zone() {
+    return zone;
+  }
+
+  /** The input for this document's rules at a moment. */
+  public RuleInput at(long nowEpochSeconds) {
+    return RuleInput.at(nowEpochSeconds, zone);
   }
 
   /** The sets in {@code parent}, references resolved, in the order in which they count. */

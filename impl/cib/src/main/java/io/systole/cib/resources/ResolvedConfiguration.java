@@ -25,8 +25,8 @@ public final class ResolvedConfiguration {
     this.cib = cib;
     this.configuration = cib.child("configuration").orElse(Element.of("configuration"));
     this.references = References.of(cib);
-    this.sets = new AttributeSets(references);
-    this.input = RuleInput.at(nowEpochSeconds);
+    this.sets = new AttributeSets(cib, references);
+    this.input = sets.at(nowEpochSeconds);
     this.options = ClusterOptions.of(cib, nowEpochSeconds);
   }
 

@@ -3,14 +3,16 @@ package io.systole.cib.rules;
 import io.systole.cib.values.Values;
 import io.systole.xml.Element;
 import java.time.DateTimeException;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
+import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.temporal.IsoFields;
 import java.util.OptionalLong;
 import java.util.stream.IntStream;
 
-/** Dates and spans of time as ISO 8601 has them, in seconds. Without an offset they are in UTC. */
+/** Dates and spans of time as ISO 8601 has them, in seconds. */
 public final class Dates {
 
   /** So far from the end of a long that it can be counted on from there. */
@@ -19,20 +21,22 @@ public final class Dates {
   private Dates() {}
 
   /**
-   * The moment in seconds since the epoch, if the text is one. A time alone is on the first day.
+   * The moment in seconds since the epoch, if the text is one. A time alone is on the first day,
+   * and one without an offset is in UTC.
    */
   public static OptionalLong parse(String text) {
-    return parse(text, 0);
+    return parse(text, 0, ZoneOffset.UTC);
   }
 
   /**
    * The moment in seconds since the epoch, if the text is one.
    *
    * @param now on which day a time alone is, in seconds since the epoch
+   * @param zone of a time without an offset
    */
-  public static OptionalLong parse(String text, long now) {
-    LocalDate today = LocalDate.ofEpochDay(Math.floorDiv(now, 86400L));
-    return Moment.read(text, today).stream().mapToLong(Moment::epochSeconds).findFirst();
+  public static OptionalLong parse(String text, long now, ZoneId zone) {
+    LocalDate today = LocalDate.ofInstant(Instant.ofEpochSecond(now), zone);
+    return Moment.read(text, today, zone).stream().mapToLong(Moment::epochSeconds).findFirst();
   }
 
   /** The seconds in an ISO 8601 duration, with months of 30 and years of 365 days. */
@@ -47,9 +51,10 @@ public final class Dates {
    * Adds what a {@code duration} element says to a moment, by the calendar; if that is beyond all
    * calendars, it is the last moment of all.
    */
-  public static long plus(long epochSeconds, Element duration) {
+  public static long plus(long epochSeconds, Element duration, ZoneId zone) {
     try {
-      return LocalDateTime.ofEpochSecond(epochSeconds, 0, ZoneOffset.UTC)
+      return Instant.ofEpochSecond(epochSeconds)
+          .atZone(zone)
           .plusYears(count(duration, "years"))
           .plusMonths(count(duration, "months"))
           .plusWeeks(count(duration, "weeks"))
@@ -57,7 +62,7 @@ public final class Dates {
           .plusHours(count(duration, "hours"))
           .plusMinutes(count(duration, "minutes"))
           .plusSeconds(count(duration, "seconds"))
-          .toEpochSecond(ZoneOffset.UTC);
+          .toEpochSecond();
     } catch (DateTimeException | ArithmeticException e) {
       return END_OF_TIME;
     }
@@ -71,8 +76,8 @@ public final class Dates {
    * Where a moment lies to the ranges that a {@code date_spec} names: in all of them (0), or before
    * (-1) or after (1) the first, from years to seconds, that it is not in.
    */
-  static int compare(long epochSeconds, Element spec) {
-    LocalDateTime at = LocalDateTime.ofEpochSecond(epochSeconds, 0, ZoneOffset.UTC);
+  static int compare(long epochSeconds, Element spec, ZoneId zone) {
+    LocalDateTime at = LocalDateTime.ofInstant(Instant.ofEpochSecond(epochSeconds), zone);
     return IntStream.of(
             compare(spec, "years", at.getYear()),
             compare(spec, "months", at.getMonthValue()),
@@ -90,8 +95,8 @@ public final class Dates {
   }
 
   /** Whether a moment lies in every range that a {@code date_spec} names. */
-  public static boolean isIn(long epochSeconds, Element spec) {
-    return compare(epochSeconds, spec) == 0;
+  public static boolean isIn(long epochSeconds, Element spec, ZoneId zone) {
+    return compare(epochSeconds, spec, zone) == 0;
   }
 
   private static int compare(Element spec, String field, int value) {

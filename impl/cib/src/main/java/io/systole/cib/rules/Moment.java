@@ -5,6 +5,7 @@ import java.time.DateTimeException;
 import java.time.DayOfWeek;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
+import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.temporal.IsoFields;
 import java.util.Optional;
@@ -43,11 +44,19 @@ public record Moment(LocalDateTime local, int offsetSeconds) {
 
   /**
    * Reads a calendar, week or ordinal date with or without a time, or a time alone. Without an
-   * offset it is in UTC: the nodes of a cluster have to agree on it, whatever their time zones are.
+   * offset it is in UTC.
    *
    * @param today the date of a time alone
    */
   public static Optional<Moment> read(String text, LocalDate today) {
+    return read(text, today, ZoneOffset.UTC);
+  }
+
+  /**
+   * The same in a time zone. Of a time that its clocks show twice the first one counts; one that
+   * they skip is read with the offset before the change.
+   */
+  static Optional<Moment> read(String text, LocalDate today, ZoneId zone) {
     String trimmed = text.strip();
     if (trimmed.regionMatches(true, 0, EPOCH, 0, EPOCH.length())) {
       return sinceEpoch(trimmed.substring(EPOCH.length()));
@@ -64,7 +73,12 @@ public record Moment(LocalDateTime local, int offsetSeconds) {
     if (date.isEmpty() || seconds.isEmpty() || offset.isEmpty()) {
       return Optional.empty();
     }
-    return valid(date.get().atStartOfDay().plusSeconds(seconds.getAsInt()), offset.getAsInt());
+    LocalDateTime local = date.get().atStartOfDay().plusSeconds(seconds.getAsInt());
+    return valid(
+        local,
+        parts.group("offset") == null
+            ? zone.getRules().getOffset(local).getTotalSeconds()
+            : offset.getAsInt());
   }
 
   private static Optional<Moment> sinceEpoch(String rest) {

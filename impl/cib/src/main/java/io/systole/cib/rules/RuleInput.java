@@ -3,6 +3,7 @@ package io.systole.cib.rules;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import io.systole.xml.Element;
+import java.time.ZoneId;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -11,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * What a rule may ask about.
  *
  * @param nowEpochSeconds the time
+ * @param zone in which hours, days and dates without an offset are meant
  * @param node the attributes of the node, or null where no node is meant
  * @param parameters a resource's parameters, for values taken from there
  * @param meta a resource's meta-attributes, for values taken from there
@@ -20,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record RuleInput(
     long nowEpochSeconds,
+    ZoneId zone,
     @Nullable Map<String, String> node,
     Map<String, String> parameters,
     Map<String, String> meta,
@@ -42,9 +45,10 @@ public record RuleInput(
   /** The operation that an {@code op_expression} compares. */
   public record Operation(String name, long intervalMillis) {}
 
-  public static RuleInput at(long nowEpochSeconds) {
+  public static RuleInput at(long nowEpochSeconds, ZoneId zone) {
     return new RuleInput(
         nowEpochSeconds,
+        zone,
         null,
         ImmutableMap.of(),
         ImmutableMap.of(),
@@ -55,25 +59,33 @@ public record RuleInput(
 
   public RuleInput withNode(@Nullable Map<String, String> attributes) {
     return new RuleInput(
-        nowEpochSeconds, attributes, parameters, meta, resource, operation, matches);
+        nowEpochSeconds, zone, attributes, parameters, meta, resource, operation, matches);
   }
 
   public RuleInput withResource(Agent agent) {
     return new RuleInput(
-        nowEpochSeconds, node, parameters, meta, Optional.of(agent), operation, matches);
+        nowEpochSeconds, zone, node, parameters, meta, Optional.of(agent), operation, matches);
   }
 
   public RuleInput withOperation(Operation newOperation) {
     return new RuleInput(
-        nowEpochSeconds, node, parameters, meta, resource, Optional.of(newOperation), matches);
+        nowEpochSeconds,
+        zone,
+        node,
+        parameters,
+        meta,
+        resource,
+        Optional.of(newOperation),
+        matches);
   }
 
   public RuleInput withValues(Map<String, String> newParameters, Map<String, String> newMeta) {
     return new RuleInput(
-        nowEpochSeconds, node, newParameters, newMeta, resource, operation, matches);
+        nowEpochSeconds, zone, node, newParameters, newMeta, resource, operation, matches);
   }
 
   public RuleInput withMatches(ImmutableList<String> newMatches) {
-    return new RuleInput(nowEpochSeconds, node, parameters, meta, resource, operation, newMatches);
+    return new RuleInput(
+        nowEpochSeconds, zone, node, parameters, meta, resource, operation, newMatches);
   }
 }

@@ -5,7 +5,10 @@ import static com.google.common.base.Strings.lenientFormat;
 import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableList;
 import io.systole.xml.Element;
+import java.time.DateTimeException;
 import java.time.Instant;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -112,10 +115,12 @@ public final class RuleReasons {
     long now = input.nowEpochSeconds();
     Optional<Element> spec = condition.child("date_spec");
     if (operation(condition).equals("date_spec") && spec.isPresent()) {
-      return Dates.compare(now, spec.get()) < 0 ? RuleStatus.NOT_YET : RuleStatus.EXPIRED;
+      return Dates.compare(now, spec.get(), input.zone()) < 0
+          ? RuleStatus.NOT_YET
+          : RuleStatus.EXPIRED;
     }
-    OptionalLong start = Dates.parse(condition.attribute("start", ""), now);
-    OptionalLong end = end(condition, start, now);
+    OptionalLong start = Rules.moment(condition, "start", input);
+    OptionalLong end = Rules.end(condition, input);
     if (start.isPresent() && now <= start.getAsLong() && !operation(condition).equals("lt")) {
       return RuleStatus.NOT_YET;
     }
@@ -126,21 +131,16 @@ public final class RuleReasons {
     return Ascii.toLowerCase(condition.attribute("operation", "in_range"));
   }
 
-  private static OptionalLong end(Element condition, OptionalLong start, long now) {
-    OptionalLong end = Dates.parse(condition.attribute("end", ""), now);
-    return end.isPresent() ? end : Rules.after(condition, start);
-  }
-
   private static String date(Element condition, RuleInput input) {
-    long seconds = input.nowEpochSeconds();
-    String now = moment(seconds);
-    OptionalLong start = Dates.parse(condition.attribute("start", ""), seconds);
+    ZoneId zone = input.zone();
+    String now = moment(OptionalLong.of(input.nowEpochSeconds()), zone);
+    String start = moment(Rules.moment(condition, "start", input), zone);
     return switch (operation(condition)) {
-      case "gt" -> lenientFormat("it is %s, and is to be after %s", now, moment(start));
+      case "gt" -> lenientFormat("it is %s, and is to be after %s", now, start);
       case "lt" ->
           lenientFormat(
               "it is %s, and is to be before %s",
-              now, moment(Dates.parse(condition.attribute("end", ""), seconds)));
+              now, moment(Rules.moment(condition, "end", input), zone));
       case "date_spec" ->
           lenientFormat(
               "it is %s, and is to fit %s",
@@ -148,7 +148,7 @@ public final class RuleReasons {
       default ->
           lenientFormat(
               "it is %s, and is to be from %s to %s",
-              now, moment(start), moment(end(condition, start, seconds)));
+              now, start, moment(Rules.end(condition, input), zone));
     };
   }
 
@@ -163,12 +163,16 @@ public final class RuleReasons {
     return words.toString();
   }
 
-  private static String moment(OptionalLong epochSeconds) {
-    return epochSeconds.isPresent() ? moment(epochSeconds.getAsLong()) : "no date that is given";
-  }
-
-  private static String moment(long epochSeconds) {
-    return Instant.ofEpochSecond(epochSeconds).toString();
+  private static String moment(OptionalLong epochSeconds, ZoneId zone) {
+    if (epochSeconds.isEmpty()) {
+      return "no date that is given";
+    }
+    try {
+      return DateTimeFormatter.ISO_OFFSET_DATE_TIME.format(
+          Instant.ofEpochSecond(epochSeconds.getAsLong()).atZone(zone));
+    } catch (DateTimeException beyondTheCalendar) {
+      return "the end of time";
+    }
   }
 
   private static String agent(Element condition, RuleInput input) {

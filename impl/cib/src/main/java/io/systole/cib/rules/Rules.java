@@ -52,7 +52,7 @@ public final class Rules {
     return switch (condition.name()) {
       case "rule" -> holds(condition, input, changes);
       case "expression" -> attribute(condition, input);
-      case "date_expression" -> date(condition, input.nowEpochSeconds(), changes);
+      case "date_expression" -> date(condition, input, changes);
       case "rsc_expression" -> input.resource().filter(a -> agent(condition, a)).isPresent();
       case "op_expression" -> input.operation().filter(o -> operation(condition, o)).isPresent();
       default -> false;
@@ -79,14 +79,16 @@ public final class Rules {
             .isPresent();
   }
 
-  private static boolean date(Element condition, long now, LongConsumer changes) {
-    OptionalLong start = Dates.parse(condition.attribute("start", ""), now);
-    OptionalLong end = Dates.parse(condition.attribute("end", ""), now);
+  private static boolean date(Element condition, RuleInput input, LongConsumer changes) {
+    long now = input.nowEpochSeconds();
+    OptionalLong start = moment(condition, "start", input);
+    OptionalLong end = moment(condition, "end", input);
     return switch (condition.attribute("operation", "in_range").toLowerCase(Locale.ROOT)) {
       case "gt" -> start.isPresent() && !before(now, start.getAsLong() + 1, changes);
       case "lt" -> end.isPresent() && before(now, end.getAsLong(), changes);
-      case "date_spec" -> condition.child("date_spec").filter(s -> Dates.isIn(now, s)).isPresent();
-      default -> inRange(now, start, end.isPresent() ? end : after(condition, start), changes);
+      case "date_spec" ->
+          condition.child("date_spec").filter(s -> Dates.isIn(now, s, input.zone())).isPresent();
+      default -> inRange(now, start, end(condition, input), changes);
     };
   }
 
@@ -98,12 +100,19 @@ public final class Rules {
     return now < moment;
   }
 
-  /** The end that a duration after the start gives. */
-  static OptionalLong after(Element condition, OptionalLong start) {
+  /** The start or the end that a date expression gives. */
+  static OptionalLong moment(Element condition, String attribute, RuleInput input) {
+    return Dates.parse(condition.attribute(attribute, ""), input.nowEpochSeconds(), input.zone());
+  }
+
+  /** The end of a range: the given one, or else that of its duration. */
+  static OptionalLong end(Element condition, RuleInput input) {
+    OptionalLong start = moment(condition, "start", input);
+    OptionalLong end = moment(condition, "end", input);
     var duration = condition.child("duration");
-    return start.isPresent() && duration.isPresent()
-        ? OptionalLong.of(Dates.plus(start.getAsLong(), duration.get()))
-        : OptionalLong.empty();
+    return end.isEmpty() && start.isPresent() && duration.isPresent()
+        ? OptionalLong.of(Dates.plus(start.getAsLong(), duration.get(), input.zone()))
+        : end;
   }
 
   private static boolean inRange(

@@ -80,7 +80,6 @@ final class ConfigurationLinterTest {
         "crm_config, stonith-enabled, perhaps, `'perhaps' is no value of stonith-enabled, so the"
             + " default counts instead, which is true`",
         "crm_config, no-quorum-polisy, stop, there is no cluster option 'no-quorum-polisy'",
-        "crm_config, ours, 1, there is no cluster option 'ours'",
         "rsc_defaults, is-manged, 1, there is no resource meta-attribute 'is-manged'",
         "rsc_defaults, requires, luck, `'luck' is no value of requires, so the default counts"
             + " instead, which is quorum for fence devices`",

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.xml.Element;
+import java.time.ZoneOffset;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
@@ -62,7 +63,7 @@ class DatesTest {
 
   @Test
   void aTimeAloneIsOnTheDayOfTheQuestion() {
-    assertEquals(OptionalLong.of(86400 + 3600), Dates.parse("T01:00Z", 86400 + 7));
+    assertEquals(OptionalLong.of(86400 + 3600), Dates.parse("T01:00Z", 86400 + 7, ZoneOffset.UTC));
   }
 
   @ParameterizedTest
@@ -73,12 +74,12 @@ class DatesTest {
   })
   void whatIsBeyondAllCalendarsIsFarAway(long start, String years, String hours) {
     Element duration = Element.of("duration", "years", years, "hours", hours);
-    assertTrue(Dates.plus(start, duration) > 4_000_000_000L);
+    assertTrue(Dates.plus(start, duration, ZoneOffset.UTC) > 4_000_000_000L);
   }
 
   @Test
   void aDurationThatIsNoNumberCountsAsNone() {
-    assertEquals(7, Dates.plus(7, Element.of("duration", "hours", "many")));
+    assertEquals(7, Dates.plus(7, Element.of("duration", "hours", "many"), ZoneOffset.UTC));
   }
 
   @ParameterizedTest
@@ -123,7 +124,7 @@ class DatesTest {
   @Test
   void aRangeMayBeOpenAtItsStart() {
     Element untilNine = Element.of("date_spec", "hours", "-9");
-    assertTrue(Dates.isIn(9 * 3600, untilNine));
-    assertFalse(Dates.isIn(10 * 3600, untilNine));
+    assertTrue(Dates.isIn(9 * 3600, untilNine, ZoneOffset.UTC));
+    assertFalse(Dates.isIn(10 * 3600, untilNine, ZoneOffset.UTC));
   }
 }

@@ -6,6 +6,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import io.systole.xml.Xml;
 import io.systole.xml.XmlException;
+import java.time.ZoneOffset;
 import java.util.OptionalLong;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -13,7 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class RulesTest {
 
   private static final RuleInput INPUT =
-      RuleInput.at(1000)
+      RuleInput.at(1000, ZoneOffset.UTC)
           .withNode(ImmutableMap.of("cpus", "8", "site", "East", "kernel", "5.10.2", "load", "1.5"))
           .withResource(new RuleInput.Agent("ocf", "heartbeat", "IPaddr2"))
           .withOperation(new RuleInput.Operation("monitor", 10_000))
@@ -110,7 +111,8 @@ class RulesTest {
     String rule =
         "<rule id='r'><expression id='e' attribute='rack' operation='defined'/>"
             + "<date_expression id='d' operation='gt' start='2026-07-29 17:00:00Z'/></rule>";
-    RuleInput input = RuleInput.at(Dates.parse(now).orElseThrow()).withNode(ImmutableMap.of());
+    RuleInput input =
+        RuleInput.at(Dates.parse(now).orElseThrow(), ZoneOffset.UTC).withNode(ImmutableMap.of());
     assertEquals(OptionalLong.empty(), Rules.nextChange(Xml.parse(rule), input));
     String reversed =
         "<rule id='r'><date_expression id='d' operation='gt' start='2026-07-29 17:00:00Z'/></rule>";

@@ -91,7 +91,7 @@ public record FencingBinding(FencingValues values)
 
   private static String whoUnfences(Unfencing unfencing) {
     return switch (unfencing) {
-      case NONE, UNKNOWN -> "nobody";
+      case NONE, OPTIONAL_BY_TARGET, UNKNOWN -> "nobody";
       case BY_ANY_NODE -> "any";
       case BY_TARGET -> "target";
     };

@@ -6,9 +6,11 @@ import com.google.common.collect.Iterables;
 import io.systole.cib.Cib;
 import io.systole.cib.CibEdit;
 import io.systole.cib.NodeState;
+import io.systole.cib.UtilizationAttributes;
 import io.systole.kernel.NodeName;
 import io.systole.protocol.controller.ProposalQueue.Purpose;
 import io.systole.xml.Element;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -110,13 +112,15 @@ final class TransientAttributesWriter {
       ImmutableSortedMap<String, String> wanted) {
     ImmutableList.Builder<CibEdit> edits = ImmutableList.builder();
     TreeMap<String, String> missing = new TreeMap<>(wanted);
-    for (Element pair : pairs(state)) {
-      String name = pair.attribute("name", "");
-      String value = wanted.get(name);
-      if (value == null) {
-        edits.add(new CibEdit.Delete("status", Element.of("nvpair", "id", pair.id())));
-      } else if (value.equals(pair.attribute("value", ""))) {
-        missing.remove(name);
+    for (Element set : sets(state)) {
+      for (Element pair : set.children("nvpair")) {
+        String name = UtilizationAttributes.inSet(set.name(), pair.attribute("name", ""));
+        String value = wanted.get(name);
+        if (value == null) {
+          edits.add(new CibEdit.Delete("status", Element.of("nvpair", "id", pair.id())));
+        } else if (value.equals(pair.attribute("value", ""))) {
+          missing.remove(name);
+        }
       }
     }
     if (!missing.isEmpty()) {
@@ -125,21 +129,27 @@ final class TransientAttributesWriter {
     return edits.build();
   }
 
-  private static ImmutableList<Element> pairs(Optional<Element> state) {
-    return state
-        .flatMap(element -> element.at("transient_attributes", "instance_attributes"))
-        .map(set -> set.children("nvpair"))
-        .orElse(ImmutableList.of());
+  /** The first set of attributes, and the first of utilization. */
+  private static List<Element> sets(Optional<Element> state) {
+    return Stream.of("instance_attributes", "utilization")
+        .flatMap(set -> state.flatMap(it -> it.at("transient_attributes", set)).stream())
+        .toList();
   }
 
   private static Element state(String id, NodeName node, Map<String, String> values) {
-    Element.Builder set = Element.builder("instance_attributes").attribute("id", "status-" + id);
-    values.forEach((name, value) ->
-        set.child(
-            Element.of(
-                "nvpair", "id", "status-" + id + "-" + inId(name), "name", name, "value", value)));
-    return Element.of("node_state", "id", id, "uname", node.value())
-        .plus(Element.of("transient_attributes", "id", id).plus(set.build()));
+    Map<String, Element.Builder> sets = new TreeMap<>();
+    values.forEach((attribute, value) -> {
+      String setId = UtilizationAttributes.setId(id, attribute);
+      String name = UtilizationAttributes.nameInSet(attribute);
+      String pairId = "status-" + id + "-" + inId(attribute);
+      sets.computeIfAbsent(
+              UtilizationAttributes.set(attribute),
+              set -> Element.builder(set).attribute("id", setId))
+          .child(Element.of("nvpair", "id", pairId, "name", name, "value", value));
+    });
+    Element.Builder all = Element.builder("transient_attributes").attribute("id", id);
+    sets.values().forEach(set -> all.child(set.build()));
+    return Element.of("node_state", "id", id, "uname", node.value()).plus(all.build());
   }
 
   /** The name with all that may not stand in an id as hexadecimal digits between points. */

@@ -47,7 +47,7 @@ public record AgentAbilities(
       return Unfencing.UNKNOWN;
     }
     if (!unfencing.contains(agent)) {
-      return Unfencing.NONE;
+      return onTarget.contains(agent) ? Unfencing.OPTIONAL_BY_TARGET : Unfencing.NONE;
     }
     return onTarget.contains(agent) ? Unfencing.BY_TARGET : Unfencing.BY_ANY_NODE;
   }

@@ -62,9 +62,9 @@ public record Offer(
 
   private static boolean mayTurnOn(FenceDevice device, Aim aim, NodeName self) {
     if (aim.action() != FencingAction.ON) {
-      return device.restores();
+      return device.restores() && !device.unfencing().needsTarget();
     }
-    return device.unfencing() != Unfencing.BY_TARGET || aim.target().equals(self);
+    return !device.unfencing().needsTarget() || aim.target().equals(self);
   }
 
   /** Whether the device can do {@code action}. One that cannot reboot a node turns it off. */

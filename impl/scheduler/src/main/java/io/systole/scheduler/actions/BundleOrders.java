@@ -9,6 +9,8 @@ import static io.systole.scheduler.preferences.Relation.UNRUNNABLE_FIRST_BLOCKS;
 
 import io.systole.scheduler.state.Replica;
 import io.systole.scheduler.state.Resource;
+import io.systole.scheduler.state.ResourceStatus;
+import io.systole.scheduler.state.Role;
 import org.jspecify.annotations.Nullable;
 
 /** The orderings between a bundle, its containers, and what belongs to each of them. */
@@ -48,7 +50,13 @@ final class BundleOrders {
 
   private boolean anyNew(Resource content) {
     return content.children().stream()
-        .anyMatch(i -> i.status().running().isEmpty() && actions.assignment.node(i) != null);
+        .anyMatch(i -> actions.assignment.node(i) != null && isNewOrRecovered(i));
+  }
+
+  /** The start of a failed instance is certain at once, unless it follows a demotion. */
+  private static boolean isNewOrRecovered(Resource instance) {
+    ResourceStatus status = instance.status();
+    return status.running().isEmpty() || (status.failed() && status.role() != Role.PROMOTED);
   }
 
   private void addContainer(Resource bundle, Replica replica) {

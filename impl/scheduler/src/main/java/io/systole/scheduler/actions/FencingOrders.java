@@ -44,6 +44,9 @@ final class FencingOrders {
       return;
     }
     for (String task : ACTIVATIONS) {
+      if (task.equals("migrate_from") && !actions.table.of(resource, "migrate_to", 0).isEmpty()) {
+        continue; // It follows the first half, which waits.
+      }
       for (Action action : actions.table.of(resource, task, 0)) {
         switch (action.needs) {
           case NOTHING -> {
@@ -90,7 +93,7 @@ final class FencingOrders {
       // It would never complete; the fencing does its work.
       stop.pseudo = true;
       stop.runnable = true;
-      notifications.addFenced(resource, fencing);
+      notifications.addFenced(resource, stop, fencing);
       if (implied) {
         if (direct) {
           orderDirectly(fencing, stop, Order.bits(GUEST_ALLOWED));

@@ -46,9 +46,15 @@ final class NotificationPoints {
   }
 
   /** Others are told as well that an instance was stopped by the fencing of its node. */
-  void addFenced(Resource instance, Action fencing) {
-    if (instance.top().notifies()) {
-      after(instance, "stop", fencing);
+  void addFenced(Resource resource, Action stop, Action fencing) {
+    if (!resource.asksForNotifications()) {
+      return;
+    }
+    after(resource, "stop", fencing);
+    if (!resource.top().notifies() && stop.node != null) {
+      // No clone makes the lists for it, as for the container of a bundle with notify.
+      stop.tell("notify_stop_resource", resource.id());
+      stop.tell("notify_stop_uname", stop.node.name());
     }
   }
 

@@ -5,6 +5,7 @@ import static io.systole.scheduler.preferences.Relation.UNRUNNABLE_FIRST_BLOCKS;
 
 import com.google.common.collect.ImmutableMap;
 import io.systole.cib.options.ClusterOption;
+import io.systole.cib.options.WatchdogWait;
 import io.systole.cib.values.Values;
 import io.systole.scheduler.preferences.DiscoveryTable;
 import io.systole.scheduler.preferences.Preferences.Discovery;
@@ -195,8 +196,7 @@ final class Probes {
       return false;
     }
     var options = actions.cluster.options();
-    ClusterOption wait = ClusterOption.FENCING_WATCHDOG_TIMEOUT;
-    return (options.text(wait).startsWith("-") || options.millis(wait) > 0)
+    return WatchdogWait.of(options.values()).isSet()
         && Values.integer(node.attribute("fencing-hold"), 0)
             > options.number(ClusterOption.FENCING_HOLD_LIMIT);
   }

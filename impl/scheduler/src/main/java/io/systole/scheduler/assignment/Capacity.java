@@ -2,7 +2,6 @@ package io.systole.scheduler.assignment;
 
 import com.google.common.collect.ImmutableMap;
 import io.systole.cib.resources.SetKind;
-import io.systole.cib.rules.RuleInput;
 import io.systole.cib.values.Values;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
@@ -40,9 +39,7 @@ final class Capacity {
 
   private Map<String, Integer> read(Resource resource) {
     Map<String, String> text = new LinkedHashMap<>();
-    cluster
-        .sets()
-        .read(resource.loaded().xml(), SetKind.UTILIZATION, RuleInput.at(cluster.now()), text);
+    cluster.sets().read(resource.loaded().xml(), SetKind.UTILIZATION, cluster.ruleInput(), text);
     Map<String, Integer> read = new LinkedHashMap<>();
     text.forEach((k, v) -> read.put(k, Values.integer(java.util.Optional.of(v), 0)));
     return read;

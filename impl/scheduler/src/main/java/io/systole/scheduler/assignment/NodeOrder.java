@@ -73,7 +73,8 @@ final class NodeOrder {
         return a == active ? -1 : 1;
       }
     }
-    return Integer.compare(a.index(), b.index());
+    // As text, so node10 comes before node5.
+    return a.name().compareTo(b.name());
   }
 
   private int effective(Scores scores, Node node) {

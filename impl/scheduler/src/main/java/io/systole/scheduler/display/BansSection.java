@@ -111,7 +111,8 @@ final class BansSection {
   }
 
   private RuleInput input(Resource resource, Node node, Subject subject) {
-    return RuleInput.at(view.cluster().now())
+    return view.cluster()
+        .ruleInput()
         .withNode(node.attributes())
         .withResource(resource.agent())
         .withValues(Parameters.of(view.cluster(), resource, node), resource.meta())

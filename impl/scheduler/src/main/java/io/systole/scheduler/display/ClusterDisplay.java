@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.xml.Element;
+import java.time.ZoneOffset;
 import java.util.Optional;
 
 /** A cluster's whole status as {@code crm_mon} shows it. */
@@ -43,9 +44,26 @@ public final class ClusterDisplay {
             new ResourceFilter(Names.ofResources(cluster, request.resource())));
   }
 
+  /** Some sections of a simulated cluster. Their times are in UTC, as those of a simulation. */
+  static ClusterDisplay ofSections(ClusterState cluster, ImmutableSet<Section> sections) {
+    return new ClusterDisplay(
+        cluster,
+        new Request(sections, ImmutableSet.of(), "", "", ""),
+        Source.ofFile(ZoneOffset.UTC));
+  }
+
   /** Writes it for people. */
   public void write(Outline out) {
-    boolean any = new SummarySection(view, request.sections(), source).write(out);
+    writeSections(out, new SummarySection(view, request.sections(), source).write(out));
+  }
+
+  /**
+   * Writes all but the summary.
+   *
+   * @param after whether something stands before
+   */
+  void writeSections(Outline out, boolean after) {
+    boolean any = after;
     if (request.has(Section.NODES)) {
       any |= new NodesSection(view).write(out, any);
     }
@@ -84,6 +102,12 @@ public final class ClusterDisplay {
   public ImmutableList<Element> xml() {
     ImmutableList.Builder<Element> parts = ImmutableList.builder();
     new SummarySection(view, request.sections(), source).xml().ifPresent(parts::add);
+    return parts.addAll(sectionsXml()).build();
+  }
+
+  /** All but the summary. */
+  ImmutableList<Element> sectionsXml() {
+    ImmutableList.Builder<Element> parts = ImmutableList.builder();
     if (request.has(Section.NODES)) {
       parts.add(new NodesSection(view).xml());
     }

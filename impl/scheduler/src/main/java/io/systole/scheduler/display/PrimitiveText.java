@@ -102,7 +102,7 @@ final class PrimitiveText {
     if (node != null && !node.online() && node.unclean()) {
       flags.add("UNCLEAN");
     }
-    if (node != null && node == status.lockNode()) {
+    if (node != null && node == status.lockNode() && status.running().isEmpty()) {
       flags.add("LOCKED");
     }
     if (view.has(Detail.PENDING) && status.pendingTask().equals("monitor")) {

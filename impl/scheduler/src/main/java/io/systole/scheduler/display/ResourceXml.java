@@ -61,7 +61,7 @@ final class ResourceXml {
       xml.attribute("pending", "Monitoring");
     }
     Node lock = status.lockNode();
-    if (lock != null) {
+    if (lock != null && status.running().isEmpty()) {
       xml.attribute("locked_to", lock.name());
     }
     xml.attribute("description", description);

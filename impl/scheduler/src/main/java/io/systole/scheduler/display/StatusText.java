@@ -1,5 +1,6 @@
 package io.systole.scheduler.display;
 
+import com.google.common.collect.ImmutableSet;
 import io.systole.cib.options.ClusterOption;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
@@ -25,11 +26,16 @@ public final class StatusText {
             : View.of(cluster, Detail.INACTIVE);
   }
 
-  /** Writes everything under a title. */
-  public void write(String title) {
+  /**
+   * Writes everything under a title.
+   *
+   * @param extras the sections after nodes and resources
+   */
+  public void write(String title, ImmutableSet<Section> extras) {
     out.begin(title);
-    boolean nodes = new NodesSection(view).write(out, false);
-    new ResourcesSection(view).write(out, nodes);
+    boolean any = new NodesSection(view).write(out, false);
+    any |= new ResourcesSection(view).write(out, any);
+    ClusterDisplay.ofSections(cluster, extras).writeSections(out, any);
     out.end();
   }
 

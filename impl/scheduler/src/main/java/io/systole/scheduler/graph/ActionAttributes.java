@@ -1,7 +1,6 @@
 package io.systole.scheduler.graph;
 
 import io.systole.cib.resources.SetKind;
-import io.systole.cib.rules.RuleInput;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.ordering.OrderedActions;
 import io.systole.scheduler.state.ClusterState;
@@ -191,7 +190,7 @@ final class ActionAttributes {
           .read(
               operation.xml(),
               SetKind.PARAMETERS,
-              RuleInput.at(cluster.now()).withNode(node.attributes()),
+              cluster.ruleInput().withNode(node.attributes()),
               own);
       found.putAll(own);
     }

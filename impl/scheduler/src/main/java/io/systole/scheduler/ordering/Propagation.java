@@ -262,7 +262,9 @@ final class Propagation {
     if (link.has(Relation.THEN_IMPLIES_FIRST_GRAPHED) && (pair.thenFlags & Flags.OPTIONAL) == 0) {
       flags.set(first, Flags.SHOWN);
     }
-    if (link.has(Relation.NESTED_REMOTE_PROBE) && !flags.has(first, Flags.RUNNABLE)) {
+    if (link.has(Relation.NESTED_REMOTE_PROBE)
+        && !flags.has(first, Flags.RUNNABLE)
+        && isInactive(first.resource())) {
       // There is nothing to be found in a container that is not there.
       graph.reasons.clearFlag(then, Flags.RUNNABLE, first);
     }
@@ -270,6 +272,10 @@ final class Propagation {
       flags.clear(then, Flags.RUNNABLE);
     }
     return counted;
+  }
+
+  private static boolean isInactive(@Nullable Resource resource) {
+    return resource == null || resource.status().running().isEmpty();
   }
 
   private static boolean impliesStop(Link link) {

@@ -69,7 +69,9 @@ final class LocationReader {
   }
 
   private RuleInput input(Resource resource, Node node, ImmutableList<String> matches) {
-    return RuleInput.at(builder.cluster.now())
+    return builder
+        .cluster
+        .ruleInput()
         .withNode(node.attributes())
         .withResource(resource.agent())
         .withValues(Parameters.of(builder.cluster, resource, node), resource.meta())

@@ -52,9 +52,9 @@ final class RecheckTime {
   }
 
   private void noteForNodes(Element rule) {
-    note(rule, RuleInput.at(cluster.now()));
+    note(rule, cluster.ruleInput());
     for (Node node : cluster.nodes()) {
-      note(rule, RuleInput.at(cluster.now()).withNode(node.attributes()));
+      note(rule, cluster.ruleInput().withNode(node.attributes()));
     }
   }
 

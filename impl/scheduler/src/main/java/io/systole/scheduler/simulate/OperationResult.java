@@ -58,7 +58,7 @@ record OperationResult(
     }
     boolean migrates = task.startsWith("migrate_");
     boolean failed = rc != expectedRc;
-    String key = resource + "_" + task + "_" + intervalMillis;
+    String key = resource + "_" + recordedTask() + "_" + intervalMillis;
     if (!migrates && failed) {
       history.put(entry(resource + "_last_failure_0", key, call, node));
       if (intervalMillis > 0) {
@@ -69,11 +69,16 @@ record OperationResult(
     history.put(entry(ownEntry ? key : resource + "_last_0", key, call, node));
   }
 
+  /** A reload that succeeds takes the place of the start in the history. */
+  private String recordedTask() {
+    return task.startsWith("reload") && rc == expectedRc ? "start" : task;
+  }
+
   private Element entry(String id, String key, int call, String node) {
     String transition = call + ":-1:" + expectedRc + ":" + NOBODY;
     Element.Builder entry =
         Element.builder("lrm_rsc_op")
-            .attributes("id", id, "operation_key", key, "operation", task)
+            .attributes("id", id, "operation_key", key, "operation", recordedTask())
             .attributes("crm-debug-origin", "crm_simulate", "crm_feature_set", FEATURES)
             .attributes("transition-key", transition)
             .attributes("transition-magic", "0:" + rc + ";" + transition)

@@ -1,7 +1,9 @@
 package io.systole.scheduler.simulate;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
 import io.systole.scheduler.Origin;
+import io.systole.scheduler.display.Section;
 import java.util.OptionalLong;
 
 /**
@@ -12,6 +14,7 @@ import java.util.OptionalLong;
  * @param quiet whether nothing is shown but what was asked for by name
  * @param scores whether the scores are shown
  * @param utilization whether is shown what nodes have and resources take
+ * @param extras the sections that each status has beside nodes and resources
  * @param xmlFor the command line that asks, if the report shall be XML; else the empty string
  * @param time the time at which rules are evaluated, instead of the CIB's own or the clock's
  * @param timeText that time as it was given
@@ -25,6 +28,7 @@ public record Request(
     boolean quiet,
     boolean scores,
     boolean utilization,
+    ImmutableSet<Section> extras,
     String xmlFor,
     OptionalLong time,
     String timeText,
@@ -41,6 +45,7 @@ public record Request(
         false,
         false,
         false,
+        ImmutableSet.of(),
         "",
         OptionalLong.empty(),
         "",
@@ -57,6 +62,7 @@ public record Request(
         quiet,
         scores,
         utilization,
+        extras,
         xmlFor,
         OptionalLong.of(newTime),
         text,

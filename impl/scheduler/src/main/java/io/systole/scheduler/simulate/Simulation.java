@@ -66,7 +66,10 @@ public final class Simulation {
 
   /** Simulates as asked. */
   public static Outcome run(Element cib, Request request) {
-    Report report = request.xmlFor().isEmpty() ? new TextReport() : new XmlReport(request.xmlFor());
+    Report report =
+        request.xmlFor().isEmpty()
+            ? new TextReport(request.extras())
+            : new XmlReport(request.xmlFor(), request.extras());
     return new Simulation(request, report).run(cib);
   }
 

@@ -1,6 +1,8 @@
 package io.systole.scheduler.simulate;
 
+import com.google.common.collect.ImmutableSet;
 import io.systole.scheduler.display.Bullets;
+import io.systole.scheduler.display.Section;
 import io.systole.scheduler.display.StatusText;
 import io.systole.scheduler.state.ClusterState;
 import java.util.List;
@@ -9,6 +11,11 @@ import java.util.List;
 final class TextReport implements Report {
 
   private final Bullets out = new Bullets();
+  private final ImmutableSet<Section> extras;
+
+  TextReport(ImmutableSet<Section> extras) {
+    this.extras = extras;
+  }
 
   @Override
   public void time(String words) {
@@ -21,7 +28,7 @@ final class TextReport implements Report {
     if (status.writeWarnings()) {
       out.blank();
     }
-    status.write("Current cluster status");
+    status.write("Current cluster status", extras);
   }
 
   @Override
@@ -70,7 +77,7 @@ final class TextReport implements Report {
   @Override
   public void after(ClusterState cluster) {
     out.blank();
-    new StatusText(cluster, out, false).write("Revised Cluster Status");
+    new StatusText(cluster, out, false).write("Revised Cluster Status", extras);
   }
 
   @Override

@@ -1,5 +1,7 @@
 package io.systole.scheduler.simulate;
 
+import com.google.common.collect.ImmutableSet;
+import io.systole.scheduler.display.Section;
 import io.systole.scheduler.display.StatusXml;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.xml.Element;
@@ -14,11 +16,13 @@ final class XmlReport implements Report {
   private static final String API_VERSION = "2.38";
 
   private final Element.Builder root;
+  private final ImmutableSet<Section> extras;
 
   /**
    * @param request the command line that asks
    */
-  XmlReport(String request) {
+  XmlReport(String request, ImmutableSet<Section> extras) {
+    this.extras = extras;
     root =
         Element.builder("pacemaker-result")
             .attributes("api-version", API_VERSION, "request", request);
@@ -31,7 +35,7 @@ final class XmlReport implements Report {
 
   @Override
   public void before(ClusterState cluster) {
-    root.child(new StatusXml(cluster).write("cluster_status"));
+    root.child(new StatusXml(cluster).write("cluster_status", extras));
   }
 
   @Override
@@ -80,12 +84,12 @@ final class XmlReport implements Report {
 
   @Override
   public void after(ClusterState cluster) {
-    root.child(new StatusXml(cluster).write("revised_cluster_status"));
+    root.child(new StatusXml(cluster).write("revised_cluster_status", extras));
   }
 
   @Override
   public String finish() {
     root.child(Element.of("status", "code", "0", "message", "OK"));
-    return Xml.writeIndented(root.build());
+    return Xml.writeBare(root.build());
   }
 }

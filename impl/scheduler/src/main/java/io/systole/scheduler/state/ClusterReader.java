@@ -134,7 +134,7 @@ final class ClusterReader {
   }
 
   RuleInput ruleInput() {
-    return RuleInput.at(now);
+    return sets.at(now);
   }
 
   /** Notes a moment at which what was read will mean something else. */

@@ -6,6 +6,7 @@ import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import io.systole.cib.resources.AttributeSets;
 import io.systole.cib.resources.References;
+import io.systole.cib.rules.RuleInput;
 import io.systole.kernel.NodeName;
 import io.systole.scheduler.Origin;
 import io.systole.xml.Element;
@@ -123,6 +124,11 @@ public final class ClusterState {
   /** The moment in seconds since the epoch. */
   public long now() {
     return now;
+  }
+
+  /** The input for rules at that time. */
+  public RuleInput ruleInput() {
+    return sets.at(now);
   }
 
   public Options options() {

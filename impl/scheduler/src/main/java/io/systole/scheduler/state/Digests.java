@@ -3,7 +3,6 @@ package io.systole.scheduler.state;
 import com.google.common.base.Splitter;
 import io.systole.cib.resources.AttributeSets;
 import io.systole.cib.resources.SetKind;
-import io.systole.cib.rules.RuleInput;
 import io.systole.scheduler.Origin;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
@@ -175,8 +174,7 @@ public final class Digests {
     Map<String, String> own = new LinkedHashMap<>();
     Operation operation = OperationMeta.find(resource, task, interval, true);
     if (operation != null) {
-      sets.read(
-          operation.xml(), SetKind.PARAMETERS, RuleInput.at(now).withNode(node.attributes), own);
+      sets.read(operation.xml(), SetKind.PARAMETERS, sets.at(now).withNode(node.attributes), own);
     }
     return own;
   }

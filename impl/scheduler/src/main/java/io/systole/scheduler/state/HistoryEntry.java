@@ -39,8 +39,9 @@ public record HistoryEntry(
   /** The result of what has been ordered and has not been answered. */
   static final int RC_AWAITED = 193;
 
-  /** Reads an entry. What it lacks is unknown: status done if there is a result, else pending. */
+  /** Reads an entry. One that is done and has no result has succeeded. */
   public static HistoryEntry of(Element xml) {
+    int status = Values.integer(xml.attribute("op-status", ""), -2);
     return new HistoryEntry(
         xml,
         xml.id(),
@@ -48,8 +49,8 @@ public record HistoryEntry(
         xml.attribute("operation", ""),
         Values.integer(xml.attribute("interval", ""), 0),
         Values.integer(xml.attribute("call-id", ""), 0),
-        Values.integer(xml.attribute("rc-code", ""), -1),
-        Values.integer(xml.attribute("op-status", ""), -2),
+        Values.integer(xml.attribute("rc-code", ""), status == DONE ? 0 : -1),
+        status,
         key(xml).map(TransitionKey::targetRc).orElse(-1),
         Values.leadingNumber(xml.attribute("last-rc-change", "")).orElse(-1),
         xml.id().endsWith("_last_failure_0"),

@@ -70,7 +70,7 @@ public final class OperationMeta {
     Operation configured = find(resource, task, interval, true);
     Map<String, String> meta = new LinkedHashMap<>();
     RuleInput input =
-        RuleInput.at(now)
+        sets.at(now)
             .withResource(resource.agent())
             .withOperation(new RuleInput.Operation(task, interval));
     if (configured != null) {
@@ -155,7 +155,7 @@ public final class OperationMeta {
       return;
     }
     String origin = meta.get("interval-origin");
-    OptionalLong from = origin == null ? OptionalLong.empty() : Dates.parse(origin);
+    OptionalLong from = origin == null ? OptionalLong.empty() : Dates.parse(origin, 0, sets.zone());
     if (from.isPresent() && interval > 0) {
       long seconds = interval / 1000;
       long since = Math.floorMod(now - from.getAsLong(), Math.max(1, seconds));

@@ -45,9 +45,7 @@ public final class Parameters {
     }
     Map<String, String> found = new LinkedHashMap<>();
     RuleInput input =
-        RuleInput.at(now)
-            .withResource(resource.agent())
-            .withNode(node == null ? null : node.attributes);
+        sets.at(now).withResource(resource.agent()).withNode(node == null ? null : node.attributes);
     sets.read(resource.xml, SetKind.PARAMETERS, input, found);
     for (Resource around = resource.parent; around != null; around = around.parent) {
       if (!ruled(sets, around)) {

@@ -385,7 +385,12 @@ public final class Resource {
   }
 
   public boolean notifies() {
-    return kind == Kind.CLONE && metaIs(ResourceOption.NOTIFY);
+    return kind == Kind.CLONE && asksForNotifications();
+  }
+
+  /** Whether it has or inherits the option {@code notify}, which only a clone obeys in full. */
+  public boolean asksForNotifications() {
+    return metaIs(ResourceOption.NOTIFY);
   }
 
   /** Whether an instance of an anonymous clone, or a member of such an instance. */

@@ -120,8 +120,24 @@ class SuiteTest {
       Suite.Results results = suite.results(one);
       for (Kind kind : Kind.values()) {
         if (PASSING.get().containsEntry(kind, one.name())) {
-          assertIterableEquals(wanted(one, kind), actual(results, kind), kind + " " + one.name());
+          assertIterableEquals(
+              wanted(folder(), one, kind), actual(results, kind), kind + " " + one.name());
         }
+      }
+    }
+  }
+
+  /** A folder beside the suite can have cases that its copy lacks. All of them have to pass. */
+  @Test
+  void furtherCasesPass() throws Exception {
+    Path more = folder().resolveSibling("cts-scheduler-more");
+    assumeTrue(Files.isDirectory(more), () -> "there is no " + more);
+    Suite suite = new Suite(more, CLOCK);
+    for (Suite.Case one : suite.cases()) {
+      Suite.Results results = suite.results(one);
+      for (Kind kind : Kind.values()) {
+        assertIterableEquals(
+            wanted(more, one, kind), actual(results, kind), kind + " " + one.name());
       }
     }
   }
@@ -141,7 +157,7 @@ class SuiteTest {
     for (Suite.Case one : suite.cases()) {
       Suite.Results results = suite.results(one);
       for (Kind kind : Kind.values()) {
-        if (wanted(one, kind).equals(actual(results, kind))) {
+        if (wanted(folder(), one, kind).equals(actual(results, kind))) {
           passing.put(kind, one.name());
         }
       }
@@ -189,8 +205,8 @@ class SuiteTest {
     }
   }
 
-  private static List<String> wanted(Suite.Case one, Kind kind) throws Exception {
-    Path file = folder().resolve(kind.extension).resolve(one.name() + "." + kind.extension);
+  private static List<String> wanted(Path suite, Suite.Case one, Kind kind) throws Exception {
+    Path file = suite.resolve(kind.extension).resolve(one.name() + "." + kind.extension);
     List<String> lines = WANTED.get(file);
     if (lines == null) {
       lines = kind.lines(Files.readString(file));

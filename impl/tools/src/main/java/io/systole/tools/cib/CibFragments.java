@@ -6,6 +6,7 @@ import io.systole.cib.CibEdit;
 import io.systole.cib.CibEdits;
 import io.systole.cib.CibException;
 import io.systole.cib.EditResult;
+import io.systole.cib.UtilizationAttributes;
 import io.systole.cib.resources.NodeDefinition;
 import io.systole.cib.xpath.CibXPath;
 import io.systole.kernel.NodeName;
@@ -151,10 +152,13 @@ public final class CibFragments {
   }
 
   /** The edit that gives a node a transient attribute, or takes it away. */
-  static Element transientAttribute(Element cib, String node, String name, Optional<String> value) {
+  static Element transientAttribute(
+      Element cib, String node, String attribute, Optional<String> value) {
+    String kind = UtilizationAttributes.set(attribute);
+    String name = UtilizationAttributes.nameInSet(attribute);
     if (value.isEmpty()) {
-      return Element.of(
-          "delete", "xpath", statePath(node) + "//nvpair[@name=" + CibXPath.quoted(name) + "]");
+      String pair = "//" + kind + "/nvpair[@name=" + CibXPath.quoted(name) + "]";
+      return Element.of("delete", "xpath", statePath(node) + pair);
     }
     String id = node(cib, node).map(Element::id).orElse(node);
     Element known =
@@ -166,8 +170,8 @@ public final class CibFragments {
             .orElse(Element.of("transient_attributes", "id", id));
     Element set =
         attribute(
-            known.plus(Element.of("instance_attributes", "id", "status-" + id)),
-            "instance_attributes",
+            known.plus(Element.of(kind, "id", UtilizationAttributes.setId(id, attribute))),
+            kind,
             name,
             value.get());
     return Element.of("modify", "section", "status", "create", "true")

@@ -158,7 +158,7 @@ final class FileCib implements CibAccess {
   @Override
   public void overwrite(Element cib) throws ToolException {
     try {
-      PrivateFiles.overwrite(file, Xml.writeIndented(cib));
+      PrivateFiles.overwrite(file, Xml.writeBare(cib));
     } catch (IOException e) {
       throw new ToolException(
           ExitCode.CANNOT_CREATE, "'" + file + "' can't be written: " + e, "Nothing was changed.");

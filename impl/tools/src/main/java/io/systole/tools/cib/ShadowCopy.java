@@ -91,7 +91,7 @@ public record ShadowCopy(String name, Path file) {
     try {
       PrivateFiles.folder(folder);
       boolean isNew = !exists();
-      PrivateFiles.update(file, Xml.writeIndented(cib));
+      PrivateFiles.update(file, Xml.writeBare(cib));
       if (isNew) {
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r-----"));
       }

@@ -2,6 +2,7 @@ package io.systole.tools.metrics;
 
 import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
 import io.systole.cib.SecretNames;
 import io.systole.cib.options.ClusterOption;
 import io.systole.cib.values.Score;
@@ -42,7 +43,7 @@ record CibMetrics(ClusterState cluster, Exposition out) {
           .withZone(ZoneId.systemDefault());
 
   void write() {
-    Element status = new StatusXml(cluster).write("status");
+    Element status = new StatusXml(cluster).write("status", ImmutableSet.of());
     status.child("nodes").ifPresent(nodes -> nodes.children().forEach(this::node));
     status.child("resources").ifPresent(resources -> resources(resources, "", ""));
     cluster.nodes().forEach(this::attributes);

@@ -2,6 +2,7 @@ package io.systole.tools.node;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
+import io.systole.agents.FenceAgents;
 import io.systole.kernel.NodeName;
 import io.systole.protocol.fencing.Conclusion;
 import io.systole.tools.Command;
@@ -49,10 +50,15 @@ public final class FenceCommands {
     return succeeded(known, context.cluster().fenceKnownToAll(known));
   }
 
-  /** The same, as soon as the devices have done it. */
+  /**
+   * The same, as soon as the devices have done it. The target may be any machine that a device
+   * knows, also one that is not in the CIB.
+   */
   public static void fenceAtOnce(Context context, Element request) throws ToolException {
-    Element known = withKnownTarget(context, request);
-    succeeded(known, context.cluster().fencer(known));
+    String target =
+        CibFragments.spelling(context.cluster().query(""), request.attribute("target", ""));
+    Element spelled = request.with("target", target);
+    succeeded(spelled, context.cluster().fencer(spelled));
   }
 
   private static Element withKnownTarget(Context context, Element request) throws ToolException {
@@ -78,7 +84,7 @@ public final class FenceCommands {
   }
 
   private static ExitCode code(String reason) {
-    if (reason.startsWith(Conclusion.NO_DEVICE)) {
+    if (reason.startsWith(Conclusion.NO_DEVICE) || FenceAgents.tellsOfMissingAgent(reason)) {
       return ExitCode.NO_SUCH;
     }
     return reason.startsWith(Conclusion.TIME_OVER) ? ExitCode.TIMEOUT : ExitCode.ERROR;

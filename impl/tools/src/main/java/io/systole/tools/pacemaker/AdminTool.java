@@ -14,8 +14,12 @@ import io.systole.tools.WaitForIdle;
 import io.systole.tools.cib.CibAccess;
 import io.systole.tools.cib.CibFragments;
 import io.systole.xml.Element;
+import java.time.LocalDateTime;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Options;
 
@@ -24,6 +28,9 @@ final class AdminTool implements PacemakerCommand {
 
   private static final ImmutableSet<String> KINDS =
       ImmutableSet.of("all", "cluster", "guest", "remote");
+
+  private static final DateTimeFormatter TIME =
+      DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss'Z'", Locale.ROOT);
 
   @Override
   public String name() {
@@ -46,6 +53,8 @@ final class AdminTool implements PacemakerCommand {
             "",
             "Show all configured nodes, or those of some kinds, as in"
                 + " --nodes=cluster,guest,remote.")
+        .flag("P", "pacemakerd", "Show whether this node's supervisor runs or is stopping.")
+        .valueAlias("i", "ipc-name", "NAME")
         .flag("B", "bash-export", "With --nodes: as commands that a shell reads.")
         .flag("q", "quiet", "Show the names alone.")
         .value("t", "timeout", "SECONDS", "Accepted, and without effect.")
@@ -57,7 +66,10 @@ final class AdminTool implements PacemakerCommand {
   @Override
   public ExitCode run(Context context, CommandLine line) throws ToolException {
     Answer answer = new Answer(context, line);
-    String asked = PacemakerOptions.theOne(line, "dc_lookup", "nodes", "status");
+    String asked = PacemakerOptions.theOne(line, "dc_lookup", "nodes", "status", "pacemakerd");
+    if (asked.equals("pacemakerd")) {
+      return supervisor(context.daemons(), line, answer);
+    }
     if (asked.equals("status")) {
       return status(context.daemons(), line, answer);
     }
@@ -72,6 +84,25 @@ final class AdminTool implements PacemakerCommand {
     answer.add(
         line.hasOption("quiet") ? dc : "Designated Controller is: " + dc,
         Element.of("dc", "node_name", dc));
+    return answer.end(ExitCode.OK);
+  }
+
+  private static ExitCode supervisor(ClusterClient cluster, CommandLine line, Answer answer)
+      throws ToolException {
+    Element supervisor = cluster.supervisorState();
+    boolean started =
+        supervisor.children().stream()
+            .allMatch(role -> role.attribute("phase", "running").equals("running"));
+    String state =
+        supervisor.attribute("phase", "").equals("up")
+            ? (started ? "running" : "starting_daemons")
+            : "shutting_down";
+    String now = LocalDateTime.now(ZoneOffset.UTC).format(TIME);
+    answer.add(
+        line.hasOption("quiet")
+            ? state
+            : lenientFormat("Status of pacemakerd: '%s' (last updated %s)", state, now),
+        Element.of("pacemakerd", "sys_from", "pacemakerd", "state", state, "last_updated", now));
     return answer.end(ExitCode.OK);
   }
 

@@ -6,6 +6,7 @@ import io.systole.tools.ExitCode;
 import io.systole.tools.OutputFormat;
 import io.systole.tools.ToolException;
 import io.systole.xml.Element;
+import io.systole.xml.Xml;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.commons.cli.CommandLine;
@@ -68,7 +69,7 @@ final class Answer {
 
   /** Adds a document, which a program receives as text in an element of this name. */
   void addDocument(String name, Element document) {
-    addDocument(name, Documents.text(document));
+    addDocument(name, Xml.writeBare(document));
   }
 
   void addDocument(String name, String text) {

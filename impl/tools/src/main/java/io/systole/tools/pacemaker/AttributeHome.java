@@ -2,7 +2,9 @@ package io.systole.tools.pacemaker;
 
 import static com.google.common.base.Strings.lenientFormat;
 
+import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableList;
+import io.systole.cib.UtilizationAttributes;
 import io.systole.kernel.NodeName;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
@@ -35,26 +37,25 @@ record AttributeHome(
     String onlySet) {
 
   private static final String STATUS = "status";
+  private static final String NODES = "nodes";
 
   /** The home that the options name. An attribute without a node is one of the local node. */
   static AttributeHome of(Context context, CommandLine line, Element cib) throws ToolException {
-    String node = line.getOptionValue("node", line.getOptionValue("node-uname", ""));
+    String node = line.getOptionValue("node", "");
     String only = line.getOptionValue("set-name", "");
-    String type = line.getOptionValue("type");
-    String lifetime = line.getOptionValue("lifetime", "");
-    boolean lasts = lifetime.equals("forever");
-    if ((line.hasOption("promotion") && !lasts)
-        || lifetime.equals("reboot")
-        || STATUS.equals(type)) {
-      return ofStatus(cib, known(cib, LocalNode.orNamed(context, node)), only);
+    String type = section(line.getOptionValue("type", ""));
+    String lifetime = section(line.getOptionValue("lifetime", ""));
+    boolean lasts = lifetime.equals(NODES) || type.equals(NODES);
+    if ((line.hasOption("promotion") && !lasts) || lifetime.equals(STATUS) || type.equals(STATUS)) {
+      return ofStatus(line, cib, known(cib, LocalNode.orNamed(context, node)));
     }
     if (!node.isEmpty()
         || line.hasOption("utilization")
-        || "nodes".equals(type)
-        || (lasts && type == null)) {
+        || type.equals(NODES)
+        || (lasts && type.isEmpty())) {
       return ofNode(line, known(cib, LocalNode.orNamed(context, node)), only);
     }
-    String scope = type == null ? "crm_config" : type;
+    String scope = type.isEmpty() ? "crm_config" : type;
     Optional<Element> holder = cib.at("configuration", scope);
     return switch (scope) {
       case "crm_config" ->
@@ -67,6 +68,15 @@ record AttributeHome(
               ExitCode.NO_SUCH,
               lenientFormat("--type '%s' is no place of options", scope),
               "There are: crm_config, rsc_defaults, op_defaults, nodes, status.");
+    };
+  }
+
+  /** Both {@code --type} and {@code --lifetime} take a section or a lifetime. */
+  private static String section(String word) {
+    return switch (Ascii.toLowerCase(word)) {
+      case "reboot" -> STATUS;
+      case "forever" -> NODES;
+      default -> word;
     };
   }
 
@@ -93,24 +103,29 @@ record AttributeHome(
         only);
   }
 
-  private static AttributeHome ofStatus(Element cib, Element node, String only) {
+  private static AttributeHome ofStatus(CommandLine line, Element cib, Element node) {
     return new AttributeHome(
         STATUS,
         node.attribute("uname", ""),
         node.id(),
-        "instance_attributes",
+        line.hasOption("utilization") ? "utilization" : "instance_attributes",
         STATUS + "-" + node.id(),
         cib.child(STATUS).stream()
             .flatMap(status -> status.children("node_state").stream())
             .filter(state -> state.id().equals(node.id()))
             .flatMap(state -> state.children("transient_attributes").stream())
             .findFirst(),
-        only);
+        line.getOptionValue("set-name", ""));
   }
 
   /** Whether it is forgotten when the node leaves: the attribute manager has it then. */
   boolean isTransient() {
     return scope.equals(STATUS);
+  }
+
+  /** The name under which the attribute manager has a pair of this home. */
+  String transientName(String name) {
+    return sets.equals("utilization") ? UtilizationAttributes.attribute(name) : name;
   }
 
   /** The pairs that are meant, in the order of the document. */

@@ -34,11 +34,11 @@ final class AttributeTool implements PacemakerCommand {
   public Options options() {
     return new PacemakerOptions()
         .value("n", "name", "NAME", "The option or attribute.")
-        .alias("attr-name", "NAME", "The same as --name.")
+        .valueAlias("", "attr-name", "NAME", "--name")
         .value("P", "pattern", "PATTERN", "All whose names match a regular expression.")
         .optional("p", "promotion", "RESOURCE", "The promotion score of a resource on a node.")
         .value("i", "id", "ID", "The very pair of that id.")
-        .alias("attr-id", "ID", "The same as --id.")
+        .valueAlias("", "attr-id", "ID", "--id")
         .value("s", "set-name", "ID", "Within the set of that id.")
         .flag("G", "query", "Print the value.")
         .flag("D", "delete", "Take it away.")
@@ -46,15 +46,17 @@ final class AttributeTool implements PacemakerCommand {
         .value("d", "default", "VALUE", "What is printed where there is none.")
         .value("l", "lifetime", "LIFETIME", "Of a node's attribute: reboot or forever.")
         .value("N", "node", "NODE", "The node whose attribute is meant.")
-        .value("t", "type", "SECTION", "crm_config, rsc_defaults, op_defaults, nodes or status.")
+        .value(
+            "t",
+            "type",
+            "SECTION",
+            "crm_config, rsc_defaults, op_defaults, nodes, status, or a lifetime.")
         .flag("z", "utilization", "What a node has is meant, instead of its attributes.")
         .flag("q", "quiet", "Print the value alone.")
         .flag("V", "verbose", "Print the reason of a failure, as on a terminal.")
-        .flag("Q", "silent", "The same as --quiet.")
-        .flag("", "get-value", "The same as --query.")
-        .flag("", "delete-attr", "The same as --delete.")
-        .alias("attr-value", "VALUE", "The same as --update.")
-        .value("U", "node-uname", "NODE", "The same as --node.")
+        .addOlderNames()
+        .valueAlias("", "attr-value", "VALUE", "--update")
+        .valueAlias("", "node-uname", "NODE", "--node")
         .flag("", "score", "Take value++ and value+=N for sums, as is always done.")
         .optional("W", "wait", "UNTIL", "Wait until the value is set, as is always done.")
         .value("", "list-options", "KIND", "Describe the options of a kind: cluster.")
@@ -101,8 +103,8 @@ final class AttributeTool implements PacemakerCommand {
 
   private static void run(Context context, CommandLine line, Answer answer) throws ToolException {
     String name = name(context, line);
-    String value = line.getOptionValue("update", line.getOptionValue("attr-value"));
-    boolean deletes = line.hasOption("delete") || line.hasOption("delete-attr");
+    String value = line.getOptionValue("update");
+    boolean deletes = line.hasOption("delete");
     if ((deletes || value != null)
         && name.isEmpty()
         && !line.hasOption("pattern")
@@ -137,9 +139,7 @@ final class AttributeTool implements PacemakerCommand {
 
   private static String name(Context context, CommandLine line) throws ToolException {
     String resource = promoted(context, line);
-    return resource.isEmpty()
-        ? line.getOptionValue("name", line.getOptionValue("attr-name", ""))
-        : "master-" + resource;
+    return resource.isEmpty() ? line.getOptionValue("name", "") : "master-" + resource;
   }
 
   private static String promoted(Context context, CommandLine line) throws ToolException {
@@ -184,7 +184,7 @@ final class AttributeTool implements PacemakerCommand {
     }
 
     String scope = asked.home().scope();
-    boolean quiet = line.hasOption("quiet") || line.hasOption("silent");
+    boolean quiet = line.hasOption("quiet");
     for (Element pair : found) {
       String name = pair.attribute("name", "");
       String value = pair.attribute("value", "");
@@ -247,7 +247,7 @@ final class AttributeTool implements PacemakerCommand {
                 .toList()
             : ImmutableList.of(asked.name());
     for (String name : names) {
-      access.setTransient(asked.home().node(), name, value);
+      access.setTransient(asked.home().node(), asked.home().transientName(name), value);
     }
   }
 
@@ -274,6 +274,6 @@ final class AttributeTool implements PacemakerCommand {
   }
 
   private static @Nullable String id(CommandLine line) {
-    return line.getOptionValue("id", line.getOptionValue("attr-id"));
+    return line.getOptionValue("id");
   }
 }

@@ -32,7 +32,7 @@ public final class BriefCommands implements HostedCommands {
   private static final ImmutableMap<String, ImmutableSet<String>> OPERATIONS =
       ImmutableMap.of(
           "crm_mon",
-          ImmutableSet.of("one-shot", "output-as", "as-xml"),
+          ImmutableSet.of("one-shot", "output-as", "as-xml", "simple-status"),
           "crm_resource",
           ImmutableSet.of(
               "list",

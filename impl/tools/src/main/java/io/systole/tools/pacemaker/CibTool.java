@@ -265,7 +265,7 @@ final class CibTool implements PacemakerCommand {
       change(context, line, edit.build());
     } catch (ToolException e) {
       if (e.code() == ExitCode.EXISTS && !OutputFormat.isXml(line)) {
-        context.terminal().document(Documents.text(failed(document)));
+        context.terminal().document(Xml.writeBare(failed(document)));
       }
       throw e;
     }

@@ -1,5 +1,6 @@
 package io.systole.tools.pacemaker;
 
+import com.google.common.collect.ImmutableList;
 import io.systole.cib.Cib;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
@@ -11,6 +12,9 @@ import org.apache.commons.cli.Options;
 
 /** {@code pacemakerd}: what front ends and agents ask Pacemaker's daemons. It starts nothing. */
 final class DaemonTool implements PacemakerCommand {
+
+  private static final ImmutableList<String> FEATURES =
+      ImmutableList.of("cibsecrets", "corosync-ge-2", "lha", "lsb", "remote", "service", "systemd");
 
   @Override
   public String name() {
@@ -28,26 +32,35 @@ final class DaemonTool implements PacemakerCommand {
         .flag("F", "features", "Show the build, its feature set and its classes of resources.")
         .flag("S", "shutdown", "Stop this node in order.")
         .value("", "metadata", "DAEMON", "Describe the options of one of Pacemaker's daemons.")
+        .flagAlias("f", "foreground")
+        .valueAlias("p", "pid-file", "FILE")
+        .addFormat()
         .get();
   }
 
   @Override
   public ExitCode run(Context context, CommandLine line) throws ToolException {
+    Answer answer = new Answer(context, line);
     switch (PacemakerOptions.theOne(line, "features", "shutdown", "metadata")) {
-      case "features" -> {
-        context.terminal().line(Version.line());
-        context
-            .terminal()
-            .line(
-                " Supporting v"
-                    + Cib.empty().root().attribute("crm_feature_set", "")
-                    + ": cibsecrets corosync-ge-2 lsb service systemd");
-      }
+      case "features" -> features(answer);
       case "shutdown" -> context.cluster().stopNode();
-      default ->
-          context.terminal().document(Documents.text(metadata(line.getOptionValue("metadata"))));
+      default -> answer.addDocument("metadata", metadata(line.getOptionValue("metadata")));
     }
-    return ExitCode.OK;
+    return answer.end(ExitCode.OK);
+  }
+
+  private static void features(Answer answer) {
+    String featureSet = Cib.empty().root().attribute("crm_feature_set", "");
+    answer.note(Version.pacemakerLine());
+    answer.note(" Supporting v" + featureSet + ": " + String.join(" ", FEATURES));
+    Element.Builder features = Element.builder("features");
+    FEATURES.forEach(name -> features.child(Element.builder("feature").text(name).build()));
+    answer.add(
+        Element.builder("pacemakerd")
+            .attributes("version", Version.PACEMAKER, "build", Version.build())
+            .attribute("feature_set", featureSet)
+            .child(features.build())
+            .build());
   }
 
   /** Front ends join the options of all daemons, so one of them has all those of the cluster. */

@@ -78,12 +78,6 @@ final class Documents {
     return Hashing.md5().hashString(text, StandardCharsets.UTF_8).toString();
   }
 
-  /** A document as Pacemaker's commands print it: indented, and without a declaration. */
-  static String text(Element element) {
-    String whole = Xml.writeIndented(element);
-    return whole.substring(whole.indexOf('\n') + 1);
-  }
-
   private static ToolException malformed(String what, Exception e) {
     return new ToolException(ExitCode.DATA, what + ": " + e.getMessage(), "Nothing was changed.");
   }

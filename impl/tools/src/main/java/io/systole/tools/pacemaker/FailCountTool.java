@@ -32,6 +32,10 @@ final class FailCountTool implements PacemakerCommand {
         .value("I", "interval", "TIME", "With --operation: its interval (default: 0).")
         .flag("q", "quiet", "Print the value alone.")
         .flag("V", "verbose", "Print the reason of a failure, as on a terminal.")
+        .addOlderNames()
+        .valueAlias("", "resource-id", "ID", "--resource")
+        .valueAlias("l", "lifetime", "LIFETIME")
+        .valueAlias("i", "attr-id", "ID")
         .get();
   }
 

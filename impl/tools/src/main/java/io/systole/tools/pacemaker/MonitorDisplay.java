@@ -7,24 +7,27 @@ import io.systole.scheduler.display.Bullets;
 import io.systole.scheduler.display.ClusterDisplay;
 import io.systole.scheduler.display.HtmlOutline;
 import io.systole.scheduler.display.Section;
+import io.systole.scheduler.display.SimpleStatus;
 import io.systole.scheduler.display.Source;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
 import io.systole.tools.Terminal;
 import io.systole.tools.ToolException;
+import io.systole.tools.Version;
 import io.systole.tools.pacemaker.MonitorOptions.Format;
 import io.systole.xml.Element;
+import io.systole.xml.Xml;
 import java.time.ZoneId;
 import java.util.Optional;
 
 /**
  * Draws a CIB in the form that was asked for.
  *
- * @param title of a page
  * @param words the command line
  */
-record MonitorDisplay(Format format, ClusterDisplay.Request request, String title, String words) {
+record MonitorDisplay(
+    Format format, ClusterDisplay.Request request, MonitorPage page, String words) {
 
   /** What there is to know of a running cluster beside its CIB. */
   Source ofCluster(Context context) throws ToolException {
@@ -45,14 +48,13 @@ record MonitorDisplay(Format format, ClusterDisplay.Request request, String titl
     }
   }
 
-  void draw(Terminal terminal, Element cib, Source source) {
+  /** Returns the status of the command, which only a warning for Nagios makes other than 0. */
+  ExitCode draw(Terminal terminal, Element cib, Source source) {
     Origin origin = source.live() ? Origin.LIVE : Origin.SAVED;
-    ClusterDisplay display =
-        new ClusterDisplay(
-            ClusterState.readPresent(
-                EffectiveCib.of(cib), System.currentTimeMillis() / 1000, origin),
-            request,
-            source);
+    ClusterState cluster =
+        ClusterState.readPresent(EffectiveCib.of(cib), System.currentTimeMillis() / 1000, origin);
+    ClusterDisplay display = new ClusterDisplay(cluster, request, source);
+    ExitCode code = ExitCode.OK;
     switch (format) {
       case NONE -> {
         // The exit status alone tells whether there is a cluster.
@@ -63,20 +65,22 @@ record MonitorDisplay(Format format, ClusterDisplay.Request request, String titl
         terminal.out().print(text.toString());
       }
       case XML -> PacemakerResults.print(terminal, words, display.xml(), ExitCode.OK);
+      case OLD_XML ->
+          terminal.document(
+              Xml.writeBare(
+                  Element.of("crm_mon", "version", Version.PACEMAKER).withChildren(display.xml())));
       case HTML -> {
         HtmlOutline body = new HtmlOutline();
         display.write(body);
-        terminal.out().print(page(body.toString()));
+        terminal.out().print(page.around(body.toString()));
+      }
+      case SIMPLE -> {
+        SimpleStatus status = SimpleStatus.of(cluster);
+        terminal.line(status.line());
+        code = status.warns() ? ExitCode.ERROR : ExitCode.OK;
       }
     }
     terminal.out().flush();
-  }
-
-  private String page(String body) {
-    return "<!DOCTYPE html>\n<html>\n<head><meta charset=\"utf-8\"><title>"
-        + HtmlOutline.escaped(title)
-        + "</title></head>\n<body>\n"
-        + body
-        + "</body>\n</html>\n";
+    return code;
   }
 }

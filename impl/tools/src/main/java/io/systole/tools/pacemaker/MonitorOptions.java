@@ -21,8 +21,16 @@ final class MonitorOptions {
   enum Format {
     TEXT,
     XML,
+    /** The older document, whose root is {@code <crm_mon>}. */
+    OLD_XML,
     HTML,
-    NONE
+    /** One line for Nagios. */
+    SIMPLE,
+    NONE;
+
+    boolean isXml() {
+      return this == XML || this == OLD_XML;
+    }
   }
 
   private static final ImmutableSet<Section> USUAL =
@@ -51,7 +59,13 @@ final class MonitorOptions {
             new PacemakerOptions()
                 .value("", "output-as", "FORMAT", "text (the default), xml, html or none")
                 .value("", PacemakerOptions.OUTPUT_TO, "FILE", "Write there; - is standard output.")
-                .flag("X", "as-xml", "The same as --output-as=xml.")
+                .flag("X", "as-xml", "The older XML, whose root is crm_mon.")
+                .flag("s", "simple-status", "One line for Nagios; the status is 0, 1 or 2.")
+                .valueAlias("h", "as-html", "FILE", "--output-as=html", "--output-to")
+                .flagAlias("w", "web-cgi", "--output-as=html", "--html-cgi")
+                .flagAlias("N", "disable-ncurses")
+                .flag("", "html-cgi", "Begin the page with the header of a CGI program.")
+                .value("", "html-stylesheet", "URI", "A style sheet for the page.")
                 .value("", "html-title", "TEXT", "The title of the page.")
                 .flag("1", "one-shot", "Show it once, and not at each change.")
                 .value("i", "interval", "TIME", "Changes nothing: each change is shown at once.")
@@ -102,7 +116,13 @@ final class MonitorOptions {
   }
 
   static Format format(CommandLine line) throws ToolException {
-    String asked = line.hasOption("as-xml") ? "xml" : line.getOptionValue("output-as", "text");
+    if (line.hasOption("simple-status")) {
+      return Format.SIMPLE;
+    }
+    if (line.hasOption("as-xml")) {
+      return Format.OLD_XML;
+    }
+    String asked = line.getOptionValue("output-as", "text");
     return switch (asked) {
       case "text", "console" -> Format.TEXT;
       case "xml" -> Format.XML;
@@ -151,7 +171,7 @@ final class MonitorOptions {
   }
 
   private ImmutableSet<Section> usual() {
-    return format == Format.XML ? Section.ALL : USUAL;
+    return format.isXml() ? Section.ALL : USUAL;
   }
 
   /** Options are written for programs alone, unless they are asked for by name. */
@@ -227,7 +247,7 @@ final class MonitorOptions {
     add(details, "show-detail", Detail.FULL);
     add(details, "show-description", Detail.DESCRIPTION);
     add(details, "timing-details", Detail.TIMING);
-    if (format == Format.XML) {
+    if (format.isXml()) {
       details.addAll(Set.of(Detail.INACTIVE, Detail.TIMING));
       details.remove(Detail.BRIEF);
     }

@@ -17,6 +17,9 @@ import org.apache.commons.cli.Options;
 /** {@code crm_mon}: the nodes, and what runs where. */
 final class MonitorTool implements PacemakerCommand {
 
+  /** Nagios reads the status 2 as critical. */
+  private static final ExitCode NAGIOS_CRITICAL = ExitCode.INVALID_PARAMETER;
+
   @Override
   public String name() {
     return "crm_mon";
@@ -44,12 +47,16 @@ final class MonitorTool implements PacemakerCommand {
         new MonitorDisplay(
             MonitorOptions.format(line),
             MonitorOptions.request(line),
-            line.getOptionValue("html-title", "Cluster Status"),
+            MonitorPage.of(line),
             request);
     try {
       return run(context, line, display);
     } catch (ToolException e) {
       ToolException told = isAbsence(e) ? absent(e) : e;
+      if (display.format() == Format.SIMPLE) {
+        context.terminal().line("CLUSTER CRIT: Connection to cluster failed: " + e.getMessage());
+        return NAGIOS_CRITICAL;
+      }
       if (display.format() != Format.XML) {
         throw told;
       }
@@ -83,8 +90,7 @@ final class MonitorTool implements PacemakerCommand {
         || !context.environment(CibAccess.PORT_VARIABLE).isEmpty()) {
       CibAccess access = file.isEmpty() ? CibAccess.of(context) : CibAccess.ofFile(file);
       Source source = Source.ofFile(ZoneId.systemDefault());
-      display.draw(context.terminal(), access.query(""), source);
-      return ExitCode.OK;
+      return display.draw(context.terminal(), access.query(""), source);
     }
     if (isWatched(line)) {
       return StatusCommand.watch(
@@ -97,8 +103,7 @@ final class MonitorTool implements PacemakerCommand {
           });
     }
     Element cib = context.cluster().query("");
-    display.draw(context.terminal(), cib, display.ofCluster(context));
-    return ExitCode.OK;
+    return display.draw(context.terminal(), cib, display.ofCluster(context));
   }
 
   /** Only who watches a screen wants to see each change. */
@@ -106,6 +111,7 @@ final class MonitorTool implements PacemakerCommand {
     return !line.hasOption("one-shot")
         && !line.hasOption("output-as")
         && !line.hasOption("as-xml")
+        && !line.hasOption("simple-status")
         && line.getOptionValue(PacemakerOptions.OUTPUT_TO, "-").equals("-");
   }
 }

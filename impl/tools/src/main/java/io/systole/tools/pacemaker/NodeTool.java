@@ -37,6 +37,7 @@ final class NodeTool implements PacemakerCommand {
         .value("N", "name-for-id", "ID", "Show the name of the node with this id.")
         .value("R", "remove", "NODE", "Remove a node that has stopped or was fenced from the CIB.")
         .flag("f", "force", "Confirm --remove.")
+        .flagAlias("Q", "quiet")
         .get();
   }
 

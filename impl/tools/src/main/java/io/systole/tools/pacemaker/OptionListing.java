@@ -67,7 +67,7 @@ enum OptionListing {
           case TIME -> "time";
           case SHARE -> "percentage";
           case CHOICE -> "select";
-          case DATE, TEXT -> "string";
+          case DATE, ZONE, TEXT -> "string";
         };
     Element.Builder content =
         Element.builder("content").attribute("type", type).attribute("default", facts.standard());

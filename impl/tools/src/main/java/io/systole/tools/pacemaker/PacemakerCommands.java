@@ -102,7 +102,7 @@ public final class PacemakerCommands {
         return ExitCode.OK;
       }
       if (line.hasOption("version")) {
-        terminal.line(Version.line());
+        terminal.line(Version.pacemakerLine());
         return ExitCode.OK;
       }
       command.check(line);
@@ -160,6 +160,13 @@ public final class PacemakerCommands {
   }
 
   private static CommandLine parse(Options options, List<String> args) throws ParseException {
+    CommandLine line = parseAsGiven(options, args);
+    Optional<List<String>> resolved = OptionAlias.resolved(line);
+    return resolved.isPresent() ? parseAsGiven(options, resolved.get()) : line;
+  }
+
+  private static CommandLine parseAsGiven(Options options, List<String> args)
+      throws ParseException {
     return DefaultParser.builder()
         .setAllowPartialMatching(false)
         .setStripLeadingAndTrailingQuotes(false)
@@ -168,8 +175,15 @@ public final class PacemakerCommands {
   }
 
   private static Options options(PacemakerCommand command) {
+    Options own = command.options();
     Options all = new Options();
-    command.options().getOptions().forEach(all::addOption);
+    own.getOptions().forEach(all::addOption);
+    Options common =
+        new PacemakerOptions().flagAlias("V", "verbose").flagAlias("", "text-fancy").get();
+    common.getOptions().stream()
+        .filter(option -> !own.hasLongOption(option.getLongOpt()))
+        .filter(option -> option.getOpt() == null || !own.hasShortOption(option.getOpt()))
+        .forEach(all::addOption);
     Context.OPTIONS.getOptions().stream()
         .map(option ->
             Option.builder()

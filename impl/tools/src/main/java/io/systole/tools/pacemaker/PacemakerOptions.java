@@ -1,5 +1,6 @@
 package io.systole.tools.pacemaker;
 
+import com.google.common.collect.ImmutableList;
 import io.systole.cib.resources.PosixPattern;
 import io.systole.cib.values.Values;
 import io.systole.tools.OutputFormat;
@@ -47,9 +48,23 @@ final class PacemakerOptions {
     return this;
   }
 
-  /** Another name for an option with a value. */
-  PacemakerOptions alias(String name, String argument, String what) {
-    return value("", name, argument, what);
+  /** Another name for options without a value. With none it has no effect. */
+  PacemakerOptions flagAlias(String letter, String name, String... meaning) {
+    return valueAlias(letter, name, "", meaning);
+  }
+
+  /** Another name for options of which the last takes the value. With none it has no effect. */
+  PacemakerOptions valueAlias(String letter, String name, String argument, String... meaning) {
+    options.addOption(new OptionAlias(letter, name, argument, ImmutableList.copyOf(meaning)));
+    return this;
+  }
+
+  /** The older names of options that the commands for attributes share. */
+  PacemakerOptions addOlderNames() {
+    return flagAlias("", "get-value", "--query")
+        .flagAlias("", "delete-attr", "--delete")
+        .flagAlias("Q", "silent", "--quiet")
+        .valueAlias("U", "uname", "NODE", "--node");
   }
 
   /** The option that all commands have that can write for programs. */

@@ -4,6 +4,7 @@ import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
 import io.systole.tools.Terminal;
 import io.systole.xml.Element;
+import io.systole.xml.Xml;
 import java.util.List;
 
 /** Results for programs in Pacemaker's envelope. */
@@ -46,7 +47,7 @@ final class PacemakerResults {
   private static void print(
       Terminal terminal, String request, List<Element> content, Element status) {
     terminal.document(
-        Documents.text(
+        Xml.writeBare(
             Element.builder("pacemaker-result")
                 .attribute("api-version", API_VERSION)
                 .attribute("request", request)

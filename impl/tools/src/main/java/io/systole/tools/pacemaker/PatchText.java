@@ -1,6 +1,7 @@
 package io.systole.tools.pacemaker;
 
 import io.systole.xml.Element;
+import io.systole.xml.Xml;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -35,7 +36,7 @@ final class PatchText {
 
   private static void created(String path, Element element, List<String> lines) {
     String margin = path + ":  ";
-    for (String line : Documents.text(element).lines().toList()) {
+    for (String line : Xml.writeBare(element).lines().toList()) {
       lines.add("++ " + margin + line);
       margin = " ".repeat(margin.length());
     }

@@ -38,8 +38,10 @@ final class PromotionTool implements PacemakerCommand {
         .value("N", "node", "NODE", "The node that the score is for (default: this one).")
         .value("r", RESOURCE, "RESOURCE", "The resource (default: that of the calling agent).")
         .flag("q", "quiet", "Print the value alone.")
-        .flag("Q", "silent", "The same as --quiet.")
-        .flag("V", "verbose", "Accepted, and without effect.")
+        .value("i", "id", "ID", "The very pair of that id.")
+        .addOlderNames()
+        .valueAlias("", "attr-value", "VALUE", "--update")
+        .valueAlias("", "attr-id", "ID", "--id")
         .get();
   }
 
@@ -50,10 +52,8 @@ final class PromotionTool implements PacemakerCommand {
     same.add(resource == null ? "--promotion" : "--promotion=" + resource);
     for (Option option : line.getOptions()) {
       switch (option.getLongOpt()) {
-        case RESOURCE, "verbose" -> {}
-        case "silent" -> same.add("--quiet");
         case "query", "delete", "quiet" -> same.add("--" + option.getLongOpt());
-        case "update", "lifetime", "node" ->
+        case "update", "lifetime", "node", "id" ->
             same.add("--" + option.getLongOpt() + "=" + option.getValue());
         default -> {}
       }

@@ -95,7 +95,8 @@ record ResourceMoves(ResourceRequest request) {
         .descendants()
         .filter(part -> part.is("date_expression"))
         .anyMatch(date ->
-            Dates.parse(date.attribute("end", "")).orElse(Long.MAX_VALUE)
+            Dates.parse(date.attribute("end", ""), 0, request.cluster().sets().zone())
+                    .orElse(Long.MAX_VALUE)
                 <= request.cluster().now());
   }
 

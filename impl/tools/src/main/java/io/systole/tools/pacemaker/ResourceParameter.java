@@ -5,7 +5,6 @@ import static com.google.common.base.Strings.lenientFormat;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import io.systole.cib.resources.SetKind;
-import io.systole.cib.rules.RuleInput;
 import io.systole.scheduler.preferences.Preferences;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Parameters;
@@ -62,7 +61,7 @@ final class ResourceParameter {
     }
     Map<String, String> utilization = new HashMap<>();
     if (kind == SetKind.UTILIZATION) {
-      cluster.sets().read(resource.xml(), kind, RuleInput.at(cluster.now()), utilization);
+      cluster.sets().read(resource.xml(), kind, cluster.ruleInput(), utilization);
       return utilization;
     }
     return kind == SetKind.OPTIONS

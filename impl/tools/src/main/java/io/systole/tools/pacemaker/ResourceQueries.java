@@ -12,6 +12,7 @@ import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 import io.systole.tools.ToolException;
 import io.systole.xml.Element;
+import io.systole.xml.Xml;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -44,7 +45,7 @@ record ResourceQueries(ResourceRequest request) {
     Resource resource = request.resource();
     Element written = request.element(resource);
     String xml =
-        Documents.text(raw ? written : request.cluster().references().withTemplate(written));
+        Xml.writeBare(raw ? written : request.cluster().references().withTemplate(written));
     ResourceListing display = new ResourceListing(request.cluster());
     Bullets text = new Bullets();
     display.write(resource, text);

@@ -84,13 +84,11 @@ final class RuleTool implements PacemakerCommand {
     return dates > 1 ? "has more than one date expression" : "";
   }
 
-  /** In effect where it holds on any node; else as on the first. */
+  /** Only the date counts, whatever the other conditions of the rule are. */
   private static RuleStatus status(RuleCheck check, Element rule) {
-    List<RuleStatus> all =
-        check.answers(rule, RuleCheck.Asked.NOTHING).stream()
-            .map(answer -> answer.explanation().status())
-            .toList();
-    return all.contains(RuleStatus.IN_EFFECT) ? RuleStatus.IN_EFFECT : all.getFirst();
+    Element date =
+        rule.withChildren(rule.descendants().filter(part -> part.is("date_expression")).toList());
+    return check.answers(date, RuleCheck.Asked.NOTHING).getFirst().explanation().status();
   }
 
   private static String words(RuleStatus status) {

@@ -11,6 +11,7 @@ import io.systole.tools.ToolException;
 import io.systole.tools.cib.CibAccess;
 import io.systole.tools.cib.ShadowCopy;
 import io.systole.xml.Element;
+import io.systole.xml.Xml;
 import java.io.IOException;
 import java.util.Optional;
 import org.apache.commons.cli.CommandLine;
@@ -104,7 +105,7 @@ final class ShadowTool implements PacemakerCommand {
   }
 
   private static Element quoted(String name, Element document) {
-    return Element.builder(name).text(Documents.text(document)).build();
+    return Element.builder(name).text(Xml.writeBare(document)).build();
   }
 
   private static ShadowCopy active(Context context) throws ToolException {

@@ -37,6 +37,9 @@ final class StandbyTool implements PacemakerCommand {
         .value("i", "id", "ID", "The very pair of that id.")
         .flag("q", "quiet", "Print the value alone.")
         .flag("V", "verbose", "Print the reason of a failure, as on a terminal.")
+        .addOlderNames()
+        .valueAlias("", "attr-value", "VALUE", "--update")
+        .valueAlias("", "attr-id", "ID", "--id")
         .get();
   }
 

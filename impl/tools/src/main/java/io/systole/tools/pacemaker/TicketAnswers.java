@@ -9,6 +9,7 @@ import io.systole.scheduler.display.Bullets;
 import io.systole.tools.ExitCode;
 import io.systole.tools.ToolException;
 import io.systole.xml.Element;
+import io.systole.xml.Xml;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
@@ -135,7 +136,7 @@ final class TicketAnswers {
 
   private static String text(List<Element> elements) {
     StringBuilder text = new StringBuilder();
-    elements.forEach(element -> text.append(Documents.text(element)));
+    elements.forEach(element -> text.append(Xml.writeBare(element)));
     return text.toString().stripTrailing();
   }
 }

@@ -3,6 +3,7 @@ package io.systole.tools.pacemaker;
 import static com.google.common.base.Strings.lenientFormat;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.cib.UtilizationAttributes;
 import io.systole.protocol.attributes.Publication;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
@@ -49,6 +50,8 @@ final class UpdaterTool implements PacemakerCommand {
         .optional("W", "wait", "UNTIL", "Wait until the value is set, as is always done.")
         .value("l", "lifetime", "LIFETIME", "Accepted, and without effect.")
         .value("s", "set", "SET", "Accepted, and without effect.")
+        .flag("z", "utilization", "It is one of the node's utilization, such as its memory.")
+        .valueAlias("S", "section", "SECTION")
         .flag("q", "quiet", "Print the value alone.")
         .flag("V", "verbose", "Accepted, and without effect.")
         .addFormat()
@@ -60,14 +63,21 @@ final class UpdaterTool implements PacemakerCommand {
     if (line.hasOption("query")) {
       return query(context, line);
     }
+    Answer answer = new Answer(context, line);
+    change(context, line);
+    return answer.end(ExitCode.OK);
+  }
+
+  private static void change(Context context, CommandLine line) throws ToolException {
     String value = line.getOptionValue("update", line.getOptionValue("value"));
     value = line.getOptionValue("update-both", value);
     if (value == null && !line.hasOption("delete")) {
       if (line.hasOption("update-delay")) {
-        return updateDelay(context, line);
+        updateDelay(context, line);
+        return;
       }
       if (line.hasOption("refresh")) {
-        return ExitCode.OK;
+        return;
       }
       throw ToolException.usage(
           "nothing was asked for", "Give one of --update, --query, --delete.");
@@ -80,14 +90,13 @@ final class UpdaterTool implements PacemakerCommand {
         context.cluster().setAttribute(node, name, value, publication(line));
       }
     }
-    return ExitCode.OK;
   }
 
   private static String node(Context context, CommandLine line) throws ToolException {
     return LocalNode.spelling(context, LocalNode.orNamed(context, line.getOptionValue("node", "")));
   }
 
-  private static ExitCode updateDelay(Context context, CommandLine line) throws ToolException {
+  private static void updateDelay(Context context, CommandLine line) throws ToolException {
     String _ = PacemakerOptions.needed(line, "delay");
     for (Element attribute : known(context, line, "")) {
       context
@@ -98,7 +107,6 @@ final class UpdaterTool implements PacemakerCommand {
               attribute.attribute("value", ""),
               publication(line));
     }
-    return ExitCode.OK;
   }
 
   private static Publication publication(CommandLine line) throws ToolException {
@@ -110,7 +118,9 @@ final class UpdaterTool implements PacemakerCommand {
   private static ImmutableList<String> changed(Context context, CommandLine line, String node)
       throws ToolException {
     if (!line.hasOption("pattern")) {
-      return ImmutableList.of(PacemakerOptions.needed(line, "name"));
+      String name = PacemakerOptions.needed(line, "name");
+      return ImmutableList.of(
+          line.hasOption("utilization") ? UtilizationAttributes.attribute(name) : name);
     }
     return known(context, line, node).stream()
         .map(attribute -> attribute.attribute("name", ""))
@@ -124,8 +134,17 @@ final class UpdaterTool implements PacemakerCommand {
     return context.cluster().attributes().children("attribute").stream()
         .filter(attribute -> attribute.attribute("value").isPresent())
         .filter(attribute -> node.isEmpty() || attribute.attribute("node", "").equals(node))
-        .filter(attribute -> names.test(attribute.attribute("name", "")))
+        .filter(attribute -> names.test(shownName(attribute)))
+        .filter(attribute -> !line.hasOption("utilization") || isUtilization(attribute))
         .collect(ImmutableList.toImmutableList());
+  }
+
+  private static String shownName(Element attribute) {
+    return UtilizationAttributes.nameInSet(attribute.attribute("name", ""));
+  }
+
+  private static boolean isUtilization(Element attribute) {
+    return UtilizationAttributes.set(attribute.attribute("name", "")).equals("utilization");
   }
 
   private static Predicate<String> names(CommandLine line) throws ToolException {
@@ -160,7 +179,7 @@ final class UpdaterTool implements PacemakerCommand {
                   ? value
                   : lenientFormat(
                       "name=\"%s\" host=\"%s\" value=\"%s\"",
-                      attribute.attribute("name", ""), attribute.attribute("node", ""), value));
+                      shownName(attribute), attribute.attribute("node", ""), value));
     }
     return ExitCode.OK;
   }
@@ -169,7 +188,7 @@ final class UpdaterTool implements PacemakerCommand {
     return Element.of(
         "attribute",
         "name",
-        attribute.attribute("name", ""),
+        shownName(attribute),
         "value",
         attribute.attribute("value", ""),
         "host",

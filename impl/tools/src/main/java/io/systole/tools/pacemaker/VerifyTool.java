@@ -121,7 +121,7 @@ final class VerifyTool implements PacemakerCommand {
 
   private static void save(Path file, Element cib) throws ToolException {
     try {
-      PrivateFiles.write(file, Xml.writeIndented(cib));
+      PrivateFiles.write(file, Xml.writeBare(cib));
     } catch (IOException e) {
       throw new ToolException(
           ExitCode.CANNOT_CREATE, "cannot write " + file + ": " + e, "Name another file.");

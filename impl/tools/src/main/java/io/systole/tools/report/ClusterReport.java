@@ -5,6 +5,7 @@ import static com.google.common.base.Strings.lenientFormat;
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.primitives.Doubles;
+import io.systole.cib.resources.PosixPattern;
 import io.systole.kernel.NodeName;
 import io.systole.tools.Context;
 import io.systole.tools.LongOptions;
@@ -23,6 +24,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -57,6 +59,13 @@ record ClusterReport(TimeSpan span, ImmutableSortedMap<String, Element> nodes) {
         .addOption(
             Option.builder("S").longOpt("single-node").desc("This node alone, without ssh.").get())
         .addOption(
+            Option.builder("p")
+                .longOpt("hide")
+                .hasArg()
+                .argName("PATTERN")
+                .desc("Also hide the values whose names match; may be repeated.")
+                .get())
+        .addOption(
             LongOptions.value(
                 "max-size", "MB", "Leave the oldest lines out beyond this (default: 50)."));
   }
@@ -66,6 +75,11 @@ record ClusterReport(TimeSpan span, ImmutableSortedMap<String, Element> nodes) {
     String self = context.configuration().node().value();
     List<String> names = line.hasOption("single-node") ? List.of(self) : names(context, line);
     long share = Math.min(MOST_PER_NODE, limit(line) / Math.max(1, names.size()));
+    List<String> patterns =
+        line.hasOption("hide") ? List.of(line.getOptionValues("hide")) : List.of();
+    Predicate<String> hidden = matching(patterns);
+    String hiding =
+        patterns.stream().map(one -> " --hide=" + Shell.quoted(one)).collect(Collectors.joining());
     Map<String, Element> nodes = new TreeMap<>();
     for (String name : names) {
       Shell shell = NodeShell.of(name, self, NodeShell.BRIEF);
@@ -73,9 +87,13 @@ record ClusterReport(TimeSpan span, ImmutableSortedMap<String, Element> nodes) {
         nodes.put(
             name,
             NodeName.same(name, self)
-                ? NodeReport.collect(context, span, share)
+                ? NodeReport.collect(context, span, share, new Redaction(hidden))
                 : shell.document(
-                    "systole report --part -S --max-size " + share / 1e6 + " " + span.arguments()));
+                    "systole report --part -S --max-size "
+                        + share / 1e6
+                        + " "
+                        + span.arguments()
+                        + hiding));
       } catch (ToolException e) {
         String why = e.getMessage() + "; " + e.remedy();
         context.terminal().err().println("warning: nothing from " + name + ": " + why);
@@ -83,6 +101,20 @@ record ClusterReport(TimeSpan span, ImmutableSortedMap<String, Element> nodes) {
       }
     }
     return new ClusterReport(span, ImmutableSortedMap.copyOf(nodes));
+  }
+
+  private static Predicate<String> matching(List<String> patterns) throws ToolException {
+    Predicate<String> any = _ -> false;
+    for (String text : patterns) {
+      PosixPattern pattern =
+          PosixPattern.compile(text)
+              .orElseThrow(() ->
+                  ToolException.usage(
+                      "--hide '" + text + "' can't be read",
+                      "Give an extended regular expression."));
+      any = any.or(name -> pattern.find(name).isPresent());
+    }
+    return any;
   }
 
   /** The events of all nodes, by their own clocks. */

@@ -28,7 +28,7 @@ final class NodeReport {
   static final String LOG = "systole.log";
   static final String CHANGES = "changes.xml";
 
-  private final Redaction redaction = new Redaction();
+  private final Redaction redaction;
   private final Map<String, String> files = new LinkedHashMap<>();
 
   @FunctionalInterface
@@ -36,11 +36,14 @@ final class NodeReport {
     String read() throws ToolException, IOException;
   }
 
-  private NodeReport() {}
+  private NodeReport(Redaction redaction) {
+    this.redaction = redaction;
+  }
 
   /** Collects what can be had, also if the daemons are down, in about so many characters. */
-  static Element collect(Context context, TimeSpan span, long most) throws ToolException {
-    NodeReport report = new NodeReport();
+  static Element collect(Context context, TimeSpan span, long most, Redaction redaction)
+      throws ToolException {
+    NodeReport report = new NodeReport(redaction);
     NodeConfiguration node = context.configuration();
     ClusterClient cluster = context.cluster();
     Shell shell = NodeShell.local(NodeShell.BRIEF);

@@ -6,6 +6,7 @@ import io.systole.xml.Element;
 import java.util.Comparator;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -28,6 +29,19 @@ final class Redaction {
               .reversed()
               .thenComparing(Comparator.naturalOrder()));
 
+  private final Predicate<String> further;
+
+  /**
+   * @param further the names that are secret beside those of {@link SecretNames}
+   */
+  Redaction(Predicate<String> further) {
+    this.further = further;
+  }
+
+  private boolean isSecret(String name) {
+    return SecretNames.isSecret(name) || further.test(name);
+  }
+
   void learn(String secret) {
     if (secret.length() >= SHORTEST && !secret.equals(Secrets.ELSEWHERE)) {
       values.add(secret);
@@ -38,7 +52,7 @@ final class Redaction {
   Element of(Element element) {
     Element open = element.withChildren(element.children().stream().map(this::of).toList());
     String name = element.attribute("name", "");
-    if (element.has("value") && (SecretNames.isSecret(name) || name.equals("#digests-all"))) {
+    if (element.has("value") && (isSecret(name) || name.equals("#digests-all"))) {
       learn(element.attribute("value", ""));
       return open.with("value", SecretNames.HIDDEN);
     }
@@ -56,7 +70,7 @@ final class Redaction {
             .matcher(open)
             .replaceAll(option ->
                 Matcher.quoteReplacement(
-                    SecretNames.isSecret(option.group(1))
+                    isSecret(option.group(1))
                         ? option.group(1) + option.group(2) + SecretNames.HIDDEN
                         : option.group()));
     return SETTING
@@ -67,7 +81,7 @@ final class Redaction {
   private String setting(String name, String value) {
     String quote = value.startsWith("\"") ? "\"" : "";
     String bare = value.replace("\"", "");
-    if (SecretNames.isSecret(name)) {
+    if (isSecret(name)) {
       return name + "=" + quote + SecretNames.HIDDEN + quote;
     }
     return name + "=" + quote + (quote.isEmpty() || !bare.contains("=") ? bare : of(bare)) + quote;

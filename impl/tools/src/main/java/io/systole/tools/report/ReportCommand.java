@@ -14,11 +14,17 @@ import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Instant;
+import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import org.apache.commons.cli.CommandLine;
+import org.apache.commons.cli.Option;
 import org.apache.commons.cli.Options;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
@@ -27,6 +33,7 @@ import org.apache.commons.compress.compressors.bzip2.BZip2CompressorOutputStream
 /** {@code systole report}, which is also {@code crm_report}. */
 public final class ReportCommand implements Command, PacemakerCommand {
   private static final String SUFFIX = ".tar.bz2";
+  private static final String NO_EFFECT = "Accepted, and without effect.";
 
   @Override
   public String name() {
@@ -38,9 +45,24 @@ public final class ReportCommand implements Command, PacemakerCommand {
     return "Collect logs and state of all nodes in one archive";
   }
 
+  /** sosreport passes {@code --sos-mode}, which keeps Pacemaker from searching for logs. */
   @Override
   public Options options() {
+    return ownOptions()
+        .addOption(LongOptions.flag("sos-mode", NO_EFFECT))
+        .addOption(Option.builder("C").longOpt("corosync").desc(NO_EFFECT).get())
+        .addOption(Option.builder("M").longOpt("no-log-search").desc(NO_EFFECT).get())
+        .addOption(
+            Option.builder("D").longOpt("max-depth").hasArg().argName("N").desc(NO_EFFECT).get());
+  }
+
+  private static Options ownOptions() {
     return ClusterReport.options()
+        .addOption(
+            Option.builder("d")
+                .longOpt("as-directory")
+                .desc("Write a folder NAME instead of an archive.")
+                .get())
         .addOption(
             LongOptions.value(
                 "dest", "NAME", "The archive, without .tar.bz2; the same as the argument."))
@@ -61,7 +83,7 @@ public final class ReportCommand implements Command, PacemakerCommand {
         ImmutableList.of(
             new Command.Example(
                 "systole report --from '2026-12-24 14:00' outage", "writes outage.tar.bz2")),
-        options());
+        ownOptions());
   }
 
   @Override
@@ -76,9 +98,14 @@ public final class ReportCommand implements Command, PacemakerCommand {
       report.nodes().values().forEach(part -> context.terminal().document(Xml.writeIndented(part)));
       return ExitCode.OK;
     }
-    Path file = Path.of(name.endsWith(SUFFIX) ? name : name + SUFFIX);
+    boolean folder = line.hasOption("as-directory");
+    Path file = Path.of(folder || name.endsWith(SUFFIX) ? name : name + SUFFIX);
     try {
-      write(report, file);
+      if (folder) {
+        writeFolder(files(report), file);
+      } else {
+        writeArchive(files(report), file);
+      }
     } catch (IOException e) {
       throw new ToolException(
           ExitCode.CANNOT_CREATE,
@@ -89,7 +116,30 @@ public final class ReportCommand implements Command, PacemakerCommand {
     return ExitCode.OK;
   }
 
-  private static void write(ClusterReport report, Path file) throws IOException {
+  /** The texts by their paths within the report. */
+  private static Map<String, String> files(ClusterReport report) {
+    Map<String, String> files = new LinkedHashMap<>();
+    files.put("timeline.txt", report.timeline());
+    for (Map.Entry<String, Element> node : report.nodes().entrySet()) {
+      for (Element part : node.getValue().children()) {
+        files.put(plain(node.getKey()) + "/" + plain(part.attribute("name", "")), part.text());
+      }
+    }
+    return files;
+  }
+
+  private static void writeFolder(Map<String, String> files, Path folder) throws IOException {
+    if (Files.exists(folder, LinkOption.NOFOLLOW_LINKS)) {
+      throw new FileAlreadyExistsException(folder.toString());
+    }
+    for (Map.Entry<String, String> file : files.entrySet()) {
+      Path path = folder.resolve(file.getKey());
+      Path _ = PrivateFiles.folder(Objects.requireNonNull(path.getParent()));
+      PrivateFiles.write(path, file.getValue());
+    }
+  }
+
+  private static void writeArchive(Map<String, String> files, Path file) throws IOException {
     String top = plain(String.valueOf(file.getFileName()).replace(SUFFIX, "")) + "/";
     try (OutputStream out =
             PrivateFiles.stream(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
@@ -97,14 +147,8 @@ public final class ReportCommand implements Command, PacemakerCommand {
             new TarArchiveOutputStream(
                 new BZip2CompressorOutputStream(new BufferedOutputStream(out)))) {
       tar.setLongFileMode(TarArchiveOutputStream.LONGFILE_POSIX);
-      add(tar, top + "timeline.txt", report.timeline());
-      for (Map.Entry<String, Element> node : report.nodes().entrySet()) {
-        for (Element part : node.getValue().children()) {
-          add(
-              tar,
-              top + plain(node.getKey()) + "/" + plain(part.attribute("name", "")),
-              part.text());
-        }
+      for (Map.Entry<String, String> part : files.entrySet()) {
+        add(tar, top + part.getKey(), part.getValue());
       }
     }
   }

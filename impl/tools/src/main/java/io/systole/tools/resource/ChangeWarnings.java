@@ -6,7 +6,6 @@ import com.google.common.collect.Multimaps;
 import io.systole.agents.AgentMetadata;
 import io.systole.cib.check.ConfigurationLinter;
 import io.systole.cib.resources.AttributeSets;
-import io.systole.cib.resources.References;
 import io.systole.cib.resources.SetKind;
 import io.systole.kernel.AgentName;
 import io.systole.tools.Context;
@@ -27,7 +26,7 @@ public final class ChangeWarnings {
   public static void print(Context context, Element before, Element after) {
     Set<String> warnings = new LinkedHashSet<>(ofVerify(after));
     ofVerify(before).forEach(warnings::remove);
-    AttributeSets sets = new AttributeSets(References.of(after));
+    AttributeSets sets = new AttributeSets(after);
     Set<Element> unchanged = primitives(before).collect(Collectors.toSet());
     Multimaps.index(
             primitives(after).filter(one -> !unchanged.contains(one)).toList(),

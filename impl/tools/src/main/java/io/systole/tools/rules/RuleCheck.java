@@ -91,7 +91,7 @@ public final class RuleCheck {
 
   private Answer answer(
       Element rule, Asked asked, Optional<Node> node, Optional<Resource> resource) {
-    RuleInput input = RuleInput.at(cluster.now());
+    RuleInput input = cluster.ruleInput();
     if (node.isPresent()) {
       input = input.withNode(node.get().attributes());
     }

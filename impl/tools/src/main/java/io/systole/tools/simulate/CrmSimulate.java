@@ -38,17 +38,18 @@ public final class CrmSimulate {
     try {
       Options options = SimulateOptions.all();
       options.addOption(Option.builder("h").longOpt("help").desc("Show this help.").get());
-      options.addOption(Option.builder().longOpt("version").desc("Show the version.").get());
-      if (args.contains("-$") || args.contains("--version")) {
-        terminal.line(Version.line());
-        return ExitCode.OK;
-      }
+      options.addOption(Option.builder("?").longOpt("help-all").desc("The same as --help.").get());
+      options.addOption(Option.builder("$").longOpt("version").desc("Show the version.").get());
       CommandLine line =
           DefaultParser.builder()
               .setAllowPartialMatching(false)
               .get()
               .parse(options, args.toArray(String[]::new));
-      if (line.hasOption("help")) {
+      if (line.hasOption("version")) {
+        terminal.line(Version.pacemakerLine());
+        return ExitCode.OK;
+      }
+      if (line.hasOption("help") || line.hasOption("help-all")) {
         terminal.out().print(help(options));
         return ExitCode.OK;
       }

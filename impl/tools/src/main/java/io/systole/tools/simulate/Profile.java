@@ -43,7 +43,7 @@ final class Profile {
       timings.child(Element.of("timing", "file", file.toString(), "duration", seconds));
     }
     if (xml) {
-      terminal.document(Xml.writeIndented(timings.build()));
+      terminal.document(Xml.writeBare(timings.build()));
     }
     return ExitCode.OK;
   }

@@ -1,13 +1,16 @@
 package io.systole.tools.simulate;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
 import io.systole.cib.rules.Dates;
+import io.systole.scheduler.display.Section;
 import io.systole.scheduler.simulate.Injections;
 import io.systole.scheduler.simulate.Modification;
 import io.systole.scheduler.simulate.OperationSpec;
 import io.systole.scheduler.simulate.Presence;
 import io.systole.scheduler.simulate.Request;
 import io.systole.scheduler.simulate.SimulationException;
+import io.systole.tools.LongOptions;
 import io.systole.tools.ToolException;
 import java.util.OptionalLong;
 import org.apache.commons.cli.CommandLine;
@@ -44,11 +47,15 @@ final class SimulateOptions {
     flag("X", "in-place", "Like --simulate, and store the result in the input file.");
     flag("s", "show-scores", "Show the scores that decide where resources go.");
     flag("U", "show-utilization", "Show what nodes have room for and resources take up.");
+    flag("A", "show-attrs", "Show the attributes of the nodes.");
+    flag("c", "show-failcounts", "Show fail counts and failed actions.");
+    flag("j", "pending", "Accepted, and without effect: pending operations are always shown.");
     flag("Q", "quiet", "Show only what was asked for by name.");
     flag("V", "verbose", "Accepted, and without effect.");
     value("P", "profile", "DIR", "Time the planning of each XML file in a folder.");
     value("N", "repeat", "N", "With --profile, repeat each N times.");
     value("", "output-as", "FORMAT", "text (default) or xml.");
+    options.addOption(LongOptions.flag("text-fancy", "Accepted, and without effect."));
     value("", "output-to", "FILE", "Write to a file instead of standard output.");
   }
 
@@ -96,6 +103,7 @@ final class SimulateOptions {
         line.hasOption("quiet"),
         line.hasOption("show-scores"),
         line.hasOption("show-utilization"),
+        extras(line),
         asXml(line) ? words : "",
         date.isEmpty() ? OptionalLong.empty() : OptionalLong.of(time(date)),
         date,
@@ -103,6 +111,17 @@ final class SimulateOptions {
         clock,
         injections(line),
         failures(line));
+  }
+
+  private static ImmutableSet<Section> extras(CommandLine line) {
+    ImmutableSet.Builder<Section> extras = ImmutableSet.builder();
+    if (line.hasOption("show-attrs")) {
+      extras.add(Section.ATTRIBUTES);
+    }
+    if (line.hasOption("show-failcounts")) {
+      extras.add(Section.FAIL_COUNTS, Section.FAILURES);
+    }
+    return extras.build();
   }
 
   static boolean asXml(CommandLine line) throws ToolException {

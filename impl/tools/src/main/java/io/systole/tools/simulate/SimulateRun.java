@@ -52,10 +52,10 @@ final class SimulateRun {
     PrintStream err = context.terminal().err();
     Simulation.Outcome outcome = Simulation.run(cib, request);
     outcome.complaints().forEach(err::println);
-    save("save-input", Xml.writeIndented(outcome.input()));
+    save("save-input", Xml.writeBare(outcome.input()));
     Plan plan = outcome.plan();
     if (plan != null) {
-      save("save-graph", Xml.writeIndented(plan.graph().toXml()));
+      save("save-graph", Xml.writeBare(plan.graph().toXml()));
       save("save-dotfile", outcome.dot(line.hasOption("all-actions")));
     }
     saveOutput(outcome.output());
@@ -71,9 +71,9 @@ final class SimulateRun {
     if (output == null) {
       return;
     }
-    save("save-output", Xml.writeIndented(output));
+    save("save-output", Xml.writeBare(output));
     if (line.hasOption("in-place") && line.hasOption("xml-file")) {
-      save("xml-file", Xml.writeIndented(output));
+      save("xml-file", Xml.writeBare(output));
     } else if (line.hasOption("in-place")
         && !line.hasOption("xml-pipe")
         && CibAccess.isOfFile(context)) {

@@ -4,7 +4,9 @@ import static com.google.common.base.Strings.lenientFormat;
 
 import com.google.common.base.Ascii;
 import io.systole.tools.shell.Shell;
+import io.systole.xml.Element;
 import java.nio.file.Path;
+import java.time.ZoneId;
 
 /** A cluster manager, with the scripts that hand a node to it. Each script may be repeated. */
 enum Manager {
@@ -44,6 +46,11 @@ enum Manager {
 
   Manager other() {
     return this == SYSTOLE ? PACEMAKER : SYSTOLE;
+  }
+
+  /** The CIB with which this manager decides as the other one did. */
+  Element reading(Element cib) {
+    return this == SYSTOLE ? TakeoverChecks.withTimeZone(cib, ZoneId.systemDefault()) : cib;
   }
 
   String unit() {

@@ -147,7 +147,9 @@ record Takeover(Terminal terminal, Shell here, ImmutableList<NodeShell> nodes, b
     String _ = here.must("sh -e", Shell.bytes(statusScript(journal.cib())));
     String version =
         Services.present(here.document(QUERY)).options().text(ClusterOption.DC_VERSION);
-    Element cib = TakeoverChecks.withOptions(journal.cib(), pair -> translated(pair, version));
+    Element cib =
+        TakeoverChecks.withOptions(
+            journal.to().reading(journal.cib()), pair -> translated(pair, version));
     String _ =
         here.must(
             "cibadmin --replace --scope configuration --xml-pipe",
@@ -183,18 +185,24 @@ record Takeover(Terminal terminal, Shell here, ImmutableList<NodeShell> nodes, b
                 "cibadmin --modify --allow-create --scope status --xml-text "
                     + Shell.quoted(Xml.write(Element.of("status").plus(tickets)))));
     for (Element state : cib.child("status").orElseThrow().children("node_state")) {
-      state.children("transient_attributes").stream()
-          .flatMap(Element::descendants)
-          .filter(pair -> pair.has("value") && !OWN.matcher(pair.attribute("name", "")).matches())
-          .forEach(pair ->
-              commands.add(
-                  lenientFormat(
-                      "attrd_updater --node=%s --name=%s --update=%s",
-                      Shell.quoted(state.attribute("uname", "")),
-                      Shell.quoted(pair.attribute("name", "")),
-                      Shell.quoted(pair.attribute("value", "")))));
+      for (Element attributes : state.children("transient_attributes")) {
+        attributes.children().forEach(set -> commands.addAll(updates(state, set)));
+      }
     }
     return String.join("\n", commands) + "\n";
+  }
+
+  private static List<String> updates(Element state, Element set) {
+    return set.children("nvpair").stream()
+        .filter(pair -> pair.has("value") && !OWN.matcher(pair.attribute("name", "")).matches())
+        .map(pair ->
+            lenientFormat(
+                "attrd_updater --node=%s --name=%s --update=%s%s",
+                Shell.quoted(state.attribute("uname", "")),
+                Shell.quoted(pair.attribute("name", "")),
+                Shell.quoted(pair.attribute("value", "")),
+                set.is("utilization") ? " --utilization" : ""))
+        .toList();
   }
 
   private void compare(Journal journal) throws ToolException {

@@ -4,6 +4,7 @@ import com.google.common.collect.Sets;
 import io.systole.cib.Finding;
 import io.systole.cib.options.ClusterOption;
 import io.systole.cib.upgrade.EffectiveCib;
+import io.systole.cib.values.TimeZones;
 import io.systole.scheduler.Origin;
 import io.systole.scheduler.Plan;
 import io.systole.scheduler.simulate.PlanDifference;
@@ -15,6 +16,7 @@ import io.systole.tools.status.Services;
 import io.systole.tools.verify.Verdict;
 import io.systole.xml.Element;
 import java.time.Instant;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -91,6 +93,29 @@ final class TakeoverChecks {
           element.withChildren(
               element.children().stream().map(child -> withOptions(child, change)).toList());
       case "nvpair" -> change.apply(element);
+      default -> element;
+    };
+  }
+
+  /** Pacemaker reads rules in the time zone of the machine. An option that is set is kept. */
+  static Element withTimeZone(Element cib, ZoneId machine) {
+    String option = ClusterOption.TIME_ZONE.word();
+    if (TimeZones.isUtc(machine)
+        || sets(cib)
+            .flatMap(set -> set.children("nvpair").stream())
+            .anyMatch(pair -> pair.attribute("name", "").equals(option))) {
+      return cib;
+    }
+    Element pair =
+        Element.of("nvpair", "id", "systole-" + option, "name", option, "value", machine.getId());
+    return withSet(cib, Element.of("cluster_property_set", "id", "systole-options").plus(pair));
+  }
+
+  private static Element withSet(Element element, Element set) {
+    return switch (element.name()) {
+      case "cib", "configuration" ->
+          element.withChildren(element.children().stream().map(it -> withSet(it, set)).toList());
+      case "crm_config" -> element.plus(set);
       default -> element;
     };
   }

@@ -101,7 +101,7 @@ public final class TakeoverCommand implements Command {
 
   private static Journal checked(Takeover takeover, Element cib, Manager to) throws ToolException {
     List<String> obstacles = TakeoverChecks.obstacles(cib, to);
-    obstacles.addAll(takeover.force() ? List.of() : TakeoverChecks.plan(cib));
+    obstacles.addAll(takeover.force() ? List.of() : TakeoverChecks.plan(to.reading(cib)));
     for (NodeShell node : takeover.nodes()) {
       obstacle(node, to).ifPresent(why -> obstacles.add(node + ": " + why));
     }

@@ -1,6 +1,7 @@
 package io.systole.tools.verify;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Iterables;
 import io.systole.cib.Finding;
 import io.systole.cib.check.ConfigurationLinter;
 import io.systole.cib.schema.CibSchemas;
@@ -12,6 +13,7 @@ import io.systole.xml.XmlException;
 import io.systole.xml.XmlLimits;
 import java.io.IOException;
 import java.io.InputStream;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -20,14 +22,16 @@ import java.util.stream.Stream;
  *
  * @param file as it was named, or {@code -} for standard input
  * @param schema that the document asks for; empty if it is none that could be read
- * @param findings in the order of the document
+ * @param findings in the order of the document, and then the hints
  */
 public record Verdict(String file, String schema, ImmutableList<Finding> findings) {
 
   /** Judges a file; what can't be read or parsed is an error like any other. */
   static Verdict of(String file, boolean schemaOnly) {
     try (InputStream in = InputFiles.open(file)) {
-      return of(file, Xml.parse(in, XmlLimits.FILE), schemaOnly);
+      Element document = Xml.parse(in, XmlLimits.FILE);
+      Verdict verdict = of(file, document, schemaOnly);
+      return schemaOnly ? verdict : verdict.withHints(document);
     } catch (XmlException e) {
       return unreadable(file, e.line(), e.column(), e.reason(), "mend the XML first");
     } catch (IOException e) {
@@ -48,6 +52,15 @@ public record Verdict(String file, String schema, ImmutableList<Finding> finding
         file,
         schema,
         ImmutableList.<Finding>builder().addAll(byGrammar).addAll(lint(document)).build());
+  }
+
+  private Verdict withHints(Element document) {
+    return new Verdict(
+        file,
+        schema,
+        ImmutableList.copyOf(
+            Iterables.concat(
+                findings, ConfigurationLinter.hints(document, ZoneId.systemDefault()))));
   }
 
   /** An old configuration is judged as it is planned, with the lines of the document itself. */

@@ -35,7 +35,11 @@ class MonitorDaemonTest {
         new MonitorDaemon(
             Context.of(line, Terminal.ofProcess()),
             line,
-            new MonitorDisplay(MonitorOptions.format(line), MonitorOptions.request(line), "", ""));
+            new MonitorDisplay(
+                MonitorOptions.format(line),
+                MonitorOptions.request(line),
+                MonitorPage.of(line),
+                ""));
     Element history =
         Element.of("lrm_resource", "id", "web")
             .plus(Element.of("lrm_rsc_op", "operation", "start", "call-id", "1"));

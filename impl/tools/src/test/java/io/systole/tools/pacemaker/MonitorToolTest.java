@@ -84,7 +84,8 @@ final class MonitorToolTest {
   @ValueSource(strings = {"web.xml", "lost.xml", "no-quorum.xml"})
   void theXmlIsAsWrittenDown(String file) throws Exception {
     environment.put("CIB_file", FOLDER + file);
-    for (String options : List.of("--output-as=xml", "-X -n -R", "-X --resource=web")) {
+    for (String options :
+        List.of("--output-as=xml", "--output-as=xml -n -R", "--output-as=xml --resource=web")) {
       Element printed =
           Xml.parse(
               shown("crm_mon -1 " + options).getBytes(StandardCharsets.UTF_8), XmlLimits.MESSAGE);

@@ -56,7 +56,7 @@ final class ReportTest {
         "options=\"user=ann,password=tuna\""
       })
   void secretsAreHidden(String line) throws Exception {
-    Redaction redaction = new Redaction();
+    Redaction redaction = new Redaction(_ -> false);
     String shown =
         Xml.write(redaction.of(SampleCluster.cib("parameter passwd=swordfish")))
             + redaction.of(line);
@@ -66,7 +66,7 @@ final class ReportTest {
   @Test
   void wordsThatOnlyContainPassStay() {
     String line = "bypass=on passive=yes --passive mode";
-    assertEquals(line, new Redaction().of(line));
+    assertEquals(line, new Redaction(_ -> false).of(line));
   }
 
   @Test

@@ -3,9 +3,12 @@ package io.systole.tools.takeover;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.systole.cib.ClusterOptions;
+import io.systole.cib.options.ClusterOption;
 import io.systole.tools.SampleCluster;
 import io.systole.tools.shell.NodeShell;
 import io.systole.xml.Element;
+import java.time.ZoneId;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -68,5 +71,17 @@ final class TakeoverTest {
     assertEquals(
         first,
         new Journal(Manager.SYSTOLE, reached, "x", false, Element.of("cib")).reversed().next());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "Asia/Tokyo, '', Asia/Tokyo",
+    "Etc/UTC, '', UTC",
+    "Asia/Tokyo, option time-zone=+01:00, +01:00"
+  })
+  void rulesKeepTheTimeZoneOfTheMachine(ZoneId machine, String changes, String zone)
+      throws Exception {
+    Element cib = TakeoverChecks.withTimeZone(SampleCluster.cib(changes), machine);
+    assertEquals(zone, ClusterOptions.withoutRules(cib).text(ClusterOption.TIME_ZONE));
   }
 }

@@ -1,0 +1,54 @@
+package io.systole.tools.pacemaker;
+
+import com.google.common.collect.ImmutableList;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import org.apache.commons.cli.CommandLine;
+import org.apache.commons.cli.Option;
+
+/** An option that stands for other options, or for none. Commands see only these. */
+final class OptionAlias extends Option {
+
+  private static final long serialVersionUID = 1;
+
+  /** The long options that it stands for. Its value is appended to the last one. */
+  private final ImmutableList<String> meaning;
+
+  /**
+   * @param argument the name of its value; empty if it takes none
+   */
+  OptionAlias(String letter, String name, String argument, ImmutableList<String> meaning) {
+    super(letter.isEmpty() ? null : letter, name, !argument.isEmpty(), description(meaning));
+    this.meaning = meaning;
+    setArgName(argument);
+  }
+
+  private static String description(List<String> meaning) {
+    return meaning.isEmpty()
+        ? "Accepted, and without effect."
+        : "The same as " + String.join(" ", meaning) + ".";
+  }
+
+  /** The words of a command line with each alias replaced; empty if it has no alias. */
+  static Optional<List<String>> resolved(CommandLine line) {
+    if (Arrays.stream(line.getOptions()).noneMatch(OptionAlias.class::isInstance)) {
+      return Optional.empty();
+    }
+    List<String> words = new ArrayList<>();
+    for (Option option : line.getOptions()) {
+      List<String> meant =
+          option instanceof OptionAlias alias
+              ? alias.meaning
+              : ImmutableList.of("--" + option.getLongOpt());
+      words.addAll(meant);
+      if (!meant.isEmpty() && option.getValue() != null) {
+        words.add(words.removeLast() + "=" + option.getValue());
+      }
+    }
+    words.add("--");
+    words.addAll(line.getArgList());
+    return Optional.of(words);
+  }
+}
