@@ -196,7 +196,8 @@ public final class PacemakerCommands {
     all.addOption(Option.builder("?").longOpt("help").desc("Show this help.").get());
     all.addOption(Option.builder("$").longOpt("version").desc("Show the version.").get());
     if (!all.hasLongOption("help-all")) {
-      all.addOption(Option.builder().longOpt("help-all").desc("The same as --help.").get());
+      Option.Builder option = all.hasShortOption("h") ? Option.builder() : Option.builder("h");
+      all.addOption(option.longOpt("help-all").desc("The same as --help.").get());
     }
     return all;
   }
