@@ -51,6 +51,15 @@ def hand_over(cluster: Cluster, direction: str, kills: bool) -> None:
     expect_state(cluster)
 
 
+def expect_refusal_without_agent(cluster: Cluster) -> None:
+    """Systole is told to look for fence agents in an empty folder."""
+    cluster.each("printf %s '<systole cluster=\"c\" node=\"'$(uname -n)'\">"
+                 "<engine type=\"corosync\"/><agents ocf=\"/usr/lib/ocf\" fence=\"/srv\"/>"
+                 "</systole>' >/etc/systole/systole.xml")
+    cluster.expect("! systole takeover --check", "problem: ", "install it on this node")
+    cluster.each("rm /etc/systole/systole.xml")
+
+
 def daily_commands(cluster: Cluster) -> None:
     """What needs real nodes: ssh, systemd and its journal."""
     cluster.run("crm_resource --fail -r worker; crm_resource --wait")
@@ -76,6 +85,7 @@ def run(cluster: Cluster, rounds: list[bool]) -> None:
     cluster.start("pacemaker")
     cluster.each("rm /etc/systole/systole.xml")
     configure(cluster)
+    expect_refusal_without_agent(cluster)
     for kills in rounds:
         cluster.run("systole takeover --check")
         hand_over(cluster, "go", kills)

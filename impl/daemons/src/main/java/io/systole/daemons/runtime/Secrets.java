@@ -56,8 +56,17 @@ public final class Secrets {
   }
 
   private Secrets(NodeConfiguration configuration, Reader reader) {
-    this.folder = configuration.state().resolve("secrets");
+    this(configuration.state().resolve("secrets"), reader);
+  }
+
+  private Secrets(Path folder, Reader reader) {
+    this.folder = folder;
     this.reader = reader;
+  }
+
+  /** Those in a folder, such as Pacemaker's. */
+  public static Secrets in(Path folder) {
+    return new Secrets(folder, Secrets::content);
   }
 
   /** Those of a node. */

@@ -42,8 +42,12 @@ public interface Shell {
 
   /** The document that a script prints. */
   default Element document(String script) throws ToolException {
+    return document(script, ByteSource.empty());
+  }
+
+  default Element document(String script, ByteSource input) throws ToolException {
     try {
-      return Xml.parse(must(script));
+      return Xml.parse(must(script, input));
     } catch (XmlException e) {
       throw new ToolException(
           ExitCode.DATA,

@@ -53,6 +53,10 @@ enum Manager {
     return this == SYSTOLE ? TakeoverChecks.withTimeZone(cib, ZoneId.systemDefault()) : cib;
   }
 
+  Path secrets() {
+    return Path.of(secrets);
+  }
+
   String unit() {
     return Ascii.toLowerCase(name());
   }

@@ -4,6 +4,8 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import io.systole.cib.options.ClusterOption;
 import io.systole.daemons.runtime.Builds;
+import io.systole.daemons.runtime.Secrets;
+import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
 import io.systole.tools.Command;
 import io.systole.tools.Context;
@@ -12,9 +14,12 @@ import io.systole.tools.LongOptions;
 import io.systole.tools.ToolException;
 import io.systole.tools.shell.NodeShell;
 import io.systole.tools.shell.Shell;
+import io.systole.tools.simulate.CibSource;
 import io.systole.tools.status.Services;
 import io.systole.xml.Element;
+import io.systole.xml.Xml;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,12 +46,23 @@ public final class TakeoverCommand implements Command {
             .addOption(LongOptions.flag("go", "Hand the cluster to Systole."))
             .addOption(LongOptions.flag("back", "Hand the cluster to Pacemaker."))
             .addOption(
-                LongOptions.flag("force", "Go on although the scheduler would change something.")));
+                LongOptions.flag(
+                    "force",
+                    "Go on although the scheduler would change something, or an agent fails."))
+            .addOption(
+                LongOptions.value(
+                    "try-agents",
+                    "NODE",
+                    "Try this node's agents for the CIB on standard input. Nodes ask each other so.")));
   }
 
   @Override
   public ExitCode run(Context context, CommandLine line) throws ToolException {
     context.noArguments(line);
+    if (line.hasOption("try-agents")) {
+      tryAgents(context, line.getOptionValue("try-agents"));
+      return ExitCode.OK;
+    }
     if (Stream.of("check", "go", "back").filter(line::hasOption).count() != 1) {
       throw ToolException.usage("one of --check, --go and --back is needed", "Begin with --check.");
     }
@@ -72,6 +88,36 @@ public final class TakeoverCommand implements Command {
     String _ = here.must("systemctl is-active " + to.unit());
     context.terminal().line("the cluster is managed by " + to.unit());
     return ExitCode.OK;
+  }
+
+  private static void tryAgents(Context context, String name) throws ToolException {
+    ClusterState cluster = Services.present(CibSource.file("-"));
+    Node node = cluster.node(name);
+    if (node == null) {
+      throw context.noSuch("node", name, cluster.nodes().stream().map(Node::name).toList());
+    }
+    AgentTrial trial =
+        new AgentTrial(context.agents(), Secrets.in(Manager.PACEMAKER.secrets()), cluster);
+    context.terminal().document(Xml.writeBare(Element.of("trial").withChildren(trial.run(node))));
+  }
+
+  /** The problems of a node's agents. Warnings are printed. */
+  private static List<String> agentProblems(Takeover takeover, NodeShell node, Element cib)
+      throws ToolException {
+    Element trial =
+        node.document(
+            "systole takeover --try-agents " + Shell.quoted(node.node()),
+            Shell.bytes(Xml.write(cib)));
+    List<String> problems = new ArrayList<>();
+    for (Element found : trial.children()) {
+      String text = node + ": " + found.attribute("text", "");
+      if (found.is(AgentTrial.PROBLEM) && !takeover.force()) {
+        problems.add(text);
+      } else {
+        takeover.terminal().line("warning: " + text);
+      }
+    }
+    return problems;
   }
 
   private static void finish(Takeover takeover, Journal journal) throws ToolException {
@@ -103,7 +149,11 @@ public final class TakeoverCommand implements Command {
     List<String> obstacles = TakeoverChecks.obstacles(cib, to);
     obstacles.addAll(takeover.force() ? List.of() : TakeoverChecks.plan(to.reading(cib)));
     for (NodeShell node : takeover.nodes()) {
-      obstacle(node, to).ifPresent(why -> obstacles.add(node + ": " + why));
+      Optional<String> obstacle = obstacle(node, to);
+      obstacle.ifPresent(why -> obstacles.add(node + ": " + why));
+      if (obstacle.isEmpty() && to == Manager.SYSTOLE) {
+        obstacles.addAll(agentProblems(takeover, node, cib));
+      }
     }
     if (to == Manager.PACEMAKER) {
       // Pacemaker's own schemas are set aside now, so its list of them has to do.
