@@ -175,6 +175,11 @@ NoValueOfAnEarlierBoot ==
   \A n \in Node :
     (N!IsSynchronised(node[n]) /\ SharesView(n, Key)) => TextAt(n) \in {N!NoText, 0, BootOf(Key)}
 
+(* Nothing that is set for a member outlasts its boot. *)
+NoMemberIsAwaited ==
+  \A n \in Node :
+    (N!IsSynchronised(node[n]) /\ N!IsMember(node[n], Key)) => ~node[n].table.boots[Key].purged
+
 (* For models in which only node 1 sets a value: no value of an earlier boot outweighs it. *)
 ValueOfThisBootIsKept == answers[Key] > 0 => TextAt(Key) = BootOf(Key)
 

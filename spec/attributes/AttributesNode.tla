@@ -156,9 +156,14 @@ ReceiveChangeOutcome(s, from, m) ==
   IF IsSynchronised(s) /\ ~Follows(Mark(s.table, from), m.mark) THEN "OUT_OF_TURN"
   ELSE "Taken"
 
+(* A member is back already, so what is set after its purge belongs to its present boot. *)
+EditedInView(s, edit, writer) ==
+  LET table == Edited(s.table, edit, writer)
+  IN IF IsMember(s, edit.key) THEN [table EXCEPT !.boots = s.table.boots] ELSE table
+
 (* A change waits for the snapshots, so that all members apply it to the same values. *)
 ReceiveChange(self, s, from, m) ==
-  LET edited == Edited(s.table, m.edit, from)
+  LET edited == EditedInView(s, m.edit, from)
       after == Answered(self, [s EXCEPT !.table = [edited EXCEPT !.marks = With(@, from, m.mark)]])
   IN Guarded(ReceiveChangeOutcome(s, from, m), s,
        IF IsSynchronised(s) THEN Taken(after, Reports(s, after))

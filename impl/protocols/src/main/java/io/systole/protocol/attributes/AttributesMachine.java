@@ -178,12 +178,23 @@ public final class AttributesMachine
       return Step.refuse(state, AttributesRefusal.OUT_OF_TURN);
     }
     boolean full = state.table().isFullFor(change.edit());
-    AttributeTable table =
-        full ? state.table() : state.table().edited(change.edit(), arrived.sender());
+    AttributeTable table = full ? state.table() : edited(state, change.edit(), arrived.sender());
     AttributesState applied = answer(state.with(table.marked(arrived.sender(), change.mark())));
     Optional<AttributesRefusal> refusal =
         full ? Optional.of(AttributesRefusal.TOO_MANY_ATTRIBUTES) : Optional.empty();
     return Step.to(applied, effects(state, applied, refusal));
+  }
+
+  /**
+   * A member is back already, so what is set after its purge belongs to its present boot. Spec:
+   * Attributes!EditedInView.
+   */
+  private static AttributeTable edited(AttributesState state, AttributeEdit edit, NodeName writer) {
+    AttributeTable table = state.table().edited(edit, writer);
+    return edit instanceof AttributeEdit.PurgeNode(NodeName node)
+            && state.gathering().isMember(node)
+        ? new AttributeTable(table.values(), table.marks(), state.table().boots())
+        : table;
   }
 
   /** Own changes that are in the table are pending no more. */

@@ -6,8 +6,8 @@ import java.util.Comparator;
  * The boot of a node to which its attributes in a table belong.
  *
  * @param id differs after each boot of the node, and stays if only its daemons restart
- * @param purged whether the node's attributes were purged since it last began a view. Values that
- *     other nodes have set since then are meant for its return.
+ * @param purged whether the node's attributes were purged while it was away. Values that other
+ *     nodes have set since then are meant for its return.
  */
 public record Boot(String id, boolean purged) {
 
