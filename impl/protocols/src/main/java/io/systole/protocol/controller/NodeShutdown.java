@@ -3,6 +3,7 @@ package io.systole.protocol.controller;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
+import io.systole.cib.graph.ActionKind;
 import io.systole.kernel.NodeName;
 import io.systole.protocol.controller.ProposalQueue.Purpose;
 import io.systole.protocol.election.ElectionPhase;
@@ -70,11 +71,28 @@ final class NodeShutdown {
     if (waitsForItsTurn(step, node)) {
       return;
     }
+    if (isProbed(step, node)) {
+      SchedulerRequests.wantAfterwards(step, node + " leaves when it has been probed");
+      return;
+    }
     CibProposer.want(
         step,
         Purpose.SHUTDOWN,
         node,
         ImmutableList.of(NodeStates.mayGo(NodeIds.of(step, node), node)));
+  }
+
+  /**
+   * The graph does not order a shutdown after probes. A node that left before their results would
+   * count as empty, whatever they find.
+   */
+  private static boolean isProbed(StepContext step, NodeName node) {
+    return step.state().transition().run().stream()
+        .flatMap(run -> run.graph().actions().values().stream())
+        .anyMatch(action ->
+            action.kind() == ActionKind.RESOURCE
+                && action.key().endsWith("_monitor_0")
+                && action.node().equals(Optional.of(node)));
   }
 
   /**
