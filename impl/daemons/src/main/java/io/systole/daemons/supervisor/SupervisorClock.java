@@ -47,7 +47,7 @@ final class SupervisorClock {
     return switch (role.phase()) {
       case STARTING ->
           isOver(state, role.since(), limits.startTimeout())
-              ? stuck(state, role)
+              ? stuck(state, role.hungUntil(state.awake()))
               : ping(state, role);
       case RUNNING -> running(state, role);
       case STOPPING ->

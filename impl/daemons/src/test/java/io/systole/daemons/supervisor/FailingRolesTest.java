@@ -48,6 +48,21 @@ class FailingRolesTest extends SupervisorSteps {
   }
 
   @Test
+  void aHangBeforeTheFirstAnswerCountsToo() {
+    startAllUnderSystemd();
+    step(exited("controller", 11));
+    while (phase("controller") != RolePhase.SOUGHT) {
+      tickWithAnswers("cib");
+    }
+    step(new SupervisorEvent.Found("controller", 12, now));
+    assertEquals(RolePhase.STARTING, phase("controller"));
+    controllerHangs();
+    assertEquals(NodePhase.UP, state.phase());
+    controllerHangs();
+    assertEquals(Optional.of(Ending.GIVE_UP), state.ending());
+  }
+
+  @Test
   void aNodeStaysAwayAlsoIfARoleCrashesSoonAfterEachStart() {
     startAllUnderSystemd();
     for (long pid = 11; state.phase() == NodePhase.UP; pid++) {
