@@ -114,13 +114,19 @@ final class UpdaterTool implements PacemakerCommand {
         line.hasOption("private"), PacemakerOptions.time(line, "delay").map(Duration::toMillis));
   }
 
-  /** The names that a change is about. Only a pattern needs to know which there are. */
+  /** The names that a change is about. An update by name needs no query. */
   private static ImmutableList<String> changed(Context context, CommandLine line, String node)
       throws ToolException {
     if (!line.hasOption("pattern")) {
       String name = PacemakerOptions.needed(line, "name");
-      return ImmutableList.of(
-          line.hasOption("utilization") ? UtilizationAttributes.attribute(name) : name);
+      if (line.hasOption("utilization")) {
+        return ImmutableList.of(UtilizationAttributes.attribute(name));
+      }
+      // A query shows a utilization under its name, so a deletion ends it too.
+      return line.hasOption("delete")
+              && known(context, line, node).stream().anyMatch(UpdaterTool::isUtilization)
+          ? ImmutableList.of(name, UtilizationAttributes.attribute(name))
+          : ImmutableList.of(name);
     }
     return known(context, line, node).stream()
         .map(attribute -> attribute.attribute("name", ""))
