@@ -7,24 +7,24 @@ import caller_scan
 COMMANDS = ["crm_node", "crm_master"]
 
 
-def calls(text):
+def calls(text: str) -> list[tuple[str, str]]:
     return list(caller_scan.options(text, COMMANDS, caller_scan.holders(text, COMMANDS)))
 
 
 class CallsTest(unittest.TestCase):
-    def test_a_call_ends_where_the_next_program_begins(self):
+    def test_a_call_ends_where_the_next_program_begins(self) -> None:
         self.assertEqual([("crm_node", "--quorum"), ("crm_node", "-VVV")],
                          calls("if crm_node --quorum \\\n -VVV | grep -q 1; then"))
 
-    def test_a_variable_stands_for_its_command(self):
+    def test_a_variable_stands_for_its_command(self) -> None:
         text = 'MASTER="${HA_SBIN_DIR}/crm_master -l reboot"\n$MASTER --get-value\n'
         self.assertEqual([("crm_master", "-l"), ("crm_master", "--get-value")], calls(text))
 
-    def test_a_list_of_words_may_have_several_lines(self):
+    def test_a_list_of_words_may_have_several_lines(self) -> None:
         self.assertEqual([("crm_node", "-i"), ("crm_node", "--force")],
                          calls('run(["crm_node", "-i",\n     "--force"], "-x")\n'))
 
-    def test_variables_are_read_in_each_language(self):
+    def test_variables_are_read_in_each_language(self) -> None:
         text = "${HA_a:-1} $ENV{'OCF_b'} os.environ.get(\"PCMK_service\") : ${HA_c:=2}"
         self.assertEqual({"HA_a", "OCF_b", "PCMK_service", "HA_c"},
                          caller_scan.read_variables(text))
@@ -32,7 +32,7 @@ class CallsTest(unittest.TestCase):
 
 
 class UnknownTest(unittest.TestCase):
-    def test_letters_count_up_to_one_that_takes_a_value(self):
+    def test_letters_count_up_to_one_that_takes_a_value(self) -> None:
         known = {"-q": False, "-n": True, "--name": True}
         words = ["-qq", "-qnV", "-qV", "--name", "--nam"]
         self.assertEqual([None, None, "-V", None, "--nam"],

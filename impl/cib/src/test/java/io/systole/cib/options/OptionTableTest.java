@@ -43,7 +43,7 @@ final class OptionTableTest {
         case NUMBER, SCORE -> OptionValues.NONE.number(option);
         case TIME -> OptionValues.NONE.duration(option);
         case CHOICE -> OptionValues.NONE.choice(option);
-        case SHARE, DATE, TEXT -> OptionValues.NONE.text(option);
+        case SHARE, DATE, ZONE, TEXT -> OptionValues.NONE.text(option);
       }
     }
   }
