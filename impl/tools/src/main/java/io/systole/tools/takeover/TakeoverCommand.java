@@ -53,7 +53,7 @@ public final class TakeoverCommand implements Command {
                 LongOptions.value(
                     "try-agents",
                     "NODE",
-                    "Try this node's agents for the CIB on standard input. Nodes ask each other so.")));
+                    "Try this node's agents for a CIB on standard input, as --check does.")));
   }
 
   @Override
