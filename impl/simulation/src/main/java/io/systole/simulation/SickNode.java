@@ -19,11 +19,8 @@ final class SickNode {
   /** From the crash of all resources until they run again. */
   private static final Duration TIME_TO_RECOVER = Duration.ofMinutes(5);
 
-  /**
-   * A node whose agents or daemons hang can be back from its fencing before the recovery has ended,
-   * and then interrupts it until its next fencing.
-   */
-  private static final Duration TIME_BESIDE_A_HANG = Duration.ofMinutes(10);
+  /** A node whose agents hang stays off after its fourth fencing. Each takes two timeouts. */
+  private static final Duration TIME_BESIDE_HANGING_AGENTS = Duration.ofMinutes(10);
 
   /** In so many of a thousand schedules the repaired node has to serve alone. */
   private static final int SERVING_PER_MILLE = 250;
@@ -167,9 +164,7 @@ final class SickNode {
   private void await(Rest rest, Duration longest) {
     run.await(
         Promise.OTHERS_RECOVER,
-        kind == Sickness.AGENTS_HANG || kind == Sickness.DAEMON_PAUSED
-            ? TIME_BESIDE_A_HANG
-            : longest,
+        kind == Sickness.AGENTS_HANG ? TIME_BESIDE_HANGING_AGENTS : longest,
         () -> beside(rest.whatIsMissing()));
   }
 

@@ -50,13 +50,36 @@ final class SupervisorCourse {
    */
   static Step<SupervisorState, SupervisorEffect> giveUp(
       SupervisorState state, Watched failing, String why, SupervisorEffect... reports) {
-    long away = failing.phase() == RolePhase.RUNNING ? state.limits().stayAway() : 0;
+    boolean answered = failing.phase() == RolePhase.RUNNING;
+    ImmutableList.Builder<SupervisorEffect> effects = ImmutableList.builder();
+    effects.add(reports);
+    effects.add(SupervisorMachine.alarm(why + ": the node gives up, and its peers take over"));
+    if (answered) {
+      effects.add(new SupervisorEffect.RememberGivingUp());
+    }
+    long away = answered ? state.limits().stayAway() : 0;
     return Step.to(
-        state.ending(NodePhase.ABANDONED, Ending.GIVE_UP, state.awake() + away),
-        ImmutableList.<SupervisorEffect>builder()
-            .add(reports)
-            .add(SupervisorMachine.alarm(why + ": the node gives up, and its peers take over"))
-            .build());
+        state.ending(NodePhase.ABANDONED, Ending.GIVE_UP, state.awake() + away), effects.build());
+  }
+
+  /**
+   * Puts off the controller of a node that is back soon after it has given up. If it joined at once
+   * and failed again, it would interrupt the recovery that its fencing has made possible.
+   */
+  static Step<SupervisorState, SupervisorEffect> returnLater(
+      SupervisorState state, Watched controller, long ago) {
+    if (controller.phase() != RolePhase.DOWN) {
+      return Step.refuse(state, SupervisorRefusal.OUT_OF_PHASE);
+    }
+    long rest = Math.min(SupervisorLimits.STAY_AWAY, SupervisorLimits.RETURN_AFTER - ago);
+    return rest <= 0
+        ? Step.to(state)
+        : Step.to(
+            state.with(controller.without(RolePhase.RESTING, state.awake() + rest)),
+            SupervisorMachine.alarm(
+                "this node has given up on a failing daemon, so it joins only in "
+                    + Math.ceilDiv(rest, 1000)
+                    + " s; to join at once, restart it"));
   }
 
   /** A role can't work as it is configured: it is not started again, and the node is no use. */

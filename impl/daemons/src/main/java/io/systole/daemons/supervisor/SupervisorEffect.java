@@ -30,6 +30,9 @@ public sealed interface SupervisorEffect {
   /** Ask the controller to have all that runs here moved away; ends in {@code LeaveEnded}. */
   record AskLeave() implements SupervisorEffect {}
 
+  /** Store that the node has given up; the next supervisor may get {@code GaveUpBefore}. */
+  record RememberGivingUp() implements SupervisorEffect {}
+
   /** Restart the machine without waiting for anything. */
   record RestartMachine() implements SupervisorEffect {}
 

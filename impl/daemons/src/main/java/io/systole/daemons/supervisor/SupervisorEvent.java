@@ -9,6 +9,13 @@ public sealed interface SupervisorEvent {
   /** The supervisor's process has begun. */
   record Began(long now) implements SupervisorEvent {}
 
+  /**
+   * An earlier supervisor has given up on a failing role, and has not stayed away afterwards.
+   *
+   * @param ago in milliseconds; negative if the time of day was set back
+   */
+  record GaveUpBefore(long ago, long now) implements SupervisorEvent {}
+
   /** A process that an earlier supervisor started still serves the role. */
   record Found(String role, long pid, long now) implements SupervisorEvent {}
 

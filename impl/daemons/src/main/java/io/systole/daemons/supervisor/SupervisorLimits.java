@@ -50,6 +50,9 @@ public record SupervisorLimits(
   /** Long enough for the peers to fence the node. */
   static final long STAY_AWAY = 120_000;
 
+  /** From giving up until the peers have fenced the node, and have had the time to recover. */
+  static final long RETURN_AFTER = 240_000;
+
   /**
    * The limits of a node.
    *

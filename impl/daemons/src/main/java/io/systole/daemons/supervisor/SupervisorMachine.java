@@ -44,6 +44,8 @@ public final class SupervisorMachine
     Step<SupervisorState, SupervisorEffect> step =
         switch (e) {
           case SupervisorEvent.Began _ -> Step.to(state);
+          case SupervisorEvent.GaveUpBefore earlier ->
+              of(state, CONTROLLER, (s, r) -> SupervisorCourse.returnLater(s, r, earlier.ago()));
           case SupervisorEvent.Found found -> of(state, found.role(), (s, r) -> found(s, r, found));
           case SupervisorEvent.Missed missed -> of(state, missed.role(), SupervisorMachine::missed);
           case SupervisorEvent.Launched launched ->

@@ -86,6 +86,8 @@ public final class SupervisorRole implements Role {
                     SupervisorInvariants.ALL)),
             new Looks(context.loop(), this::ticked));
     watchdog = host().watchdog(this::watchdogFailed);
+    Optional<Long> gaveUp = mark().flatMap(GiveUpMark::take);
+    gaveUp.ifPresent(ago -> step(new SupervisorEvent.GaveUpBefore(ago, now()), "mark"));
     if (watchdog.filter(NodeHost.Watchdog::isInherited).isPresent()) {
       step(new SupervisorEvent.WatchdogInherited(now()), "watchdog");
     }
@@ -190,6 +192,7 @@ public final class SupervisorRole implements Role {
           signal(role, pid, Supervised::terminate);
       case SupervisorEffect.Kill(String role, long pid) -> signal(role, pid, Supervised::kill);
       case SupervisorEffect.AskLeave() -> askLeave();
+      case SupervisorEffect.RememberGivingUp() -> mark().ifPresent(GiveUpMark::set);
       case SupervisorEffect.RestartMachine() -> host().restartMachine();
       case SupervisorEffect.ArmWatchdog(long _) -> watchdog.ifPresent(NodeHost.Watchdog::arm);
       case SupervisorEffect.FeedWatchdog() -> watchdog.ifPresent(NodeHost.Watchdog::feed);
@@ -323,7 +326,15 @@ public final class SupervisorRole implements Role {
         context().log().log(Level.WARNING, "{0} was not removed: {1}", new Object[] {role, e});
       }
     }
+    if (ending == Ending.GIVE_UP && state().limits().stayAway() > 0) {
+      var _ = mark().flatMap(GiveUpMark::take); // It has stayed away, or was stopped.
+    }
     owner.ended(ending);
+  }
+
+  /** Without a service manager, only an administrator starts the node again. */
+  private Optional<GiveUpMark> mark() {
+    return host().hasServiceManager() ? Optional.of(new GiveUpMark(context())) : Optional.empty();
   }
 
   private void watchdogFailed(String reason) {

@@ -7,6 +7,8 @@ import com.google.common.collect.ImmutableList;
 import io.systole.daemons.runtime.NodeConfiguration.Supervision;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Roles that fail soon after each start. */
 class FailingRolesTest extends SupervisorSteps {
@@ -74,6 +76,26 @@ class FailingRolesTest extends SupervisorSteps {
     step(exited("cib", 10));
     assertEquals(NodePhase.ABANDONED, state.phase());
     assertEquals(SupervisorLimits.STAY_AWAY, state.stopAt() - state.awake());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"70000, 120000", "200000, 40000", "-5000000, 120000"})
+  void aNodeThatIsBackSoonAfterGivingUpPutsOffItsController(long ago, long rest) {
+    step(new SupervisorEvent.GaveUpBefore(ago, now));
+    long back = now;
+    start("cib", 10);
+    while (phase("controller") == RolePhase.RESTING && now - back <= rest) {
+      tickWithAnswers("cib");
+    }
+    assertEquals(rest, now - back);
+    assertEquals(RolePhase.SOUGHT, phase("controller"));
+  }
+
+  @Test
+  void aNodeThatIsBackLateJoinsAtOnce() {
+    step(new SupervisorEvent.GaveUpBefore(SupervisorLimits.RETURN_AFTER, now));
+    start("cib", 10);
+    assertEquals(RolePhase.SOUGHT, phase("controller"));
   }
 
   private void startAllUnderSystemd() {

@@ -28,6 +28,7 @@ final class PlayedHost implements NodeHost, NodeHost.Watchdog {
   boolean inherited;
   boolean launchFails;
   boolean chores;
+  boolean managed;
 
   PlayedHost(ManualNode node) {
     this.node = node;
@@ -106,7 +107,7 @@ final class PlayedHost implements NodeHost, NodeHost.Watchdog {
 
   @Override
   public boolean hasServiceManager() {
-    return false;
+    return managed;
   }
 
   @Override

@@ -269,7 +269,8 @@ class SupervisorMachineTest extends SupervisorSteps {
       start("cib", pid);
     }
     assertEquals(
-        ImmutableList.of(new SupervisorEffect.Kill("controller", 11)),
+        ImmutableList.of(
+            new SupervisorEffect.RememberGivingUp(), new SupervisorEffect.Kill("controller", 11)),
         acts(step(exited("cib", pid))));
     assertEquals(
         ImmutableList.of(new SupervisorEffect.End(Ending.GIVE_UP)),

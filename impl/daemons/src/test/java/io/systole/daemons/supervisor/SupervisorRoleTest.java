@@ -365,6 +365,30 @@ class SupervisorRoleTest {
     assertEquals("MISCONFIGURED", owner.getLast());
   }
 
+  @ParameterizedTest
+  @CsvSource({"true, 0, false", "true, 121, true", "false, 0, true"})
+  void aRebootDoesNotCutTheTimeAwayShort(boolean managed, int untilReboot, boolean joins)
+      throws Exception {
+    prepare("restarts-per-minute='1'");
+    host.managed = managed;
+    start();
+    host.daemon("executor").end();
+    pass(1);
+    host.daemon("fencer").end();
+    pass(untilReboot);
+
+    assertEquals(joins, launchedAfterReboot(managed).contains("launch controller"));
+    assertTrue(launchedAfterReboot(managed).contains("launch controller"), "it waits only once");
+  }
+
+  private String launchedAfterReboot(boolean managed) throws Exception {
+    prepare("");
+    host.managed = managed;
+    role.start(node);
+    pass(1);
+    return host.done();
+  }
+
   private void prepare(String supervision) throws Exception {
     node = new ManualNode(folder, ManualNode.engine(3) + "<supervision " + supervision + "/>");
     PlayedHost machine = new PlayedHost(node);

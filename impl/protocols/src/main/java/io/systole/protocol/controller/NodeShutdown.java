@@ -71,7 +71,7 @@ final class NodeShutdown {
     if (waitsForItsTurn(step, node)) {
       return;
     }
-    if (isProbed(step, node)) {
+    if (isBeingProbed(step, node)) {
       SchedulerRequests.wantAfterwards(step, node + " leaves when it has been probed");
       return;
     }
@@ -84,9 +84,9 @@ final class NodeShutdown {
 
   /**
    * The graph does not order a shutdown after probes. A node that left before their results would
-   * count as empty, whatever they find.
+   * count as empty, whatever they find. {@code shutdown-escalation} ends this wait, too.
    */
-  private static boolean isProbed(StepContext step, NodeName node) {
+  private static boolean isBeingProbed(StepContext step, NodeName node) {
     return step.state().transition().run().stream()
         .flatMap(run -> run.graph().actions().values().stream())
         .anyMatch(action ->
