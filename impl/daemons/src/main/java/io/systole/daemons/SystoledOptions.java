@@ -1,6 +1,7 @@
 package io.systole.daemons;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.daemons.runtime.DefaultConfiguration;
 import java.nio.file.Path;
 import java.util.Iterator;
 import java.util.List;
@@ -15,8 +16,6 @@ import java.util.List;
  */
 record SystoledOptions(String role, Path config, boolean logFile, boolean verbose) {
 
-  static final Path DEFAULT_CONFIG = Path.of("/etc/systole/systole.xml");
-
   /** A command line that is not understood, with what is wrong. */
   static final class UsageException extends Exception {
 
@@ -30,7 +29,7 @@ record SystoledOptions(String role, Path config, boolean logFile, boolean verbos
   static SystoledOptions parse(List<String> arguments, ImmutableList<String> roles)
       throws UsageException {
     String role = "";
-    Path config = DEFAULT_CONFIG;
+    Path config = DefaultConfiguration.FILE;
     boolean logFile = true;
     boolean verbose = false;
     Iterator<String> rest = arguments.iterator();
@@ -85,7 +84,7 @@ record SystoledOptions(String role, Path config, boolean logFile, boolean verbos
     70 internal error, 75 start again because the program was replaced, 78 unusable configuration.
     """
         .replace("%ROLES%", String.join(", ", roles))
-        .replace("%CONFIG%", DEFAULT_CONFIG.toString());
+        .replace("%CONFIG%", DefaultConfiguration.FILE.toString());
   }
 
   private static String value(String option, Iterator<String> rest) throws UsageException {

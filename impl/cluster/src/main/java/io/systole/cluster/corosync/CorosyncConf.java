@@ -162,6 +162,14 @@ public final class CorosyncConf {
     return number("consensus", tokenMillis() * 6 / 5);
   }
 
+  /** Whether this is the example that Debian's package brings, which is nobody's cluster. */
+  public boolean isExample() {
+    return value("totem", "cluster_name").equals(Optional.of("debian"))
+        && values().entrySet().stream()
+            .anyMatch(
+                at -> at.getKey().endsWith(".ring0_addr") && at.getValue().equals("127.0.0.1"));
+  }
+
   public boolean twoNode() {
     return value("quorum", "two_node").filter("1"::equals).isPresent();
   }

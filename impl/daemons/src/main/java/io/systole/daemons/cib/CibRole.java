@@ -91,8 +91,7 @@ public final class CibRole implements Role {
 
   /** Stores the CIB in the folder {@code cib} of the node's state. */
   public CibRole() {
-    this(context ->
-        context.platform().disk().folder(context.configuration().state().resolve("cib")));
+    this(context -> context.platform().disk().folder(InitialCib.folder(context)));
   }
 
   CibRole(FilesOpener opener) {
@@ -118,12 +117,15 @@ public final class CibRole implements Role {
     Runner<CibState, CibEvent, CibEffect> replica =
         MachineShell.runner(
             context, new MachineShell.Parts<>("Cib", new CibReplica(), initial, CibInvariants.ALL));
+    Optional<CheckpointKeeper> copies =
+        InitialCib.checkpoints(context)
+            .map(checkpoints -> new CheckpointKeeper(context, checkpoints, initial.copy().cib()));
     running =
         Optional.of(
             new Running(
                 context,
                 replica,
-                new CibWriter(context, store),
+                new CibWriter(context, store, copies),
                 new DiskWatch(context, this::diskChanged),
                 history,
                 join(context)));

@@ -6,7 +6,7 @@ import io.systole.cib.store.SaveResult;
 import io.systole.daemons.runtime.Platform;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.protocol.cib.CibEvent;
-import java.io.IOException;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Writes the CIB to disk on a thread of its own, one after another. */
@@ -15,12 +15,13 @@ final class CibWriter implements AutoCloseable {
   private final RoleContext context;
   private final CibStore store;
   private final Platform.Worker thread;
-  private final Checkpoints checkpoints = new Checkpoints(Checkpoints.FOLDER);
+  private final Optional<CheckpointKeeper> copies;
 
   /** For the loop alone: a full disk is logged when it is met, and not at each attempt. */
   private boolean failing;
 
-  CibWriter(RoleContext context, CibStore store) {
+  CibWriter(RoleContext context, CibStore store, Optional<CheckpointKeeper> copies) {
+    this.copies = copies;
     this.context = context;
     this.store = store;
     this.thread = context.platform().worker("cib-store");
@@ -31,24 +32,14 @@ final class CibWriter implements AutoCloseable {
     thread.execute(() -> {
       SaveResult result = store.save(stored);
       context.loop().post("end of storing", () -> ended.accept(event(stored, result)));
-      if (result instanceof SaveResult.Saved && context.configuration().isOnlyNode()) {
-        checkpoint(stored);
-      }
     });
-  }
-
-  private void checkpoint(StoredCib stored) {
-    try {
-      checkpoints.write(stored.cib());
-    } catch (IOException e) {
-      context.log().warning("no copy of the CIB for front ends was written: " + e);
-    }
   }
 
   /** Lets what is being written end; nothing more is written. */
   @Override
   public void close() {
     thread.close();
+    copies.ifPresent(CheckpointKeeper::close);
   }
 
   private CibEvent event(StoredCib stored, SaveResult result) {
@@ -59,6 +50,7 @@ final class CibWriter implements AutoCloseable {
           context.log().info("the CIB can be stored again");
         }
         failing = false;
+        copies.ifPresent(keeper -> keeper.stored(stored.cib()));
         yield new CibEvent.Stored(stored);
       }
       case SaveResult.Failed failed -> {

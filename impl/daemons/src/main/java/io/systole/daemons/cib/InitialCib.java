@@ -6,15 +6,40 @@ import io.systole.cib.store.CibStore;
 import io.systole.cib.store.LoadResult;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.daemons.runtime.RoleException;
+import java.nio.file.Path;
+import java.time.Instant;
 import java.util.Optional;
 
 /** Finds the CIB with which a replica starts. */
 final class InitialCib {
   private InitialCib() {}
 
+  /** The copies for front ends, unless several nodes share this machine. */
+  static Optional<Checkpoints> checkpoints(RoleContext context) {
+    return context.configuration().isOnlyNode()
+        ? Optional.of(new Checkpoints(Checkpoints.FOLDER, folder(context).resolve("copy.digests")))
+        : Optional.empty();
+  }
+
   static StoredCib of(RoleContext context, CibStore store, CibHistory history)
       throws RoleException {
-    return load(context, store).orElseGet(() -> restored(context, history));
+    StoredCib stored = load(context, store).orElseGet(() -> restored(context, history));
+    Optional<Checkpoints> checkpoints = checkpoints(context);
+    if (checkpoints.isEmpty()) {
+      return stored;
+    }
+    String time = Instant.ofEpochMilli(context.platform().nowMillis()).toString();
+    Path aside = folder(context).resolve("before-" + time + ".xml");
+    StoredCib wanted =
+        new ChangedCibFile(checkpoints.get(), store, aside, context.log()).obey(stored);
+    if (!wanted.equals(stored)) {
+      history.add("cib.xml", context.node().value(), stored.cib(), wanted.cib());
+    }
+    return wanted;
+  }
+
+  static Path folder(RoleContext context) {
+    return context.configuration().state().resolve("cib");
   }
 
   /**

@@ -34,16 +34,20 @@ final class ConfigurationFile {
     try (InputStream in = Files.newInputStream(file)) {
       return Xml.parse(in, LIMITS);
     } catch (NoSuchFileException e) {
-      throw new ConfigurationException(
-          file,
-          0,
-          "there is no such file; 'systole cluster setup' writes one"
-              + " (see install.md in the documentation)");
+      return DefaultConfiguration.inPlaceOf(file).orElseThrow(() -> missing(file));
     } catch (IOException e) {
       throw new ConfigurationException(file, 0, "can't be read: " + e);
     } catch (XmlException e) {
       throw new ConfigurationException(file, e.line(), cause(file, e));
     }
+  }
+
+  private static ConfigurationException missing(Path file) {
+    return new ConfigurationException(
+        file,
+        0,
+        "there is no such file; 'systole cluster setup' writes one"
+            + " (see install.md in the documentation)");
   }
 
   private static String cause(Path file, XmlException fault) throws ConfigurationException {

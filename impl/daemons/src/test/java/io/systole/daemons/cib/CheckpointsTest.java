@@ -19,7 +19,7 @@ class CheckpointsTest {
 
   @Test
   void eachVersionIsKeptOnceAndTheOldestGo() throws Exception {
-    Checkpoints checkpoints = new Checkpoints(folder);
+    Checkpoints checkpoints = new Checkpoints(folder, folder.resolve("record"));
     for (int epoch = 1; epoch <= Checkpoints.KEPT + 2; epoch++) {
       checkpoints.write(Cib.empty().withVersion(new CibVersion(0, epoch, 0)));
       checkpoints.write(Cib.empty().withVersion(new CibVersion(0, epoch, 0)));
@@ -34,7 +34,7 @@ class CheckpointsTest {
   void pacemakersOwnCibIsLeftAlone() throws IOException {
     Path own = Files.writeString(folder.resolve("cib.xml"), "own");
     Files.createFile(folder.resolve("cib.xml.sig"));
-    new Checkpoints(folder).write(Cib.empty());
+    new Checkpoints(folder, folder.resolve("record")).write(Cib.empty());
     assertEquals("own", Files.readString(own));
   }
 
@@ -43,7 +43,7 @@ class CheckpointsTest {
     Path other = Files.writeString(folder.resolve("other"), "other");
     Files.createSymbolicLink(folder.resolve("cib.xml"), other);
     Files.createSymbolicLink(folder.resolve(".cib.new"), other);
-    new Checkpoints(folder).write(Cib.empty());
+    new Checkpoints(folder, folder.resolve("record")).write(Cib.empty());
     assertEquals("other", Files.readString(other));
   }
 
