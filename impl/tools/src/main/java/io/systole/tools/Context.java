@@ -3,6 +3,7 @@ package io.systole.tools;
 import com.google.common.collect.ImmutableList;
 import io.systole.agents.AgentSettings;
 import io.systole.daemons.runtime.ConfigurationException;
+import io.systole.daemons.runtime.DefaultConfiguration;
 import io.systole.daemons.runtime.NodeAgents;
 import io.systole.daemons.runtime.NodeConfiguration;
 import io.systole.tools.cib.CibAccess;
@@ -37,9 +38,6 @@ public final class Context implements AutoCloseable {
                       "The node's configuration (default: $SYSTOLE_CONFIG, or"
                           + " /etc/systole/systole.xml).")
                   .get());
-
-  /** Where an installed node has its configuration. */
-  public static final Path DEFAULT_CONFIGURATION = Path.of("/etc/systole/systole.xml");
 
   private final Path file;
   private final Terminal terminal;
@@ -76,7 +74,8 @@ public final class Context implements AutoCloseable {
   public static Context of(
       CommandLine line, Terminal terminal, UnaryOperator<String> environment, String request) {
     String fromEnvironment = environment.apply("SYSTOLE_CONFIG");
-    Path otherwise = fromEnvironment.isEmpty() ? DEFAULT_CONFIGURATION : Path.of(fromEnvironment);
+    Path otherwise =
+        fromEnvironment.isEmpty() ? DefaultConfiguration.FILE : Path.of(fromEnvironment);
     String named = line.getOptionValue("config");
     return new Context(named == null ? otherwise : Path.of(named), terminal, environment, request);
   }
@@ -114,7 +113,7 @@ public final class Context implements AutoCloseable {
 
   /** Where agents are: as the node is configured, or in the usual places if this is no node. */
   public AgentSettings agents() throws ToolException {
-    return Files.exists(file)
+    return Files.exists(file) || DefaultConfiguration.standsInFor(file)
         ? NodeAgents.settings(configuration(), Optional.of(Image.home()))
         : AgentSettings.standard(Image.home().resolve("agents"));
   }

@@ -4,6 +4,8 @@ import static io.systole.tools.LongOptions.value;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.primitives.Ints;
+import io.systole.cluster.corosync.CorosyncConf;
+import io.systole.daemons.runtime.DefaultConfiguration;
 import io.systole.kernel.NodeName;
 import io.systole.posix.PrivateFiles;
 import io.systole.tools.Command;
@@ -12,7 +14,9 @@ import io.systole.tools.ExitCode;
 import io.systole.tools.ToolException;
 import io.systole.tools.node.NodeProcess;
 import io.systole.tools.preflight.CheckCommand;
+import io.systole.xml.Xml;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -84,14 +88,14 @@ public final class ClusterCommands {
       Path key = root.resolve("etc/corosync/authkey");
       Path conf = root.resolve("etc/corosync/corosync.conf");
       boolean example = isExample(conf);
-      write(conf, setup.corosyncConf().getBytes(java.nio.charset.StandardCharsets.UTF_8), force);
+      write(conf, setup.corosyncConf().getBytes(StandardCharsets.UTF_8), force);
       if (line.hasOption("key") || !Files.exists(key)) {
         write(key, key(line), force);
       }
       write(
           root.resolve("etc/systole/systole.xml"),
-          Setup.systoleXml(setup.cluster(), setup.self().value())
-              .getBytes(java.nio.charset.StandardCharsets.UTF_8),
+          Xml.writeIndented(DefaultConfiguration.of(setup.cluster(), setup.self().value()))
+              .getBytes(StandardCharsets.UTF_8),
           force);
       if (example && root.equals(Path.of("/"))) {
         stopExample(context);
@@ -150,7 +154,10 @@ public final class ClusterCommands {
 
     private static boolean isExample(Path file) throws ToolException {
       try {
-        return Files.exists(file) && Setup.isExample(Files.readAllBytes(file));
+        return Files.exists(file)
+            && CorosyncConf.parse(Files.readString(file, StandardCharsets.ISO_8859_1)).isExample();
+      } catch (CorosyncConf.MalformedException somebodyWroteIt) {
+        return false;
       } catch (IOException e) {
         throw new ToolException(
             ExitCode.NO_INPUT, "cannot read " + file + ": " + e, "Run this as root.");

@@ -4,9 +4,6 @@ import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
 import io.systole.kernel.NodeName;
 import io.systole.tools.ToolException;
-import io.systole.xml.Element;
-import io.systole.xml.Xml;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
@@ -54,12 +51,6 @@ public record Setup(String cluster, NodeName self, ImmutableList<Place> nodes, i
     return all;
   }
 
-  /** Whether this is the example that Debian's package of Corosync brings, as it comes. */
-  static boolean isExample(byte[] file) {
-    String text = new String(file, StandardCharsets.ISO_8859_1);
-    return text.contains("cluster_name: debian") && text.contains("ring0_addr: 127.0.0.1");
-  }
-
   public String corosyncConf() {
     StringBuilder text = new StringBuilder();
     text.append("# Written by 'systole cluster setup'. The same file belongs on all nodes.\n");
@@ -81,13 +72,5 @@ public record Setup(String cluster, NodeName self, ImmutableList<Place> nodes, i
       text.append("  }\n");
     }
     return text.append("}\n").toString();
-  }
-
-  /** The usual configuration of a node on Corosync. */
-  public static String systoleXml(String cluster, String node) {
-    return Xml.writeIndented(
-        Element.of("systole", "cluster", cluster, "node", node, "group", "haclient")
-            .plus(Element.of("engine", "type", "corosync"))
-            .plus(Element.of("agents", "ocf", "/usr/lib/ocf", "fence", "/usr/sbin")));
   }
 }

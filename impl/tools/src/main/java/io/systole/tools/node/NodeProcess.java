@@ -1,9 +1,9 @@
 package io.systole.tools.node;
 
+import io.systole.daemons.runtime.DefaultConfiguration;
 import io.systole.daemons.runtime.NodeConfiguration;
 import io.systole.posix.PrivateFiles;
 import io.systole.tools.ClusterClient;
-import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
 import io.systole.tools.Image;
 import io.systole.tools.Terminal;
@@ -95,7 +95,7 @@ public final class NodeProcess {
 
   /** Whether the unit is this node's, and systemd answers a question about it with yes. */
   private boolean hasUnit(String question) throws ToolException {
-    return configuration.file().equals(Context.DEFAULT_CONFIGURATION)
+    return configuration.file().equals(DefaultConfiguration.FILE)
         && Files.isDirectory(Path.of("/run/systemd/system"))
         && NodeShell.local(NodeShell.BRIEF).ask("systemctl " + question + " systole").isPresent();
   }

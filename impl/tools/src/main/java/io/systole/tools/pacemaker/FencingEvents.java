@@ -11,6 +11,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Shows what was fenced, as Pacemaker does. */
 final class FencingEvents {
@@ -38,9 +39,18 @@ final class FencingEvents {
             .collect(ImmutableList.toImmutableList());
   }
 
-  /** The last success alone. */
+  /** When a node was last turned off or rebooted, in seconds since 1970. */
+  static Optional<Long> lastOff(List<Element> operations, String target) {
+    return operations.stream()
+        .filter(o -> isOff(o) && NodeName.same(o.attribute("target", ""), target))
+        .map(o -> time(o, "finished").getEpochSecond())
+        .max(Long::compare);
+  }
+
+  /** The last success. The agent {@code controld} also looks for pending ones in the XML. */
   void showLatest() {
-    show(latest(false).map(ImmutableList::of).orElse(ImmutableList.of()));
+    Stream<Element> pending = operations.stream().filter(o -> output.xml() && isPending(o));
+    show(Stream.concat(pending, latest(false).stream()).toList());
   }
 
   /** All that is known, the latest first. */
@@ -77,9 +87,17 @@ final class FencingEvents {
 
   private Optional<Element> latest(boolean off) {
     return operations.stream()
-        .filter(o -> o.attribute("status", "").equals("ok"))
-        .filter(o -> !off || !o.attribute("action", "").equals("on"))
+        .filter(o -> off ? isOff(o) : o.attribute("status", "").equals("ok"))
         .reduce((before, after) -> after);
+  }
+
+  private static boolean isOff(Element operation) {
+    return operation.attribute("status", "").equals("ok")
+        && !operation.attribute("action", "").equals("on");
+  }
+
+  private static boolean isPending(Element operation) {
+    return operation.attribute("status", "").equals("pending");
   }
 
   private void show(List<Element> shown) {
@@ -105,6 +123,9 @@ final class FencingEvents {
         .attribute("reason")
         .filter(reason -> !reason.isEmpty())
         .ifPresent(reason -> event.attribute("exit-reason", reason));
+    if (isPending(operation)) {
+      event.attribute("extended-status", status);
+    }
     event.attribute("delegate", operation.attribute("executor"));
     if (operation.has("finished")) {
       event.attribute("completed", moment(operation, "finished"));

@@ -57,6 +57,7 @@ public final class PacemakerCommands {
         new DaemonTool(),
         new DateTool(),
         new DiffTool(),
+        new DlmFencingTool(),
         new ErrorTool(),
         new FailCountTool(),
         new FencingTool(),

@@ -2,7 +2,6 @@ package io.systole.tools.preflight;
 
 import static com.google.common.base.Strings.lenientFormat;
 
-import com.google.common.base.Splitter;
 import io.systole.cib.options.ClusterOption;
 import io.systole.cib.options.WatchdogWait;
 import io.systole.cib.values.Values;
@@ -14,7 +13,6 @@ import io.systole.tools.ToolException;
 import io.systole.tools.shell.Shell;
 import io.systole.tools.status.WatchdogRefusals;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -29,29 +27,22 @@ record WatchdogChecks(
     if (cluster.filter(WatchdogRefusals::isReliedOn).isPresent()) {
       votes(own);
     }
-    Map<String, String> sbd =
-        UnitChecks.settings(shell.ask("cat /etc/sysconfig/sbd || cat /etc/default/sbd").orElse(""));
-    List<String> disks =
-        Splitter.on(';')
-            .trimResults()
-            .omitEmptyStrings()
-            .splitToList(sbd.getOrDefault("SBD_DEVICE", ""));
-    boolean used = !disks.isEmpty() || (!sbd.isEmpty() && own.isEmpty() && waitedSeconds() != 0);
+    Sbd sbd = Sbd.of(shell);
+    List<String> disks = sbd.disks();
+    boolean used =
+        !disks.isEmpty() || (!sbd.settings().isEmpty() && own.isEmpty() && waitedSeconds() != 0);
     if (used) {
       settings(sbd);
-      disks(disks);
+      disks(sbd);
     }
     if (used || own.isPresent()) {
       times(
           own.map(known -> known.timeout().toSeconds())
               .orElse(
-                  (long)
-                      Values.integer(
-                          sbd.getOrDefault("SBD_WATCHDOG_TIMEOUT", ""), SBD_DEFAULT_SECONDS)),
+                  (long) Values.integer(sbd.setting("SBD_WATCHDOG_TIMEOUT"), SBD_DEFAULT_SECONDS)),
           !disks.isEmpty());
       device(
-          own.map(known -> known.device().toString())
-              .orElse(sbd.getOrDefault("SBD_WATCHDOG_DEV", "/dev/watchdog")),
+          own.map(known -> known.device().toString()).orElse(sbd.watchdogDevice()),
           used && own.isPresent());
     }
   }
@@ -72,7 +63,7 @@ record WatchdogChecks(
                 refusal.remedy()));
   }
 
-  private void settings(Map<String, String> sbd) throws ToolException {
+  private void settings(Sbd sbd) throws ToolException {
     if (shell.ask("systemctl is-enabled sbd && systemctl is-active sbd").isEmpty()) {
       out.add(
           Check.SBD_INACTIVE,
@@ -80,13 +71,13 @@ record WatchdogChecks(
           "running",
           "systemctl enable sbd; then restart the cluster on this node");
     }
-    if (Values.isFalse(sbd.getOrDefault("SBD_PACEMAKER", ""))) {
+    if (Values.isFalse(sbd.setting("SBD_PACEMAKER"))) {
       edit(
           Check.SBD_PACEMAKER,
           "SBD_PACEMAKER=no: the loss of the disks resets a healthy node",
           "SBD_PACEMAKER=yes");
     }
-    if (sbd.getOrDefault("SBD_STARTMODE", "").equals("clean")) {
+    if (sbd.setting("SBD_STARTMODE").equals("clean")) {
       edit(
           Check.SBD_START_MODE,
           "SBD_STARTMODE=clean: a fenced node stays away",
@@ -94,27 +85,26 @@ record WatchdogChecks(
     }
   }
 
-  private void disks(List<String> disks) throws ToolException {
+  private void disks(Sbd sbd) throws ToolException {
+    List<String> disks = sbd.disks();
     Set<String> times = new TreeSet<>();
     for (String disk : disks) {
-      String header = shell.ask("sbd -d " + Shell.quoted(disk) + " dump").orElse("");
-      int watchdog =
-          Values.integer(header.replaceFirst("(?s).*\\(watchdog\\)\\s*: (\\d+).*", "$1"), 0);
-      int wait = Values.integer(header.replaceFirst("(?s).*\\(msgwait\\)\\s*: (\\d+).*", "$1"), 0);
-      times.add(watchdog + "/" + wait + " s");
-      if (wait < 2 * watchdog) {
+      Sbd.Header header = sbd.header(disk).orElse(new Sbd.Header(0, 0));
+      times.add(header.watchdog() + "/" + header.msgwait() + " s");
+      if (header.msgwait() < header.advisedMsgwait()) {
         out.add(
             Check.SBD_MSGWAIT,
-            "msgwait of " + disk + " is " + wait + " s",
-            2 * watchdog + " s",
+            "msgwait of " + disk + " is " + header.msgwait() + " s",
+            header.advisedMsgwait() + " s",
             lenientFormat(
                 "with the cluster stopped: sbd -d %s -1 %s -4 %s create",
-                Shell.quoted(disk), watchdog, 2 * watchdog));
+                Shell.quoted(disk), header.watchdog(), header.advisedMsgwait()));
       }
+      long needed = header.advisedFencingSeconds();
       if (cluster
-          .filter(known -> known.options().millis(ClusterOption.FENCING_TIMEOUT) < 1200L * wait)
+          .filter(known -> known.options().millis(ClusterOption.FENCING_TIMEOUT) < 1000 * needed)
           .isPresent()) {
-        option(Check.FENCING_TIMEOUT, ClusterOption.FENCING_TIMEOUT, Math.ceilDiv(6 * wait, 5));
+        option(Check.FENCING_TIMEOUT, ClusterOption.FENCING_TIMEOUT, needed);
       }
     }
     if (disks.size() == 2 || times.size() > 1) {

@@ -49,8 +49,10 @@ final class NodeReport {
     Shell shell = NodeShell.local(NodeShell.BRIEF);
     report.learnSecrets(Secrets.of(node).folder());
     report.add("version.txt", () -> Version.line() + "\n" + shell.must("uname -a"));
-    report.add(
-        "systole.xml", () -> new String(Files.readAllBytes(node.file()), StandardCharsets.UTF_8));
+    if (Files.exists(node.file())) {
+      report.add(
+          "systole.xml", () -> new String(Files.readAllBytes(node.file()), StandardCharsets.UTF_8));
+    }
     report.add("daemons.xml", () -> Xml.writeIndented(cluster.supervisorState()));
     report.add("fencing.xml", () -> Xml.writeIndented(cluster.fenceHistory()));
     report.add(CHANGES, () -> Xml.writeIndented(cluster.query(Element.of("history"))));

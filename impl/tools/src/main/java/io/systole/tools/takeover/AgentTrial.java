@@ -35,9 +35,6 @@ import java.util.Optional;
  */
 record AgentTrial(AgentSettings settings, Secrets secrets, ClusterState cluster) {
 
-  static final String PROBLEM = "problem";
-  static final String WARNING = "warning";
-
   private static final Duration MONITOR_TIMEOUT = Duration.ofSeconds(60);
 
   /** One {@code <problem>} or {@code <warning>} for each failure. */
@@ -63,9 +60,8 @@ record AgentTrial(AgentSettings settings, Secrets secrets, ClusterState cluster)
         trouble = monitor(resource, node);
       }
       // Pacemaker may fail in the same way where the resource does not run.
-      trouble.ifPresent(why ->
-          found.add(
-              Element.of(runs ? PROBLEM : WARNING, "text", resource.configId() + ": " + why)));
+      TrialResult kind = runs ? TrialResult.PROBLEM : TrialResult.WARNING;
+      trouble.ifPresent(why -> found.add(kind.saying(resource.configId() + ": " + why)));
     }
     return found.build();
   }

@@ -5,12 +5,12 @@ import io.systole.posix.PrivateFiles;
 import io.systole.tools.ExitCode;
 import io.systole.tools.ToolException;
 import io.systole.tools.simulate.CibSource;
+import io.systole.tools.status.Services;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.EnumSet;
 import java.util.Optional;
 
 /**
@@ -28,17 +28,21 @@ record Journal(Manager to, Journal.Step next, String id, boolean maintenance, El
   /** In order. From the end of the first to the end of the last, nothing is recovered. */
   enum Step {
     FREEZE,
+    /** Only on the way back from {@link #CONNECT}, where the manager would stop guests. */
+    REFREEZE,
     STOP,
     PREPARE,
     START,
     LOAD,
+    /** Only with remote nodes; see {@link RemoteHandover}. */
+    CONNECT,
     COMPARE,
     THAW,
     DONE;
 
     boolean asksTheManager() {
       return switch (this) {
-        case FREEZE, LOAD, COMPARE, THAW -> true;
+        case FREEZE, REFREEZE, LOAD, CONNECT, COMPARE, THAW -> true;
         case STOP, PREPARE, START, DONE -> false;
       };
     }
@@ -66,12 +70,21 @@ record Journal(Manager to, Journal.Step next, String id, boolean maintenance, El
   }
 
   Journal advanced(Element saved) {
-    return new Journal(
-        to,
-        EnumSet.range(next, Journal.Step.DONE).stream().skip(1).findFirst().orElse(next),
-        id,
-        maintenance,
-        saved);
+    Journal.Step following =
+        switch (next) {
+          case FREEZE, REFREEZE -> Journal.Step.STOP;
+          case STOP -> Journal.Step.PREPARE;
+          case PREPARE -> Journal.Step.START;
+          case START -> Journal.Step.LOAD;
+          case LOAD ->
+              RemoteHandover.isNeeded(Services.present(saved))
+                  ? Journal.Step.CONNECT
+                  : Journal.Step.COMPARE;
+          case CONNECT -> Journal.Step.COMPARE;
+          case COMPARE -> Journal.Step.THAW;
+          case THAW, DONE -> Journal.Step.DONE;
+        };
+    return new Journal(to, following, id, maintenance, saved);
   }
 
   /** The way back from here. */
@@ -80,6 +93,7 @@ record Journal(Manager to, Journal.Step next, String id, boolean maintenance, El
         switch (next) {
           case FREEZE -> Journal.Step.THAW;
           case STOP, PREPARE, START, LOAD, COMPARE -> Journal.Step.STOP;
+          case CONNECT, REFREEZE -> Journal.Step.REFREEZE;
           case THAW, DONE -> Journal.Step.FREEZE;
         };
     return new Journal(to.other(), first, id + "-back", maintenance, cib);

@@ -29,7 +29,6 @@ enum Manager {
       fi
       install -d -m 750 -o hacluster -g haclient /var/lib/pacemaker/cib
       [ ! -d "$old" ] || { mkdir -p "$new" && cp -a "$old/." "$new"; }
-      [ -e /etc/systole/systole.xml ] || printf %s "$configuration" >/etc/systole/systole.xml
       # A manager removes only its own file, and with the other's a unit could not stop before it.
       for file in /run/systemd/system/*.d/"50-$from.conf"; do
         [ ! -e "$file" ] || mv "$file" "${file%/*}/50-$to.conf"
@@ -65,16 +64,15 @@ enum Manager {
    * Moves the state of both managers aside, so that this one begins without resources, and gives it
    * the secrets and the commands.
    */
-  String prepare(Path kept, String configuration) {
+  String prepare(Path kept) {
     return lenientFormat(
-        "from=%s to=%s kept=%s old=%s new=%s paths=%s configuration=%s\n%s",
+        "from=%s to=%s kept=%s old=%s new=%s paths=%s\n%s",
         other().unit(),
         unit(),
         Shell.quoted(kept.toString()),
         other().secrets,
         secrets,
         this == SYSTOLE ? "claim" : "release",
-        Shell.quoted(configuration),
         PREPARE);
   }
 }

@@ -7,11 +7,11 @@ import com.google.common.base.Stopwatch;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Maps;
 import io.systole.cib.options.ClusterOption;
+import io.systole.cib.values.Values;
 import io.systole.scheduler.state.Resource;
 import io.systole.tools.ExitCode;
 import io.systole.tools.Terminal;
 import io.systole.tools.ToolException;
-import io.systole.tools.cluster.Setup;
 import io.systole.tools.shell.NodeShell;
 import io.systole.tools.shell.Shell;
 import io.systole.tools.shell.Steps;
@@ -22,7 +22,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
 /**
@@ -44,7 +43,8 @@ record Takeover(Terminal terminal, Shell here, ImmutableList<NodeShell> nodes, b
   private static final String AWAIT_NODES =
       """
       for try in $(seq 600); do
-        joined=$(cibadmin -Q -o status | grep -c '<node_state .* join="member"' || true)
+        joined=$(cibadmin -Q -o status | grep -v remote_node= |
+          grep -c '<node_state .* join="member"' || true)
         [ "$joined" != "$count" ] || exit 0
         sleep 0.3
       done
@@ -89,20 +89,15 @@ record Takeover(Terminal terminal, Shell here, ImmutableList<NodeShell> nodes, b
 
   private void attempt(Journal journal) throws ToolException {
     switch (journal.next()) {
-      case FREEZE -> maintain(true);
-      case STOP -> onAll(_ -> Manager.STOP_BOTH);
-      case PREPARE ->
-          onAll(node ->
-              journal
-                  .to()
-                  .prepare(
-                      Journal.FOLDER.resolve(journal.id()),
-                      Setup.systoleXml(clusterName(journal.cib()), node)));
+      case FREEZE, REFREEZE -> maintain(true);
+      case STOP -> onAll(Manager.STOP_BOTH);
+      case PREPARE -> onAll(journal.to().prepare(Journal.FOLDER.resolve(journal.id())));
       case START -> {
-        onAll(_ -> "systemctl enable --now " + journal.to().unit());
+        onAll("systemctl enable --now " + journal.to().unit());
         awaitNodes();
       }
       case LOAD -> load(journal);
+      case CONNECT -> connect(journal);
       case COMPARE -> compare(journal);
       case THAW -> maintain(journal.maintenance());
       case DONE -> throw new IllegalStateException("nothing follows the last step");
@@ -131,25 +126,39 @@ record Takeover(Terminal terminal, Shell here, ImmutableList<NodeShell> nodes, b
     return cib;
   }
 
-  private void onAll(UnaryOperator<String> scriptOfNode) throws ToolException {
+  private void onAll(String script) throws ToolException {
     for (NodeShell node : nodes) {
-      new Steps(terminal).run(node, scriptOfNode.apply(node.node()));
+      new Steps(terminal).run(node, script);
     }
-  }
-
-  private static String clusterName(Element cib) {
-    String name = Services.present(cib).options().text(ClusterOption.CLUSTER_NAME);
-    return name.isEmpty() ? "cluster" : name;
   }
 
   /** The configuration comes last, so that its first plan knows scores, counts and tickets. */
   private void load(Journal journal) throws ToolException {
     String _ = here.must("sh -e", Shell.bytes(statusScript(journal.cib())));
+    configure(configuration(journal));
+  }
+
+  /** Connects to the remote nodes, has them probed, and freezes the cluster again. */
+  private void connect(Journal journal) throws ToolException {
+    Element frozen = configuration(journal);
+    configure(frozen);
+    String _ = here.must(WAIT);
+    refuse(TakeoverChecks.planOfConnecting(here.document(QUERY)), "connecting to the remote nodes");
+    configure(RemoteHandover.connecting(frozen));
+    String _ = here.must(WAIT);
+    configure(frozen);
+    String _ = here.must("sh -e", Shell.bytes(lines(attributeUpdates(journal.cib(), true))));
+  }
+
+  /** The frozen CIB as the new manager has to get it. */
+  private Element configuration(Journal journal) throws ToolException {
     String version =
         Services.present(here.document(QUERY)).options().text(ClusterOption.DC_VERSION);
-    Element cib =
-        TakeoverChecks.withOptions(
-            journal.to().reading(journal.cib()), pair -> translated(pair, version));
+    return TakeoverChecks.withOptions(
+        journal.to().reading(journal.cib()), pair -> translated(pair, version));
+  }
+
+  private void configure(Element cib) throws ToolException {
     String _ =
         here.must(
             "cibadmin --replace --scope configuration --xml-pipe",
@@ -184,12 +193,25 @@ record Takeover(Terminal terminal, Shell here, ImmutableList<NodeShell> nodes, b
             commands.add(
                 "cibadmin --modify --allow-create --scope status --xml-text "
                     + Shell.quoted(Xml.write(Element.of("status").plus(tickets)))));
+    commands.addAll(attributeUpdates(cib, false));
+    return lines(commands);
+  }
+
+  private static String lines(List<String> commands) {
+    return String.join("\n", commands) + "\n";
+  }
+
+  /** A manager takes the attributes of a remote node only when it knows that node. */
+  private static List<String> attributeUpdates(Element cib, boolean ofRemoteNodes) {
+    List<String> commands = new ArrayList<>();
     for (Element state : cib.child("status").orElseThrow().children("node_state")) {
-      for (Element attributes : state.children("transient_attributes")) {
-        attributes.children().forEach(set -> commands.addAll(updates(state, set)));
+      if (Values.isTrue(state.attribute("remote_node", "")) == ofRemoteNodes) {
+        for (Element attributes : state.children("transient_attributes")) {
+          attributes.children().forEach(set -> commands.addAll(updates(state, set)));
+        }
       }
     }
-    return String.join("\n", commands) + "\n";
+    return commands;
   }
 
   private static List<String> updates(Element state, Element set) {
@@ -212,11 +234,15 @@ record Takeover(Terminal terminal, Shell here, ImmutableList<NodeShell> nodes, b
       awaitNodes();
       differences = differences(journal);
     }
-    differences.forEach(terminal::line);
-    if (!differences.isEmpty() && !force) {
+    refuse(differences, "the end of the maintenance");
+  }
+
+  private void refuse(List<String> changes, String cause) throws ToolException {
+    changes.forEach(terminal::line);
+    if (!changes.isEmpty() && !force) {
       throw new ToolException(
           ExitCode.UNSAFE,
-          "the end of the maintenance would change something",
+          cause + " would change something",
           "Remove the cause, or accept it with --force.");
     }
   }

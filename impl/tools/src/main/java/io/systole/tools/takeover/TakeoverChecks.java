@@ -35,14 +35,19 @@ final class TakeoverChecks {
     ClusterState cluster = Services.present(cib);
     List<String> found = new ArrayList<>();
     for (Node node : cluster.nodes()) {
-      if (!node.isMember()) {
-        found.add(node.name() + " is a remote or guest node, which cannot be handed over");
-      } else if (!node.online() || node.unclean() || node.pending()) {
+      if (node.unclean() || node.pending() || (node.isMember() && !node.online())) {
         found.add(node.name() + " is not online; start it or remove it");
       }
     }
-    if (cluster.options().is(ClusterOption.HAVE_WATCHDOG)) {
-      found.add("the cluster uses a watchdog, which nobody would feed meanwhile");
+    for (Resource resource : Services.present(thawed(cib)).resources()) {
+      if (resource.isConnection()
+          && !resource.status().running().isEmpty()
+          && !resource.status().managed()) {
+        found.add("the connection to " + resource.id() + " is not managed, so it would stay down");
+      }
+    }
+    if (to == Manager.PACEMAKER && cluster.options().is(ClusterOption.HAVE_WATCHDOG)) {
+      found.add("the cluster uses Systole's watchdog, which nobody would feed for Pacemaker");
     }
     if (sets(cib)
             .flatMap(set -> set.children("nvpair").stream())
@@ -63,13 +68,24 @@ final class TakeoverChecks {
     return found;
   }
 
-  /** What the scheduler would do without maintenance. Fence devices are always started anew. */
+  /** What the scheduler would do without maintenance. */
   static List<String> plan(Element cib) {
-    Element thawed =
-        withOptions(cib, pair -> isMaintenance(pair) ? pair.with("value", "false") : pair);
+    return changes(thawed(cib));
+  }
+
+  /** What the scheduler would do besides connecting to remote nodes. */
+  static List<String> planOfConnecting(Element cib) {
+    return changes(RemoteHandover.connecting(cib));
+  }
+
+  static Element thawed(Element cib) {
+    return withOptions(cib, pair -> isMaintenance(pair) ? pair.with("value", "false") : pair);
+  }
+
+  private static List<String> changes(Element cib) {
     return PlanDifference.lines(
-            Plan.of(EffectiveCib.of(thawed), Instant.now().getEpochSecond(), Origin.LIVE),
-            resource -> !resource.isFenceDevice())
+            Plan.of(EffectiveCib.of(cib), Instant.now().getEpochSecond(), Origin.LIVE),
+            TakeoverChecks::outlastsTheManager)
         .stream()
         .filter(line -> !line.contains("blocked") && !line.startsWith("Fence (on)"))
         .map(line -> "the scheduler would: " + line)
@@ -124,17 +140,19 @@ final class TakeoverChecks {
     if (!resource.standard().matches("ocf|stonith|systemd|lsb|service")) {
       return Optional.of("has the class " + resource.standard() + ", which Systole cannot run");
     }
-    if (resource.orphan() && !resource.status().running().isEmpty()) {
-      return Optional.of("runs and is not configured; stop it first");
-    }
-    return resource.xml().attribute("type", "").equals("controld")
-        ? Optional.of("is DLM, which needs Pacemaker's fencer")
+    return resource.orphan() && !resource.status().running().isEmpty()
+        ? Optional.of("runs and is not configured; stop it first")
         : Optional.empty();
+  }
+
+  /** Fence devices and connections are always started anew. */
+  private static boolean outlastsTheManager(Resource resource) {
+    return !resource.isFenceDevice() && !resource.isConnection();
   }
 
   private static Set<String> places(Element cib) {
     return Services.present(cib).resources().stream()
-        .filter(resource -> resource.isPrimitive() && !resource.isFenceDevice())
+        .filter(resource -> resource.isPrimitive() && outlastsTheManager(resource))
         .flatMap(resource ->
             resource.status().running().stream()
                 .map(node ->

@@ -4,7 +4,6 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import io.systole.cib.options.ClusterOption;
 import io.systole.daemons.runtime.Builds;
-import io.systole.daemons.runtime.Secrets;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
 import io.systole.tools.Command;
@@ -20,9 +19,11 @@ import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Options;
@@ -53,7 +54,7 @@ public final class TakeoverCommand implements Command {
                 LongOptions.value(
                     "try-agents",
                     "NODE",
-                    "Try this node's agents for a CIB on standard input, as --check does.")));
+                    "Try this node's agents and SBD for a CIB on standard input, as --check does.")));
   }
 
   @Override
@@ -96,28 +97,42 @@ public final class TakeoverCommand implements Command {
     if (node == null) {
       throw context.noSuch("node", name, cluster.nodes().stream().map(Node::name).toList());
     }
-    AgentTrial trial =
-        new AgentTrial(context.agents(), Secrets.in(Manager.PACEMAKER.secrets()), cluster);
-    context.terminal().document(Xml.writeBare(Element.of("trial").withChildren(trial.run(node))));
+    List<Element> found = new NodeTrial(context, cluster, node).run();
+    context.terminal().document(Xml.writeBare(Element.of("trial").withChildren(found)));
   }
 
-  /** The problems of a node's agents. Warnings are printed. */
-  private static List<String> agentProblems(Takeover takeover, NodeShell node, Element cib)
-      throws ToolException {
-    Element trial =
-        node.document(
-            "systole takeover --try-agents " + Shell.quoted(node.node()),
-            Shell.bytes(Xml.write(cib)));
+  /** The problems that a node finds itself. Warnings are printed. */
+  private static List<String> problems(Takeover takeover, NodeShell node, Element trial) {
     List<String> problems = new ArrayList<>();
     for (Element found : trial.children()) {
       String text = node + ": " + found.attribute("text", "");
-      if (found.is(AgentTrial.PROBLEM) && !takeover.force()) {
+      if (TrialResult.OBSTACLE.is(found) || (TrialResult.PROBLEM.is(found) && !takeover.force())) {
         problems.add(text);
-      } else {
+      } else if (!TrialResult.ADVICE.is(found)) {
         takeover.terminal().line("warning: " + text);
       }
     }
     return problems;
+  }
+
+  /** Pacemaker cannot connect to {@code systoled remote}. */
+  private static List<String> ownRemoteNodes(Takeover takeover, Element cib) throws ToolException {
+    List<String> found = new ArrayList<>();
+    for (Node node : Services.present(cib).nodes()) {
+      if (!node.isMember() && !node.isReplica() && node.online()) {
+        Optional<String> state =
+            NodeShell.over("ssh", node.name(), NodeShell.BRIEF)
+                .ask("systemctl is-active systole-remote || true");
+        if (state.isEmpty()) {
+          takeover
+              .terminal()
+              .line("warning: " + node.name() + " has no ssh; it must run pacemaker-remoted");
+        } else if (state.get().equals("active")) {
+          found.add(node.name() + " runs systole-remote, and Pacemaker needs pacemaker-remoted");
+        }
+      }
+    }
+    return found;
   }
 
   private static void finish(Takeover takeover, Journal journal) throws ToolException {
@@ -148,14 +163,21 @@ public final class TakeoverCommand implements Command {
   private static Journal checked(Takeover takeover, Element cib, Manager to) throws ToolException {
     List<String> obstacles = TakeoverChecks.obstacles(cib, to);
     obstacles.addAll(takeover.force() ? List.of() : TakeoverChecks.plan(to.reading(cib)));
+    Set<Element> advice = new LinkedHashSet<>();
     for (NodeShell node : takeover.nodes()) {
       Optional<String> obstacle = obstacle(node, to);
       obstacle.ifPresent(why -> obstacles.add(node + ": " + why));
       if (obstacle.isEmpty() && to == Manager.SYSTOLE) {
-        obstacles.addAll(agentProblems(takeover, node, cib));
+        Element trial =
+            node.document(
+                "systole takeover --try-agents " + Shell.quoted(node.node()),
+                Shell.bytes(Xml.write(cib)));
+        obstacles.addAll(problems(takeover, node, trial));
+        trial.children().stream().filter(TrialResult.ADVICE::is).forEach(advice::add);
       }
     }
     if (to == Manager.PACEMAKER) {
+      obstacles.addAll(ownRemoteNodes(takeover, cib));
       // Pacemaker's own schemas are set aside now, so its list of them has to do.
       String schema = cib.attribute("validate-with", "");
       if (takeover
@@ -169,6 +191,7 @@ public final class TakeoverCommand implements Command {
       }
     }
     obstacles.forEach(obstacle -> takeover.terminal().line("problem: " + obstacle));
+    advice.forEach(step -> takeover.terminal().line(step.attribute("text", "")));
     if (!obstacles.isEmpty()) {
       throw new ToolException(
           ExitCode.UNSAFE, "the cluster cannot be handed over now", "Nothing was changed.");

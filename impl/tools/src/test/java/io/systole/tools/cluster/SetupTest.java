@@ -10,7 +10,6 @@ import io.systole.kernel.NodeName;
 import io.systole.tools.ExitCode;
 import io.systole.tools.Invocation;
 import io.systole.tools.ToolException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -38,9 +37,8 @@ final class SetupTest {
         \t}
         }
         """;
-    assertTrue(Setup.isExample(example.getBytes(StandardCharsets.UTF_8)));
-    assertFalse(
-        Setup.isExample(setup("a=10.0.0.1").corosyncConf().getBytes(StandardCharsets.UTF_8)));
+    assertTrue(CorosyncConf.parse(example).isExample());
+    assertFalse(CorosyncConf.parse(setup("a=10.0.0.1").corosyncConf()).isExample());
   }
 
   @Test

@@ -56,7 +56,7 @@ class AgentTrialTest {
 
   private String onlyProblem(String changes) throws Exception {
     List<Element> found = trial(changes, "a");
-    assertEquals(List.of(AgentTrial.PROBLEM), found.stream().map(Element::name).toList());
+    assertEquals(List.of("problem"), found.stream().map(Element::name).toList());
     return found.getFirst().attribute("text", "");
   }
 

@@ -29,14 +29,19 @@ final class TakeoverTest {
       textBlock =
           """
           is not online  | 'b' in_ccm='true' -> 'b' in_ccm='false'
-          watchdog       | option have-watchdog=true
-          DLM            | Dummy -> controld
           class nagios   | class='ocf' provider='heartbeat' -> class='nagios'
           not configured | primitive id='web' -> primitive id='other'
           """)
   void anObstacleIsNamed(String words, String changes) throws Exception {
     String found = TakeoverChecks.obstacles(SampleCluster.cib(changes), Manager.SYSTOLE).toString();
     assertTrue(found.contains(words), found);
+  }
+
+  @Test
+  void aWatchdogAndDlmDoNotStopTheWayToSystole() throws Exception {
+    Element cib = SampleCluster.cib("option have-watchdog=true & Dummy -> controld");
+    assertEquals(List.of(), TakeoverChecks.obstacles(cib, Manager.SYSTOLE));
+    assertTrue(TakeoverChecks.obstacles(cib, Manager.PACEMAKER).toString().contains("watchdog"));
   }
 
   @Test
@@ -66,7 +71,13 @@ final class TakeoverTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"FREEZE, THAW", "PREPARE, STOP", "COMPARE, STOP", "THAW, FREEZE"})
+  @CsvSource({
+    "FREEZE, THAW",
+    "PREPARE, STOP",
+    "CONNECT, REFREEZE",
+    "COMPARE, STOP",
+    "THAW, FREEZE"
+  })
   void theWayBackStopsOnlyAFrozenManager(Journal.Step reached, Journal.Step first) {
     assertEquals(
         first,

@@ -1,0 +1,11 @@
+#!/bin/sh
+# Runs after the package that replaces Pacemaker was installed or upgraded.
+set -e
+[ -d /var/lib/pacemaker/cib ] || install -d -m 750 /var/lib/pacemaker/cib
+# Without its signature, Systole reads the CIB that Pacemaker has left, unless it has had one itself.
+[ ! -e /var/lib/pacemaker/cib/cib.xml.sig ] || {
+  [ ! -d /var/lib/systole/cib ] || mv /var/lib/pacemaker/cib/cib.xml /var/lib/pacemaker/cib/cib.xml.pacemaker
+  rm /var/lib/pacemaker/cib/cib.xml.sig
+}
+/usr/lib/systole/libexec/shared-paths claim
+[ ! -d /run/systemd/system ] || systemctl daemon-reload

@@ -1,0 +1,60 @@
+package io.systole.tools.takeover;
+
+import com.google.common.collect.ImmutableSortedMap;
+import java.util.TreeMap;
+import java.util.Map;
+import io.systole.agents.CommandRunner;
+import io.systole.agents.AgentSettings;
+import com.google.common.collect.ImmutableList;
+import io.systole.daemons.remote.RemoteTls;
+import io.systole.daemons.runtime.NodeConfiguration;
+import io.systole.daemons.runtime.Secrets;
+import io.systole.kernel.NodeName;
+import io.systole.remote.Handshake;
+import io.systole.scheduler.state.ClusterState;
+import io.systole.scheduler.state.Node;
+import io.systole.tools.Context;
+import io.systole.tools.ToolException;
+import io.systole.tools.preflight.Sbd;
+import io.systole.tools.shell.NodeShell;
+import io.systole.xml.Element;
+
+/** All that only a node itself can find out before Systole takes it over. Nothing is changed. */
+record NodeTrial(Context context, ClusterState cluster, Node node) {
+
+  /** Elements of the kinds of {@link TrialResult}. */
+  ImmutableList<Element> run() throws ToolException {
+    NodeConfiguration own;
+    try {
+      own = context.configuration();
+    } catch (ToolException e) {
+      return ImmutableList.of(TrialResult.OBSTACLE.saying(String.valueOf(e.getMessage())));
+    }
+    ImmutableList.Builder<Element> found = ImmutableList.builder();
+    if (!NodeName.same(own.node().value(), node.name())) {
+      found.add(
+          TrialResult.OBSTACLE.saying(
+              "Systole would run as " + own.node() + "; name the node in " + own.file()));
+    }
+    if (RemoteHandover.isNeeded(cluster)) {
+      try {
+        // No connection is tried: a remote node would report it to Pacemaker as an intruder.
+        var _ = RemoteTls.handshake(own.remoteNodes());
+      } catch (Handshake.RejectedException e) {
+        found.add(TrialResult.OBSTACLE.saying("remote nodes can't be reached: " + e.getMessage()));
+      }
+    }
+    found.addAll(new WatchdogTrial(Sbd.of(NodeShell.local(NodeShell.BRIEF)), own, cluster).run());
+    Secrets secrets = Secrets.in(Manager.PACEMAKER.secrets());
+    return found.addAll(new AgentTrial(besidePacemaker(context.agents()), secrets, cluster).run(node)).build();
+  }
+
+  /** Agents ask the cluster by Pacemaker's commands, and ours have no daemons yet. */
+  private static AgentSettings besidePacemaker(AgentSettings own) {
+    Map<String, String> environment = new TreeMap<>(own.environment());
+    environment.put("PATH", CommandRunner.PATH);
+    environment.put("HA_SBIN_DIR", "/usr/sbin");
+    return new AgentSettings(
+        own.own(), own.ocfRoots(), own.fenceFolders(), ImmutableSortedMap.copyOf(environment), own.services());
+  }
+}
