@@ -31,6 +31,8 @@ CONCERNS: dict[str, Sequence[str]] = {
                  "impl/scheduler/src/main/", f"{TOOLS}pacemaker/"),
     "remote": ("lab/trials/remote", "lab/stacks/", "impl/remote/src/main/", f"{DAEMONS}remote/",
                f"{DAEMONS}executor/"),
+    "neighbours": (*MACHINES, "lab/trials/neighbour", "lab/agents/stand-ins/", f"{TOOLS}takeover/",
+                   f"{DAEMONS}cib/Ch", f"{DAEMONS}runtime/DefaultConfiguration"),
     "store": ("lab/trials/store/", "lab/trials/coordination", "impl/coordination/src/main/",
               "impl/client/src/main/", f"{DAEMONS}coordination/", f"{TOOLS}coordination/"),
     "lasting": ("lab/trials/lasting", "lab/stacks/", f"{PROTOCOLS}watchdog/",
@@ -101,6 +103,7 @@ class Catalogue:
 
     def trials(self) -> list[Stage]:
         lasting = subprocess.check_output(["lab/trials/lasting-faults", "--list"], text=True)
+        neighbours = subprocess.check_output(["lab/trials/neighbours", "--list"], text=True)
         services = on_image("services", "ci/services --stacks systole", 360, LAB)
         routine = on_image("routine", "lab/trials/routine", 1200, PACKAGES)
         if not self.whole:
@@ -115,6 +118,8 @@ class Catalogue:
             on_image("update", "lab/trials/upgrades --kills yes update", 300, PACKAGES),
             routine, services,
             on_image("remote", "lab/trials/remote-nodes", 240, LAB),
+            self.one_of(on_image("neighbours", "lab/trials/neighbours", 300, PACKAGES),
+                        neighbours.split()),
             on_image("store", "lab/trials/coordination 3 answers commands patroni", 240, LAB),
             self.one_of(on_image("lasting", "lab/trials/lasting-faults", 150, LAB),
                         lasting.split())]

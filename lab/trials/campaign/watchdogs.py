@@ -1,11 +1,12 @@
 """A pipe per node stands in for its watchdog. A node that does not feed it is rebooted."""
 import os
-import select
 import threading
+from pathlib import Path
 
 from campaign.equipment import Equipment
 from campaign.lab import LAB, WITNESS
 from campaign.nodes import Nodes
+from campaign.pipes import watch_pipe
 from campaign.wiring import BOARD, Plug
 
 TIMEOUT_SECONDS = 15
@@ -23,13 +24,15 @@ def install(nodes: Nodes, equipment: Equipment) -> None:
 
 def watch(nodes: Nodes, node: str, equipment: Equipment) -> None:
     """Runs until the process ends. It also boots a node that has crashed while it was armed."""
-    pipe = os.open(f"{WITNESS}/{node}.watchdog", os.O_RDWR)
-    armed, boot = False, None
-    while True:
-        if select.select([pipe], [], [], TIMEOUT_SECONDS)[0]:
-            armed, boot = not os.read(pipe, 4096).endswith(b"V"), nodes.pid(node)
-        elif armed:
-            armed = False
-            if nodes.pid(node) in (None, boot):
-                print(f"    the watchdog resets {node}", flush=True)
-                equipment.reboot(Plug(BOARD, node), node)
+    boot = None
+
+    def fed() -> None:
+        nonlocal boot
+        boot = nodes.pid(node)
+
+    def starved() -> None:
+        if nodes.pid(node) in (None, boot):
+            print(f"    the watchdog resets {node}", flush=True)
+            equipment.reboot(Plug(BOARD, node), node)
+
+    watch_pipe(Path(f"{WITNESS}/{node}.watchdog"), TIMEOUT_SECONDS, fed, starved)

@@ -9,7 +9,6 @@ from contextlib import contextmanager
 
 from machines.nodes import NODE_TOOL, Failure, Node, call, say
 
-TABLE = [(f"node{n}", f"192.0.2.1{n}", f"192.0.2.2{n}") for n in (1, 2, 3)]
 WEB = "192.0.2.100"
 INSTALL = "apt-get install -y -qq --no-install-recommends --allow-downgrades"
 # Asks 50 times per second until its input ends. Prints requests, failures and the longest outage.
@@ -30,6 +29,11 @@ print(asked, failed, longest)
 """
 
 
+def table(count: int = 3) -> list[tuple[str, str, str]]:
+    """For each machine its name, its address, and that of its power switch."""
+    return [(f"node{n}", f"192.0.2.1{n}", f"192.0.2.2{n}") for n in range(1, count + 1)]
+
+
 def primitive(name: str, agent: str, more: str = "", monitor: str = "10s",
               **parameters: str) -> str:
     standard, *provider, kind = agent.split(":")
@@ -48,7 +52,7 @@ class Cluster:
         # The client runs on the switch, so that it outlasts each node.
         call("ip", "-n", nodes[0].network, "address", "add", "192.0.2.1/24", "dev", "br0")
         self.run = nodes[0].run
-        hosts = "\n".join(f"{address} {name}" for name, address, _ in TABLE)
+        hosts = "\n".join(f"{address} {name}" for name, address, _ in table(len(nodes)))
         self.each(f"echo '{hosts}' >>/etc/hosts; systemctl disable --now {units};"
                   "rm -f /var/lib/pacemaker/cib/*")
 
@@ -67,13 +71,13 @@ class Cluster:
             if text not in output:
                 raise Failure(f"`{command}` does not print '{text}' but: {output}")
 
-    def form(self, unit: str) -> None:
-        """A new cluster with fence devices."""
+    def form(self, unit: str, devices: bool = True) -> None:
+        """A new cluster, by default with fence devices."""
         self.write_nodes(self.nodes)
         self.each(f"systemctl restart corosync; systemctl enable --now {unit}")
         self.await_members()
         self.run("crm_attribute -t rsc_defaults -n resource-stickiness -v 100")
-        for node in self.nodes:
+        for node in self.nodes if devices else ():
             self.create_device(node.name, self.address(node)[1])
 
     def write_nodes(self, nodes: Sequence[Node]) -> None:
@@ -85,11 +89,11 @@ class Cluster:
 
     def address(self, node: Node) -> tuple[str, str]:
         """The addresses of a machine and of its power switch."""
-        return next((own, switch) for name, own, switch in TABLE if name == node.name)
+        return table(len(self.machines))[self.machines.index(node)][1:]
 
     def await_members(self) -> None:
-        self.until("cibadmin -Q | grep '<node_state .* join=.member' | grep -c crmd=.online"
-                   f" | grep -x {len(self.nodes)}")
+        self.until("cibadmin -Q | grep '<node_state .* join=.member' | grep -v remote_node="
+                   f" | grep -c crmd=.online | grep -x {len(self.nodes)}")
 
     def create_device(self, name: str, switch: str) -> None:
         self.create(primitive(f"power-{name}", "stonith:fence_ipmilan", pcmk_host_list=name,
@@ -98,6 +102,9 @@ class Cluster:
     def start(self, unit: str) -> None:
         """A new cluster with fence devices and the web server."""
         self.form(unit)
+        self.create_web()
+
+    def create_web(self) -> None:
         self.create("<group id='web'>" + primitive("address", "ocf:heartbeat:IPaddr2", ip=WEB)
                     + primitive("server", "ocf:heartbeat:nginx") + "</group>")
         self.run("crm_resource --wait")

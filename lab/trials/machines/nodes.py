@@ -103,6 +103,11 @@ def debian_archive(needed: str, work: Path, without: str = "") -> Path:
     return archive
 
 
+def unpack(archive: Path, tree: Path) -> None:
+    tree.mkdir()
+    call("tar", "-xf", str(archive), "-C", str(tree))
+
+
 class Node:
     """A machine that its power switch turns on and off; its disk keeps what it has."""
 
@@ -130,6 +135,10 @@ class Node:
 
     def power(self, command: str) -> str:
         """Does what ipmitool's `chassis power COMMAND` asks for, and answers as ipmitool does."""
+        if command == "reset":
+            self.power("off")
+            self.power("on")
+            return "Chassis Power Control: Reset"
         with self.lock:
             is_on = self.process is not None and self.process.poll() is None
             match command:
@@ -205,9 +214,10 @@ class Machines:
         self.outlets = {row[2]: node for row, node in zip(table, self.nodes, strict=True)}
 
     def install(self, archive: Path, files: Sequence[Path]) -> None:
-        debian = self.work / "installed"
-        debian.mkdir()
-        call("tar", "-xf", str(archive), "-C", str(debian))
+        unpack(archive, self.work / "installed")
+        self.start(self.work / "installed", files)
+
+    def start(self, debian: Path, files: Sequence[Path]) -> None:
         for node in self.nodes:
             node.install(debian, files)
             PowerSwitch(node.tree, self.outlets)

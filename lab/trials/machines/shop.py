@@ -7,6 +7,8 @@ from typing import NamedTuple
 from machines.nodes import BOOT_SECONDS, Failure, Node
 from machines.cluster import INSTALL, WEB, Cluster, primitive
 
+NEEDED = "corosync, libvotequorum8, pcs, resource-agents, fence-agents, ipmitool, nginx-light"
+UNWANTED = "pacemaker, pacemaker-cli-utils"
 LEDGER = "ocf:lab:Ledger"
 PREPARE = f"""
 {INSTALL} ./new.deb

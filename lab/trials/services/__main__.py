@@ -8,7 +8,7 @@ from pathlib import Path
 
 from campaign.lab import LAB, Failure
 from services.cluster import Cluster
-from services.replicated import PostgreSql, Redis
+from services.replicated import Paf, PostgreSql, Redis
 from services.service import Service
 from services.shared_disk import Filesystem, MariaDb
 from services.stateless import Nginx, Unit
@@ -16,7 +16,7 @@ from services.trial import Trial
 
 SERVICES: dict[str, type[Service]] = {
     "postgresql": PostgreSql, "nginx": Nginx, "filesystem": Filesystem, "unit": Unit,
-    "mariadb": MariaDb, "redis": Redis}
+    "mariadb": MariaDb, "redis": Redis, "paf": Paf}
 
 
 def run(names: list[str], out: Path) -> int:

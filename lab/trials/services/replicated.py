@@ -1,5 +1,6 @@
 """Databases with a copy per node, one of which the cluster promotes."""
 import glob
+import xml.etree.ElementTree as ET
 from contextlib import ExitStack
 from pathlib import Path
 
@@ -35,7 +36,7 @@ def psql(host: str, statement: str) -> tuple[str, ...]:
 
 class PostgreSql(Service):
     title = "PostgreSQL (`pgsql`), synchronous replication"
-    packages = ("postgresql",)
+    packages: tuple[str, ...] = ("postgresql",)
     home = f"{DATA}/postgresql"
 
     def create(self, cleanup: ExitStack) -> None:
@@ -82,6 +83,46 @@ class PostgreSql(Service):
 
     def lost(self, acknowledged: set[int]) -> set[int]:
         return acknowledged - numbers(must(*psql(ADDRESS, "SELECT number FROM writes")))
+
+
+class Paf(PostgreSql):
+    """Any replica confirms a write, and the agent promotes the one that has most."""
+
+    title = "PostgreSQL (PAF), synchronous replication"
+    packages = ("postgresql", "resource-agents-paf")
+    home = f"{DATA}/paf"
+    switches = "paf-clone"
+
+    def create(self, cleanup: ExitStack) -> None:
+        super().create(cleanup)
+        for number, node in enumerate(self.cluster.names):
+            standby = f"install -o postgres /dev/null {self.home}/data/standby.signal"
+            self.cluster.script(node, f"""
+                cd {self.home}/data
+                echo "synchronous_standby_names = '*'
+                primary_conninfo = 'host={ADDRESS} user=postgres application_name={node}'
+                " >>postgresql.conf
+                sed -i '1i host replication all {ADDRESS}/32 reject' pg_hba.conf
+                sed -i '1i host replication all {node} reject' pg_hba.conf
+                {standby if number else ''}""")
+
+    def resources(self) -> str:
+        clone = promotable("paf", "pgsqlms", {
+            "bindir": str(Path(postgresql("pg_ctl")).parent), "pgdata": f"{self.home}/data",
+            "pghost": "/run/postgresql"})
+        return address("paf", ADDRESS) + clone.replace("'4s'", "'4s' role='Unpromoted'")
+
+    def constraints(self) -> str:
+        return address_follows_primary("paf")
+
+    def redundant(self) -> bool:
+        """The primary gives each replica that streams a positive score."""
+        nodes = self.cluster.must(self.cluster.names[0], "cibadmin", "-Q", "-o", "nodes")
+        scores = [int(pair.get("value", "0")) for pair in ET.fromstring(nodes).iter("nvpair")
+                  if pair.get("name") == "master-paf"]
+        streaming = request(5432, *psql(ADDRESS, "SELECT state FROM pg_stat_replication")) or ""
+        return (sum(score > 1 for score in scores) == len(self.cluster.names)
+                and streaming.count("streaming") == len(self.cluster.names) - 1)
 
 
 class Redis(Service):

@@ -29,6 +29,7 @@ def numbers(text: str) -> set[int]:
 class Service(ABC):
     title: str
     packages: tuple[str, ...] = ()
+    switches = ""  # a promotable clone whose primary is moved in order before the loss
 
     def __init__(self, cluster: Cluster) -> None:
         self.cluster = cluster

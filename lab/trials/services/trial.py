@@ -35,6 +35,8 @@ class Trial:
             with ThreadPoolExecutor() as threads:
                 client, observer = threads.submit(self.load), threads.submit(self.observe)
                 try:
+                    if self.service.switches:
+                        self.switch_over()
                     down = self.fail_over()
                 finally:
                     self.over.set()
@@ -75,6 +77,18 @@ class Trial:
     def await_writes(self, what: str) -> None:
         wanted = len(self.acknowledged) + WRITES
         wait_until(lambda: len(self.acknowledged) >= wanted, LIMIT, what)
+
+    def switch_over(self) -> None:
+        self.await_writes("writes before the switchover")
+        old = self.service.servers()[0]
+        new = next(node for node in self.cluster.names if node != old)
+        clone = ("crm_resource", "--resource", self.service.switches)
+        self.cluster.must(old, *clone, "--move", "--promoted", "--node", new)
+        wait_until(lambda: self.service.servers() == [new], LIMIT, f"the primary on {new}")
+        self.cluster.settle()
+        self.cluster.must(old, *clone, "--clear")
+        wait_until(self.service.redundant, LIMIT, "the replicas after the switchover")
+        self.cluster.settle()
 
     def fail_over(self) -> float:
         """Cuts off the node that serves, which runs on. Returns a moment within the outage."""

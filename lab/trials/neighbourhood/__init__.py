@@ -1,0 +1,1 @@
+"""The trials of lab/trials/neighbours."""

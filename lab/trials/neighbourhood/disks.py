@@ -1,0 +1,52 @@
+"""The installed systems that the machines of the trials begin with."""
+import shutil
+from collections.abc import Sequence
+from pathlib import Path
+
+from machines.nodes import NODE_TOOL, TOP, call, debian_archive, unpack
+from machines.shop import NEEDED, UNWANTED
+
+NEIGHBOURS = ("pacemaker, pacemaker-cli-utils, pcs, crmsh, fping, resource-agents,"
+              " resource-agents-paf, postgresql, fence-agents, ipmitool, nginx-light, cluster-glue,"
+              " sbd, corosync-qdevice, corosync-qnetd, booth, drbd-utils, dlm-controld, podman,"
+              " crun")
+# No unit of the cluster starts at boot; sbd above all runs only where a trial has set it up.
+PREPARE = """
+cd /root
+for unit in sbd dlm drbd booth pacemaker corosync corosync-qdevice corosync-qnetd pcsd nginx \\
+    postgresql; do
+  [ ! -e "/lib/systemd/system/$unit.service" ] || systemctl --quiet --root=/ disable "$unit.service"
+done
+rm -f /etc/corosync/corosync.conf
+echo hacluster:secret | chpasswd
+"""
+BESIDE_PACEMAKER = """
+dpkg --install systole.deb
+apt-get -qq -o APT::Sandbox::User=root download pacemaker-remote booth-pacemaker
+dpkg --install booth-pacemaker_*.deb
+"""
+IN_PLACE_OF_PACEMAKER = """
+apt-get install -y -qq --no-install-recommends corosync-qdevice corosync-qnetd
+dpkg --install systole.deb systole-pacemaker.deb
+"""
+
+
+class Disks:
+    """Installs each system once. The machines get layers above it."""
+
+    def __init__(self, work: Path, packages: Sequence[Path]) -> None:
+        self.work = work
+        self.packages = [Path(shutil.move(file, work / f"{file.name.split('_')[0]}.deb"))
+                         for file in packages]
+
+    def tree(self, with_pacemaker: bool) -> Path:
+        tree = self.work / ("with-pacemaker" if with_pacemaker else "without-pacemaker")
+        if not tree.exists():
+            unpack(debian_archive(NEIGHBOURS, self.work) if with_pacemaker
+                   else debian_archive(NEEDED, self.work, UNWANTED), tree)
+            for file in (*self.packages, *(TOP / "lab/agents/stand-ins").iterdir()):
+                shutil.copy(file, tree / "root")
+            install = BESIDE_PACEMAKER if with_pacemaker else IN_PLACE_OF_PACEMAKER
+            call(NODE_TOOL, "prepare", str(tree), "sh", "-euc", f"cd /root{install}{PREPARE}",
+                 seconds=900)
+        return tree
