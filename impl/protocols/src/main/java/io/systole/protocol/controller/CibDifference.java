@@ -21,8 +21,8 @@ import java.util.stream.IntStream;
  * @param tickets whether the state of a ticket is another
  * @param connected whether the connection to a remote node was started
  * @param attributes nodes whose transient attributes are others
- * @param forgotten nodes of whose history something is gone, other than the monitors of a stopped
- *     resource
+ * @param forgotten nodes of whose history something is gone, other than the monitors of a resource
+ *     whose role has changed
  * @param results entries of histories that are new or other than they were
  */
 record CibDifference(
@@ -52,7 +52,7 @@ record CibDifference(
       TreeMap<String, SeenResult> had = history(node, resources.before());
       TreeMap<String, SeenResult> has = history(node, resources.after());
       if (had.entrySet().stream()
-          .anyMatch(e -> !has.containsKey(e.getKey()) && !endedByStop(e.getValue(), had, has))) {
+          .anyMatch(e -> !has.containsKey(e.getKey()) && !endedByPlan(e.getValue(), had, has))) {
         forgotten.add(node);
       }
       has.forEach((id, result) -> {
@@ -70,14 +70,17 @@ record CibDifference(
         results.build());
   }
 
-  /** A stop takes the entries of the resource's monitors with it. The plan has foreseen that. */
-  private static boolean endedByStop(
+  /**
+   * A change of role takes the entries of the resource's monitors with it. The plan has foreseen
+   * that.
+   */
+  private static boolean endedByPlan(
       SeenResult gone, Map<String, SeenResult> had, Map<String, SeenResult> has) {
     String last = key(gone.resource(), gone.resource() + "_last_0");
     SeenResult now = has.get(last);
     return MemberOperations.recurs(gone.operation())
         && now != null
-        && now.name().equals("stop")
+        && MemberOperations.endsRecurring(now.operation(), /* ofConnection= */ false)
         && !now.equals(had.get(last));
   }
 

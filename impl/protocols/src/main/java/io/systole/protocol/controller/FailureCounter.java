@@ -14,7 +14,8 @@ import java.util.Optional;
 
 /**
  * Counts how often resources fail on nodes, as node attributes (Pacemaker Explained, "Resource
- * failure"). What looks at a resource before anything is known of it counts for nothing.
+ * failure"). What looks at a resource before anything is known of it counts for nothing. Nor does a
+ * migration: the resource may still start on either node.
  */
 final class FailureCounter {
 
@@ -103,7 +104,7 @@ final class FailureCounter {
     return switch (operation) {
       case "start" -> Optional.of(offset(graph.map(TransitionGraph::failedStartOffset), step));
       case "stop" -> Optional.of(offset(graph.map(TransitionGraph::failedStopOffset), step));
-      case "promote", "demote", "migrate_to", "migrate_from" -> Optional.of("value++");
+      case "promote", "demote" -> Optional.of("value++");
       default -> Optional.empty();
     };
   }

@@ -9,6 +9,7 @@ import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
 import io.systole.protocol.controller.ControllerMessage.OperationOrdered;
 import io.systole.protocol.controller.ProposalQueue.Purpose;
+import io.systole.protocol.executor.OperationKey;
 import io.systole.protocol.join.MemberPhase;
 import io.systole.xml.Element;
 import java.util.Optional;
@@ -148,15 +149,17 @@ final class MemberOperations {
     edits.add(HistoryEdits.add(NodeIds.of(step, node), node, result));
     edits.addAll(RemoteNodeWriter.after(step, result));
     RemoteNodeWriter.alive(step, node, result).ifPresent(edits::add);
-    boolean stopped =
-        result.children("lrm_rsc_op").stream()
-            .anyMatch(operation ->
-                operation.attribute("operation", "").equals("stop")
-                    && operation.attribute("rc-code", "").equals("0"));
-    if (stopped) {
+    boolean connection = RemoteConnections.isConnection(result);
+    if (result.children("lrm_rsc_op").stream()
+        .anyMatch(entry -> endsRecurring(entry, connection))) {
       edits.addAll(HistoryEdits.remove(step, node, result.id(), MemberOperations::recurs));
     }
     results(step, edits.build());
+  }
+
+  /** Whether the executor has ended the resource's recurring operations before this entry's. */
+  static boolean endsRecurring(Element entry, boolean ofConnection) {
+    return OperationKey.once(entry.attribute("operation", "")).endsRecurring(ofConnection);
   }
 
   static boolean recurs(Element operation) {

@@ -28,8 +28,8 @@ import java.util.Optional;
  * <ul>
  *   <li>An order is taken once, and only from the newest coordinator that was heard of. What an
  *       older one had ordered and what has not begun is given up.
- *   <li>A recurring call is repeated until it is cancelled or the resource is ordered to stop. Its
- *       result is told once, and then whenever it changes.
+ *   <li>A recurring call is repeated until it is cancelled or the resource is ordered into another
+ *       role. Its result is told once, and then whenever it changes.
  *   <li>What ended is remembered before it is told, and what was taken before it runs, so that an
  *       executor that is killed and comes back knows what it had promised.
  *   <li>A new process does not trust the journal about the state of a resource: see {@link
@@ -70,8 +70,11 @@ public final class ExecutorMachine
     draft.take(order);
     Call call = new Call(draft.state().lastCallId(), order, event.epoch(), event.atMillis(), false);
     ManagedResource resource = draft.resource(order.resource(), order.agent());
+    if (call.operation().endsRecurring(order.agent().isConnection())) {
+      resource = ceaseAll(draft, resource);
+    }
     if (call.operation().isStop()) {
-      resource = Reprobes.beforeStop(draft, ceaseAll(draft, resource));
+      resource = Reprobes.beforeStop(draft, resource);
     }
     if (call.operation().isRecurring()) {
       resource = cease(draft, resource, call.operation()).recur(Recurrence.first(call));

@@ -33,6 +33,19 @@ public record OperationKey(String name, long intervalMillis) implements Comparab
     return name.equals("stop") && !isRecurring();
   }
 
+  /**
+   * Whether the resource leaves the role that its recurring operations expect, so that these would
+   * report a failure. A connection stays up, and watched, until the stop after its migration.
+   */
+  public boolean endsRecurring(boolean ofConnection) {
+    return !isRecurring()
+        && switch (name) {
+          case "stop", "promote", "demote" -> true;
+          case "migrate_to" -> !ofConnection;
+          default -> false;
+        };
+  }
+
   /** Whether the resource runs with the parameters of this operation from now on. */
   public boolean isStart() {
     return name.equals("start") || name.equals("migrate_from");

@@ -41,6 +41,8 @@ import io.systole.xml.XmlException;
 import java.util.Objects;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class ExecutorMachineTest {
 
@@ -238,6 +240,16 @@ final class ExecutorMachineTest {
     assertTrue(history("a").recurring().isEmpty());
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"promote", "demote", "migrate_to"})
+  void aChangeOfRoleEndsWhatRecurs(String operation) {
+    step(recurring(1, "a", 10_000));
+    step(ended(1, OK));
+    assertEquals(
+        are("no timer 1", "run 2 a " + operation + "_0"), step(ordered(2, "a", operation)));
+    assertTrue(history("a").recurring().isEmpty());
+  }
+
   @Test
   void aStopKillsAMonitorThatIsUnderWayAndItsResultIsNotTold() {
     step(recurring(1, "a", 10_000));
@@ -307,8 +319,8 @@ final class ExecutorMachineTest {
   @Test
   void whatAReplacedCoordinatorOrderedAndHasNotBegunIsGivenUp() {
     step(ordered(1, "a", "start"));
-    step(recurring(2, "a", 10_000));
-    step(ordered(3, "a", "promote"));
+    step(ordered(2, "a", "promote"));
+    step(recurring(3, "a", 10_000));
     assertEquals(are("tell 2 1:1", "tell 3 1:1"), step(new EpochSeen(SECOND)));
     assertEquals(are("tell 1 0:0"), step(ended(1, OK)));
   }
