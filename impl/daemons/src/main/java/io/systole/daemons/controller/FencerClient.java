@@ -63,7 +63,11 @@ final class FencerClient implements DaemonLink.Course, AutoCloseable {
               ? Optional.of(EpochCodec.read(body, "epoch", "coordinator"))
               : Optional.empty();
       NodeName target = EpochCodec.node(body, "target");
-      boolean own = isOfCluster(body) && body.attribute("client-node", "").equals(self.value());
+      // This node's fencer also takes over the request of a DC that has itself fenced.
+      boolean own =
+          isOfCluster(body)
+              && body.attribute("client-node", "").equals(self.value())
+              && asOf.map(Epoch::coordinator).orElse(self).equals(self);
       link.tell(
           new ControllerEvent.FencingHeard(
               target, body.attribute("action", ""), succeeded(body), asOf, own));
