@@ -20,6 +20,8 @@ public final class AlertEvents {
 
   private static final String MONITOR = "monitor";
 
+  private static final String NO_ID = "0";
+
   private AlertEvents() {}
 
   /**
@@ -28,13 +30,20 @@ public final class AlertEvents {
    * @param cib has the ids of the nodes
    */
   public static ImmutableList<AlertEvent> nodes(
-      ImmutableSortedSet<NodeName> before, ImmutableSortedSet<NodeName> after, Cib cib) {
+      ImmutableSortedSet<NodeName> before,
+      ImmutableSortedSet<NodeName> after,
+      Cib cib,
+      Map<NodeName, String> engineIds) {
     ImmutableList.Builder<AlertEvent> events = ImmutableList.builder();
     for (NodeName node : Sets.difference(before, after)) {
-      events.add(new AlertEvent.NodeChanged(node.value(), id(cib, node.value()), false));
+      events.add(
+          new AlertEvent.NodeChanged(
+              node.value(), id(cib, node.value(), engineIds.getOrDefault(node, NO_ID)), false));
     }
     for (NodeName node : Sets.difference(after, before)) {
-      events.add(new AlertEvent.NodeChanged(node.value(), id(cib, node.value()), true));
+      events.add(
+          new AlertEvent.NodeChanged(
+              node.value(), id(cib, node.value(), engineIds.getOrDefault(node, NO_ID)), true));
     }
     return events.build();
   }
@@ -168,12 +177,16 @@ public final class AlertEvents {
   }
 
   private static String id(Cib cib, String node) {
+    return id(cib, node, NO_ID);
+  }
+
+  private static String id(Cib cib, String node, String otherwise) {
     return Stream.concat(cib.nodes().stream(), cib.status().children("node_state").stream())
         .filter(element -> element.attribute("uname", "").equals(node))
         .map(Element::id)
         .filter(id -> !id.isEmpty())
         .findFirst()
-        .orElse("0");
+        .orElse(otherwise);
   }
 
   private static long number(Element element, String attribute) {

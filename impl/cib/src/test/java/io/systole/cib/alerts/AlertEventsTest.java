@@ -64,13 +64,18 @@ class AlertEventsTest {
     ImmutableSortedSet<NodeName> before =
         ImmutableSortedSet.of(new NodeName("n1"), new NodeName("n2"));
     ImmutableSortedSet<NodeName> after =
-        ImmutableSortedSet.of(new NodeName("n1"), new NodeName("n3"));
+        ImmutableSortedSet.of(new NodeName("n1"), new NodeName("n3"), new NodeName("n4"));
     ImmutableList<AlertEvent> events =
-        AlertEvents.nodes(before, after, AlertsTest.cib("", "<node_state id='3' uname='n3'/>"));
+        AlertEvents.nodes(
+            before,
+            after,
+            AlertsTest.cib("", "<node_state id='3' uname='n3'/>"),
+            ImmutableSortedMap.of(new NodeName("n4"), "4"));
     assertEquals(
         List.of(
             new AlertEvent.NodeChanged("n2", "2", false),
-            new AlertEvent.NodeChanged("n3", "3", true)),
+            new AlertEvent.NodeChanged("n3", "3", true),
+            new AlertEvent.NodeChanged("n4", "4", true)),
         events);
     assertEquals(
         ImmutableSortedMap.of(

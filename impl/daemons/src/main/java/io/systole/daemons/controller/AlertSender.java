@@ -13,6 +13,7 @@ import io.systole.ipc.IpcRequest;
 import io.systole.kernel.View;
 import io.systole.protocol.controller.ControllerEvent;
 import io.systole.protocol.controller.ControllerState;
+import io.systole.protocol.controller.NodeList;
 import io.systole.xml.Element;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -38,13 +39,15 @@ final class AlertSender implements AutoCloseable {
   }
 
   /** The controller has taken a step. */
-  void stepped(ControllerState before, ControllerEvent event, ControllerState after) {
+  void stepped(
+      ControllerState before, ControllerEvent event, ControllerState after, NodeList listed) {
     switch (event) {
       case ControllerEvent.ViewChanged changed ->
           AlertEvents.nodes(
                   before.join().view().map(View::nodes).orElse(ImmutableSortedSet.of()),
                   changed.view().nodes(),
-                  cib)
+                  cib,
+                  listed.nodes())
               .forEach(this::send);
       case ControllerEvent.CibChanged changed -> {
         Cib old = cib;

@@ -162,11 +162,10 @@ final class ControllerShell implements AutoCloseable {
       Happening next = happenings.remove();
       ControllerState before = machine.state();
       Step<ControllerState, ControllerEffect> _ = machine.step(next.event(), next.cause());
-      alerts.stepped(before, next.event(), machine.state());
-
       if (next.event() instanceof ControllerEvent.ViewChanged changed) {
         nodeList.viewChanged(changed.view());
       }
+      alerts.stepped(before, next.event(), machine.state(), nodeList.last());
     }
     stepping = false;
   }

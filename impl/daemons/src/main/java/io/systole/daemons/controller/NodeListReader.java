@@ -46,6 +46,10 @@ final class NodeListReader implements AutoCloseable {
     return new NodeList(ImmutableSortedMap.copyOf(nodes), configuration.engine().minorityQuorum());
   }
 
+  NodeList last() {
+    return last;
+  }
+
   /** The view decides which nodes of the list count. Only an unknown node needs the disk. */
   void viewChanged(View view) {
     if (reloads) {
