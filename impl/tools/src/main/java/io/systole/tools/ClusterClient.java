@@ -85,18 +85,49 @@ public final class ClusterClient implements AutoCloseable {
    * come first.
    */
   public Element change(Element change) throws ToolException {
-    return change(change, ImmutableSet.of(NOT_SYNCHRONISED));
+    try {
+      return send(change, ImmutableSet.of(NOT_SYNCHRONISED));
+    } catch (IpcException e) {
+      if (!code(e).equals(UNKNOWN_OUTCOME)) {
+        throw failed("cib", e);
+      }
+      Element outcome = outcome(e);
+      return outcome.is("changed") ? outcome : change(change, ImmutableSet.of(NOT_SYNCHRONISED));
+    }
   }
 
-  /** After an error with one of the {@code passing} codes, the change is sent again. */
+  /** Whether the next term has the last change. Older versions do not know the question. */
+  private Element outcome(IpcException doubt) throws ToolException {
+    try {
+      return send(Element.of("change-outcome"), ImmutableSet.of(NOT_SYNCHRONISED));
+    } catch (IpcException e) {
+      doubt.addSuppressed(e);
+      throw failed("cib", doubt);
+    }
+  }
+
   private Element change(Element change, ImmutableSet<String> passing) throws ToolException {
+    try {
+      return send(change, passing);
+    } catch (IpcException e) {
+      throw failed("cib", e);
+    }
+  }
+
+  private static String code(IpcException e) {
+    return e.kind() == IpcException.Kind.FAILED ? e.error().code() : "";
+  }
+
+  /** After an error with one of the {@code passing} codes, the request is sent again. */
+  private Element send(Element request, ImmutableSet<String> passing)
+      throws ToolException, IpcException {
     long deadline = System.nanoTime() + AGREEMENT.toNanos();
     boolean held = false;
     while (true) {
       try {
-        return client("cib").request(change);
+        return client("cib").request(request);
       } catch (IpcException e) {
-        String code = e.kind() == IpcException.Kind.FAILED ? e.error().code() : "";
+        String code = code(e);
         boolean fencing = code.equals(AWAITS_FENCING);
         if (fencing && !held) {
           held = true;
@@ -106,7 +137,7 @@ public final class ClusterClient implements AutoCloseable {
         if (!(fencing || passing.contains(code))
             || deadline - System.nanoTime() < 0
             || !await(fencing ? ClusterClient::leads : ClusterClient::isSynchronised, deadline)) {
-          throw failed("cib", e);
+          throw e;
         }
       }
     }

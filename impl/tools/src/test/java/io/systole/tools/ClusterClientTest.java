@@ -18,6 +18,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A CIB manager's socket, at which the first change has an unknown outcome. */
 final class ClusterClientTest {
@@ -26,6 +28,7 @@ final class ClusterClientTest {
   private ClusterClient client;
 
   private volatile IpcError refusal = new IpcError("unknown-outcome", "nodes came or went", "look");
+  private volatile Optional<Element> outcome = Optional.empty();
   private volatile Element state = Element.of("cib-state", "synchronised", "true");
 
   @BeforeEach
@@ -52,6 +55,14 @@ final class ClusterClientTest {
     assertEquals(1, changes.get());
   }
 
+  @ParameterizedTest
+  @CsvSource({"changed, 1", "not-changed, 2"})
+  void aChangeIsRepeatedOnlyIfTheNextTermLacksIt(String found, int sent) throws Exception {
+    outcome = Optional.of(Element.of(found));
+    assertEquals("changed", client.change(Element.of("change")).name());
+    assertEquals(sent, changes.get());
+  }
+
   @Test
   void aChangeWaitsForTheFencingAndIsSentAgain() throws Exception {
     List<String> notices = new ArrayList<>();
@@ -73,7 +84,9 @@ final class ClusterClientTest {
   }
 
   private void answer(IpcRequest request) {
-    if (!request.body().is("change")) {
+    if (request.body().is("change-outcome")) {
+      outcome.ifPresentOrElse(request::reply, () -> request.fail(refusal));
+    } else if (!request.body().is("change")) {
       request.reply(state);
     } else if (changes.incrementAndGet() == 1) {
       request.fail(refusal);

@@ -69,6 +69,9 @@ final class ChangeQueue {
      */
     OptionalLong propose(IpcRequest request, CibChange change);
 
+    /** The change that is proposed next would give this configuration. */
+    void expect(IpcRequest request, Cib after);
+
     /** Answers a request with what came of it. */
     void answer(IpcRequest request, EditResult result);
   }
@@ -181,6 +184,7 @@ final class ChangeQueue {
       }
       if (result instanceof EditResult.Applied applied
           && applied.kind() == EditResult.Kind.CONFIGURATION) {
+        proposer.expect(what.request(), applied.cib());
         change = change.signed(cib, isSignable(applied.cib()) ? signature(state, what) : date());
       }
       change = change.boundTo(cib.version().ofConfiguration()).withOutcome(cib, result);

@@ -60,6 +60,7 @@ public final class CibRole implements Role {
   private final FilesOpener opener;
   private final CibClients clients = new CibClients();
   private final HeldChanges held = new HeldChanges();
+  private final LastChanges lastChanges = new LastChanges(held::refusal);
   private final Requesters requesters = new Requesters(System.getProperty("user.name"));
   private Optional<Running> running = Optional.empty();
   private Optional<RemoteAccess> remote = Optional.empty();
@@ -160,11 +161,14 @@ public final class CibRole implements Role {
       Optional<Acl> acl = Acl.of(cib, user);
       switch (request.body().name()) {
         case "query" -> CibAnswers.query(request, cib, acl);
-        case "change" ->
-            desk.take(
-                request,
-                CibEditCodec.readChange(request.body())
-                    .by(Optional.of(SystemGroups.withinLists(user, cib))));
+        case "change" -> {
+          lastChanges.forget(request.peer());
+          desk.take(
+              request,
+              CibEditCodec.readChange(request.body())
+                  .by(Optional.of(SystemGroups.withinLists(user, cib))));
+        }
+        case "change-outcome" -> lastChanges.ask(request, now.state());
         case "subscribe" -> {
           clients.subscribe(request, user, now.state());
           if (held.any()) {
@@ -195,6 +199,7 @@ public final class CibRole implements Role {
   @Override
   public void closed(Peer peer) {
     clients.closed(peer);
+    lastChanges.forget(peer);
     if (held.release(peer)) {
       running.ifPresent(this::publishHeld);
     }
@@ -259,6 +264,7 @@ public final class CibRole implements Role {
     if (held.releaseIfOver(now.state())) {
       publishHeld(now);
     }
+    lastChanges.follow(now.state());
     desk.advance();
     return result.step();
   }
@@ -411,6 +417,11 @@ public final class CibRole implements Role {
           step(new CibEvent.ChangeProposed(number, change), new Cause.Local("request"));
       step.refusal().ifPresent(refusal -> clients.changeFailed(number, CibMessages.error(refusal)));
       return step.refusal().isPresent() ? OptionalLong.empty() : OptionalLong.of(number);
+    }
+
+    @Override
+    public void expect(IpcRequest request, Cib after) {
+      lastChanges.proposed(request.peer(), state(), after);
     }
 
     @Override

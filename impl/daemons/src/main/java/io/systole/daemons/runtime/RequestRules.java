@@ -26,6 +26,7 @@ final class RequestRules {
           ImmutableMap.<String, RequestRule>builder()
               .put("query", LISTS)
               .put("change", LISTS)
+              .put("change-outcome", LISTS)
               .put("subscribe", LISTS)
               .put("history", LISTS)
               .put("state", LISTS)

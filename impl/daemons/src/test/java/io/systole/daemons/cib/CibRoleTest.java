@@ -316,6 +316,17 @@ final class CibRoleTest {
       group.putOut(two.name, "it did not answer");
       Throwable failure = assertThrows(ExecutionException.class, change::get).getCause();
       assertEquals("unknown-outcome", assertInstanceOf(IpcException.class, failure).error().code());
+
+      Element question = Element.of("change-outcome");
+      assertEquals(
+          "not-synchronised",
+          assertThrows(IpcException.class, () -> client.request(question)).error().code());
+      files.full(false);
+      awaitView(one, 4);
+      one.synchronise(2);
+      one.ask("<change><bump/></change>");
+      assertEquals(Element.of("changed", "version", "0.1.0"), client.request(question));
+      assertEquals("unknown-outcome", one.failure("<change-outcome/>"));
     }
   }
 

@@ -138,6 +138,16 @@ public record CibState(
     return mode instanceof Mode.Synchronised;
   }
 
+  /** Whether the last round has begun a term, in which the configuration can be changed. */
+  public boolean hasTerm() {
+    return mode instanceof Mode.Synchronised round && round.leads();
+  }
+
+  /** Whether a quorum has stored the term, so that no CIB of an earlier one can win a round. */
+  public boolean isTermStored() {
+    return hasTerm() && WriteQuorum.isReached(this, reports.keySet());
+  }
+
   /** Whether the present round waits for this replica to store its promise. */
   public boolean owesPromise() {
     return mode instanceof Mode.Collecting collecting && !collecting.said();

@@ -45,6 +45,9 @@ final class CibTool implements PacemakerCommand {
           "md5-sum",
           "md5-sum-versioned");
 
+  /** How long such a patch waits for a fencing. DRBD's handler does not repeat a refused one. */
+  private static final Duration VERSIONED_PATCH = Duration.ofMinutes(5);
+
   @Override
   public String name() {
     return "cibadmin";
@@ -153,6 +156,9 @@ final class CibTool implements PacemakerCommand {
   }
 
   private static void patch(Context context, CommandLine line, Element diff) throws ToolException {
+    if (diff.child("version").isPresent() && !line.hasOption("timeout")) {
+      context.changeTimeout(VERSIONED_PATCH);
+    }
     CibAccess access = CibAccess.of(context);
     Element fitted = fitted(access, diff);
     for (int tries = 1; ; tries++) {
