@@ -5,6 +5,7 @@ import io.systole.scheduler.state.Node;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
 import io.systole.tools.ToolException;
+import java.util.List;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Options;
 
@@ -46,7 +47,7 @@ final class FailCountTool implements PacemakerCommand {
     Node node = request.node(LocalNode.orNamed(context, line.getOptionValue("node", "")));
     ResourceCleanup failures = new ResourceCleanup(request, request.primitives());
     if (line.hasOption("delete")) {
-      failures.clean(node, false);
+      failures.clean(List.of(node), false);
     } else {
       String count = Score.text(failures.count(node));
       context

@@ -2,7 +2,10 @@ package io.systole.tools.pacemaker;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Iterables;
+import com.google.common.collect.ListMultimap;
 import com.google.common.collect.Lists;
+import com.google.common.collect.MultimapBuilder;
 import io.systole.cib.FailCountKey;
 import io.systole.cib.values.Score;
 import io.systole.cib.xpath.CibXPath;
@@ -17,9 +20,9 @@ import io.systole.tools.cib.CibFragments;
 import io.systole.xml.Element;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -109,14 +112,13 @@ public final class ResourceCleanup {
    * @param refresh whether also what has not failed is probed
    */
   void clean(boolean refresh) throws ToolException {
-    for (Node node :
+    clean(
         request.has("node")
             ? request.node().stream().toList()
             : request.cluster().nodes().stream()
                 .filter(known -> known.online() && !known.unclean())
-                .toList()) {
-      clean(node, refresh);
-    }
+                .toList(),
+        refresh);
     if (!request.has("resource")) {
       request
           .answer()
@@ -125,39 +127,62 @@ public final class ResourceCleanup {
     }
   }
 
-  void clean(Node node, boolean refresh) throws ToolException {
-    if (!node.online() && node.unclean()) {
-      throw new ToolException(
-          ExitCode.UNSAFE, node.name() + " is lost and may still run resources", "Fence it first.");
+  /**
+   * The histories go first, on all nodes together. Otherwise the cluster could start a resource
+   * before it has probed the node where somebody has started it by hand.
+   */
+  void clean(List<Node> nodes, boolean refresh) throws ToolException {
+    ListMultimap<String, Element> removals = MultimapBuilder.treeKeys().arrayListValues().build();
+    for (Node node : nodes) {
+      if (!node.online() && node.unclean()) {
+        throw new ToolException(
+            ExitCode.UNSAFE,
+            node.name() + " is lost and may still run resources",
+            "Fence it first.");
+      }
+      toProbe(node, refresh).forEach(id -> removals.put(id, removal(node, id)));
     }
-    Set<String> probed = new HashSet<>(refresh ? ids : ImmutableSet.of());
-    for (String name : node.attributes().keySet()) {
-      Optional<FailCountKey> key =
-          FailCountKey.ofCount(name).or(() -> FailCountKey.ofTime(name)).filter(this::isMeant);
-      if (key.isPresent()) {
-        probed.add(key.get().resource());
+    int resourcesPerChange = Math.max(1, PATHS_PER_CHANGE / Math.max(1, nodes.size()));
+    for (List<String> some : Iterables.partition(removals.keySet(), resourcesPerChange)) {
+      List<Element> paths = some.stream().flatMap(id -> removals.get(id).stream()).toList();
+      for (List<Element> change : Lists.partition(paths, PATHS_PER_CHANGE)) {
+        request.access().edit(change.toArray(Element[]::new));
+      }
+    }
+    for (Node node : nodes) {
+      for (String name : failureAttributes(node).keySet()) {
         clearedAttributes++;
         request.access().setTransient(node.name(), name, Optional.empty());
       }
+      if (request.has("resource") && !request.has("quiet")) {
+        ids.forEach(id -> request.answer().note("Cleaned up " + id + " on " + node.name()));
+      }
     }
-    Element[] removals =
-        histories(request.cluster(), node).stream()
-            .filter(history -> probed.contains(history.id()) || hasFailed(history))
-            .map(history ->
-                Element.of(
-                    "delete",
-                    "xpath",
-                    CibFragments.statePath(node.name())
-                        + "/lrm/lrm_resources/lrm_resource[@id="
-                        + CibXPath.quoted(history.id())
-                        + "]"))
-            .toArray(Element[]::new);
-    for (List<Element> some : Lists.partition(Arrays.asList(removals), PATHS_PER_CHANGE)) {
-      request.access().edit(some.toArray(Element[]::new));
+  }
+
+  private List<String> toProbe(Node node, boolean refresh) {
+    Set<String> meant = refresh ? ids : ImmutableSet.copyOf(failureAttributes(node).values());
+    return histories(request.cluster(), node).stream()
+        .filter(history -> meant.contains(history.id()) || hasFailed(history))
+        .map(Element::id)
+        .toList();
+  }
+
+  /** The fail counts and times of failures that are meant, each with its resource. */
+  private Map<String, String> failureAttributes(Node node) {
+    Map<String, String> found = new LinkedHashMap<>();
+    for (String name : node.attributes().keySet()) {
+      FailCountKey.ofCount(name)
+          .or(() -> FailCountKey.ofTime(name))
+          .filter(this::isMeant)
+          .ifPresent(key -> found.put(name, key.resource()));
     }
-    if (request.has("resource") && !request.has("quiet")) {
-      ids.forEach(id -> request.answer().note("Cleaned up " + id + " on " + node.name()));
-    }
+    return found;
+  }
+
+  private static Element removal(Node node, String resource) {
+    String history = "/lrm/lrm_resources/lrm_resource[@id=" + CibXPath.quoted(resource) + "]";
+    return Element.of("delete", "xpath", CibFragments.statePath(node.name()) + history);
   }
 
   /** A failed probe has no fail count. */
