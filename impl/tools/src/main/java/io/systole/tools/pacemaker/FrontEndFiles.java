@@ -22,6 +22,33 @@ public final class FrontEndFiles {
       esac
       """;
 
+  /**
+   * {@code pcs} checks the XML of commands by this file, and the one of an older Pacemaker refuses
+   * ours. It describes the frame; the content of each command is in {@code schemas/output}.
+   */
+  private static final String RESULT =
+      """
+      <grammar xmlns="http://relaxng.org/ns/structure/1.0">
+        <start>
+          <element name="pacemaker-result">
+            <attribute name="api-version"/>
+            <attribute name="request"/>
+            <zeroOrMore>
+              <element>
+                <anyName><except><name>status</name></except></anyName>
+                <ref name="any"/>
+              </element>
+            </zeroOrMore>
+            <element name="status"><ref name="any"/></element>
+          </element>
+        </start>
+        <define name="any">
+          <zeroOrMore><attribute><anyName/></attribute></zeroOrMore>
+          <mixed><zeroOrMore><element><anyName/><ref name="any"/></element></zeroOrMore></mixed>
+        </define>
+      </grammar>
+      """;
+
   private FrontEndFiles() {}
 
   /** The argument is the folder that stands for the root of a node. */
@@ -34,6 +61,8 @@ public final class FrontEndFiles {
           PosixFilePermissions.fromString("rwxr-xr-x"));
     }
     Path schemas = Files.createDirectories(root.resolve("usr/share/pacemaker"));
+    Files.writeString(
+        Files.createDirectories(schemas.resolve("api")).resolve("api-result.rng"), RESULT);
     for (String name : GrammarName.texts()) {
       Files.writeString(
           schemas.resolve(name + ".rng"),
