@@ -19,7 +19,7 @@ final class FenceDeviceChecks {
 
   private final List<Finding> findings;
   private final ImmutableSortedSet<String> devices;
-  private final boolean enabled;
+  private final boolean needsDevice;
 
   FenceDeviceChecks(Element cib, List<Finding> findings) {
     this.findings = findings;
@@ -27,13 +27,15 @@ final class FenceDeviceChecks {
         FenceDevices.all(cib).stream()
             .map(Element::id)
             .collect(ImmutableSortedSet.toImmutableSortedSet(String::compareTo));
-    this.enabled = ClusterOptions.withoutRules(cib).flag(ClusterOption.FENCING_ENABLED);
+    var options = ClusterOptions.withoutRules(cib);
+    this.needsDevice =
+        options.flag(ClusterOption.FENCING_ENABLED) && !options.flag(ClusterOption.HAVE_WATCHDOG);
   }
 
   void check(Place place) {
     switch (place.element().name()) {
       case "resources" -> {
-        if (enabled && devices.isEmpty() && !place.isIn("status")) {
+        if (needsDevice && devices.isEmpty() && !place.isIn("status")) {
           findings.add(
               place.error(
                   "there is no fence device, so that nothing would be started",

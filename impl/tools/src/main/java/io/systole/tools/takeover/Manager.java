@@ -15,7 +15,20 @@ enum Manager {
 
   /** The alias goes first; after it the name means Pacemaker's own unit. */
   static final String STOP_BOTH =
-      "systemctl stop systole; systemctl disable systole; systemctl disable" + " --now pacemaker";
+      """
+      systemctl stop systole; systemctl disable systole; systemctl disable pacemaker
+      systemctl stop pacemaker & stop=$!
+      # A pacemakerd that was started beside SBD waits for it at its end, also if SBD is gone.
+      for try in $(seq 600); do
+        systemctl is-active pacemaker | grep -qxE 'active|deactivating' || break
+        if ! systemctl -q is-active sbd &&
+            crmadmin --pacemakerd --output-as=xml 2>&1 | grep -q shutdown_complete; then
+          systemctl kill --kill-who=main --signal=KILL pacemaker || true
+        fi
+        sleep 0.5
+      done
+      wait $stop
+      """;
 
   private static final String PREPARE =
       """

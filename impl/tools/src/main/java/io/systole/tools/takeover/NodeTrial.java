@@ -1,11 +1,9 @@
 package io.systole.tools.takeover;
 
-import com.google.common.collect.ImmutableSortedMap;
-import java.util.TreeMap;
-import java.util.Map;
-import io.systole.agents.CommandRunner;
-import io.systole.agents.AgentSettings;
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSortedMap;
+import io.systole.agents.AgentSettings;
+import io.systole.agents.CommandRunner;
 import io.systole.daemons.remote.RemoteTls;
 import io.systole.daemons.runtime.NodeConfiguration;
 import io.systole.daemons.runtime.Secrets;
@@ -18,6 +16,8 @@ import io.systole.tools.ToolException;
 import io.systole.tools.preflight.Sbd;
 import io.systole.tools.shell.NodeShell;
 import io.systole.xml.Element;
+import java.util.Map;
+import java.util.TreeMap;
 
 /** All that only a node itself can find out before Systole takes it over. Nothing is changed. */
 record NodeTrial(Context context, ClusterState cluster, Node node) {
@@ -46,7 +46,9 @@ record NodeTrial(Context context, ClusterState cluster, Node node) {
     }
     found.addAll(new WatchdogTrial(Sbd.of(NodeShell.local(NodeShell.BRIEF)), own, cluster).run());
     Secrets secrets = Secrets.in(Manager.PACEMAKER.secrets());
-    return found.addAll(new AgentTrial(besidePacemaker(context.agents()), secrets, cluster).run(node)).build();
+    return found
+        .addAll(new AgentTrial(besidePacemaker(context.agents()), secrets, cluster).run(node))
+        .build();
   }
 
   /** Agents ask the cluster by Pacemaker's commands, and ours have no daemons yet. */
@@ -55,6 +57,10 @@ record NodeTrial(Context context, ClusterState cluster, Node node) {
     environment.put("PATH", CommandRunner.PATH);
     environment.put("HA_SBIN_DIR", "/usr/sbin");
     return new AgentSettings(
-        own.own(), own.ocfRoots(), own.fenceFolders(), ImmutableSortedMap.copyOf(environment), own.services());
+        own.own(),
+        own.ocfRoots(),
+        own.fenceFolders(),
+        ImmutableSortedMap.copyOf(environment),
+        own.services());
   }
 }

@@ -43,11 +43,12 @@ record Takeover(Terminal terminal, Shell here, ImmutableList<NodeShell> nodes, b
   private static final String AWAIT_NODES =
       """
       for try in $(seq 600); do
-        joined=$(cibadmin -Q -o status | grep -v remote_node= |
+        joined=$(cibadmin -Q -o status 2>/dev/null | grep -v remote_node= |
           grep -c '<node_state .* join="member"' || true)
         [ "$joined" != "$count" ] || exit 0
         sleep 0.3
       done
+      crm_mon -1 >&2 || true
       echo 'not all nodes have joined' >&2; exit 1
       """;
 

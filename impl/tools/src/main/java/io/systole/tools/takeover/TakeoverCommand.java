@@ -54,7 +54,7 @@ public final class TakeoverCommand implements Command {
                 LongOptions.value(
                     "try-agents",
                     "NODE",
-                    "Try this node's agents and SBD for a CIB on standard input, as --check does.")));
+                    "Try this node for a CIB on standard input, as --check does.")));
   }
 
   @Override

@@ -68,7 +68,7 @@ record WatchdogTrial(Sbd sbd, NodeConfiguration node, ClusterState cluster) {
             .plus(Element.of("supervision", "watchdog", sbd.watchdogDevice()));
     Stream<String> steps =
         Stream.of(
-            "Systole's own watchdog replaces it. Resources run on, and nothing is fenced meanwhile.",
+            "Systole's own watchdog replaces it. Resources run on; nothing is fenced meanwhile.",
             "1. On one node:",
             "     crm_attribute --name maintenance-mode --update true",
             "     crm_attribute --name " + OPTION + " --update " + seconds + "s",
