@@ -3,6 +3,7 @@ package io.systole.tools.pacemaker;
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
 import io.systole.agents.FenceTargetList;
+import io.systole.kernel.NodeName;
 import io.systole.tools.ClusterClient;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
@@ -10,11 +11,15 @@ import io.systole.tools.ToolException;
 import io.systole.tools.pacemaker.FencingOutput.Kind;
 import io.systole.xml.Element;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
+import java.util.stream.Stream;
 
 /** The devices that this node's fencer knows: shows them, and changes them by hand. */
 final class FencingDevices {
@@ -59,7 +64,7 @@ final class FencingDevices {
     List<String> configured =
         known(timed("fence-devices")).stream()
             .filter(known -> known.id().equals(device))
-            .flatMap(known -> NAMES.splitToStream(known.attribute("targets", "")))
+            .flatMap(FencingDevices::targets)
             .toList();
     output.list(
         TARGETS,
@@ -151,20 +156,31 @@ final class FencingDevices {
     if (!target.startsWith("@") && assign < 1) {
       return List.of(LocalNode.spelling(context, target));
     }
-    Predicate<Element> meant =
-        target.startsWith("@")
-            ? byName(target.substring(1))
-            : byAttribute(target.substring(0, assign), target.substring(assign + 1));
-    return context.cluster().query("nodes").children("node").stream()
-        .filter(meant)
-        .map(node -> node.attribute("uname", node.id()))
-        .toList();
+    Stream<Element> nodes = cluster.query("nodes").children("node").stream();
+    if (!target.startsWith("@")) {
+      return nodes
+          .filter(byAttribute(target.substring(0, assign), target.substring(assign + 1)))
+          .map(FencingDevices::name)
+          .toList();
+    }
+    // A device may list a machine that is not in the CIB.
+    Set<String> names = new TreeSet<>(Comparator.comparing(NodeName::key));
+    nodes.map(FencingDevices::name).forEach(names::add);
+    known(timed("fence-devices")).stream().flatMap(FencingDevices::targets).forEach(names::add);
+    return names.stream().filter(byName(target.substring(1))).toList();
   }
 
-  private static Predicate<Element> byName(String pattern) throws ToolException {
+  private static String name(Element node) {
+    return node.attribute("uname", node.id());
+  }
+
+  private static Stream<String> targets(Element device) {
+    return NAMES.splitToStream(device.attribute("targets", ""));
+  }
+
+  private static Predicate<String> byName(String pattern) throws ToolException {
     try {
-      Pattern names = Pattern.compile(pattern);
-      return node -> names.matcher(node.attribute("uname", node.id())).find();
+      return Pattern.compile(pattern).asPredicate();
     } catch (PatternSyntaxException e) {
       throw ToolException.usage(
           "'" + pattern + "' is no pattern: " + e.getDescription(), "Give a regular expression.");

@@ -21,6 +21,9 @@ import org.apache.commons.cli.Options;
  */
 final class UpdaterTool implements PacemakerCommand {
 
+  private static final ImmutableList<String> CHANGES =
+      ImmutableList.of("update", "value", "update-both", "update-delay", "delete", "refresh");
+
   @Override
   public String name() {
     return "attrd_updater";
@@ -40,7 +43,7 @@ final class UpdaterTool implements PacemakerCommand {
         .value("v", "value", "VALUE", "The same as --update.")
         .value("B", "update-both", "VALUE", "The same as --update, for use with --delay.")
         .flag("Y", "update-delay", "Change the delay, and keep the value.")
-        .flag("Q", "query", "Print the value.")
+        .flag("Q", "query", "Print the value (the default).")
         .flag("D", "delete", "Take it away.")
         .flag("R", "refresh", "Accepted, and without effect.")
         .value("N", "node", "NODE", "The node whose attribute is meant (default: this one).")
@@ -60,7 +63,7 @@ final class UpdaterTool implements PacemakerCommand {
 
   @Override
   public ExitCode run(Context context, CommandLine line) throws ToolException {
-    if (line.hasOption("query")) {
+    if (line.hasOption("query") || CHANGES.stream().noneMatch(line::hasOption)) {
       return query(context, line);
     }
     Answer answer = new Answer(context, line);
@@ -74,13 +77,8 @@ final class UpdaterTool implements PacemakerCommand {
     if (value == null && !line.hasOption("delete")) {
       if (line.hasOption("update-delay")) {
         updateDelay(context, line);
-        return;
       }
-      if (line.hasOption("refresh")) {
-        return;
-      }
-      throw ToolException.usage(
-          "nothing was asked for", "Give one of --update, --query, --delete.");
+      return;
     }
     String node = node(context, line);
     for (String name : changed(context, line, node)) {
@@ -165,7 +163,7 @@ final class UpdaterTool implements PacemakerCommand {
     ImmutableList<Element> found = known(context, line, node);
     if (found.isEmpty()) {
       throw new ToolException(
-          ExitCode.NO_SUCH,
+          ExitCode.CONFIGURATION,
           lenientFormat(
               "Could not query value of %s: attribute does not exist",
               line.getOptionValue("name", line.getOptionValue("pattern"))),
