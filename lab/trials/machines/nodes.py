@@ -70,7 +70,7 @@ def enter_own_mounts() -> bool:
         return False
     if "SYSTOLE_OWN_MOUNTS" not in os.environ:
         os.environ["SYSTOLE_OWN_MOUNTS"] = "yes"
-        os.execvp("unshare", ["unshare", "--mount", sys.executable, *sys.argv])
+        os.execvp("unshare", ["unshare", "--mount", sys.executable, *sys.orig_argv[1:]])
     return True
 
 
@@ -108,6 +108,21 @@ def unpack(archive: Path, tree: Path) -> None:
     call("tar", "-xf", str(archive), "-C", str(tree))
 
 
+def overlay(base: Path, tree: Path) -> None:
+    """Mounts a tree that begins as a copy of another."""
+    changes, work = Path(f"{tree}.changes"), Path(f"{tree}.work")
+    for folder in (tree, changes, work):
+        folder.mkdir()
+    layers = f"lowerdir={base},upperdir={changes},workdir={work}"
+    call("mount", "-t", "overlay", "-o", layers, "overlay", str(tree))
+
+
+def make_packages(folder: Path) -> list[Path]:
+    """Puts systole.deb and systole-pacemaker.deb of this build into a folder."""
+    made = [Path(word) for word in call("ci/package", seconds=900).split() if word.endswith(".deb")]
+    return [Path(shutil.move(file, folder / f"{file.name.split('_')[0]}.deb")) for file in made]
+
+
 class Node:
     """A machine that its power switch turns on and off; its disk keeps what it has."""
 
@@ -117,16 +132,16 @@ class Node:
         self.tree = tree
         self.network = network
         self.process: subprocess.Popen[bytes] | None = None
-        self.power_cuts = 0
+        self.cut_times: list[float] = []
         self.lock = threading.Lock()
+
+    @property
+    def power_cuts(self) -> int:
+        return len(self.cut_times)
 
     def install(self, debian: Path, files: Sequence[Path]) -> None:
         """Makes a disk that begins as a copy of a tree, with files in root's home."""
-        changes, work = Path(f"{self.tree}.changes"), Path(f"{self.tree}.work")
-        for folder in (self.tree, changes, work):
-            folder.mkdir()
-        layers = f"lowerdir={debian},upperdir={changes},workdir={work}"
-        call("mount", "-t", "overlay", "-o", layers, "overlay", str(self.tree))
+        overlay(debian, self.tree)
         shutil.copy(TOP / "lab/agents/ipmitool", self.tree / "usr/bin/ipmitool")
         for file in files:
             shutil.copy(file, self.tree / "root")
@@ -145,9 +160,11 @@ class Node:
                 case "status":
                     return f"Chassis Power is {'on' if is_on else 'off'}"
                 case "off":
-                    if is_on:
-                        self.power_cuts += 1
+                    if self.process and is_on:
                         call(NODE_TOOL, "off", str(self.tree))
+                        self.cut_times.append(time.time())
+                        # Until it has ended, the machine would count as on.
+                        self.process.wait(BOOT_SECONDS)
                     return "Chassis Power Control: Down/Off"
                 case "on":
                     if not is_on:
@@ -158,8 +175,26 @@ class Node:
                 case _:
                     return f"Invalid chassis power command: {command}"
 
+    def power_cycle(self, command: str) -> None:
+        """Runs a command that shuts the machine down, and switches it on again."""
+        self.run(f"systemd-run --quiet --on-active=1 --timer-property=AccuracySec=1ms {command}")
+        end = time.monotonic() + BOOT_SECONDS
+        while self.power("status").endswith("on"):
+            if time.monotonic() > end:
+                raise Failure(f"{self.name} is still on after `{command}`")
+            time.sleep(0.2)
+        self.power("on")
+        self.await_boot()
+
+    def cable(self, state: str) -> None:
+        """Sets the cable up or down. A machine that boots gets a new one."""
+        call("ip", "-n", self.network, "link", "set", self.name, state)
+
     def run(self, command: str, seconds: float = COMMAND_SECONDS) -> str:
-        return call(NODE_TOOL, "exec", str(self.tree), "bash", "-ec", command, seconds=seconds)
+        try:
+            return call(NODE_TOOL, "exec", str(self.tree), "bash", "-ec", command, seconds=seconds)
+        except Failure as failure:
+            raise Failure(f"{self.name}, `{command[:200]}`: {failure}") from failure
 
     def await_boot(self) -> None:
         end = time.monotonic() + BOOT_SECONDS
@@ -209,7 +244,8 @@ class Machines:
     def __init__(self, table: Sequence[tuple[str, str, str]], work: Path) -> None:
         """A row of the table is a node's name, its address, and that of its power switch."""
         self.work = work
-        self.network = f"systole-newcomer-{os.getpid()}"
+        self.network = f"systole-{os.getpid()}-{work.name}"
+        self.switches: dict[Node, PowerSwitch] = {}
         self.nodes = [Node(name, address, work / name, self.network) for name, address, _ in table]
         self.outlets = {row[2]: node for row, node in zip(table, self.nodes, strict=True)}
 
@@ -220,7 +256,7 @@ class Machines:
     def start(self, debian: Path, files: Sequence[Path]) -> None:
         for node in self.nodes:
             node.install(debian, files)
-            PowerSwitch(node.tree, self.outlets)
+            self.switches[node] = PowerSwitch(node.tree, self.outlets)
             node.power("on")
         with ThreadPoolExecutor() as pool:
             list(pool.map(Node.await_boot, self.nodes))
@@ -233,6 +269,10 @@ class Machines:
         return self
 
     def __exit__(self, *_: object) -> None:
-        for node in self.nodes:
+        for switch in self.switches.values():
+            switch.shutdown()
+            switch.server_close()
+        for node in self.switches:
             node.power("off")
+            call("umount", "--lazy", str(node.tree))
         call("ip", "netns", "delete", self.network)

@@ -24,7 +24,7 @@ def leave(shop: Shop, command: str, back: str = "true") -> None:
     with shop.work(command, shop.moved_from(node)):
         before = len(shop.ledger())
         if command in ("systemctl reboot", "systemctl poweroff"):
-            shop.power_cycle(node, command)
+            node.power_cycle(command)
         else:
             node.run(command, seconds=90)
         if not any(entry[1:] == ("server", "stop", node.name) for entry in shop.ledger()[before:]):

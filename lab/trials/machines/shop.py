@@ -1,10 +1,9 @@
 """The cluster of lab/trials/routine, and the checks around each piece of work."""
-import time
 from collections.abc import Collection, Iterator, Sequence
 from contextlib import contextmanager
 from typing import NamedTuple
 
-from machines.nodes import BOOT_SECONDS, Failure, Node
+from machines.nodes import Failure, Node
 from machines.cluster import INSTALL, WEB, Cluster, primitive
 
 NEEDED = "corosync, libvotequorum8, pcs, resource-agents, fence-agents, ipmitool, nginx-light"
@@ -107,14 +106,3 @@ class Shop(Cluster):
         """The resources that have a reason to change when a node leaves."""
         here = [name for name, holder in self.holders().items() if holder == node.name]
         return [*here, f"db@{node.name}"]
-
-    def power_cycle(self, node: Node, command: str) -> None:
-        """Runs a command that shuts a machine down, and switches the machine on again."""
-        node.run(f"systemd-run --quiet --on-active=1 --timer-property=AccuracySec=1ms {command}")
-        end = time.monotonic() + BOOT_SECONDS
-        while node.power("status").endswith("on"):
-            if time.monotonic() > end:
-                raise Failure(f"{node.name} is still on after `{command}`")
-            time.sleep(0.2)
-        node.power("on")
-        node.await_boot()

@@ -1,9 +1,8 @@
 """The installed systems that the machines of the trials begin with."""
 import shutil
-from collections.abc import Sequence
 from pathlib import Path
 
-from machines.nodes import NODE_TOOL, TOP, call, debian_archive, unpack
+from machines.nodes import NODE_TOOL, TOP, call, debian_archive, make_packages, unpack
 from machines.shop import NEEDED, UNWANTED
 
 NEIGHBOURS = ("pacemaker, pacemaker-cli-utils, pcs, crmsh, fping, resource-agents,"
@@ -14,7 +13,7 @@ NEIGHBOURS = ("pacemaker, pacemaker-cli-utils, pcs, crmsh, fping, resource-agent
 PREPARE = """
 cd /root
 for unit in sbd dlm drbd booth pacemaker corosync corosync-qdevice corosync-qnetd pcsd nginx \\
-    postgresql; do
+    postgresql pcsd-ruby exim4 logd; do
   [ ! -e "/lib/systemd/system/$unit.service" ] || systemctl --quiet --root=/ disable "$unit.service"
 done
 rm -f /etc/corosync/corosync.conf
@@ -34,10 +33,9 @@ dpkg --install systole.deb systole-pacemaker.deb
 class Disks:
     """Installs each system once. The machines get layers above it."""
 
-    def __init__(self, work: Path, packages: Sequence[Path]) -> None:
+    def __init__(self, work: Path) -> None:
         self.work = work
-        self.packages = [Path(shutil.move(file, work / f"{file.name.split('_')[0]}.deb"))
-                         for file in packages]
+        self.packages = make_packages(work)
 
     def tree(self, with_pacemaker: bool) -> Path:
         tree = self.work / ("with-pacemaker" if with_pacemaker else "without-pacemaker")

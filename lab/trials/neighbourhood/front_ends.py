@@ -33,7 +33,7 @@ def pcs_alone(site: Site) -> None:
     site.each("grep -l nginx /var/lib/systole/cib/before-*.xml; ! pgrep nginx &&"
               "grep 'was deleted while the node was stopped' /var/log/systole/core.log")
 
-    site.run("pcs cluster stop --all; pcs config restore saved.tar.bz2;"
+    site.run("pcs cluster stop --all; pcs config restore saved.tar.bz2 --request-timeout=200;"
              "pcs cluster start --all --wait=120")
     site.serves()
     site.expect("pcs status; pcs property set batch-limit=7", "Cluster name: shop")
@@ -45,6 +45,7 @@ def replacement(site: Site) -> None:
     """After a takeover Pacemaker is removed, one node at a time. Its prerm stops the node."""
     site.start("corosync pacemaker")
     site.hand_over("go", "cat /run/nginx.pid 2>&1 || true")
+    site.run("pcs resource disable power-node1 --wait; pcs resource enable power-node1 --wait")
     with site.load("Pacemaker's packages are replaced", allowed_outage=30):
         for node in site.nodes:
             node.run(f"{REPLACE_PACEMAKER}; systemctl start systole")

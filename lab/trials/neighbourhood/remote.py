@@ -16,7 +16,8 @@ printf '%s\\n' '[containers]' 'cgroups="disabled"' 'log_driver="k8s-file"' \\
   'default_ulimits=["nofile=1024:1024", "nproc=1024:1024"]' '[engine]' 'runtime="crun"' \\
   'cgroup_manager="cgroupfs"' 'events_logger="none"' >/etc/containers/containers.conf
 dpkg-deb -x pacemaker-remote_*.deb remoted
-mkdir -p box/{etc/pacemaker,usr,run/crm,var/log,tmp}
+mkdir -p box/{etc/pacemaker,etc/libqb,usr,run/crm,var/log,tmp}
+touch box/etc/libqb/force-filesystem-sockets # abstract ones would be those of the node
 ln -s usr/{bin,sbin,lib,lib64} box/
 ln -s ../run box/var/run
 cp /etc/{passwd,group} box/etc/
@@ -38,7 +39,8 @@ def locate(site: Site, resource: str, node: str, score: str) -> None:
 def add_remote_nodes(site: Site, far: Node, guest: Node) -> None:
     """The guest's machine is always on; a dummy resource stands in for it."""
     for node in (far, guest):
-        node.run(f"{INSTALL} ./pacemaker-remote_*.deb; systemctl stop pacemaker_remote;"
+        node.run(f"{INSTALL} -o APT::Sandbox::User=root ./pacemaker-remote_*.deb;"
+                 "systemctl stop pacemaker_remote;"
                  "scp -q node1:/etc/pacemaker/authkey /etc/pacemaker/;"
                  "systemctl enable --now pacemaker_remote")
     site.each(CONTAINERS)

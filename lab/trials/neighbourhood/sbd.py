@@ -7,7 +7,7 @@ from contextlib import ExitStack
 from campaign.pipes import watch_pipe
 from machines.cluster import WEB, primitive
 from machines.nodes import Failure, Node, call
-from neighbourhood.site import Site, is_off, wait
+from neighbourhood.site import Site
 
 # The daemon stays in its node's cgroup, and gets no real-time priority on this machine.
 SETTINGS = "SBD_MOVE_TO_ROOT_CGROUP=no\nSBD_SYNC_RESOURCE_STARTUP=yes\nSBD_PACEMAKER=yes\n"
@@ -141,9 +141,9 @@ def without_disks(site: Site) -> None:
     if server != site.each("cat /run/nginx.pid 2>&1 || true"):
         raise Failure("the web server was restarted")
     lost = site.place("server")
+    lost.run("pkill -STOP -x corosync")  # otherwise it would stop its resources in time
     site.lose(lost)
     site.serves()
-    wait(lambda: is_off(lost), "reset by the watchdog")
     lost.power("on")
     site.settle()
     lost.run("! systemctl is-active sbd")

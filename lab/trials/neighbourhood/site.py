@@ -54,15 +54,11 @@ class Site(Cluster):
         name = self.run(f"crm_resource --quiet --locate --resource {resource}").split()[0]
         return next(node for node in self.machines if node.name == name)
 
-    def cable(self, node: Node, state: str) -> None:
-        """Sets a node's cable up or down. A machine that boots gets a new one."""
-        call("ip", "-n", node.network, "link", "set", node.name, state)
-
     def lose(self, node: Node) -> None:
         """Cuts a node off, and waits until the others have had it fenced."""
         self.run = next(other for other in self.nodes if other is not node).run
         boot, begun = node.process, time.monotonic()
-        self.cable(node, "down")
+        node.cable("down")
         wait(lambda: node.process is not boot or is_off(node), f"fencing of {node.name}")
         say(f"{node.name} was cut off, and fenced after {time.monotonic() - begun:.0f} s")
 

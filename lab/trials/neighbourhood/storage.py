@@ -38,7 +38,7 @@ def drbd_results(site: Site) -> list[int]:
     results.append(fence_peer(site))
     peer.run("systemctl start corosync pacemaker")
     unfence_peer(site)
-    site.cable(peer, "down")
+    peer.cable("down")
     results.append(fence_peer(site))
     unfence_peer(site)
     return results
@@ -50,7 +50,7 @@ def dlm_fences(site: Site) -> None:
     site.run("crm_resource -r power-node2 -p pcmk_delay_base -v 10s; crm_resource --wait")
     cuts = peer.power_cuts
     request = f"printf 'node=2\\nfail_time={int(time.time())}\\n' | dlm_stonith"
-    site.cable(peer, "down")
+    peer.cable("down")
     site.until("corosync-quorumtool | grep 'Nodes: *1'")
     with ThreadPoolExecutor() as pool:
         fencing = pool.submit(first.run, request)
