@@ -37,6 +37,8 @@ CONCERNS: dict[str, Sequence[str]] = {
               "impl/client/src/main/", f"{DAEMONS}coordination/", f"{TOOLS}coordination/"),
     "lasting": ("lab/trials/lasting", "lab/stacks/", f"{PROTOCOLS}watchdog/",
                 f"{PROTOCOLS}fencing/", f"{DAEMONS}fencer/", f"{DAEMONS}supervisor/"),
+    "twin": ("lab/trials/twin/", "lab/agents/twin/"),
+    "twin-cases": ("tests/acceptance/twin/",),
 }
 
 
@@ -104,6 +106,7 @@ class Catalogue:
     def trials(self) -> list[Stage]:
         lasting = subprocess.check_output(["lab/trials/lasting-faults", "--list"], text=True)
         neighbours = subprocess.check_output(["lab/trials/neighbours", "--list"], text=True)
+        twin_cases = sorted(map(str, Path("tests/acceptance/twin").glob("*.twin")))
         services = on_image("services", "ci/services --stacks systole", 360, LAB)
         routine = on_image("routine", "lab/trials/routine", 1200, PACKAGES)
         if not self.whole:
@@ -122,4 +125,7 @@ class Catalogue:
                         neighbours.split()),
             on_image("store", "lab/trials/coordination 3 answers commands patroni", 240, LAB),
             self.one_of(on_image("lasting", "lab/trials/lasting-faults", 150, LAB),
-                        lasting.split())]
+                        lasting.split()),
+            # Fixed seeds, so that only a change of Systole can make a difference.
+            on_image("twin", "ci/twin --seed 6 --count 2 --tries 0", 600, PACKAGES),
+            on_image("twin-cases", f"ci/twin --cases {' '.join(twin_cases)}", 240, PACKAGES)]

@@ -47,8 +47,8 @@ class Site(Cluster):
     def add_web_by_pcs(self) -> None:
         self.run("pcs resource defaults update resource-stickiness=100;"
                  f"pcs resource create address ocf:heartbeat:IPaddr2 ip={WEB} --group web;"
-                 "pcs resource create server ocf:heartbeat:nginx op monitor interval=10s timeout=60s"
-                 " --no-default-ops --group web --wait")
+                 "pcs resource create server ocf:heartbeat:nginx op monitor interval=10s"
+                 " timeout=60s --no-default-ops --group web --wait")
 
     def place(self, resource: str) -> Node:
         name = self.run(f"crm_resource --quiet --locate --resource {resource}").split()[0]

@@ -1,0 +1,107 @@
+"""Turns outcomes into named values. What a manager may choose freely is left out."""
+import re
+from collections.abc import Iterator, Sequence
+from xml.etree import ElementTree
+from xml.etree.ElementTree import Element
+
+from twin.record import NO_RESOURCES, POWER, Call, Outcome, Places
+from twin.scenario import Impact, Scenario, Step
+
+Observation = dict[str, str]
+Values = Iterator[tuple[str, str]]
+SETS = ("instance_attributes", "meta_attributes", "cluster_property_set")
+ALERT_FIELDS = ("kind", "node", "rsc", "task", "rc", "interval", "status")
+# Times, counters, versions, the numbers of instances, and lists that depend on how actions are
+# divided among transitions. Only their presence counts.
+FREE = re.compile(r"last-failure-|dc-version|last-granted|OCF_RESKEY_CRM_meta_(clone$|notify_)"
+                  r"|CRM_(alert|notify)_(timestamp|node_sequence|exec_time|version)")
+
+
+def observe(scenario: Scenario, outcomes: Sequence[Outcome]) -> list[Observation]:
+    places, observations = Places(), []
+    for step, outcome in zip(scenario.steps(), outcomes):
+        for call in outcome.calls:
+            places.follow(call)
+        observations.append(dict(values(step, outcome, places)))
+    return observations
+
+
+def values(step: Step, outcome: Outcome, places: Places) -> Values:
+    for command, status, _ in outcome.commands:
+        yield f"status of {command}", str(status)
+    yield "fenced", " ".join(outcome.fenced())
+    yield "rest", "no" if outcome.trouble else "yes"
+    for (resource, node), state in places.items():
+        yield f"state of {resource} on {node}", state
+    for monitor in outcome.monitors:
+        yield f"monitor {monitor}", "runs"
+    if step.impact != Impact.UNORDERED:
+        yield from calls(undisturbed(step, outcome))
+    cib = ElementTree.fromstring(outcome.cib)
+    yield from status_values(cib)
+    for section in cib.findall("configuration/*"):
+        yield from configuration(section, section.tag)
+
+
+def undisturbed(step: Step, outcome: Outcome) -> list[Call]:
+    """What a node does before it is fenced is a race with the fencing."""
+    lost = {call.node: call.time for call in outcome.calls
+            if call.subject == POWER and step.impact == Impact.FENCING}
+    return [call for call in outcome.calls
+            if call.subject == "fencing" or call.time > lost.get(call.node, 0)]
+
+
+def calls(made: Sequence[Call]) -> Values:
+    sequences: dict[str, list[str]] = {}
+    for call in made:
+        given = call.environment
+        if call.subject not in NO_RESOURCES:
+            sequences.setdefault(f"calls of {call.subject} on {call.node}", []).append(
+                f"{call.action}={call.status}")
+            name = f"{call.subject} {call.action} on {call.node}"
+        elif call.subject == "fencing":
+            name = f"fencing {call.action}={call.status}"
+            yield name, "ran"
+        elif call.subject == "alert" and given.get("CRM_alert_rsc") not in ("power", "board"):
+            fields = ALERT_FIELDS if call.action == "resource" else ALERT_FIELDS[:2]
+            name = " ".join(["alert", *(given.get(f"CRM_alert_{key}", "") for key in fields)])
+            yield name, "sent"
+        else:
+            continue
+        yield f"environment of {name}", "recorded"
+        for variable, value in given.items():
+            yield f"environment of {name}: {variable}", fixed(variable, value)
+    for name, sequence in sequences.items():
+        yield name, " ".join(sequence)
+
+
+def status_values(cib: Element) -> Values:
+    yield "quorum", str(cib.get("have-quorum") in ("1", "true"))
+    for state in cib.findall("status/node_state"):
+        for pair in state.findall("transient_attributes/*/nvpair[@value]"):
+            name = pair.attrib["name"]
+            yield f"attribute {name} of {state.get('uname')}", fixed(name, pair.attrib["value"])
+    for ticket in cib.findall("status/tickets/*"):
+        for name, value in ticket.items():
+            yield f"ticket {ticket.get('id')} {name}", fixed(name, value)
+
+
+def configuration(element: Element, path: str) -> Values:
+    """A manager may choose the set and the id of a new pair."""
+    if element.tag in SETS:
+        for pair in element.findall("nvpair"):
+            name = pair.attrib["name"]
+            yield f"configuration {path}/{name}", fixed(name, pair.get("value", ""))
+        return
+    for name, value in element.items():
+        yield f"configuration {path}@{name}", value
+    if element.tag == "group":
+        yield f"configuration {path}", " ".join(
+            child.attrib["id"] for child in element.findall("primitive"))
+    for child in reversed(element):  # so that the first of two sets counts
+        name = child.tag if child.tag in SETS else child.get("id", child.tag)
+        yield from configuration(child, f"{path}/{name}")
+
+
+def fixed(name: str, value: str) -> str:
+    return "(any)" if FREE.match(name) else value

@@ -1,0 +1,148 @@
+"""Plays a scenario on new machines. It does not know which manager they have."""
+import shutil
+import tempfile
+import time
+from collections.abc import Sequence
+from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
+from xml.etree import ElementTree
+
+from machines.cluster import table
+from machines.nodes import Failure, Machines, Node
+from twin.configurations import MONITOR_SECONDS
+from twin.member import Member
+from twin.node_steps import START
+from twin.record import Outcome
+from twin.scenario import ALL, Act, Scenario, Verb
+from twin.systems import corosync_conf
+
+REST_LIMIT_SECONDS = 180
+QUIET_SECONDS = 2 * MONITOR_SECONDS  # each monitor runs in that time
+
+
+def play(scenario: Scenario, system: Path, logs: Path) -> list[Outcome]:
+    hosts = [*scenario.hosts, *(["arbiter"] if scenario.quorum_device else [])]
+    rows = [(host, address, switch) for host, (_, address, switch) in zip(hosts, table(len(hosts)))]
+    shutil.rmtree(logs, ignore_errors=True)
+    with (tempfile.TemporaryDirectory(dir=system.parent) as work,
+          Machines(rows, Path(work)) as machines):
+        machines.start(system, [])
+        outcomes = Player(scenario, machines.nodes).play()
+        for node in machines.nodes:
+            node.power("off")
+            shutil.copytree(node.tree / "var/log", logs / node.name, symlinks=True)
+    return outcomes
+
+
+class Player:
+    def __init__(self, scenario: Scenario, machines: Sequence[Node]) -> None:
+        self.scenario, self.outcome = scenario, Outcome()
+        self.members = [Member(*pair) for pair in zip(scenario.nodes, machines)]
+        hosts = "".join(f"{member.machine.address} {member.name} {member.machine.name}\n"
+                        for member in self.members)
+        for member in self.members:
+            member.write("etc/hosts", f"127.0.0.1 localhost\n{hosts}")
+            if scenario.quorum_device:
+                member.machine.run("systemctl add-wants corosync.service corosync-qdevice.service")
+        if scenario.quorum_device:
+            machines[-1].run("systemctl start corosync-qnetd")
+
+    def play(self) -> list[Outcome]:
+        outcomes: list[Outcome] = []
+        # Corosync comes first, so that no manager has quorum while a peer is still unseen.
+        form = [Act(Verb.LIST_NODES, ALL, " ".join(self.scenario.nodes)),
+                Act(Verb.INJECT, ALL, "systemctl start corosync"), Act(Verb.START, ALL, START),
+                Act(Verb.REST)]
+        for step in self.scenario.steps():
+            self.outcome = Outcome()
+            try:
+                for act in (*([] if outcomes else form), *step.acts, Act(Verb.REST)):
+                    self.perform(act)
+            except Failure as failure:
+                self.outcome.trouble = str(failure)
+                self.collect_calls()
+            self.outcome.calls.sort(key=lambda call: call.time)
+            outcomes.append(self.outcome)
+            if self.outcome.trouble:
+                break
+        return outcomes
+
+    def perform(self, act: Act) -> None:
+        if act.verb == Verb.REST:
+            self.await_rest()
+            return
+        with ThreadPoolExecutor() as pool:
+            list(pool.map(lambda member: self.perform_on(member, act),
+                          [member for member in self.members if act.place in (ALL, member.name)]))
+
+    def perform_on(self, member: Member, act: Act) -> None:
+        machine = member.machine
+        if not member.should_be_online():
+            machine.power("on")
+            machine.await_boot()
+        if act.verb == Verb.START:
+            member.joined_at = machine.power_cuts
+        elif act.verb in (Verb.STOP, Verb.REBOOT, Verb.CUT):
+            member.joined_at = None
+        match act.verb:
+            case Verb.RUN | Verb.START | Verb.STOP:
+                self.outcome.commands.append(
+                    (f"[{member.name}] {act.text}", *member.attempt(act.text)))
+            case Verb.INJECT:
+                machine.run(act.text)
+            case Verb.REBOOT:
+                self.outcome.calls.append(member.reboot())
+            case Verb.POWER_OFF:
+                machine.power("off")
+            case Verb.CUT:
+                machine.cable("down")
+            case Verb.LIST_NODES:
+                member.write("etc/corosync/corosync.conf",
+                             corosync_conf(self.scenario, act.text.split()))
+
+    def await_rest(self) -> None:
+        """The right nodes are members, the DC is idle, and a round of monitors changes nothing."""
+        end = time.monotonic() + REST_LIMIT_SECONDS
+        before = ""
+        while time.monotonic() < end:
+            self.monitors()
+            time.sleep(QUIET_SECONDS if before else MONITOR_SECONDS)
+            called = self.collect_calls()
+            try:
+                cib, why = self.settled_cib(), "agents are called, or the CIB changes"
+                if cib == before and not called and self.is_idle(cib):
+                    self.outcome.monitors = self.monitors()
+                    return
+                before = cib
+            except Failure as failure:
+                before, why = "", str(failure)
+        raise Failure(f"no rest after {REST_LIMIT_SECONDS} s: {why}")
+
+    def ask(self, command: str) -> str:
+        for member in self.members:
+            if member.should_be_online():
+                return member.machine.run(f"timeout 30 {command}")
+        raise Failure("all nodes are off")
+
+    def settled_cib(self) -> str:
+        self.outcome.cib = self.ask("cibadmin --query")
+        states = ElementTree.fromstring(self.outcome.cib).findall("status/node_state")
+        online = {state.get("uname") for state in states if state.get("join") == "member"}
+        wanted = {member.name for member in self.members if member.should_be_online()}
+        if online != wanted:
+            raise Failure(f"the members are {online}, not {wanted}")
+        return self.outcome.cib
+
+    def is_idle(self, cib: str) -> bool:
+        number = int(ElementTree.fromstring(cib).get("dc-uuid", "0"))
+        return number > 0 and "S_IDLE" in self.ask(f"crmadmin -S {self.members[number - 1].name}")
+
+    def collect_calls(self) -> bool:
+        calls = [call for member in self.members for call in member.new_calls()]
+        self.outcome.calls += calls
+        return bool(calls)
+
+    def monitors(self) -> list[str]:
+        """The monitors that ran since the last call."""
+        return sorted({f"{line} ms on {member.name}" for member in self.members
+                       for line in member.new_lines("monitors")})
