@@ -53,7 +53,9 @@ def share_disk(site: Site, cleanup: ExitStack) -> None:
 def add_database(site: Site) -> None:
     """Both nodes have the data that the package has made; the second follows the first."""
     site.each(REPLICATION)
-    site.run("pg_ctlcluster 15 main start; pg_ctlcluster 15 main stop")
+    site.run("pg_ctlcluster 15 main start; pg_ctlcluster 15 main stop;"
+             f"cp -a {DATA} {DATA}.backup;"
+             f"install -o postgres /dev/null {DATA}.backup/standby.signal")
     site.nodes[1].run(f"rm -r {DATA}; ssh node1 tar -c {DATA} | tar -xC /;"
                       f"install -o postgres /dev/null {DATA}/standby.signal")
     promoted = "<op id='db-promoted' name='monitor' interval='9s' timeout='60s' role='Promoted'/>"
@@ -83,10 +85,14 @@ def lose_by(site: Site, node: Node, device: str) -> None:
     site.lose(node)
     site.until(f"stonith_admin --history {node.name} | grep successful")
     site.until(sql("INSERT INTO writes VALUES (2)"))
-    site.expect(sql("SELECT min(number) FROM writes"), "1")
     site.serves()
+    written = site.run(sql("SELECT 1, count(*) FROM writes")).strip()
+    # PAF cannot stop a crashed primary, so an administrator restores it before it returns.
+    call("sh", "-ec", 'rm -r "$0"; cp -a "$0.backup" "$0"', f"{node.tree}{DATA}")
     node.power("on")
     site.settle()
+    site.until(sql("SELECT state FROM pg_stat_replication") + " | grep streaming")
+    site.expect(sql("SELECT min(number), count(*) FROM writes"), written)
 
 
 def with_disk(site: Site) -> None:

@@ -104,7 +104,14 @@ class Paf(PostgreSql):
                 " >>postgresql.conf
                 sed -i '1i host replication all {ADDRESS}/32 reject' pg_hba.conf
                 sed -i '1i host replication all {node} reject' pg_hba.conf
+                cp -a . ../backup
                 {standby if number else ''}""")
+
+    def repair(self, node: str) -> None:
+        """PAF cannot stop a crashed primary, so its node would be fenced at each return."""
+        self.cluster.script(node, f"""
+            cd {self.home}; mv data crashed; mv backup data
+            install -o postgres /dev/null data/standby.signal""")
 
     def resources(self) -> str:
         clone = promotable("paf", "pgsqlms", {

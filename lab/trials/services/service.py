@@ -37,6 +37,9 @@ class Service(ABC):
     def create(self, cleanup: ExitStack) -> None:
         """Makes the service's data."""
 
+    def repair(self, node: str) -> None:
+        """Does what an administrator has to do before a fenced node may return."""
+
     def boot(self, node: str) -> None:
         """Makes what a node loses with its power: units, devices and folders in /run."""
 

@@ -101,6 +101,7 @@ class Trial:
                    f"{victim} to be fenced")
         # A node of the lab keeps its addresses without power, unlike a machine.
         must("ip", "-n", f"lab-{victim}", "address", "flush", "to", ADDRESS)
+        self.service.repair(victim)
         self.service.boot(victim)
         self.await_writes("writes after the loss")
         must(f"{LAB}/cluster.sh", "heal", victim)
