@@ -113,18 +113,6 @@ public final class Campaign {
         faults / seconds);
   }
 
-  /** What the first of so many schedules breaks that breaks anything. */
-  public static Optional<String> firstBroken(int schedules) {
-    for (int seed = 0; seed < schedules; seed++) {
-      try {
-        var _ = new Simulation(SimulationOptions.of(seed)).run();
-      } catch (BrokenPromise e) {
-        return Optional.of("seed " + seed + " breaks " + e.promise());
-      }
-    }
-    return Optional.empty();
-  }
-
   private static Optional<SimulationResult> run(long seed) {
     try {
       return Optional.of(new Simulation(options(seed)).run());

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.base.Splitter;
-import io.systole.simulation.Campaign;
 import java.io.File;
 import java.io.IOException;
 import java.io.StringWriter;
@@ -52,7 +51,6 @@ class PlantedMistakesTest {
   private static final int SCHEDULES = 150;
 
   private static final boolean WRITE = Boolean.getBoolean("systole.mistakes.write");
-  private static final Pattern SEED = Pattern.compile("\\d+");
 
   /** Only these packages use the module {@code daemons}, which has most of the mistakes. */
   private static final List<String> FROM_DAEMONS =
@@ -114,19 +112,19 @@ class PlantedMistakesTest {
   /** Runs the seed or the method {@code only}, or else all. */
   private static Optional<Finding> find(ClassLoader loader, String test, Optional<String> only)
       throws ReflectiveOperationException {
-    return test.equals(SIMULATION) ? simulated(loader, only) : tested(loader, test, only);
-  }
-
-  private static Optional<Finding> simulated(ClassLoader loader, Optional<String> seed)
-      throws ReflectiveOperationException {
+    if (!test.startsWith(SIMULATION)) {
+      return tested(loader, test, only);
+    }
+    String theme = test.equals(SIMULATION) ? "STORM" : test.substring(SIMULATION.length() + 1);
     Method run =
-        seed.isPresent()
-            ? loader.loadClass(Schedule.class.getName()).getMethod("broken", int.class)
-            : loader.loadClass(Campaign.class.getName()).getMethod("firstBroken", int.class);
-    return ((Optional<?>) run.invoke(null, seed.map(Integer::valueOf).orElse(SCHEDULES)))
-        .map(Object::toString)
-        .map(report ->
-            new Finding(SEED.matcher(report).results().findFirst().orElseThrow().group(), report));
+        loader.loadClass(Schedule.class.getName()).getMethod("broken", int.class, String.class);
+    int first = only.map(Integer::valueOf).orElse(0);
+    for (int seed = first; seed < (only.isPresent() ? first + 1 : SCHEDULES); seed++) {
+      if (run.invoke(null, seed, theme) instanceof Optional<?> report && report.isPresent()) {
+        return Optional.of(new Finding(Integer.toString(seed), report.get().toString()));
+      }
+    }
+    return Optional.empty();
   }
 
   /** Only a failed assertion counts: a test that can't even run has noticed nothing. */
