@@ -1,6 +1,7 @@
 """A file system per node for the state of its daemons. It can fill up, refuse writes, or hang."""
 import errno
 import os
+import re
 import subprocess
 import threading
 from collections.abc import Iterator
@@ -71,10 +72,13 @@ class Disk:
 
     def protect(self, protected: bool) -> None:
         """Makes all files immutable. Unlike a remount, this works while files are open."""
-        # A file may be renamed meanwhile, so the second pass counts.
         run("chattr", "-R", "+i" if protected else "-i", str(self.folder))
         if protected:
-            must("chattr", "-R", "+i", self.folder)
+            # A file may have been renamed meanwhile. ext4 can refuse to set the flag twice.
+            listing = run("lsattr", "-R", str(self.folder)).stdout
+            for flags, path in re.findall(r"(?m)^([-A-Za-z]+) (/.*)$", listing):
+                if "i" not in flags:
+                    must("chattr", "+i", path)
         elif self.write_error() == errno.EPERM:
             raise Failure(f"effect: the disk of {self.node} still refuses writes")
 
