@@ -17,6 +17,7 @@ from pathlib import Path
 import caller_scan
 
 HELP_SECONDS = 60
+NOT_PACEMAKERS = ("systole", "dlm_stonith")
 HELP_LINE = re.compile(r"^ +(?:(-[^\s-]),? )?(--[\w-]+)?(\[?=| [A-Z]{2})?", re.M)
 REASONS = Path(__file__).with_name("caller-differences.txt")
 
@@ -90,7 +91,7 @@ def main() -> int:
     parser.add_argument("--pacemaker", type=Path, default=Path("/usr/sbin"), help="its commands")
     given = parser.parse_args()
     programs = [path for path in sorted((given.image / "bin").iterdir())
-                if not path.name.startswith("systole")]
+                if not path.name.startswith(NOT_PACEMAKERS)]
     with ThreadPoolExecutor(2) as pool:
         ours = dict(zip((path.name for path in programs), pool.map(listed_options, programs)))
     scripts = caller_scan.scripts(given.callers)
