@@ -58,6 +58,13 @@ class ClusterSimulationTest {
     }
   }
 
+  /** In this schedule a round begins during a migration, and its plan prefers a third node. */
+  @Test
+  void aMigrationOutlastsItsRound() {
+    SimulationOptions options = SimulationOptions.of(1427).withStorm(Duration.ofMinutes(4));
+    assertTrue(run(options.with(Theme.SICK_NODE)).activity().starts() > 0);
+  }
+
   @Test
   void everyScheduleKeepsAllPromises() {
     Long only = Long.getLong("simulation.seed");

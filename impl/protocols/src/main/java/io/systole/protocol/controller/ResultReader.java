@@ -29,6 +29,10 @@ final class ResultReader {
       // Before the results, which would let resources start there that were not probed.
       SchedulerRequests.want(step, "a remote node has connected");
     }
+    if (difference.results().stream().anyMatch(each -> PendingMigrations.hasEnded(step, each))) {
+      // Before the other results, which could release the stop on the source.
+      SchedulerRequests.want(step, "a migration has ended");
+    }
     TreeSet<String> runs = new TreeSet<>();
     for (SeenResult result : difference.results()) {
       // A failure leaves two entries: what was last done, and that it failed.

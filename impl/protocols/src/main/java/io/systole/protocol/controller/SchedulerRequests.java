@@ -175,9 +175,9 @@ final class SchedulerRequests {
     }
   }
 
-  /** While a controller is missing, the same plan would fail again at once. */
+  /** While a controller is missing or a migration runs, the same plan would fail again at once. */
   private static void retry(StepContext step, String reason) {
-    if (UnseenStarts.arePossible(step)) {
+    if (UnseenStarts.arePossible(step) || PendingMigrations.exist(step)) {
       step.startTimer(Timer.Kind.SCHEDULE_RETRY);
     } else {
       want(step, reason);

@@ -66,6 +66,7 @@ final class TransitionEffectHandler {
     if (coordination.isEmpty()
         || !coordination.get().members().contains(node)
         || UnseenStarts.forbid(step, action)
+        || PendingMigrations.forbid(step, action)
         || RemoteFencing.forbids(step, action)) {
       fail(step, transition, action);
       return;
