@@ -85,7 +85,9 @@ public final class LeadershipRules {
       }
     }
     if (isMajority(rules.all(), view)) {
-      return Optional.of(Mandate.OF_QUORUM).filter(_ -> !isDeserted(view, state));
+      return isSurvivor(step, view)
+          ? Optional.of(Mandate.of(new Keepers(ImmutableSortedSet.of(step.self()), 1)))
+          : Optional.of(Mandate.OF_QUORUM).filter(_ -> !isDeserted(view, state));
     }
     boolean alone =
         rules.leadsByFencing(ledger.intended(), step.self())
@@ -95,6 +97,22 @@ public final class LeadershipRules {
                     .allMatch(state.presence()::isFenced),
                 state.join().held().map(HeldCib::replicas));
     return Optional.of(Mandate.OF_QUORUM).filter(_ -> alone);
+  }
+
+  /**
+   * Whether the other of two nodes was fenced, and only its engine is back.
+   *
+   * <p>Spec: {@code Handover!Mandate}.
+   */
+  private static boolean isSurvivor(StepContext step, View view) {
+    LeadershipHistory standing = step.state().standing();
+    VoteRules rules = VoteHandover.rules(step);
+    Set<NodeName> absent = Sets.difference(rules.all(), view.members());
+    return rules.leadsByFencing(standing.ledger().intended(), step.self())
+        && mayLeadAlone(
+            standing,
+            absent.stream().anyMatch(step.state().presence()::isFenced),
+            Optional.empty());
   }
 
   /**

@@ -107,6 +107,23 @@ class LeadershipRulesTest {
     return ((EditResult.Applied) result).cib();
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aSurvivorLeadsBesideTheEngineOfTheFencedNodeIfItWasInStep(boolean inStep) {
+    TestCluster cluster = two();
+    if (inStep) {
+      cluster.start(1, 2).crash(2);
+    } else {
+      cluster.cib = two().start(1, 2).cib;
+      cluster.start(1).fire(1, Timer.of(Timer.Kind.DEADTIME));
+    }
+    assertTrue(cluster.at(1).state().presence().isFenced(node(2)));
+    cluster.reachable.add(node(2));
+    cluster.formView();
+    assertEquals(inStep, cluster.mandate.leads(), cluster.mandate::toString);
+    assertEquals(inStep, cluster.mandate.keepers().filter(each -> each.needed() == 1).isPresent());
+  }
+
   @Test
   void ofTwoNodesOneThatWasNotInStepDoesNotLead() {
     TestCluster loser = two();

@@ -186,9 +186,14 @@ class SickNodesTest {
         1, new ControllerEvent.CibSynchroniseFailed(cluster.at(1).state().seen(), "too few"));
     cluster.fire(1, RETURN_OF_N2);
     cluster.replicasAnswer = true;
+    cluster.story.clear();
     cluster.fire(1, Timer.of(Timer.Kind.JOIN_RETRY));
-    assertFalse(cluster.mandate.leads());
-    assertStory("n1 has n2 fenced: off");
+    assertEquals(
+        List.of(
+            "n1 has the CIB of n1 made its part's",
+            "n1 has n2 fenced: off",
+            "n1 has the CIB of n1 made everybody's"),
+        cluster.story.stream().filter(line -> line.startsWith("n1 has ")).toList());
   }
 
   private String fault(int number) {
