@@ -5,7 +5,7 @@
   </pacemaker-result>
   <pacemaker-result api-version="2.30" request="stonith_admin">
     <list name="Fencing history" count="1">
-      <fence_event status="success" action="off" target="node2" client="stonith_admin (root)" origin="node1" exit-reason="confirmed by an administrator" delegate="node1" completed="2026-01-01 00:00:03Z"/>
+      <fence_event action="off" target="node2" client="stonith_admin (root)" origin="node1" status="success" exit-reason="confirmed by an administrator" delegate="node1" completed="2026-01-01 00:00:03Z"/>
     </list>
     <status code="0" message="OK"/>
   </pacemaker-result>

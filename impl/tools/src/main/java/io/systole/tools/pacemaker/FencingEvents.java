@@ -114,11 +114,11 @@ final class FencingEvents {
     String status = operation.attribute("status", "");
     Element.Builder event =
         Element.builder("fence_event")
-            .attribute("status", status.equals("ok") ? "success" : status)
             .attribute("action", operation.attribute("action", ""))
             .attribute("target", operation.attribute("target", ""))
             .attribute("client", operation.attribute("client", ""))
-            .attribute("origin", operation.attribute("client-node", ""));
+            .attribute("origin", operation.attribute("client-node", ""))
+            .attribute("status", status.equals("ok") ? "success" : status);
     operation
         .attribute("reason")
         .filter(reason -> !reason.isEmpty())
