@@ -59,7 +59,7 @@ public final class AlertEvents {
     if (!executed.has("call-id")) {
       return Optional.empty();
     }
-    String operation = executed.attribute("operation", "");
+    String operation = executed.attribute("reload", executed.attribute("operation", ""));
     long interval = number(executed, "interval");
     int rc = (int) number(executed, "rc-code");
     int expected =
@@ -84,6 +84,13 @@ public final class AlertEvents {
             (int) number(executed, "op-status"),
             rc,
             number(executed, "exec-time")));
+  }
+
+  /** A node may learn of its own fencing when it is back. The others have reported it by then. */
+  public static boolean isOwnLoss(Element fenced, NodeName self) {
+    return NodeName.same(fenced.attribute("target", ""), self.value())
+        && fenced.attribute("status", "").equals("ok")
+        && !fenced.attribute("action", "").equals("on");
   }
 
   /**

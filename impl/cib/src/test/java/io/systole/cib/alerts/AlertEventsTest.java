@@ -60,6 +60,20 @@ class AlertEventsTest {
   }
 
   @Test
+  void aReloadHasItsOwnName() {
+    Element reloaded = executed("start", 0, 0, 0, 0).with("reload", "reload-agent");
+    AlertEvent event = AlertEvents.operation(reloaded, "n1").orElseThrow();
+    assertEquals("reload-agent", event.variables().get("CRM_alert_task"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"N1,off,ok,true", "n2,off,ok,false", "n1,on,ok,false", "n1,off,failed,false"})
+  void aNodeKnowsItsOwnLoss(String target, String action, String status, boolean own) {
+    Element fenced = Element.of("fenced", "target", target, "action", action, "status", status);
+    assertEquals(own, AlertEvents.isOwnLoss(fenced, new NodeName("n1")));
+  }
+
+  @Test
   void nodesComeAndGo() throws Exception {
     ImmutableSortedSet<NodeName> before =
         ImmutableSortedSet.of(new NodeName("n1"), new NodeName("n2"));

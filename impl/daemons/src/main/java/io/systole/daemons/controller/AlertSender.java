@@ -68,7 +68,9 @@ final class AlertSender implements AutoCloseable {
 
   /** The fencer reports the end of a fencing. */
   void fenced(Element result) {
-    send(AlertEvents.fencing(result));
+    if (!AlertEvents.isOwnLoss(result, context.node())) {
+      send(AlertEvents.fencing(result));
+    }
   }
 
   private void send(AlertEvent event) {

@@ -8,6 +8,7 @@ import io.systole.cib.EpochCodec;
 import io.systole.ipc.IpcError;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
+import io.systole.protocol.executor.Call;
 import io.systole.protocol.executor.Entry;
 import io.systole.protocol.executor.ExecutorEvent;
 import io.systole.protocol.executor.ExecutorRefusal;
@@ -72,8 +73,11 @@ final class ExecutorMessages {
     return new ExecutorEvent.FailureCleaned(request.attribute("rsc", ""), call, changed);
   }
 
+  /** A call whose agent has ended. */
+  record Ran(Call call, AgentResult result) {}
+
   /** The event that says how an operation ended. */
-  static Element executed(Entry entry, Optional<AgentResult> result, NodeName node) {
+  static Element executed(Entry entry, Optional<Ran> ran, NodeName node) {
     OperationOrder order = entry.order();
     Element.Builder executed =
         executed(order.resource(), order.operation(), order.key().toString())
@@ -85,10 +89,14 @@ final class ExecutorMessages {
             .attribute("last-rc-change", entry.times().changedMillis() / 1000)
             .attribute("exit-reason", entry.outcome().exitReason())
             .child(LrmHistory.result(entry, node));
-    result.ifPresent(r -> {
-      output("output", r.output(), executed);
-      output("errors", r.errors(), executed);
-    });
+    ran.map(Ran::call)
+        .filter(call -> call.id() == entry.callId() && call.operation().isReload())
+        .ifPresent(call -> executed.attribute("reload", call.operation().name()));
+    ran.map(Ran::result)
+        .ifPresent(r -> {
+          output("output", r.output(), executed);
+          output("errors", r.errors(), executed);
+        });
     return executed.build();
   }
 

@@ -233,7 +233,7 @@ final class ExecutorShell {
                 result.took().toMillis()),
             new Cause.Local("result"));
     remember(step);
-    act(step, Optional.of(result));
+    act(step, call.map(ran -> new ExecutorMessages.Ran(ran, result)));
     reportIdle();
     listener.callEnded();
   }
@@ -293,7 +293,7 @@ final class ExecutorShell {
   }
 
   /** Carries out what need not be remembered. */
-  private void act(Step<ExecutorState, ExecutorEffect> step, Optional<AgentResult> result) {
+  private void act(Step<ExecutorState, ExecutorEffect> step, Optional<ExecutorMessages.Ran> ran) {
     for (ExecutorEffect effect : step.effects()) {
       switch (effect) {
         case ExecutorEffect.Run(Call call, boolean started) -> run(call, started);
@@ -301,7 +301,7 @@ final class ExecutorShell {
         case ExecutorEffect.SetTimer(long callId, long delayMillis) ->
             setTimer(callId, delayMillis);
         case ExecutorEffect.CancelTimer(long callId) -> timers.cancel(callId);
-        case ExecutorEffect.Tell(Entry entry) -> tell(entry, result);
+        case ExecutorEffect.Tell(Entry entry) -> tell(entry, ran);
         case ExecutorEffect.TellForgotten(String resource, String key) ->
             listener.publish(ExecutorMessages.done(resource, "delete", key));
         case ExecutorEffect.RememberEpoch _,
@@ -332,8 +332,7 @@ final class ExecutorShell {
     }
   }
 
-  private void tell(Entry entry, Optional<AgentResult> result) {
-
+  private void tell(Entry entry, Optional<ExecutorMessages.Ran> ran) {
     context.log().log(
         Level.INFO,
         "{0}: rc {1}, status {2}, {3} ms ({4}) {5}",
@@ -345,7 +344,7 @@ final class ExecutorShell {
           AgentResult.describe(entry.outcome().opStatus(), entry.outcome().rcCode()),
           entry.outcome().exitReason()
         });
-    listener.publish(ExecutorMessages.executed(entry, result, node));
+    listener.publish(ExecutorMessages.executed(entry, ran, node));
   }
 
   private void setTimer(long callId, long delayMillis) {

@@ -167,6 +167,7 @@ final class ExecutorNode implements AutoCloseable {
         + event.attribute("operation", "")
         + "_"
         + event.attribute("interval", "")
+        + event.attribute("reload").map(name -> " by " + name).orElse("")
         + " "
         + event.attribute("op-status", "")
         + ":"

@@ -387,7 +387,7 @@ final class ExecutorRoleTest {
       assertEquals("a_start_0 0:0", node.next());
       Element started = operations(node).findFirst().orElseThrow();
       node.order(node.order("a", "reload-agent", 0, "op_sleep", "1"));
-      assertEquals("a_start_0 0:0", node.next());
+      assertEquals("a_start_0 by reload-agent 0:0", node.next());
       node.crash();
       Element reloaded = operations(node).findFirst().orElseThrow();
       assertEquals(" state ", reloaded.attribute("op-force-restart", ""));
