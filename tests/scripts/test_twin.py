@@ -7,7 +7,7 @@ from twin.cases import read_case, write_case
 from twin.comparison import Difference, compare
 from twin.drawing import KINDS, STEPS, draw
 from twin.observation import observe
-from twin.promises import broken_promises
+from twin.promises import broken_promises, while_right
 from twin.record import POWER, Call, Outcome
 from twin.reduction import reduce
 from twin.scenario import Act, Impact, Scenario, Step, Verb
@@ -33,7 +33,7 @@ class DrawingTest(unittest.TestCase):
         self.assertEqual(STEPS + 1, len(draw(7).steps()))
 
     def test_each_kind_of_step_is_drawn(self) -> None:
-        drawn = {step.kind for seed in range(200) for step in draw(seed).steps()[1:]}
+        drawn = {step.kind.split()[0] for seed in range(200) for step in draw(seed).steps()[1:]}
         self.assertEqual({kind.__name__.replace("_", "-") for kind in KINDS}, drawn)
 
     def test_a_case_holds_its_scenario(self) -> None:
@@ -77,6 +77,12 @@ class PromisesTest(unittest.TestCase):
             with self.subTest(outcome):
                 found = broken_promises(scenario, [Outcome(calls=[START_A]), outcome])
                 self.assertEqual([f"promise {n}" for n in broken], [each.name for each in found])
+
+    def test_a_play_counts_until_a_resource_runs_twice(self) -> None:
+        first = Outcome(calls=[START_A])
+        moved, twice = Outcome(calls=[STOP_A, START_B]), Outcome(calls=[START_B])
+        self.assertEqual([first, moved], while_right(one_step(), [first, moved]))
+        self.assertEqual([first], while_right(one_step(), [first, twice]))
 
 
 class ReductionTest(unittest.TestCase):

@@ -20,7 +20,8 @@ from twin.systems import install
 
 def main() -> int:
     options = parse()
-    seeds = [] if options.cases else [*range(options.seed, options.seed + options.count)]
+    seeds = [] if options.cases else [*dict.fromkeys(
+        first + offset for first in options.seed for offset in range(options.count))]
     if options.show:
         for scenario in map(draw, seeds):
             print(f"seed {scenario.seed}: {scenario.nodes} on {scenario.hosts},"
@@ -39,8 +40,10 @@ def main() -> int:
 
 def parse() -> argparse.Namespace:
     parser = argparse.ArgumentParser("ci/twin", description=__doc__)
+    parser.add_argument("--seed", type=int, nargs="+", default=[1], metavar="N",
+                        help="the first seed, or several (default: 1)")
     for name, default, meaning in (
-            ("seed", 1, "the first seed"), ("count", 1, "the number of scenarios"),
+            ("count", 1, "the number of scenarios from each seed on"),
             ("jobs", 2, "scenarios at once"),
             ("plays", 3, "the most plays of Pacemaker, to see whether it has a choice"),
             ("tries", 12, "the most shorter scenarios that are tried after a difference")):

@@ -12,6 +12,7 @@ LIST = Path(__file__).with_name("differences.txt")
 ABSENT = "(none)"
 # After a difference in one of these the clusters are in different states, and go different ways.
 LASTING = ("state of", "fenced", "rest", "attribute fail-count")
+KNOWN_WITHOUT_REST = ("status of", "calls of", "fenced", "rest")
 
 
 class Difference(NamedTuple):
@@ -60,6 +61,8 @@ def differences(number: int, kind: str, ours: Observation, theirs: Observation) 
     def comparable(name: str) -> bool:
         """The environment of a call counts if both have made the call."""
         call = name.partition(": ")[0]
+        if "no" in (ours["rest"], theirs["rest"]):
+            return name.startswith(KNOWN_WITHOUT_REST)
         return not name.startswith("environment") or (call in ours and call in theirs)
 
     return [Difference(number, kind, name, ours.get(name, ABSENT), theirs.get(name, ABSENT))

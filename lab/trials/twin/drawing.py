@@ -9,6 +9,8 @@ from twin.scenario import Scenario
 
 STEPS = 15
 KINDS = resource_steps.KINDS | node_steps.KINDS | fault_steps.KINDS
+# These facts follow the name of a step, so that a difference can be accepted only where they hold.
+CIRCUMSTANCES = {"bare-corosync", "maintenance", "unmanaged"}
 
 
 def draw(seed: int) -> Scenario:
@@ -17,6 +19,8 @@ def draw(seed: int) -> Scenario:
     length = len(scenario.items) + STEPS
     while len(scenario.items) < length:
         kind, = random.choices(list(KINDS), list(KINDS.values()))
-        step = replace(kind(Dice(random, scenario)), kind=kind.__name__.replace("_", "-"))
+        name = " ".join([kind.__name__.replace("_", "-"),
+                         *(f"({fact})" for fact in sorted(scenario.facts() & CIRCUMSTANCES))])
+        step = replace(kind(Dice(random, scenario)), kind=name)
         scenario = scenario.with_items([*scenario.items, step])
     return scenario

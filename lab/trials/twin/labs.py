@@ -12,7 +12,7 @@ from machines.nodes import TOP, call
 from twin.comparison import Comparison, compare
 from twin.observation import observe
 from twin.player import play
-from twin.promises import broken_promises
+from twin.promises import broken_promises, while_right
 from twin.record import Outcome
 from twin.scenario import Scenario
 from twin.systems import AGENTS
@@ -42,8 +42,8 @@ class Labs:
                 ask_pacemaker()
             ours = playing.result()
         while True:
-            unlisted, steps = compare(scenario, observe(scenario, ours),
-                                      [observe(scenario, each) for each in plays])
+            theirs = [observe(scenario, while_right(scenario, each)) for each in plays]
+            unlisted, steps = compare(scenario, observe(scenario, ours), theirs)
             if not unlisted or len(plays) >= self.most_plays:
                 return Comparison([*broken_promises(scenario, ours), *unlisted], steps)
             ask_pacemaker()

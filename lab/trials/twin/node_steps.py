@@ -3,7 +3,7 @@ from twin.dice import Dice, Kinds
 from twin.resource_steps import MANAGED, REST
 from twin.scenario import ALL, Act, Impact, Step, Verb
 
-START = "systemctl start pacemaker"
+START, STOP = "systemctl start pacemaker", "systemctl stop pacemaker"
 
 
 def away(node: str) -> str:
@@ -11,20 +11,20 @@ def away(node: str) -> str:
 
 
 def back(node: str) -> str:
-    return f"whole up:{node} !down:{node} !unseen:{node}"
+    return f"whole up:{node} !down:{node} !unseen:{node} !bare-corosync"
 
 
 def leave(dice: Dice, node: str, act: Act) -> Step:
+    gives = away(node) + (" bare-corosync" if act.text == STOP else "")
     if "maintenance" in dice.facts:
-        return dice.step(act, needs="whole maintenance", gives=f"{away(node)} unseen:{node}")
-    return dice.step(act, needs=f"whole {MANAGED}", gives=away(node))
+        return dice.step(act, needs="whole maintenance", gives=f"{gives} unseen:{node}")
+    return dice.step(act, needs=f"whole {MANAGED}", gives=gives)
 
 
 def stop(dice: Dice) -> Step:
     node = dice.pick("up")
     return leave(dice, node, Act(Verb.STOP, node, dice.one_of(
-        "pcs cluster stop --force", "crm cluster stop", "systemctl stop pacemaker",
-        "systemctl stop corosync")))
+        "pcs cluster stop --force", "crm cluster stop", STOP, "systemctl stop corosync")))
 
 
 def reboot(dice: Dice) -> Step:
@@ -86,7 +86,8 @@ def remove(dice: Dice) -> Step:
         Act(Verb.RUN, node, "pcs cluster destroy"), REST,
         Act(Verb.LIST_NODES, ALL, " ".join(name for name in dice.scenario.nodes if name != node)),
         dice.command("corosync-cfgtool -R"), dice.command(f"crm_node --remove {node} --force"),
-        needs=f"{MANAGED} !arbiter", gives=f"!down:{node} !standby:{node} removed:{node}")
+        needs=f"{MANAGED} !arbiter",
+        gives=f"!down:{node} !standby:{node} removed:{node} !bare-corosync")
 
 
 def add(dice: Dice) -> Step:
@@ -112,7 +113,7 @@ def restore_stopped(dice: Dice) -> Step:
     return dice.step(
         Act(Verb.RUN, ALL, "pcs config backup saved --force"),
         dice.command("crm_attribute -n stop-all-resources -v true"), REST,
-        Act(Verb.STOP, ALL, "systemctl stop pacemaker"),
+        Act(Verb.STOP, ALL, STOP),
         Act(Verb.RUN, ALL, "systemctl stop corosync; pcs config restore --local saved.tar.bz2"),
         Act(Verb.START, ALL, START),
         needs=f"whole !sticky {MANAGED}", gives="!granted", impact=Impact.UNORDERED)

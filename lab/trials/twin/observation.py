@@ -36,7 +36,8 @@ def values(step: Step, outcome: Outcome, places: Places) -> Values:
     for monitor in outcome.monitors:
         yield f"monitor {monitor}", "runs"
     if step.impact != Impact.UNORDERED:
-        yield from calls(undisturbed(step, outcome))
+        yield from calls([call for call in undisturbed(step, outcome)
+                          if not is_alert_of_brief_monitor(call, outcome)])
     cib = ElementTree.fromstring(outcome.cib)
     yield from status_values(cib)
     for section in cib.findall("configuration/*"):
@@ -49,6 +50,14 @@ def undisturbed(step: Step, outcome: Outcome) -> list[Call]:
             if call.subject == POWER and step.impact == Impact.FENCING}
     return [call for call in outcome.calls
             if call.subject == "fencing" or call.time > lost.get(call.node, 0)]
+
+
+def is_alert_of_brief_monitor(call: Call, outcome: Outcome) -> bool:
+    """Whether a monitor runs between a start and a promotion depends on when the score arrives."""
+    resource, interval, node, status = (call.environment.get(f"CRM_alert_{key}", "0")
+                                        for key in ("rsc", "interval", "node", "rc"))
+    return (interval != "0" and status in ("0", "8")
+            and f"{resource} {interval} ms on {node}" not in outcome.monitors)
 
 
 def calls(made: Sequence[Call]) -> Values:

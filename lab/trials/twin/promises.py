@@ -16,6 +16,12 @@ def broken_promises(scenario: Scenario, outcomes: Sequence[Outcome]) -> list[Dif
             for promise, how in dict(breaches(step, outcome, places)).items()]
 
 
+def while_right(scenario: Scenario, outcomes: Sequence[Outcome]) -> Sequence[Outcome]:
+    """Pacemaker is no oracle from the step on in which it runs a resource twice."""
+    wrong = [each.step for each in broken_promises(scenario, outcomes) if each.name == "promise 1"]
+    return outcomes[:min(wrong, default=len(outcomes))]
+
+
 def breaches(step: Step, outcome: Outcome, places: Places) -> Iterator[tuple[int, str]]:
     """`places` is brought to the end of the step."""
     unfenced = {act.place.lower() for act in step.acts if act.verb in (Verb.CUT, Verb.POWER_OFF)}

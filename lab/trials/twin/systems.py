@@ -54,7 +54,9 @@ def corosync_conf(scenario: Scenario, listed: Sequence[str]) -> str:
         votes = section("device", "model: net", share, section(
             "net", "tls: off", f"host: {addresses[-1]}", f"algorithm: {algorithm}"))
     return "".join([
-        section("totem", "version: 2", "cluster_name: twin", "token: 5000"),
+        # An idle token rests after 3 rounds instead of 30, which saves processor time.
+        section("totem", "version: 2", "cluster_name: twin", "token: 5000",
+                "seqno_unchanged_const: 3"),
         section("logging", "to_logfile: yes", "logfile: /var/log/corosync/corosync.log"),
         section("quorum", "provider: corosync_votequorum", votes),
         section("nodelist", *(
