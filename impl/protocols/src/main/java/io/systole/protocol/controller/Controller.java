@@ -2,6 +2,7 @@ package io.systole.protocol.controller;
 
 import com.google.common.collect.ImmutableSortedSet;
 import io.systole.cib.Cib;
+import io.systole.cib.graph.GraphAction;
 import io.systole.kernel.ComposedMachine;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
@@ -200,12 +201,11 @@ public final class Controller
     int colon = timer.subject().indexOf(':');
     long transition = Long.parseLong(timer.subject().substring(0, colon));
     int action = Integer.parseInt(timer.subject().substring(colon + 1));
-    step.state()
-        .transition()
-        .run()
-        .flatMap(run -> run.graph().action(action))
-        .ifPresent(late -> UnseenStarts.overdue(step, transition, late));
+    Optional<GraphAction> late =
+        step.state().transition().run().flatMap(run -> run.graph().action(action));
+    late.ifPresent(known -> UnseenStarts.overdue(step, transition, known));
     step.stepTransition(new TransitionEvent.ActionOverdue(transition, action));
+    late.ifPresent(known -> PendingMigrations.overdue(step, known));
   }
 
   private static void connected(StepContext step, Service service) {

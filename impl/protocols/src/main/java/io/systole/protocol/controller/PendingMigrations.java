@@ -1,6 +1,7 @@
 package io.systole.protocol.controller;
 
 import io.systole.cib.graph.GraphAction;
+import io.systole.protocol.join.JoinEvent;
 import io.systole.xml.Element;
 import java.util.Optional;
 
@@ -40,10 +41,17 @@ final class PendingMigrations {
         && result.key().filter(key -> ResultReader.isAwaited(step, key)).isEmpty();
   }
 
-  /** Only an executor's entry has a time. One for an overdue order may never get a result. */
+  /** No result may ever replace the entry of an overdue order. A new round asks the executor. */
+  static void overdue(StepContext step, GraphAction action) {
+    if (action.operation().equals("migrate_to")) {
+      step.state()
+          .coordination()
+          .ifPresent(dc -> step.stepJoin(new JoinEvent.RoundWanted(dc.epoch())));
+    }
+  }
+
   private static boolean isPending(Element entry) {
     return entry.attribute("operation", "").equals("migrate_to")
-        && entry.attribute("op-status", "").equals("-1")
-        && entry.has("last-rc-change");
+        && entry.attribute("op-status", "").equals("-1");
   }
 }

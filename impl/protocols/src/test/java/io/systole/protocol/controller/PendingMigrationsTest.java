@@ -20,13 +20,27 @@ class PendingMigrationsTest {
   void theSourceIsStoppedOnlyAfterTheMigration() {
     cluster.executorsAnswer = false;
     report("-1", "193");
-    cluster.scheduler = _ -> graph(operation(1, "vm", "stop", 2));
-    cluster.happen(1, new ControllerEvent.AttributeChanged(node(3), "color", Optional.of("red")));
+    plan("stop");
     cluster.fire(1, Timer.of(Timer.Kind.SCHEDULE_RETRY));
     assertEquals(List.of(), executed());
 
     report("0", "0");
     assertEquals(List.of("n2 executes vm_stop_0"), executed());
+  }
+
+  @Test
+  void anOrderThatNeverCameDoesNotHoldTheStop() {
+    cluster.executorsAnswer = false;
+    plan("migrate_to");
+    cluster.scheduler = _ -> graph(operation(1, "vm", "stop", 2));
+    cluster.fire(
+        1, new Timer(Timer.Kind.ACTION, cluster.dc().state().transition().number() + ":1"));
+    assertEquals(List.of("n2 executes vm_migrate_to_0", "n2 executes vm_stop_0"), executed());
+  }
+
+  private void plan(String operation) {
+    cluster.scheduler = _ -> graph(operation(1, "vm", operation, 2));
+    cluster.happen(1, new ControllerEvent.AttributeChanged(node(3), "color", Optional.of("red")));
   }
 
   private List<String> executed() {
