@@ -120,7 +120,8 @@ prepare_machine() {
   mkdir -p /var/lib/pacemaker
   getent group haclient >/dev/null || groupadd --system haclient
   getent passwd hacluster >/dev/null || useradd --system --gid haclient --no-create-home hacluster
-  install -m 755 $lib/fence_lab /usr/sbin/fence_lab
+  # Several labs may do this at once.
+  flock /usr/sbin install --compare -m 755 $lib/fence_lab /usr/sbin/fence_lab
 }
 
 prepare_node() {

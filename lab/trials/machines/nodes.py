@@ -171,9 +171,18 @@ class Node:
                         boot = [NODE_TOOL, "boot", str(self.tree), self.name, f"{self.address}/24"]
                         self.process = subprocess.Popen(
                             [*boot, self.network], stdin=subprocess.DEVNULL)
+                        self.await_first_process()
                     return "Chassis Power Control: Up/On"
                 case _:
                     return f"Invalid chassis power command: {command}"
+
+    def await_first_process(self) -> None:
+        """Until then the machine cannot be switched off."""
+        file, end = Path(f"{self.tree}.pid"), time.monotonic() + BOOT_SECONDS
+        while not (file.exists() and file.stat().st_size):
+            if time.monotonic() > end:
+                raise Failure(f"{self.name} does not come on")
+            time.sleep(0.02)
 
     def power_cycle(self, command: str) -> None:
         """Runs a command that shuts the machine down, and switches it on again."""
@@ -235,7 +244,10 @@ class PowerRequest(socketserver.StreamRequestHandler):
         arguments = self.rfile.readline().decode().split()
         node = self.server.outlets.get(arguments[arguments.index("-H") + 1])
         answer = node.power(arguments[-1]) if node else "Error: Unable to establish a session"
-        self.wfile.write(f"{answer}\n".encode())
+        try:
+            self.wfile.write(f"{answer}\n".encode())
+        except BrokenPipeError:
+            say(f"the caller of the power switch is gone before its answer: {answer}")
 
 
 class Machines:
