@@ -54,9 +54,10 @@ def undisturbed(step: Step, outcome: Outcome) -> list[Call]:
 
 def is_alert_of_brief_monitor(call: Call, outcome: Outcome) -> bool:
     """Whether a monitor runs between a start and a promotion depends on when the score arrives."""
-    resource, interval, node, status = (call.environment.get(f"CRM_alert_{key}", "0")
-                                        for key in ("rsc", "interval", "node", "rc"))
-    return (interval != "0" and status in ("0", "8")
+    resource, interval, node, status, expected = (
+        call.environment.get(f"CRM_alert_{key}", "0")
+        for key in ("rsc", "interval", "node", "rc", "target_rc"))
+    return (interval != "0" and status == expected
             and f"{resource} {interval} ms on {node}" not in outcome.monitors)
 
 

@@ -41,7 +41,7 @@ final class PendingMigrations {
         && result.key().filter(key -> ResultReader.isAwaited(step, key)).isEmpty();
   }
 
-  /** No result may ever replace the entry of an overdue order. A new round asks the executor. */
+  /** The entry of an overdue order could stay pending. A new round asks the executor. */
   static void overdue(StepContext step, GraphAction action) {
     if (action.operation().equals("migrate_to")) {
       step.state()
