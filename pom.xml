@@ -30,6 +30,8 @@
     <module>impl/remote</module>
     <module>impl/coordination</module>
     <module>impl/client</module>
+    <module>impl/node</module>
+    <module>impl/admin</module>
     <module>impl/daemons</module>
     <module>impl/simulation</module>
     <module>impl/conformance</module>

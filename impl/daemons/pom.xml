@@ -77,5 +77,10 @@
       <artifactId>systole-coordination</artifactId>
       <version>${project.version}</version>
     </dependency>
+    <dependency>
+      <groupId>io.systole</groupId>
+      <artifactId>systole-node</artifactId>
+      <version>${project.version}</version>
+    </dependency>
   </dependencies>
 </project>

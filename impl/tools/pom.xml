@@ -56,9 +56,9 @@
       <artifactId>commons-cli</artifactId>
     </dependency>
     <dependency>
-      <!-- Pacemaker keeps the inputs of its scheduler in bzip2. -->
-      <groupId>org.apache.commons</groupId>
-      <artifactId>commons-compress</artifactId>
+      <groupId>io.systole</groupId>
+      <artifactId>systole-admin</artifactId>
+      <version>${project.version}</version>
     </dependency>
     <dependency>
       <groupId>io.systole</groupId>

@@ -2,9 +2,9 @@ package io.systole.process;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.systole.admin.access.ClusterClient;
 import io.systole.demo.local.DemoCib;
 import io.systole.demo.local.LocalLayout.LocalNode;
-import io.systole.tools.ClusterClient;
 import io.systole.xml.Xml;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -7,6 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.Lists;
+import io.systole.admin.AdminException;
+import io.systole.admin.Image;
+import io.systole.admin.access.ClusterClient;
 import io.systole.demo.local.DemoCib;
 import io.systole.demo.local.LocalLayout.LocalNode;
 import io.systole.ipc.ClientOptions;
@@ -14,9 +17,6 @@ import io.systole.ipc.IpcClient;
 import io.systole.ipc.IpcException;
 import io.systole.kernel.trace.TraceReader;
 import io.systole.kernel.trace.TraceReport;
-import io.systole.tools.ClusterClient;
-import io.systole.tools.Image;
-import io.systole.tools.ToolException;
 import io.systole.tools.status.ClusterStatus;
 import io.systole.tools.trace.RecordCommand;
 import io.systole.xml.Element;
@@ -71,7 +71,7 @@ final class DaemonFaultsTest {
   DaemonFaultsTest() {}
 
   @BeforeAll
-  void start() throws IOException, InterruptedException, ToolException {
+  void start() throws IOException, InterruptedException, AdminException {
     cluster = RealCluster.started();
   }
 
@@ -86,7 +86,7 @@ final class DaemonFaultsTest {
   @Order(1)
   @ValueSource(strings = {"scheduler", "attributes", "fencer", "executor", "cib", "controller"})
   void aKilledDaemonComesBackAndNoResourceRestarts(String role)
-      throws IOException, InterruptedException, ToolException {
+      throws IOException, InterruptedException, AdminException {
     LocalNode any = cluster.nodes().getFirst();
     LocalNode victim = cluster.serviceNode(any);
     LocalNode other = cluster.otherThan(victim);
@@ -111,7 +111,7 @@ final class DaemonFaultsTest {
   @Test
   @Order(2)
   void aKilledSupervisorIsStartedAgainAndKeepsItsDaemons()
-      throws IOException, InterruptedException, ToolException {
+      throws IOException, InterruptedException, AdminException {
     LocalNode any = cluster.nodes().getFirst();
     LocalNode victim = cluster.serviceNode(any);
     SortedMap<String, Long> pids = cluster.processIds(victim);
@@ -136,7 +136,7 @@ final class DaemonFaultsTest {
   @Test
   @Order(7)
   void aNodeWhoseMessagingDiesIsBackOrIsFencedFirst()
-      throws IOException, InterruptedException, ToolException {
+      throws IOException, InterruptedException, AdminException {
     LocalNode any = cluster.nodes().getFirst();
     LocalNode victim = cluster.serviceNode(any);
     LocalNode other = cluster.otherThan(victim);
@@ -158,7 +158,7 @@ final class DaemonFaultsTest {
 
   @Test
   @Order(3)
-  void badPeersHearWhyOrAreCutOffWhileOthersAreServed() throws IOException, ToolException {
+  void badPeersHearWhyOrAreCutOffWhileOthersAreServed() throws IOException, AdminException {
     LocalNode node = cluster.nodes().getFirst();
     List<SocketChannel> peers = new ArrayList<>();
     try {
@@ -216,7 +216,7 @@ final class DaemonFaultsTest {
   @Test
   @Order(4)
   void aCoordinatorThatStandsStillIsReplacedAndItsOrdersAreRefused()
-      throws IOException, InterruptedException, ToolException, IpcException {
+      throws IOException, InterruptedException, AdminException, IpcException {
     LocalNode any = cluster.nodes().getFirst();
     LocalNode old = cluster.dc(any);
     LocalNode witness = cluster.otherThan(old);
@@ -286,7 +286,7 @@ final class DaemonFaultsTest {
   /** Nothing happens then but that time goes by; the cluster's own interval is 15 minutes. */
   @Test
   @Order(5)
-  void aRuleThatBeginsToHoldHasEffectThen() throws InterruptedException, ToolException {
+  void aRuleThatBeginsToHoldHasEffectThen() throws InterruptedException, AdminException {
     LocalNode before = cluster.serviceNode(cluster.nodes().getFirst());
     LocalNode other = cluster.otherThan(before);
     long soon = System.currentTimeMillis() / 1000 + 3;
@@ -339,7 +339,7 @@ final class DaemonFaultsTest {
   @Test
   @Order(6)
   void theCoordinatorsNodeMayLoseItsPower()
-      throws IOException, InterruptedException, ToolException {
+      throws IOException, InterruptedException, AdminException {
     LocalNode any = cluster.nodes().getFirst();
     LocalNode lost = cluster.dc(any);
     LocalNode survivor = cluster.otherThan(lost);
@@ -381,7 +381,7 @@ final class DaemonFaultsTest {
 
   @Test
   @Order(9)
-  void allTracesTogetherAreOne() throws ToolException {
+  void allTracesTogetherAreOne() throws AdminException {
     TraceReport report = RecordCommand.soFar(cluster.layout().folder());
     assertEquals(List.of(), report.problems());
     assertTrue(report.steps() > 0, "nothing was traced");
@@ -420,20 +420,20 @@ final class DaemonFaultsTest {
     return report.steps();
   }
 
-  private Element controllerState(LocalNode node) throws ToolException {
+  private Element controllerState(LocalNode node) throws AdminException {
     try (ClusterClient client = cluster.client(node)) {
       return client.controllerState();
     }
   }
 
   private void awaitProperty(LocalNode node, String name)
-      throws InterruptedException, ToolException {
+      throws InterruptedException, AdminException {
     cluster.awaitProperty(node, name, "kept");
   }
 
   /** Waits until the supervisor has put another process in the place of {@code killed}. */
   private long awaitNewProcess(LocalNode node, String role, long killed)
-      throws InterruptedException, ToolException {
+      throws InterruptedException, AdminException {
     long deadline = System.nanoTime() + RealCluster.PATIENCE.toNanos();
     ProcessHandle supervisor = cluster.supervisor(node);
     while (System.nanoTime() < deadline) {

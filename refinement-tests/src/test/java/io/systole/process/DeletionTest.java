@@ -2,8 +2,8 @@ package io.systole.process;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.systole.admin.Image;
 import io.systole.demo.local.LocalLayout.LocalNode;
-import io.systole.tools.Image;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;

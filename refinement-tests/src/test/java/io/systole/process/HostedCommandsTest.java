@@ -3,8 +3,8 @@ package io.systole.process;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.systole.admin.Image;
 import io.systole.demo.local.LocalLayout.LocalNode;
-import io.systole.tools.Image;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
+import io.systole.admin.AdminException;
+import io.systole.admin.access.ClusterClient;
 import io.systole.demo.local.AgentLog;
 import io.systole.demo.local.DemoCib;
 import io.systole.demo.local.LocalCluster;
@@ -11,9 +13,7 @@ import io.systole.demo.local.LocalLayout;
 import io.systole.demo.local.LocalLayout.LocalNode;
 import io.systole.demo.local.Placement;
 import io.systole.demo.local.StatusWatch;
-import io.systole.tools.ClusterClient;
 import io.systole.tools.ExitCode;
-import io.systole.tools.ToolException;
 import io.systole.tools.status.ClusterStatus;
 import io.systole.xml.Element;
 import java.io.IOException;
@@ -58,7 +58,7 @@ final class RealCluster implements AutoCloseable {
   }
 
   /** Starts a cluster and waits until everything runs; where there is no image, says so. */
-  static RealCluster started() throws IOException, InterruptedException, ToolException {
+  static RealCluster started() throws IOException, InterruptedException, AdminException {
     RealCluster cluster = prepared();
     cluster.start();
     return cluster;
@@ -81,7 +81,7 @@ final class RealCluster implements AutoCloseable {
     return new RealCluster(new LocalCluster(layout, logs));
   }
 
-  void start() throws IOException, InterruptedException, ToolException {
+  void start() throws IOException, InterruptedException, AdminException {
     cluster.startAll(PATIENCE);
     LocalNode first = nodes().getFirst();
     awaitStatus(first, status -> Placement.formed(status, SIZE), "a cluster of three");
@@ -124,23 +124,23 @@ final class RealCluster implements AutoCloseable {
     cluster.cutPower(node);
   }
 
-  void awaitDaemons(LocalNode node, Process process) throws InterruptedException, ToolException {
+  void awaitDaemons(LocalNode node, Process process) throws InterruptedException, AdminException {
     cluster.awaitDaemons(node, process, PATIENCE);
   }
 
-  ClusterStatus status(LocalNode asked) throws ToolException {
+  ClusterStatus status(LocalNode asked) throws AdminException {
     try (ClusterClient client = client(asked)) {
       return ClusterStatus.of(client.query(""));
     }
   }
 
   /** The node that coordinates, as {@code asked} knows it. */
-  LocalNode dc(LocalNode asked) throws ToolException {
+  LocalNode dc(LocalNode asked) throws AdminException {
     return node(status(asked).dc().orElseThrow());
   }
 
   /** The node on which the service runs, as {@code asked} knows it. */
-  LocalNode serviceNode(LocalNode asked) throws ToolException {
+  LocalNode serviceNode(LocalNode asked) throws AdminException {
     return status(asked).resources().stream()
         .flatMap(top -> top.primitives().stream())
         .filter(primitive -> primitive.id().equals(DemoCib.SERVICE))
@@ -151,7 +151,7 @@ final class RealCluster implements AutoCloseable {
 
   /** Waits until the CIB of {@code asked} shows what is wanted. */
   ClusterStatus awaitStatus(LocalNode asked, Predicate<ClusterStatus> wanted, String what)
-      throws InterruptedException, ToolException {
+      throws InterruptedException, AdminException {
     StatusWatch watch = new StatusWatch();
     try (ClusterClient client = client(asked)) {
       client.watchCib(cib -> watch.update(ClusterStatus.of(cib)), () -> {});
@@ -162,19 +162,19 @@ final class RealCluster implements AutoCloseable {
     }
   }
 
-  void awaitAllRun(LocalNode asked) throws InterruptedException, ToolException {
+  void awaitAllRun(LocalNode asked) throws InterruptedException, AdminException {
     awaitStatus(asked, status -> Placement.faults(status).isEmpty(), "everything running");
   }
 
   /** The process of a role, as the node's supervisor knows it. */
-  ProcessHandle process(LocalNode node, String role) throws ToolException {
+  ProcessHandle process(LocalNode node, String role) throws AdminException {
     return Optional.ofNullable(processIds(node).get(role))
         .flatMap(ProcessHandle::of)
         .orElseThrow(() -> new AssertionError(node.name() + " has no process for " + role));
   }
 
   /** The processes of all roles of a node. */
-  SortedMap<String, Long> processIds(LocalNode node) throws ToolException {
+  SortedMap<String, Long> processIds(LocalNode node) throws AdminException {
     SortedMap<String, Long> ids = new TreeMap<>();
     for (Element role : supervisorState(node).children("role")) {
       ids.put(role.attribute("name", ""), Long.parseLong(role.attribute("pid", "0")));
@@ -183,12 +183,12 @@ final class RealCluster implements AutoCloseable {
   }
 
   /** Beside the clusters of other tests, a supervisor can miss the limit of a greeting. */
-  private Element supervisorState(LocalNode node) throws ToolException {
+  private Element supervisorState(LocalNode node) throws AdminException {
     long deadline = System.nanoTime() + PATIENCE.toNanos();
     while (true) {
       try (ClusterClient client = client(node)) {
         return client.supervisorState();
-      } catch (ToolException e) {
+      } catch (AdminException e) {
         if (e.code() != ExitCode.TIMEOUT || System.nanoTime() > deadline) {
           throw e;
         }
@@ -197,7 +197,7 @@ final class RealCluster implements AutoCloseable {
   }
 
   /** A node's supervisor. */
-  ProcessHandle supervisor(LocalNode node) throws ToolException {
+  ProcessHandle supervisor(LocalNode node) throws AdminException {
     try (ClusterClient client = client(node)) {
       long pid = client.supervisorPid();
       return ProcessHandle.of(pid)
@@ -211,7 +211,7 @@ final class RealCluster implements AutoCloseable {
     while (true) {
       try {
         return supervisor(node);
-      } catch (ToolException e) {
+      } catch (AdminException e) {
         // A launcher that ends early has failed; otherwise this is the pause between two looks.
         if (launcher.waitFor(50, TimeUnit.MILLISECONDS) || System.nanoTime() > deadline) {
           throw new AssertionError(node.name() + "'s supervisor does not answer", e);
@@ -221,7 +221,7 @@ final class RealCluster implements AutoCloseable {
   }
 
   /** Waits until the supervisor of a node knows a process for each role. */
-  void awaitRoles(LocalNode node) throws InterruptedException, ToolException {
+  void awaitRoles(LocalNode node) throws InterruptedException, AdminException {
     ProcessHandle supervisor = supervisor(node);
     long deadline = System.nanoTime() + PATIENCE.toNanos();
     while (processIds(node).containsValue(0L)) {
@@ -282,7 +282,7 @@ final class RealCluster implements AutoCloseable {
   }
 
   /** Puts a harmless property into the configuration, and returns once that is acknowledged. */
-  void setProperty(LocalNode asked, String name, String value) throws ToolException {
+  void setProperty(LocalNode asked, String name, String value) throws AdminException {
     try (ClusterClient client = client(asked)) {
       String id =
           client
@@ -301,13 +301,13 @@ final class RealCluster implements AutoCloseable {
 
   /** Sets such a property while nodes come and go, which leaves a first attempt unanswered. */
   void setPropertySurely(LocalNode asked, String name, String value)
-      throws InterruptedException, ToolException {
+      throws InterruptedException, AdminException {
     long deadline = System.nanoTime() + PATIENCE.toNanos();
     while (true) {
       try {
         setProperty(asked, name, value);
         return;
-      } catch (ToolException e) {
+      } catch (AdminException e) {
         if (System.nanoTime() > deadline) {
           throw e;
         }
@@ -317,7 +317,7 @@ final class RealCluster implements AutoCloseable {
   }
 
   /** The value of such a property in the CIB of {@code asked}. */
-  Optional<String> property(LocalNode asked, String name) throws ToolException {
+  Optional<String> property(LocalNode asked, String name) throws AdminException {
     try (ClusterClient client = client(asked)) {
       return property(client.query(""), name);
     }
@@ -349,7 +349,7 @@ final class RealCluster implements AutoCloseable {
             },
             over::countDown);
         boolean _ = over.await(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
-      } catch (ToolException e) {
+      } catch (AdminException e) {
         // Nobody answers there yet.
         LockSupport.parkNanos(LOOK_AGAIN.toNanos());
       }

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.base.Splitter;
+import io.systole.admin.Image;
 import io.systole.cib.Cib;
-import io.systole.tools.Image;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import java.io.IOException;

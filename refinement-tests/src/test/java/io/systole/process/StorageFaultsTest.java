@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.systole.admin.AdminException;
+import io.systole.admin.access.ClusterClient;
 import io.systole.demo.local.LocalLayout.LocalNode;
 import io.systole.demo.local.Placement;
-import io.systole.tools.ClusterClient;
-import io.systole.tools.ToolException;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -39,7 +39,7 @@ final class StorageFaultsTest {
   StorageFaultsTest() {}
 
   @BeforeAll
-  void start() throws IOException, InterruptedException, ToolException {
+  void start() throws IOException, InterruptedException, AdminException {
     cluster = RealCluster.prepared();
     node = cluster.nodes().get(2);
     other = cluster.nodes().getFirst();
@@ -65,7 +65,7 @@ final class StorageFaultsTest {
 
   @Test
   void aNodeWithATruncatedCibStartsFromItsNewestGoodOneAndCatchesUp()
-      throws IOException, InterruptedException, ToolException {
+      throws IOException, InterruptedException, AdminException {
     ProcessHandle supervisor = cluster.supervisor(node);
     try (ClusterClient client = cluster.client(node)) {
       client.stopNode();
@@ -91,7 +91,7 @@ final class StorageFaultsTest {
 
   @Test
   void aNodeWithAFullDiskIsToldAndCatchesUpWhenThereIsRoom()
-      throws IOException, InterruptedException, ToolException {
+      throws IOException, InterruptedException, AdminException {
     Assumptions.assumeTrue(mounted, "SKIPPED: a small file system can be mounted by root alone");
     Path ballast = state.resolve("ballast");
     try {
@@ -116,7 +116,7 @@ final class StorageFaultsTest {
    * that is under way gives room back, by removing an old CIB or its own unfinished file.
    */
   private void fillUntilTold(Path ballast, String role, String text)
-      throws IOException, InterruptedException, ToolException {
+      throws IOException, InterruptedException, AdminException {
     long deadline = System.nanoTime() + RealCluster.PATIENCE.toNanos();
     for (int round = 0; !RealCluster.logSays(node, role, text); round++) {
       assertTrue(System.nanoTime() < deadline, () -> role + " does not say: " + text);

@@ -2,9 +2,9 @@ package io.systole.process;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.systole.admin.AdminException;
+import io.systole.admin.access.ClusterClient;
 import io.systole.demo.local.LocalLayout.LocalNode;
-import io.systole.tools.ClusterClient;
-import io.systole.tools.ToolException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
@@ -27,7 +27,7 @@ final class WatchdogTest {
 
   @Test
   void aStuckRoleOrLostQuorumEndsTheFeedingAndAnOrderlyStopDisarms()
-      throws IOException, InterruptedException, ToolException {
+      throws IOException, InterruptedException, AdminException {
     try (RealCluster cluster = RealCluster.prepared()) {
       Map<LocalNode, WatchdogPipe> watchdogs = new HashMap<>();
       for (LocalNode each : cluster.nodes()) {

@@ -1,7 +1,6 @@
 package io.systole.client;
 
 import io.systole.daemons.coordination.CoordinationRole;
-import io.systole.daemons.runtime.NodeConfiguration;
 import io.systole.daemons.runtime.Role;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.daemons.runtime.RoleException;
@@ -10,6 +9,7 @@ import io.systole.ipc.IpcError;
 import io.systole.ipc.IpcException;
 import io.systole.ipc.IpcRequest;
 import io.systole.ipc.Peer;
+import io.systole.node.config.NodeConfiguration;
 import io.systole.xml.Element;
 import java.nio.file.Files;
 import java.nio.file.Path;

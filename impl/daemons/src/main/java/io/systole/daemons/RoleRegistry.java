@@ -11,9 +11,9 @@ import io.systole.daemons.fencer.FencerRole;
 import io.systole.daemons.messaging.Engines;
 import io.systole.daemons.messaging.MessagingRole;
 import io.systole.daemons.runtime.EngineFactory;
-import io.systole.daemons.runtime.NodeConfiguration;
 import io.systole.daemons.runtime.Role;
 import io.systole.daemons.scheduler.SchedulerRole;
+import io.systole.node.config.NodeConfiguration;
 import java.util.Optional;
 import java.util.function.Supplier;
 

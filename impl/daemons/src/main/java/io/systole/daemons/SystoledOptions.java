@@ -1,7 +1,7 @@
 package io.systole.daemons;
 
 import com.google.common.collect.ImmutableList;
-import io.systole.daemons.runtime.DefaultConfiguration;
+import io.systole.node.config.DefaultConfiguration;
 import java.nio.file.Path;
 import java.util.Iterator;
 import java.util.List;

@@ -1,15 +1,16 @@
 package io.systole.demo;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.admin.AdminException;
+import io.systole.admin.AdminException.Kind;
+import io.systole.admin.Image;
 import io.systole.demo.local.DemoCib;
 import io.systole.demo.local.LocalCluster;
 import io.systole.demo.local.LocalLayout;
 import io.systole.tools.Command;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
-import io.systole.tools.Image;
 import io.systole.tools.Terminal;
-import io.systole.tools.ToolException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -68,14 +69,14 @@ public final class DemoCommand implements Command {
   }
 
   @Override
-  public ExitCode run(Context context, CommandLine line) throws ToolException {
+  public ExitCode run(Context context, CommandLine line) throws AdminException {
     context.noArguments(line);
     try {
       LocalLayout layout = LocalLayout.create(folder(line), SIZE);
       return run(context.terminal(), layout, line);
     } catch (IOException e) {
-      throw new ToolException(
-          ExitCode.ERROR, "the demonstration can't work: " + e, "Look at the folder and its disk.");
+      throw new AdminException(
+          Kind.ERROR, "the demonstration can't work: " + e, "Look at the folder and its disk.");
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return ExitCode.ERROR;
@@ -83,7 +84,7 @@ public final class DemoCommand implements Command {
   }
 
   private static ExitCode run(Terminal terminal, LocalLayout layout, CommandLine line)
-      throws IOException, InterruptedException, ToolException {
+      throws IOException, InterruptedException, AdminException {
     LocalCluster cluster = new LocalCluster(layout, keptLogs(line));
     Thread cleanUp = Thread.ofPlatform().unstarted(() -> close(cluster, terminal));
     Runtime.getRuntime().addShutdownHook(cleanUp);
@@ -127,14 +128,14 @@ public final class DemoCommand implements Command {
     }
   }
 
-  private static Path folder(CommandLine line) throws IOException, ToolException {
+  private static Path folder(CommandLine line) throws IOException, AdminException {
     String named = line.getOptionValue("dir");
     if (named == null) {
       return Files.createTempDirectory("systole-demo-");
     }
     Path folder = Path.of(named).toAbsolutePath();
     if (Files.exists(folder)) {
-      throw ToolException.usage(
+      throw AdminException.usage(
           "the folder " + folder + " is there already", "Name one that does not exist.");
     }
     return folder;

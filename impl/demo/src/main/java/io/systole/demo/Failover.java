@@ -1,6 +1,9 @@
 package io.systole.demo;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.admin.AdminException;
+import io.systole.admin.AdminException.Kind;
+import io.systole.admin.access.ClusterClient;
 import io.systole.demo.local.AgentLog;
 import io.systole.demo.local.DemoCib;
 import io.systole.demo.local.LocalCluster;
@@ -9,10 +12,7 @@ import io.systole.demo.local.LocalLayout.LocalNode;
 import io.systole.demo.local.Placement;
 import io.systole.kernel.trace.TraceProblem;
 import io.systole.kernel.trace.TraceReport;
-import io.systole.tools.ClusterClient;
-import io.systole.tools.ExitCode;
 import io.systole.tools.Terminal;
-import io.systole.tools.ToolException;
 import io.systole.tools.status.ClusterStatus;
 import io.systole.tools.status.StatusText;
 import io.systole.tools.trace.RecordCommand;
@@ -46,7 +46,7 @@ final class Failover {
   }
 
   /** Runs it and tells whether everything went as it must. */
-  boolean run() throws IOException, InterruptedException, ToolException {
+  boolean run() throws IOException, InterruptedException, AdminException {
     startAll();
     try (ServiceClient users = new ServiceClient(layout.serviceUrl())) {
       users.start();
@@ -58,7 +58,7 @@ final class Failover {
     }
   }
 
-  private void startAll() throws IOException, InterruptedException, ToolException {
+  private void startAll() throws IOException, InterruptedException, AdminException {
     chronicle.tell("starting " + layout.nodes().size() + " nodes in " + layout.folder());
     cluster.startAll(PATIENCE);
     try (ClusterClient client = cluster.client(layout.nodes().getFirst())) {
@@ -75,7 +75,7 @@ final class Failover {
   private record Phases(long lost, long noticed, long fenced, long answered, long back) {}
 
   private Phases breakAndRecover(LocalNode victim, ServiceClient users)
-      throws IOException, InterruptedException, ToolException {
+      throws IOException, InterruptedException, AdminException {
     LocalNode survivor =
         layout.nodes().stream().filter(node -> !node.equals(victim)).findFirst().orElseThrow();
     try (ClusterClient client = cluster.client(survivor)) {
@@ -101,7 +101,7 @@ final class Failover {
   }
 
   /** Tells when a node was fenced. */
-  private Future<Long> watchFencing(ClusterClient client, String node) throws ToolException {
+  private Future<Long> watchFencing(ClusterClient client, String node) throws AdminException {
     CompletableFuture<Long> fenced = new CompletableFuture<>();
     client.watchFencing(result -> {
       long now = System.nanoTime();
@@ -168,7 +168,7 @@ final class Failover {
               + " steps"
               + (report.problems().isEmpty() ? ", without a gap." : "."));
       return report.problems().stream().limit(3).map(TraceProblem::toString).toList();
-    } catch (ToolException e) {
+    } catch (AdminException e) {
       return List.of("the traces: " + e.getMessage());
     }
   }
@@ -181,7 +181,7 @@ final class Failover {
     return Placement.faults(status).isEmpty();
   }
 
-  private String placeOf(String resource) throws ToolException {
+  private String placeOf(String resource) throws AdminException {
     return chronicle
         .latest()
         .flatMap(status ->
@@ -203,7 +203,7 @@ final class Failover {
 
   /** Waits for the moment of an event, or ends the demonstration and says what did not happen. */
   private long await(Future<Long> moment, String otherwise)
-      throws InterruptedException, ToolException {
+      throws InterruptedException, AdminException {
     try {
       return moment.get(PATIENCE.toNanos(), TimeUnit.NANOSECONDS);
     } catch (TimeoutException e) {
@@ -214,9 +214,9 @@ final class Failover {
     }
   }
 
-  private ToolException failed(String what) {
-    return new ToolException(
-        ExitCode.ERROR,
+  private AdminException failed(String what) {
+    return new AdminException(
+        Kind.ERROR,
         what,
         Files.exists(layout.folder())
             ? "Run again with --keep-logs FOLDER and see the logs there."

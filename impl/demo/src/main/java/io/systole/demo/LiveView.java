@@ -1,11 +1,11 @@
 package io.systole.demo;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.admin.AdminException;
+import io.systole.admin.access.ClusterClient;
 import io.systole.demo.local.LocalCluster;
 import io.systole.demo.local.LocalLayout.LocalNode;
-import io.systole.tools.ClusterClient;
 import io.systole.tools.Terminal;
-import io.systole.tools.ToolException;
 import io.systole.tools.status.ClusterStatus;
 import io.systole.tools.status.StatusText;
 import java.util.concurrent.CountDownLatch;
@@ -54,7 +54,7 @@ final class LiveView {
     try (ClusterClient client = cluster.client(node)) {
       client.watchCib(cib -> draw(ClusterStatus.of(cib)), gone::countDown);
       gone.await();
-    } catch (ToolException e) {
+    } catch (AdminException e) {
       // This one is off; the next one is asked.
       System.getLogger(LiveView.class.getName())
           .log(System.Logger.Level.DEBUG, "{0} does not answer: {1}", node.name(), e.getMessage());

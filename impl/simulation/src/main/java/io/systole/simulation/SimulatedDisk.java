@@ -2,7 +2,7 @@ package io.systole.simulation;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.cib.store.FileLayer;
-import io.systole.daemons.runtime.Disk;
+import io.systole.node.disk.Disk;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;

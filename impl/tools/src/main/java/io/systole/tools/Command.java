@@ -1,6 +1,7 @@
 package io.systole.tools;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.admin.AdminException;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Option;
 import org.apache.commons.cli.Options;
@@ -36,7 +37,7 @@ public interface Command {
    *
    * @return the exit status where the command did what it was asked; failures are thrown
    */
-  ExitCode run(Context context, CommandLine line) throws ToolException;
+  ExitCode run(Context context, CommandLine line) throws AdminException;
 
   /**
    * An option with a long name.

@@ -4,6 +4,8 @@ import com.google.common.base.Suppliers;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.Iterables;
+import io.systole.admin.AdminException;
+import io.systole.admin.Suggestions;
 import io.systole.tools.alerts.AlertTestCommand;
 import io.systole.tools.cib.CibCommands;
 import io.systole.tools.cib.UpgradeCommand;
@@ -134,19 +136,19 @@ final class CommandTable {
         .collect(ImmutableList.toImmutableList());
   }
 
-  ToolException unknown(List<String> args) {
+  AdminException unknown(List<String> args) {
     String first = args.getFirst();
     ImmutableList<Command> group = group(first);
     if (!group.isEmpty() && args.size() > 1) {
       List<String> seconds =
           group.stream().map(command -> Systole.split(command.usage().words()).get(1)).toList();
-      return ToolException.usage(
+      return AdminException.usage(
           "there is no command '" + first + " " + args.get(1) + "'",
           Suggestions.sentence(args.get(1), seconds));
     }
     List<String> firsts =
         commands().keySet().stream().map(words -> Systole.split(words).getFirst()).toList();
-    return ToolException.usage(
+    return AdminException.usage(
         "there is no command '" + first + "'", Suggestions.sentence(first, firsts));
   }
 }

@@ -1,5 +1,6 @@
 package io.systole.tools;
 
+import io.systole.admin.AdminException;
 import java.util.Arrays;
 
 /** The exit statuses of Pacemaker's tools, so that scripts keep working. */
@@ -74,6 +75,11 @@ public enum ExitCode {
   /** The code of that status; {@link #ERROR} if there is none. */
   public static ExitCode of(int status) {
     return Arrays.stream(values()).filter(code -> code.status == status).findFirst().orElse(ERROR);
+  }
+
+  /** The status with which a command ends after this failure. */
+  public static ExitCode of(AdminException failure) {
+    return failure instanceof ToolException own ? own.code() : valueOf(failure.kind().name());
   }
 
   public int status() {

@@ -1,5 +1,6 @@
 package io.systole.tools;
 
+import io.systole.admin.AdminException;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import org.apache.commons.cli.CommandLine;
@@ -28,14 +29,15 @@ public enum OutputFormat {
   }
 
   /** The format that was asked for. */
-  public static OutputFormat of(CommandLine line) throws ToolException {
+  public static OutputFormat of(CommandLine line) throws AdminException {
     String asked = line.getOptionValue(OPTION, TEXT.text);
     for (OutputFormat format : values()) {
       if (format.text.equals(asked)) {
         return format;
       }
     }
-    throw ToolException.usage("there is no output format '" + asked + "'", "There are: text, xml.");
+    throw AdminException.usage(
+        "there is no output format '" + asked + "'", "There are: text, xml.");
   }
 
   /** Whether a program is to read the answer, of a command that may have no such option. */

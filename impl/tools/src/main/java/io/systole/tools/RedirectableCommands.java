@@ -8,7 +8,7 @@ import com.google.common.collect.ImmutableSet;
  */
 final class RedirectableCommands {
 
-  /** They read and change the CIB through {@link io.systole.tools.cib.CibAccess} alone. */
+  /** They read and change the CIB through {@link io.systole.admin.access.CibAccess} alone. */
   static final ImmutableSet<String> ON_ANY_CIB =
       ImmutableSet.of(
           "cib create",

@@ -1,5 +1,7 @@
 package io.systole.tools;
 
+import io.systole.admin.AdminException;
+import io.systole.admin.AdminException.Kind;
 import java.io.Console;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -22,7 +24,7 @@ public final class SecretInput {
    *
    * @param what it is, for the question, as in {@code Password}
    */
-  public static String read(String what) throws ToolException {
+  public static String read(String what) throws AdminException {
     Optional<Console> console = Optional.ofNullable(System.console()).filter(Console::isTerminal);
     if (console.isPresent()) {
       char[] typed = console.get().readPassword("%s: ", what);
@@ -31,14 +33,14 @@ public final class SecretInput {
     try {
       byte[] read = System.in.readNBytes(MAX_BYTES + 1);
       if (read.length > MAX_BYTES) {
-        throw new ToolException(
-            ExitCode.DATA, "a secret has at most " + MAX_BYTES + " bytes", "Give a shorter one.");
+        throw new AdminException(
+            Kind.DATA, "a secret has at most " + MAX_BYTES + " bytes", "Give a shorter one.");
       }
       String text = new String(read, StandardCharsets.UTF_8);
       return text.endsWith("\n") ? text.substring(0, text.length() - 1) : text;
     } catch (IOException e) {
-      throw new ToolException(
-          ExitCode.NO_INPUT,
+      throw new AdminException(
+          Kind.NO_INPUT,
           "standard input can't be read: " + e,
           "Give the secret there, as in: cibsecret set web password < FILE");
     }

@@ -1,6 +1,10 @@
 package io.systole.tools;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.admin.AdminException;
+import io.systole.admin.Caller;
+import io.systole.admin.Suggestions;
+import io.systole.admin.Version;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -21,7 +25,7 @@ public final class Systole {
   private final UnaryOperator<String> environment;
 
   Systole(CommandTable table, Terminal terminal) {
-    this(table, terminal, Context::ofProcess);
+    this(table, terminal, Caller::ofProcess);
   }
 
   Systole(CommandTable table, Terminal terminal, UnaryOperator<String> environment) {
@@ -51,22 +55,22 @@ public final class Systole {
   ExitCode run(List<String> args) {
     try {
       return dispatch(args);
-    } catch (ToolException e) {
+    } catch (AdminException e) {
       return report(e);
     } catch (OutOfMemoryError e) {
       return report(ToolException.outOfMemory());
     }
   }
 
-  private ExitCode report(ToolException failure) {
+  private ExitCode report(AdminException failure) {
     terminal.err().println("systole: " + failure.getMessage());
     if (!failure.remedy().isEmpty()) {
       terminal.err().println("  " + failure.remedy());
     }
-    return failure.code();
+    return ExitCode.of(failure);
   }
 
-  private ExitCode dispatch(List<String> args) throws ToolException {
+  private ExitCode dispatch(List<String> args) throws AdminException {
     if (args.isEmpty()) {
       terminal.err().print(Help.overview(table));
       return ExitCode.USAGE;
@@ -84,7 +88,7 @@ public final class Systole {
     return ExitCode.OK;
   }
 
-  private String help(List<String> words) throws ToolException {
+  private String help(List<String> words) throws AdminException {
     if (words.isEmpty()) {
       return Help.overview(table);
     }
@@ -99,7 +103,7 @@ public final class Systole {
     return Help.group(words.getFirst(), group);
   }
 
-  private ExitCode runCommand(List<String> args) throws ToolException {
+  private ExitCode runCommand(List<String> args) throws AdminException {
     Optional<CommandTable.Match> match = table.match(args);
     if (match.isEmpty()) {
       ImmutableList<Command> group = table.group(args.getFirst());
@@ -124,7 +128,7 @@ public final class Systole {
     }
   }
 
-  private static CommandLine parse(Command command, List<String> rest) throws ToolException {
+  private static CommandLine parse(Command command, List<String> rest) throws AdminException {
     Options options = optionsOf(command);
     try {
       return DefaultParser.builder()
@@ -134,10 +138,10 @@ public final class Systole {
     } catch (UnrecognizedOptionException e) {
       List<String> known =
           options.getOptions().stream().map(option -> "--" + option.getLongOpt()).toList();
-      throw ToolException.usage(
+      throw AdminException.usage(
           "there is no option " + e.getOption(), Suggestions.sentence(e.getOption(), known));
     } catch (ParseException e) {
-      throw ToolException.usage(
+      throw AdminException.usage(
           Objects.requireNonNullElse(e.getMessage(), "the options are wrong"),
           "See: systole help " + command.usage().words());
     }

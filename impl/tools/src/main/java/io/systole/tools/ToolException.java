@@ -1,30 +1,27 @@
 package io.systole.tools;
 
-/** Ends a command with a message that names the thing, the value and what to do. */
-public final class ToolException extends Exception {
+import com.google.common.base.Enums;
+import io.systole.admin.AdminException;
+
+/** A failure that only a command has: any exit status, or a message that scripts compare. */
+public final class ToolException extends AdminException {
 
   private static final long serialVersionUID = 1L;
 
   private final ExitCode code;
-  private final String remedy;
   private final boolean terse;
 
   /**
-   * @param remedy what the administrator can do, or the empty string
+   * @param remedy a sentence for the administrator, or the empty string
    */
   public ToolException(ExitCode code, String problem, String remedy) {
     this(code, problem, remedy, false);
   }
 
   private ToolException(ExitCode code, String problem, String remedy, boolean terse) {
-    super(problem);
+    super(Enums.getIfPresent(Kind.class, code.name()).or(Kind.ERROR), problem, remedy);
     this.terse = terse;
     this.code = code;
-    this.remedy = remedy;
-  }
-
-  public static ToolException usage(String problem, String remedy) {
-    return new ToolException(ExitCode.USAGE, problem, remedy);
   }
 
   /**
@@ -36,24 +33,21 @@ public final class ToolException extends Exception {
     return new ToolException(code, words, detail, true);
   }
 
-  /** This failure in Pacemaker's words, with ours as the detail. */
-  public ToolException inWords(String words) {
-    return terse(code, words, (getMessage() + "\n  " + remedy).strip());
+  /** A failure in Pacemaker's words, with ours as the detail. */
+  public static ToolException inWords(AdminException failure, String words) {
+    return terse(
+        ExitCode.of(failure), words, (failure.getMessage() + "\n  " + failure.remedy()).strip());
   }
 
-  public boolean isTerse() {
-    return terse;
+  public static boolean isTerse(AdminException failure) {
+    return failure instanceof ToolException own && own.terse;
   }
 
-  public ExitCode code() {
+  ExitCode code() {
     return code;
   }
 
-  public String remedy() {
-    return remedy;
-  }
-
-  /** The command needs more heap than it has. Its work is dropped, so there is room to say so. */
+  /** The command needs more heap than it has. Its work is dropped, which makes room. */
   public static ToolException outOfMemory() {
     long megabytes = Runtime.getRuntime().maxMemory() >> 20;
     return new ToolException(

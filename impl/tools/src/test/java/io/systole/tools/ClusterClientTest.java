@@ -3,6 +3,8 @@ package io.systole.tools;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.systole.admin.AdminException;
+import io.systole.admin.access.ClusterClient;
 import io.systole.ipc.IpcError;
 import io.systole.ipc.IpcRequest;
 import io.systole.ipc.IpcServer;
@@ -51,7 +53,7 @@ final class ClusterClientTest {
 
   @Test
   void anyOtherChangeIsNotMadeTwice() {
-    assertThrows(ToolException.class, () -> client.change(Element.of("change")));
+    assertThrows(AdminException.class, () -> client.change(Element.of("change")));
     assertEquals(1, changes.get());
   }
 
@@ -77,8 +79,8 @@ final class ClusterClientTest {
     refusal = new IpcError("awaits-fencing", "n2 is not fenced", "fence it");
     state = state.with("term", "1").with("seen", "2");
     client.holdChanges(Optional.of(Duration.ofMillis(50)), _ -> {});
-    ToolException failure =
-        assertThrows(ToolException.class, () -> client.change(Element.of("change")));
+    AdminException failure =
+        assertThrows(AdminException.class, () -> client.change(Element.of("change")));
     assertEquals(ExitCode.NO_QUORUM, failure.code());
     assertEquals(1, changes.get());
   }

@@ -1,5 +1,6 @@
 package io.systole.tools;
 
+import io.systole.admin.Caller;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -32,7 +33,7 @@ public final class Invocation {
 
   /** What becomes of a command line. */
   public static Answer answer(String... args) {
-    return answer(Context::ofProcess, args);
+    return answer(Caller::ofProcess, args);
   }
 
   /** The same in another environment. */

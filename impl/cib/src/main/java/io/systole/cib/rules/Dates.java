@@ -39,14 +39,6 @@ public final class Dates {
     return Moment.read(text, today, zone).stream().mapToLong(Moment::epochSeconds).findFirst();
   }
 
-  /** The seconds in an ISO 8601 duration, with months of 30 and years of 365 days. */
-  public static OptionalLong parseSpan(String text) {
-    return Span.read(text).stream()
-        .mapToLong(Span::totalSeconds)
-        .filter(seconds -> seconds >= 0)
-        .findFirst();
-  }
-
   /**
    * Adds what a {@code duration} element says to a moment, by the calendar; if that is beyond all
    * calendars, it is the last moment of all.

@@ -1,5 +1,6 @@
 package io.systole.cib.rules;
 
+import io.systole.cib.values.Span;
 import java.util.Optional;
 
 /** An ISO 8601 interval: two moments, or one and the span before or after it. */

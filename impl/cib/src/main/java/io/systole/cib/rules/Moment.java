@@ -1,5 +1,6 @@
 package io.systole.cib.rules;
 
+import io.systole.cib.values.Span;
 import io.systole.cib.values.Values;
 import java.time.DateTimeException;
 import java.time.DayOfWeek;

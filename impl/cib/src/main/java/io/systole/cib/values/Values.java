@@ -3,7 +3,6 @@ package io.systole.cib.values;
 import com.google.common.base.Ascii;
 import com.google.common.math.LongMath;
 import com.google.common.primitives.Longs;
-import io.systole.cib.rules.Dates;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
@@ -156,7 +155,7 @@ public final class Values {
             : OptionalLong.of(LongMath.saturatedMultiply(count, micros));
       }
     }
-    return Dates.parseSpan(text).stream()
+    return Span.parseSeconds(text).stream()
         .map(s -> LongMath.saturatedMultiply(s, 1_000_000))
         .findFirst();
   }

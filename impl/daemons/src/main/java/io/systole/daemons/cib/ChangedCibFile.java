@@ -11,6 +11,7 @@ import io.systole.cib.store.CibStore;
 import io.systole.cib.store.SaveResult;
 import io.systole.daemons.runtime.RoleException;
 import io.systole.kernel.Epoch;
+import io.systole.node.disk.Checkpoints;
 import io.systole.posix.PrivateFiles;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;

@@ -4,6 +4,7 @@ import io.systole.cib.Cib;
 import io.systole.daemons.runtime.EventLoop;
 import io.systole.daemons.runtime.Platform;
 import io.systole.daemons.runtime.RoleContext;
+import io.systole.node.disk.Checkpoints;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;

@@ -29,6 +29,7 @@ import io.systole.kernel.NodeName;
 import io.systole.kernel.Runner;
 import io.systole.kernel.Step;
 import io.systole.kernel.View;
+import io.systole.node.access.SystemGroups;
 import io.systole.protocol.cib.CibEffect;
 import io.systole.protocol.cib.CibEvent;
 import io.systole.protocol.cib.CibInvariants;

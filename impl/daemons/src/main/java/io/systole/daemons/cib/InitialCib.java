@@ -6,6 +6,7 @@ import io.systole.cib.store.CibStore;
 import io.systole.cib.store.LoadResult;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.daemons.runtime.RoleException;
+import io.systole.node.disk.Checkpoints;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Optional;

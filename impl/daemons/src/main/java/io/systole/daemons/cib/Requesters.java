@@ -7,6 +7,7 @@ import io.systole.cib.acl.CibUser;
 import io.systole.cib.options.ClusterOption;
 import io.systole.ipc.IpcException;
 import io.systole.ipc.IpcRequest;
+import io.systole.node.access.SystemGroups;
 import io.systole.posix.Memberships;
 import io.systole.xml.Element;
 import java.util.Optional;

@@ -6,7 +6,7 @@ import io.systole.agents.AgentResult;
 import io.systole.agents.AgentRun;
 import io.systole.cib.alerts.AlertCall;
 import io.systole.daemons.runtime.AgentLog;
-import io.systole.daemons.runtime.AgentSecrets;
+import io.systole.node.secrets.AgentSecrets;
 import io.systole.xml.Element;
 import java.time.Duration;
 import java.time.ZonedDateTime;

@@ -1,12 +1,12 @@
 package io.systole.daemons.controller;
 
 import com.google.common.collect.ImmutableSortedMap;
-import io.systole.daemons.runtime.ConfigurationException;
-import io.systole.daemons.runtime.NodeConfiguration;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.kernel.Cause;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.View;
+import io.systole.node.config.ConfigurationException;
+import io.systole.node.config.NodeConfiguration;
 import io.systole.protocol.controller.ControllerEvent;
 import io.systole.protocol.controller.NodeList;
 import java.time.Duration;

@@ -3,11 +3,11 @@ package io.systole.daemons.coordination;
 import com.google.protobuf.ByteString;
 import io.systole.coordination.StoreCalls;
 import io.systole.coordination.StoreServer;
-import io.systole.daemons.runtime.CoordinationSettings;
 import io.systole.daemons.runtime.Role;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.daemons.runtime.RoleException;
 import io.systole.ipc.IpcRequest;
+import io.systole.node.config.CoordinationSettings;
 import java.util.Optional;
 
 /** {@code systoled coordination}. Its troubles never end the node: it logs them and tries again. */

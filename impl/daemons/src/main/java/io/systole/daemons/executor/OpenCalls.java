@@ -3,7 +3,7 @@ package io.systole.daemons.executor;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import io.systole.daemons.runtime.Agents;
-import io.systole.daemons.runtime.Disk;
+import io.systole.node.disk.Disk;
 import io.systole.protocol.executor.ExecutorState;
 import java.io.IOException;
 import java.nio.file.Path;

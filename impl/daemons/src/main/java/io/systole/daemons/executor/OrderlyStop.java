@@ -1,11 +1,11 @@
 package io.systole.daemons.executor;
 
-import io.systole.daemons.runtime.Disk;
-import io.systole.daemons.runtime.LocalDisk;
-import io.systole.daemons.runtime.NodeAgents;
-import io.systole.daemons.runtime.NodeConfiguration;
 import io.systole.daemons.runtime.RoleException;
 import io.systole.daemons.runtime.RunMark;
+import io.systole.node.AgentEnvironment;
+import io.systole.node.config.NodeConfiguration;
+import io.systole.node.disk.Disk;
+import io.systole.node.disk.LocalDisk;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.logging.Level;
@@ -19,7 +19,7 @@ public final class OrderlyStop {
   /** Empties the journal, after the executor has ended. The cluster then probes all resources. */
   public static void forgetResources(NodeConfiguration configuration, Logger log) {
     if (hasFolder(configuration, log)) {
-      String runId = RunMark.of(NodeAgents.memory(configuration), log);
+      String runId = RunMark.of(AgentEnvironment.memory(configuration), log);
       forgetResources(new LocalDisk(), configuration, runId, log);
     }
   }

@@ -1,17 +1,17 @@
 package io.systole.daemons.executor;
 
 import io.systole.daemons.remote.PendingHandshakes;
-import io.systole.daemons.remote.RemoteTls;
 import io.systole.daemons.runtime.EventLoop;
 import io.systole.daemons.runtime.LogRotation;
 import io.systole.daemons.runtime.NodeAgents;
-import io.systole.daemons.runtime.NodeConfiguration;
 import io.systole.daemons.runtime.Role;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.daemons.runtime.RoleException;
 import io.systole.ipc.IpcError;
 import io.systole.ipc.IpcException;
 import io.systole.ipc.IpcRequest;
+import io.systole.node.access.RemoteTls;
+import io.systole.node.config.NodeConfiguration;
 import io.systole.posix.PrivateFiles;
 import io.systole.remote.Handshake;
 import io.systole.remote.MessageChannel;

@@ -8,15 +8,15 @@ import io.systole.agents.Command;
 import io.systole.agents.CommandRunner;
 import io.systole.agents.ProcessGroups;
 import io.systole.daemons.runtime.AgentLog;
-import io.systole.daemons.runtime.AgentSecrets;
-import io.systole.daemons.runtime.Builds;
-import io.systole.daemons.runtime.LocalDisk;
-import io.systole.daemons.runtime.NodeAgents;
-import io.systole.daemons.runtime.NodeConfiguration;
 import io.systole.daemons.runtime.RoleException;
 import io.systole.daemons.runtime.RunMark;
-import io.systole.daemons.runtime.Secrets;
 import io.systole.kernel.Epoch;
+import io.systole.node.AgentEnvironment;
+import io.systole.node.Builds;
+import io.systole.node.config.NodeConfiguration;
+import io.systole.node.disk.LocalDisk;
+import io.systole.node.secrets.AgentSecrets;
+import io.systole.node.secrets.Secrets;
 import io.systole.protocol.executor.ExecutorState;
 import io.systole.protocol.executor.ManagedResource;
 import io.systole.protocol.executor.OperationOrder;
@@ -73,13 +73,13 @@ public final class ResourceHalt {
         ExecutorStore.ofNode(
             new LocalDisk(),
             configuration,
-            RunMark.of(NodeAgents.memory(configuration), log),
+            RunMark.of(AgentEnvironment.memory(configuration), log),
             log)) {
       ExecutorState known =
           store.recall(ExecutorState.initial(new Epoch(0, configuration.node()), 1));
       AgentRunner agents =
           new AgentRunner(
-              NodeAgents.settings(configuration, Builds.image()), new CommandRunner(groups));
+              AgentEnvironment.settings(configuration, Builds.image()), new CommandRunner(groups));
       Map<String, CompletableFuture<AgentResult>> stops = new LinkedHashMap<>();
       for (ManagedResource resource : known.resources().values()) {
         resource

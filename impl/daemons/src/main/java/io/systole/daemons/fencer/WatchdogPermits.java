@@ -2,11 +2,11 @@ package io.systole.daemons.fencer;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Sets;
-import io.systole.daemons.runtime.ConfigurationException;
-import io.systole.daemons.runtime.NodeConfiguration;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.View;
+import io.systole.node.config.ConfigurationException;
+import io.systole.node.config.NodeConfiguration;
 import io.systole.protocol.fencing.FenceDevice;
 import io.systole.protocol.fencing.FencingConfiguration;
 import io.systole.protocol.watchdog.Voting;

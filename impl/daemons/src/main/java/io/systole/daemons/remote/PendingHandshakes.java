@@ -2,6 +2,7 @@ package io.systole.daemons.remote;
 
 import com.google.common.collect.LinkedListMultimap;
 import com.google.common.collect.ListMultimap;
+import io.systole.node.access.LoginRules;
 import java.net.InetAddress;
 import java.util.Collections;
 import java.util.Comparator;

@@ -1,5 +1,6 @@
 package io.systole.daemons.remote;
 
+import io.systole.node.access.LoginRules;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.net.Socket;

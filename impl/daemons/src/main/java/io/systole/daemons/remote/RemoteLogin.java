@@ -1,5 +1,7 @@
 package io.systole.daemons.remote;
 
+import io.systole.node.access.LoginRules;
+import io.systole.node.access.RemoteAccounts;
 import io.systole.remote.PacemakerFrames;
 import io.systole.xml.Element;
 import io.systole.xml.XmlLimits;

@@ -5,6 +5,7 @@ import io.systole.ipc.IpcError;
 import io.systole.ipc.IpcLimits;
 import io.systole.ipc.IpcRequest;
 import io.systole.ipc.Peer;
+import io.systole.node.access.LoginRules;
 import io.systole.remote.PacemakerFrames;
 import io.systole.xml.Element;
 import java.io.IOException;

@@ -3,6 +3,7 @@ package io.systole.daemons.runtime;
 import com.google.common.base.Ascii;
 import com.google.common.base.CharMatcher;
 import io.systole.agents.Output;
+import io.systole.node.secrets.AgentSecrets;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.logging.Level;

@@ -2,6 +2,7 @@ package io.systole.daemons.runtime;
 
 import io.systole.cluster.ClusterEngine;
 import io.systole.cluster.EngineException;
+import io.systole.node.config.NodeConfiguration;
 
 /** Opens the engine that a node is configured for. */
 @FunctionalInterface

@@ -7,6 +7,8 @@ import io.systole.ipc.IpcClient;
 import io.systole.ipc.IpcException;
 import io.systole.ipc.IpcServer;
 import io.systole.kernel.Trace;
+import io.systole.node.disk.Disk;
+import io.systole.node.disk.LocalDisk;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;

@@ -1,6 +1,7 @@
 package io.systole.daemons.runtime;
 
 import com.google.common.util.concurrent.Uninterruptibles;
+import io.systole.node.disk.Disk;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;

@@ -4,6 +4,7 @@ import io.systole.ipc.ClientListener;
 import io.systole.ipc.Conversation;
 import io.systole.ipc.IpcException;
 import io.systole.kernel.Trace;
+import io.systole.node.disk.Disk;
 import java.util.concurrent.Executor;
 
 /**

@@ -4,6 +4,7 @@ import io.systole.cluster.ClusterEngine;
 import io.systole.cluster.EngineException;
 import io.systole.ipc.IpcServer;
 import io.systole.kernel.NodeName;
+import io.systole.node.config.NodeConfiguration;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.logging.Logger;

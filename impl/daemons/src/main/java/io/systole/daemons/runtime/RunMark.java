@@ -1,5 +1,6 @@
 package io.systole.daemons.runtime;
 
+import io.systole.node.disk.NodeFolders;
 import io.systole.posix.PrivateFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

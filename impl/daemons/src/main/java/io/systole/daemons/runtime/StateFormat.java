@@ -3,6 +3,8 @@ package io.systole.daemons.runtime;
 import static com.google.common.base.Strings.lenientFormat;
 
 import io.systole.cib.store.FileLayer;
+import io.systole.node.disk.Disk;
+import io.systole.node.disk.LocalDisk;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -3,6 +3,9 @@ package io.systole.daemons.runtime;
 import io.systole.kernel.Trace;
 import io.systole.kernel.trace.TraceHeader;
 import io.systole.kernel.trace.TraceWriter;
+import io.systole.node.config.NodeConfiguration;
+import io.systole.node.disk.NodeFolders;
+import io.systole.node.secrets.HiddenSecrets;
 import io.systole.posix.PrivateFiles;
 import java.io.BufferedWriter;
 import java.io.IOException;
@@ -16,8 +19,6 @@ import java.util.function.Consumer;
 final class Traces {
 
   /** Of the files. */
-  static final String SUFFIX = ".ndjson";
-
   private Traces() {}
 
   /**
@@ -31,7 +32,15 @@ final class Traces {
       return Trace.NONE;
     }
     Path file =
-        folder.get().resolve(spec + "-" + context.node() + "-" + context.incarnation() + SUFFIX);
+        folder
+            .get()
+            .resolve(
+                spec
+                    + "-"
+                    + context.node()
+                    + "-"
+                    + context.incarnation()
+                    + NodeFolders.TRACE_SUFFIX);
     try {
       PrivateFiles.folder(folder.get());
       BufferedWriter out =

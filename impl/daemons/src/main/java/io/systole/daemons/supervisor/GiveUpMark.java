@@ -2,8 +2,8 @@ package io.systole.daemons.supervisor;
 
 import com.google.common.primitives.Longs;
 import io.systole.cib.store.FileLayer;
-import io.systole.daemons.runtime.Disk;
 import io.systole.daemons.runtime.RoleContext;
+import io.systole.node.disk.Disk;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

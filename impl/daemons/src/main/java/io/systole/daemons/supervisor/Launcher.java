@@ -1,8 +1,8 @@
 package io.systole.daemons.supervisor;
 
 import com.google.common.collect.ImmutableList;
-import io.systole.daemons.runtime.Builds;
-import io.systole.daemons.runtime.NodeConfiguration;
+import io.systole.node.Builds;
+import io.systole.node.config.NodeConfiguration;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;

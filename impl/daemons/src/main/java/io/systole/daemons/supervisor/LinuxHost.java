@@ -1,11 +1,11 @@
 package io.systole.daemons.supervisor;
 
 import io.systole.daemons.health.NodeHealth;
-import io.systole.daemons.runtime.Builds;
 import io.systole.daemons.runtime.LogRotation;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.daemons.runtime.RoleException;
 import io.systole.ipc.IpcServer;
+import io.systole.node.Builds;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.OptionalLong;

@@ -2,8 +2,8 @@ package io.systole.daemons.supervisor;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
-import io.systole.daemons.runtime.NodeConfiguration;
 import io.systole.ipc.IpcServer;
+import io.systole.node.config.NodeConfiguration;
 import java.util.List;
 
 /**

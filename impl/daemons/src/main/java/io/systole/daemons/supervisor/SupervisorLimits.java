@@ -1,6 +1,6 @@
 package io.systole.daemons.supervisor;
 
-import io.systole.daemons.runtime.NodeConfiguration.Supervision;
+import io.systole.node.config.NodeConfiguration.Supervision;
 import java.util.Optional;
 
 /**

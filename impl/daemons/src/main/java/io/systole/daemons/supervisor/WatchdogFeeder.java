@@ -1,8 +1,8 @@
 package io.systole.daemons.supervisor;
 
-import io.systole.daemons.runtime.NodeConfiguration.Watchdog;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.daemons.runtime.RoleException;
+import io.systole.node.config.NodeConfiguration.Watchdog;
 import io.systole.posix.WatchdogDevice;
 import io.systole.posix.WatchdogDriver;
 import io.systole.protocol.watchdog.EngineTimes;

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.systole.cib.Cib;
 import io.systole.cib.CibVersion;
+import io.systole.node.disk.Checkpoints;
 import io.systole.posix.PrivateFiles;
 import io.systole.xml.Xml;
 import java.io.IOException;

@@ -2,7 +2,6 @@ package io.systole.daemons.cib;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.util.concurrent.Uninterruptibles;
-import io.systole.daemons.runtime.NodeConfiguration;
 import io.systole.daemons.runtime.RoleException;
 import io.systole.daemons.runtime.RoleHost;
 import io.systole.ipc.ClientListener;
@@ -10,6 +9,7 @@ import io.systole.ipc.ClientOptions;
 import io.systole.ipc.IpcClient;
 import io.systole.ipc.IpcException;
 import io.systole.kernel.NodeName;
+import io.systole.node.config.NodeConfiguration;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import io.systole.xml.XmlException;

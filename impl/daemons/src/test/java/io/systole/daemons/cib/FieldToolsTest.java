@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.systole.daemons.remote.RemoteAccounts;
-import io.systole.daemons.runtime.NodeConfiguration;
+import io.systole.node.access.RemoteAccounts;
+import io.systole.node.config.NodeConfiguration;
 import io.systole.posix.PrivateFiles;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -7,6 +7,7 @@ import com.google.common.collect.ImmutableSortedSet;
 import io.systole.cib.Cib;
 import io.systole.cib.acl.CibUser;
 import io.systole.ipc.IpcException;
+import io.systole.node.access.SystemGroups;
 import io.systole.posix.Memberships.Groups;
 import io.systole.xml.Xml;
 import org.junit.jupiter.api.Test;

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.daemons.local.LocalBus;
-import io.systole.daemons.remote.RemoteTls;
 import io.systole.daemons.remote.TestCertificates;
+import io.systole.node.access.RemoteTls;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -8,9 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
-import io.systole.daemons.runtime.NodeConfiguration;
-import io.systole.daemons.runtime.Secrets;
 import io.systole.ipc.IpcException;
+import io.systole.node.config.NodeConfiguration;
+import io.systole.node.secrets.Secrets;
 import io.systole.xml.Element;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,6 @@
 package io.systole.daemons.local;
 
 import com.google.common.collect.ImmutableList;
-import io.systole.daemons.runtime.NodeConfiguration;
 import io.systole.daemons.runtime.Role;
 import io.systole.daemons.runtime.RoleException;
 import io.systole.daemons.runtime.RoleHost;
@@ -10,6 +9,7 @@ import io.systole.ipc.ClientOptions;
 import io.systole.ipc.IpcClient;
 import io.systole.ipc.IpcException;
 import io.systole.kernel.NodeName;
+import io.systole.node.config.NodeConfiguration;
 import io.systole.xml.Element;
 import java.nio.file.Path;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 package io.systole.daemons.messaging;
 
 import io.systole.cluster.ClusterEngine;
-import io.systole.daemons.runtime.NodeConfiguration;
 import io.systole.daemons.runtime.RoleHost;
 import io.systole.ipc.ClientOptions;
+import io.systole.node.config.NodeConfiguration;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

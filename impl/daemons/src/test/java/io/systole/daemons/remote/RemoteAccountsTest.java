@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.node.access.RemoteAccounts;
 import io.systole.posix.PrivateFiles;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,6 +3,8 @@ package io.systole.daemons.remote;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.systole.node.access.LoginRules;
+import io.systole.node.access.RemoteAccounts;
 import io.systole.posix.PrivateFiles;
 import io.systole.remote.PacemakerFrames;
 import io.systole.xml.Element;

@@ -4,8 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.systole.daemons.runtime.NodeConfiguration;
 import io.systole.ipc.IpcRequest;
+import io.systole.node.access.LoginRules;
+import io.systole.node.access.RemoteAccounts;
+import io.systole.node.access.RemoteTls;
+import io.systole.node.config.NodeConfiguration;
 import io.systole.posix.PrivateFiles;
 import io.systole.remote.PacemakerFrames;
 import io.systole.xml.Element;

@@ -2,7 +2,7 @@ package io.systole.daemons.remote;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.systole.daemons.runtime.NodeConfiguration;
+import io.systole.node.config.NodeConfiguration;
 import io.systole.posix.PrivateFiles;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -2,6 +2,7 @@ package io.systole.daemons.runtime;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.cluster.ClusterEngine;
+import io.systole.node.config.NodeConfiguration;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.logging.Logger;

@@ -7,6 +7,8 @@ import com.google.common.collect.ImmutableList;
 import io.systole.cib.Finding;
 import io.systole.cib.schema.Grammar;
 import io.systole.cib.schema.WordGrammars;
+import io.systole.node.config.ConfigurationException;
+import io.systole.node.config.NodeConfiguration;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import java.nio.file.Files;

@@ -9,6 +9,7 @@ import io.systole.cluster.corosync.CorosyncConf;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.View;
 import io.systole.kernel.ViewId;
+import io.systole.node.config.EngineQuorum;
 import io.systole.protocol.watchdog.EngineTimes;
 import io.systole.protocol.watchdog.WatchdogRefusal;
 import java.nio.file.Files;

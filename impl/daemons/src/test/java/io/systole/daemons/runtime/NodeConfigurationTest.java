@@ -11,6 +11,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.kernel.NodeName;
+import io.systole.node.AgentEnvironment;
+import io.systole.node.config.ConfigurationException;
+import io.systole.node.config.NodeConfiguration;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -80,7 +83,7 @@ class NodeConfigurationTest {
                 "<variable name='http_proxy' value='http://192.0.2.7'/>"
                     + "<variable name='HA_SBIN_DIR' value='/opt/bin'/>"));
     Map<String, String> environment =
-        NodeAgents.settings(configuration, Optional.empty()).environment();
+        AgentEnvironment.settings(configuration, Optional.empty()).environment();
     assertEquals("http://192.0.2.7", environment.get("http_proxy"));
     assertEquals("/opt/bin", environment.get("HA_SBIN_DIR"));
     assertRefused(

@@ -6,13 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
-import io.systole.daemons.runtime.Builds;
 import io.systole.daemons.runtime.ManualNode;
 import io.systole.daemons.runtime.RoleException;
 import io.systole.daemons.supervisor.NodeHost.Supervised;
 import io.systole.ipc.IpcException;
 import io.systole.ipc.IpcServer;
 import io.systole.ipc.ServerOptions;
+import io.systole.node.Builds;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.systole.daemons.runtime.NodeConfiguration.Watchdog;
 import io.systole.daemons.supervisor.NodeWatchdog.Lease;
+import io.systole.node.config.NodeConfiguration.Watchdog;
 import io.systole.xml.Element;
 import java.io.IOException;
 import java.nio.file.Files;

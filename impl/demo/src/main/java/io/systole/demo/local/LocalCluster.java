@@ -1,11 +1,11 @@
 package io.systole.demo.local;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.admin.AdminException;
+import io.systole.admin.AdminException.Kind;
+import io.systole.admin.access.ClusterClient;
 import io.systole.demo.local.LocalLayout.LocalNode;
 import io.systole.posix.PrivateFiles;
-import io.systole.tools.ClusterClient;
-import io.systole.tools.ExitCode;
-import io.systole.tools.ToolException;
 import io.systole.xml.Element;
 import java.io.File;
 import java.io.IOException;
@@ -75,9 +75,9 @@ public final class LocalCluster implements AutoCloseable {
   /**
    * Powers all nodes on and waits until the first one's daemons answer.
    *
-   * @throws ToolException if they don't within {@code patience}
+   * @throws AdminException if they don't within {@code patience}
    */
-  public void startAll(Duration patience) throws IOException, InterruptedException, ToolException {
+  public void startAll(Duration patience) throws IOException, InterruptedException, AdminException {
     LocalNode first = layout.nodes().getFirst();
     Process process = start(first);
     for (LocalNode node : layout.nodes().subList(1, layout.nodes().size())) {
@@ -87,7 +87,7 @@ public final class LocalCluster implements AutoCloseable {
   }
 
   /** Makes {@code configuration} the cluster's. */
-  public void load(ClusterClient client, Element configuration) throws ToolException {
+  public void load(ClusterClient client, Element configuration) throws AdminException {
     client.change(
         Element.of("change")
             .plus(Element.of("replace", "section", "configuration").plus(configuration)));
@@ -95,18 +95,18 @@ public final class LocalCluster implements AutoCloseable {
 
   /** Waits until a node that was just powered on answers. */
   public void awaitDaemons(LocalNode node, Process process, Duration patience)
-      throws InterruptedException, ToolException {
+      throws InterruptedException, AdminException {
     long deadline = System.nanoTime() + patience.toNanos();
     while (true) {
       try (ClusterClient client = client(node)) {
         client.query("");
         return;
-      } catch (ToolException e) {
+      } catch (AdminException e) {
         // A launcher that ends early has failed; otherwise this is the pause between two looks.
         boolean ended = process.waitFor(LOOK_AGAIN.toMillis(), TimeUnit.MILLISECONDS);
         if (ended || System.nanoTime() > deadline) {
-          throw new ToolException(
-              ExitCode.TIMEOUT,
+          throw new AdminException(
+              Kind.TIMEOUT,
               node.name() + " did not start: " + e.getMessage(),
               "Its last words: " + lastWords(node) + ". See the logs in " + node.folder() + ".");
         }
@@ -184,7 +184,7 @@ public final class LocalCluster implements AutoCloseable {
   private void stopInOrder(LocalNode node) {
     try (ClusterClient client = client(node)) {
       client.stopNode();
-    } catch (ToolException e) {
+    } catch (AdminException e) {
       // A node that does not answer is ended with the others when the time is over.
       System.getLogger(LocalCluster.class.getName())
           .log(System.Logger.Level.DEBUG, "{0} does not stop: {1}", node.name(), e.getMessage());

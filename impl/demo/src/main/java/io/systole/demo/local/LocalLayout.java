@@ -1,8 +1,8 @@
 package io.systole.demo.local;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.admin.Image;
 import io.systole.posix.PrivateFiles;
-import io.systole.tools.Image;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import java.io.IOException;

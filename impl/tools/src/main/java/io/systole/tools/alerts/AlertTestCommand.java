@@ -1,11 +1,12 @@
 package io.systole.tools.alerts;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.admin.AdminException;
+import io.systole.admin.AdminException.Kind;
 import io.systole.tools.Command;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
 import io.systole.tools.Terminal;
-import io.systole.tools.ToolException;
 import io.systole.xml.Element;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Options;
@@ -29,7 +30,7 @@ public final class AlertTestCommand implements Command {
   }
 
   @Override
-  public ExitCode run(Context context, CommandLine line) throws ToolException {
+  public ExitCode run(Context context, CommandLine line) throws AdminException {
     String alert = context.oneArgument(line, "ALERT");
     Element results = context.cluster().testAlert(alert);
     long failed = 0;
@@ -38,8 +39,8 @@ public final class AlertTestCommand implements Command {
       failed += result.attribute("status", "").equals("ok") ? 0 : 1;
     }
     if (failed > 0) {
-      throw new ToolException(
-          ExitCode.ERROR,
+      throw new AdminException(
+          Kind.ERROR,
           failed + " of " + results.children().size() + " calls of '" + alert + "' failed",
           context.configuration().group().isPresent()
               ? "Agents run as the user hacluster. See that it may do what the agent does."

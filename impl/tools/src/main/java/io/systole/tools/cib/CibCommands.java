@@ -1,11 +1,12 @@
 package io.systole.tools.cib;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.admin.AdminException;
+import io.systole.admin.AdminException.Kind;
+import io.systole.admin.InputFiles;
 import io.systole.tools.Command;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
-import io.systole.tools.InputFiles;
-import io.systole.tools.ToolException;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import io.systole.xml.XmlException;
@@ -77,9 +78,9 @@ public final class CibCommands {
     }
 
     @Override
-    public ExitCode run(Context context, CommandLine line) throws ToolException {
+    public ExitCode run(Context context, CommandLine line) throws AdminException {
       context.noArguments(line);
-      Element found = CibAccess.of(context).query(line.getOptionValue("section", ""));
+      Element found = context.cib().query(line.getOptionValue("section", ""));
       context.terminal().document(Xml.writeIndented(found));
       return ExitCode.OK;
     }
@@ -108,7 +109,7 @@ public final class CibCommands {
     }
 
     @Override
-    public ExitCode run(Context context, CommandLine line) throws ToolException {
+    public ExitCode run(Context context, CommandLine line) throws AdminException {
       Element document = read(context.oneArgument(line, "FILE"));
       String section = line.getOptionValue("section", sectionOf(document));
       Element.Builder edit = Element.builder(name).attribute("section", section).child(document);
@@ -122,7 +123,7 @@ public final class CibCommands {
       if (line.hasOption("if-version")) {
         change.attribute("if-version", line.getOptionValue("if-version"));
       }
-      Element changed = CibAccess.of(context).change(change.build());
+      Element changed = context.cib().change(change.build());
       context
           .terminal()
           .line(
@@ -157,7 +158,7 @@ public final class CibCommands {
     };
   }
 
-  static Element read(String file) throws ToolException {
+  static Element read(String file) throws AdminException {
     try {
       return Xml.parse(bytes(file), XmlLimits.FILE);
     } catch (XmlException e) {
@@ -165,20 +166,20 @@ public final class CibCommands {
     }
   }
 
-  static ToolException malformed(String file, XmlException e) {
-    return new ToolException(
-        ExitCode.DATA,
+  static AdminException malformed(String file, XmlException e) {
+    return new AdminException(
+        Kind.DATA,
         (file.equals("-") ? "standard input" : file) + ": " + e.getMessage(),
         "Nothing was changed.");
   }
 
   /** What lies in a file, or comes from standard input, but for what is too much for a CIB. */
-  static byte[] bytes(String file) throws ToolException {
+  static byte[] bytes(String file) throws AdminException {
     try (InputStream in = InputFiles.open(file)) {
       return in.readNBytes(XmlLimits.FILE.maxBytes() + 1);
     } catch (IOException e) {
-      throw new ToolException(
-          ExitCode.NO_INPUT, "cannot read " + file + ": " + e, "Name a file, or - to read input.");
+      throw new AdminException(
+          Kind.NO_INPUT, "cannot read " + file + ": " + e, "Name a file, or - to read input.");
     }
   }
 }

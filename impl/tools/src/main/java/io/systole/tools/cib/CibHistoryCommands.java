@@ -3,11 +3,12 @@ package io.systole.tools.cib;
 import static com.google.common.base.Strings.lenientFormat;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.admin.AdminException;
+import io.systole.admin.AdminException.Kind;
 import io.systole.tools.Command;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
 import io.systole.tools.OutputFormat;
-import io.systole.tools.ToolException;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import org.apache.commons.cli.CommandLine;
@@ -23,14 +24,14 @@ final class CibHistoryCommands {
     return ImmutableList.of(new Log(), new Show(), new Revert());
   }
 
-  private static Element history(Context context) throws ToolException {
+  private static Element history(Context context) throws AdminException {
     return context.cluster().query(Element.of("history"));
   }
 
-  private static Element entry(Context context, CommandLine line) throws ToolException {
+  private static Element entry(Context context, CommandLine line) throws AdminException {
     String number = context.oneArgument(line, "NUMBER");
     if (!number.matches("[0-9]{1,18}")) {
-      throw ToolException.usage(
+      throw AdminException.usage(
           "'" + number + "' is no number", "Give a number that systole cib log lists.");
     }
     return context.cluster().query(Element.of("history", "number", number));
@@ -52,7 +53,7 @@ final class CibHistoryCommands {
     }
 
     @Override
-    public ExitCode run(Context context, CommandLine line) throws ToolException {
+    public ExitCode run(Context context, CommandLine line) throws AdminException {
       context.noArguments(line);
       Element history = history(context);
       switch (OutputFormat.of(line)) {
@@ -96,7 +97,7 @@ final class CibHistoryCommands {
     }
 
     @Override
-    public ExitCode run(Context context, CommandLine line) throws ToolException {
+    public ExitCode run(Context context, CommandLine line) throws AdminException {
       Element entry = entry(context, line);
       Element shown = part(entry, line.hasOption("whole") ? "cib" : "diff");
       context.terminal().document(Xml.writeIndented(shown));
@@ -104,12 +105,12 @@ final class CibHistoryCommands {
     }
   }
 
-  private static Element part(Element entry, String name) throws ToolException {
+  private static Element part(Element entry, String name) throws AdminException {
     return entry
         .child(name)
         .orElseThrow(() ->
-            new ToolException(
-                ExitCode.DATA,
+            new AdminException(
+                Kind.DATA,
                 "the CIB manager's answer has no <" + name + ">",
                 "Use tools of the version of the daemons."));
   }
@@ -136,7 +137,7 @@ final class CibHistoryCommands {
     }
 
     @Override
-    public ExitCode run(Context context, CommandLine line) throws ToolException {
+    public ExitCode run(Context context, CommandLine line) throws AdminException {
       Element then = part(entry(context, line), "cib");
       Element now =
           context.cluster().query(Element.of("query", "section", "", "children", "false"));

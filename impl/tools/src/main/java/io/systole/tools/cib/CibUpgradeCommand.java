@@ -1,11 +1,12 @@
 package io.systole.tools.cib;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.admin.AdminException;
+import io.systole.admin.access.CibAccess;
 import io.systole.cib.upgrade.Upgraded;
 import io.systole.tools.Command;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
-import io.systole.tools.ToolException;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import java.nio.file.Files;
@@ -43,9 +44,9 @@ final class CibUpgradeCommand implements Command {
   }
 
   @Override
-  public ExitCode run(Context context, CommandLine line) throws ToolException {
+  public ExitCode run(Context context, CommandLine line) throws AdminException {
     context.noArguments(line);
-    CibAccess access = CibAccess.of(context);
+    CibAccess access = context.cib();
     Element cib = access.query("");
     Upgraded upgraded = Upgrading.upgrade("the cluster's CIB", cib);
     Upgrading.tell(upgraded, context.terminal());
@@ -55,7 +56,7 @@ final class CibUpgradeCommand implements Command {
     String version = version(cib);
     Path kept = Path.of(line.getOptionValue("keep", "cib-" + version + ".xml"));
     if (Files.exists(kept)) {
-      throw ToolException.usage(
+      throw AdminException.usage(
           kept + " is there already, and is not overwritten", "Name another file with --keep.");
     }
     Upgrading.write(kept, Xml.writeIndented(cib));

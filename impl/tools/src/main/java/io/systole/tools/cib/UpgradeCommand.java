@@ -1,13 +1,13 @@
 package io.systole.tools.cib;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.admin.AdminException;
 import io.systole.cib.upgrade.CibUpgrade;
 import io.systole.cib.upgrade.UpgradeRefused;
 import io.systole.cib.upgrade.Upgraded;
 import io.systole.tools.Command;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
-import io.systole.tools.ToolException;
 import io.systole.xml.XmlException;
 import java.nio.file.Path;
 import org.apache.commons.cli.CommandLine;
@@ -42,7 +42,7 @@ public final class UpgradeCommand implements Command {
   }
 
   @Override
-  public ExitCode run(Context context, CommandLine line) throws ToolException {
+  public ExitCode run(Context context, CommandLine line) throws AdminException {
     String file = context.oneArgument(line, "FILE");
     Upgraded upgraded = upgraded(file);
     Upgrading.tell(upgraded, context.terminal());
@@ -50,7 +50,7 @@ public final class UpgradeCommand implements Command {
     if (output == null) {
       context.terminal().document(upgraded.text());
     } else if (output.equals(file)) {
-      throw ToolException.usage(
+      throw AdminException.usage(
           "--output would overwrite the original", "Name another file with --output.");
     } else {
       Upgrading.write(Path.of(output), upgraded.text());
@@ -58,7 +58,7 @@ public final class UpgradeCommand implements Command {
     return ExitCode.OK;
   }
 
-  private static Upgraded upgraded(String file) throws ToolException {
+  private static Upgraded upgraded(String file) throws AdminException {
     byte[] document = CibCommands.bytes(file);
     try {
       return CibUpgrade.shared().upgrade(document);

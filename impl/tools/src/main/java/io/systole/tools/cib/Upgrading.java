@@ -1,13 +1,13 @@
 package io.systole.tools.cib;
 
+import io.systole.admin.AdminException;
+import io.systole.admin.AdminException.Kind;
 import io.systole.cib.Finding;
 import io.systole.cib.upgrade.CibUpgrade;
 import io.systole.cib.upgrade.UpgradeRefused;
 import io.systole.cib.upgrade.Upgraded;
 import io.systole.posix.PrivateFiles;
-import io.systole.tools.ExitCode;
 import io.systole.tools.Terminal;
-import io.systole.tools.ToolException;
 import io.systole.xml.Element;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -20,7 +20,7 @@ public final class Upgrading {
   private Upgrading() {}
 
   /** The document by the newest schema. */
-  public static Upgraded upgrade(String what, Element cib) throws ToolException {
+  public static Upgraded upgrade(String what, Element cib) throws AdminException {
     try {
       return CibUpgrade.shared().upgrade(cib);
     } catch (UpgradeRefused e) {
@@ -28,9 +28,9 @@ public final class Upgrading {
     }
   }
 
-  static ToolException refused(String what, UpgradeRefused e) {
-    return new ToolException(
-        ExitCode.CONFIGURATION,
+  static AdminException refused(String what, UpgradeRefused e) {
+    return new AdminException(
+        Kind.CONFIGURATION,
         what + ": " + Objects.requireNonNullElse(e.getMessage(), "it can't be upgraded"),
         e.findings().stream().map(Finding::toString).collect(Collectors.joining("\n  ")));
   }
@@ -50,12 +50,11 @@ public final class Upgrading {
                 : "nothing to do: it is of " + from);
   }
 
-  static void write(Path file, String cib) throws ToolException {
+  static void write(Path file, String cib) throws AdminException {
     try {
       PrivateFiles.write(file, cib);
     } catch (IOException e) {
-      throw new ToolException(
-          ExitCode.ERROR, "cannot write " + file + ": " + e, "Name another file.");
+      throw new AdminException(Kind.ERROR, "cannot write " + file + ": " + e, "Name another file.");
     }
   }
 }

@@ -4,14 +4,15 @@ import static io.systole.tools.LongOptions.value;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.primitives.Ints;
+import io.systole.admin.AdminException;
+import io.systole.admin.AdminException.Kind;
 import io.systole.cluster.corosync.CorosyncConf;
-import io.systole.daemons.runtime.DefaultConfiguration;
 import io.systole.kernel.NodeName;
+import io.systole.node.config.DefaultConfiguration;
 import io.systole.posix.PrivateFiles;
 import io.systole.tools.Command;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
-import io.systole.tools.ToolException;
 import io.systole.tools.node.NodeProcess;
 import io.systole.tools.preflight.CheckCommand;
 import io.systole.xml.Xml;
@@ -80,7 +81,7 @@ public final class ClusterCommands {
     }
 
     @Override
-    public ExitCode run(Context context, CommandLine line) throws ToolException {
+    public ExitCode run(Context context, CommandLine line) throws AdminException {
       context.noArguments(line);
       Setup setup = setup(line);
       Path root = Path.of(line.getOptionValue("root", "/"));
@@ -115,28 +116,28 @@ public final class ClusterCommands {
       return ExitCode.OK;
     }
 
-    private static Setup setup(CommandLine line) throws ToolException {
+    private static Setup setup(CommandLine line) throws AdminException {
       ImmutableList<Setup.Place> nodes = Setup.places(needed(line, "nodes"));
       String self = line.getOptionValue("self", hostName());
       if (nodes.stream().noneMatch(place -> place.node().value().equals(self))) {
-        throw ToolException.usage(
+        throw AdminException.usage(
             "this node, '" + self + "', is not among the nodes", "Name it with --self.");
       }
       Integer token = Ints.tryParse(line.getOptionValue("token", "" + DEFAULT_TOKEN_MILLIS));
       if (token == null || token < LEAST_TOKEN_MILLIS) {
-        throw ToolException.usage("--token is no time", "Give milliseconds, 100 or more.");
+        throw AdminException.usage("--token is no time", "Give milliseconds, 100 or more.");
       }
       return new Setup(needed(line, "name"), new NodeName(self), nodes, token);
     }
 
-    private static byte[] key(CommandLine line) throws ToolException {
+    private static byte[] key(CommandLine line) throws AdminException {
       String file = line.getOptionValue("key");
       if (file != null) {
         try {
           return Files.readAllBytes(Path.of(file));
         } catch (IOException e) {
-          throw new ToolException(
-              ExitCode.NO_INPUT, "cannot read " + file + ": " + e, "Copy a node's authkey here.");
+          throw new AdminException(
+              Kind.NO_INPUT, "cannot read " + file + ": " + e, "Copy a node's authkey here.");
         }
       }
       byte[] key = new byte[KEY_BYTES];
@@ -152,15 +153,15 @@ public final class ClusterCommands {
       }
     }
 
-    private static boolean isExample(Path file) throws ToolException {
+    private static boolean isExample(Path file) throws AdminException {
       try {
         return Files.exists(file)
             && CorosyncConf.parse(Files.readString(file, StandardCharsets.ISO_8859_1)).isExample();
       } catch (CorosyncConf.MalformedException somebodyWroteIt) {
         return false;
       } catch (IOException e) {
-        throw new ToolException(
-            ExitCode.NO_INPUT, "cannot read " + file + ": " + e, "Run this as root.");
+        throw new AdminException(
+            Kind.NO_INPUT, "cannot read " + file + ": " + e, "Run this as root.");
       }
     }
 
@@ -178,15 +179,15 @@ public final class ClusterCommands {
       }
     }
 
-    private static void write(Path file, byte[] bytes, boolean force) throws ToolException {
+    private static void write(Path file, byte[] bytes, boolean force) throws AdminException {
       try {
         Files.createDirectories(file.getParent());
         if (Files.exists(file) && Arrays.equals(Files.readAllBytes(file), bytes)) {
           return;
         }
         if (Files.exists(file) && !force && !isExample(file)) {
-          throw new ToolException(
-              ExitCode.ERROR, file + " is there already", "Add --force to replace it.");
+          throw new AdminException(
+              Kind.ERROR, file + " is there already", "Add --force to replace it.");
         }
         Files.deleteIfExists(file);
         if (file.endsWith("authkey")) {
@@ -196,8 +197,8 @@ public final class ClusterCommands {
           Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));
         }
       } catch (IOException e) {
-        throw new ToolException(
-            ExitCode.ERROR, "cannot write " + file + ": " + e, "Run this as root.");
+        throw new AdminException(
+            Kind.ERROR, "cannot write " + file + ": " + e, "Run this as root.");
       }
     }
   }
@@ -221,11 +222,11 @@ public final class ClusterCommands {
     }
 
     /** systemctl would wait in silence for a node that can't leave. */
-    private static void leave(Context context) throws ToolException {
+    private static void leave(Context context) throws AdminException {
       NodeProcess node;
       try {
         node = new NodeProcess(context.configuration());
-      } catch (ToolException e) {
+      } catch (AdminException e) {
         // The units are stopped also where the node's configuration is missing or wrong.
         return;
       }
@@ -235,7 +236,7 @@ public final class ClusterCommands {
     }
 
     @Override
-    public ExitCode run(Context context, CommandLine line) throws ToolException {
+    public ExitCode run(Context context, CommandLine line) throws AdminException {
       context.noArguments(line);
       if (verb.equals("stop")) {
         leave(context);
@@ -249,8 +250,8 @@ public final class ClusterCommands {
         int status = new ProcessBuilder(command).inheritIO().start().waitFor();
         return status == 0 ? ExitCode.OK : ExitCode.ERROR;
       } catch (IOException e) {
-        throw new ToolException(
-            ExitCode.UNAVAILABLE,
+        throw new AdminException(
+            Kind.UNAVAILABLE,
             "systemd can't be asked: " + e.getMessage(),
             "Without it: corosync, then 'systole node start'.");
       } catch (InterruptedException e) {
@@ -260,10 +261,10 @@ public final class ClusterCommands {
     }
   }
 
-  private static String needed(CommandLine line, String name) throws ToolException {
+  private static String needed(CommandLine line, String name) throws AdminException {
     String value = line.getOptionValue(name);
     if (value == null) {
-      throw ToolException.usage("--" + name + " is missing", "See 'systole help cluster setup'.");
+      throw AdminException.usage("--" + name + " is missing", "See 'systole help cluster setup'.");
     }
     return value;
   }

@@ -5,9 +5,9 @@ import static com.google.common.base.Strings.lenientFormat;
 import com.google.common.hash.Hashing;
 import com.google.common.io.ByteSource;
 import com.google.common.io.MoreFiles;
-import io.systole.tools.ExitCode;
-import io.systole.tools.InputFiles;
-import io.systole.tools.ToolException;
+import io.systole.admin.AdminException;
+import io.systole.admin.AdminException.Kind;
+import io.systole.admin.InputFiles;
 import io.systole.tools.shell.NodeShell;
 import io.systole.tools.shell.Shell;
 import io.systole.tools.shell.Steps;
@@ -19,9 +19,9 @@ record NodePackage(Path file, String digest) {
   private static final String NAME = "systole";
   private static final String FOLDER = "/var/cache/systole";
 
-  static NodePackage read(String name) throws ToolException {
+  static NodePackage read(String name) throws AdminException {
     if (!name.endsWith(".deb") && !name.endsWith(".rpm")) {
-      throw ToolException.usage("--with names no package", "Name a .deb or .rpm file.");
+      throw AdminException.usage("--with names no package", "Name a .deb or .rpm file.");
     }
     try {
       Path file = Path.of(name);
@@ -30,13 +30,13 @@ record NodePackage(Path file, String digest) {
       read.checkName();
       return read;
     } catch (IOException e) {
-      throw new ToolException(
-          ExitCode.NO_INPUT, "cannot read " + name + ": " + InputFiles.reason(e), "");
+      throw new AdminException(
+          Kind.NO_INPUT, "cannot read " + name + ": " + InputFiles.reason(e), "");
     }
   }
 
   /** Any other package would cost a restart of every node, and update nothing. */
-  private void checkName() throws ToolException {
+  private void checkName() throws AdminException {
     String path = Shell.quoted(file.toAbsolutePath().toString());
     Shell.Result answer =
         NodeShell.local(NodeShell.BRIEF)
@@ -47,8 +47,8 @@ record NodePackage(Path file, String digest) {
                 ByteSource.empty());
     String name = answer.out().strip();
     if (answer.status() != 0 || !name.equals(NAME)) {
-      throw new ToolException(
-          ExitCode.DATA,
+      throw new AdminException(
+          Kind.DATA,
           answer.status() == 0
               ? file + " is the package '" + name + "', not " + NAME
               : file + " cannot be read as a package: " + answer.err().strip(),
@@ -57,7 +57,7 @@ record NodePackage(Path file, String digest) {
   }
 
   /** Copies it, and fails unless the node could install it. */
-  void send(Steps steps, Shell node) throws ToolException {
+  void send(Steps steps, Shell node) throws AdminException {
     steps.run(node, "mkdir -p " + FOLDER);
     String _ =
         node.must(
@@ -68,7 +68,7 @@ record NodePackage(Path file, String digest) {
   }
 
   /** Stops Systole, installs, and starts whichever version is there then. */
-  void install(Steps steps, Shell node) throws ToolException {
+  void install(Steps steps, Shell node) throws AdminException {
     steps.run(
         node,
         "systemctl stop systole; status=0; "

@@ -2,8 +2,8 @@ package io.systole.tools.cluster;
 
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
+import io.systole.admin.AdminException;
 import io.systole.kernel.NodeName;
-import io.systole.tools.ToolException;
 import java.util.List;
 
 /**
@@ -19,34 +19,34 @@ public record Setup(String cluster, NodeName self, ImmutableList<Place> nodes, i
   public record Place(NodeName node, ImmutableList<String> addresses) {}
 
   /** Reads {@code NAME=ADDRESS[+ADDRESS],...}. */
-  public static ImmutableList<Place> places(String text) throws ToolException {
+  public static ImmutableList<Place> places(String text) throws AdminException {
     ImmutableList.Builder<Place> places = ImmutableList.builder();
     for (String part : Splitter.on(',').split(text)) {
       List<String> sides = Splitter.on('=').limit(2).splitToList(part);
       if (sides.size() != 2 || sides.get(1).isEmpty()) {
-        throw ToolException.usage(
+        throw AdminException.usage(
             "'" + part + "' is no node",
             "Give NAME=ADDRESS, or NAME=ADDRESS+ADDRESS for two links.");
       }
       try {
         NodeName name = new NodeName(sides.get(0));
         if (!name.isHostName()) {
-          throw ToolException.usage(
+          throw AdminException.usage(
               "'" + name + "' can't be the name of a machine",
               "Use letters, digits, '-', '.' and '_', and begin with a letter or digit.");
         }
         places.add(new Place(name, ImmutableList.copyOf(Splitter.on('+').split(sides.get(1)))));
       } catch (IllegalArgumentException e) {
-        throw ToolException.usage(part + ": " + e.getMessage(), "Give NAME=ADDRESS.");
+        throw AdminException.usage(part + ": " + e.getMessage(), "Give NAME=ADDRESS.");
       }
     }
     ImmutableList<Place> all = places.build();
     if (all.stream().map(place -> place.addresses().size()).distinct().count() > 1) {
-      throw ToolException.usage(
+      throw AdminException.usage(
           "the nodes have different numbers of addresses", "Give each one address a link.");
     }
     if (all.stream().map(Place::node).distinct().count() < all.size()) {
-      throw ToolException.usage("a name is given twice", "Give each node a name of its own.");
+      throw AdminException.usage("a name is given twice", "Give each node a name of its own.");
     }
     return all;
   }

@@ -1,6 +1,10 @@
 package io.systole.tools.cluster;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.admin.AdminException;
+import io.systole.admin.AdminException.Kind;
+import io.systole.admin.access.CibAccess;
+import io.systole.admin.status.Services;
 import io.systole.kernel.NodeName;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
@@ -8,12 +12,9 @@ import io.systole.tools.Command;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
 import io.systole.tools.LongOptions;
-import io.systole.tools.ToolException;
-import io.systole.tools.cib.CibAccess;
 import io.systole.tools.node.Drain;
 import io.systole.tools.shell.NodeShell;
 import io.systole.tools.shell.Steps;
-import io.systole.tools.status.Services;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -51,7 +52,7 @@ final class UpdateCommand implements Command {
   }
 
   @Override
-  public ExitCode run(Context context, CommandLine line) throws ToolException {
+  public ExitCode run(Context context, CommandLine line) throws AdminException {
     context.noArguments(line);
     NodePackage software = NodePackage.read(line.getOptionValue("with", ""));
     String self = context.configuration().node().value();
@@ -81,7 +82,7 @@ final class UpdateCommand implements Command {
   }
 
   private static void update(Drain drain, Node node, NodePackage software, boolean force)
-      throws ToolException {
+      throws AdminException {
     Context context = drain.context();
     // A standby of the administrator's own stays.
     boolean returns = is(node, DRAINED) || !node.standby();
@@ -89,8 +90,8 @@ final class UpdateCommand implements Command {
     ClusterState _ = drain.await(state -> state.online() || is(state, DRAINED));
     List<String> obstacles = drain.outlook().obstacles();
     if (!obstacles.isEmpty() && !force) {
-      throw new ToolException(
-          ExitCode.UNSAFE, node.name() + " must not go down now", String.join("; ", obstacles));
+      throw new AdminException(
+          Kind.UNSAFE, node.name() + " must not go down now", String.join("; ", obstacles));
     }
     if (returns) {
       note(drain, DRAINED);
@@ -112,8 +113,8 @@ final class UpdateCommand implements Command {
     return node.attribute(PROGRESS).equals(Optional.of(progress));
   }
 
-  private static void note(Drain drain, String progress) throws ToolException {
-    CibAccess access = CibAccess.of(drain.context());
+  private static void note(Drain drain, String progress) throws AdminException {
+    CibAccess access = drain.context().cib();
     access.modify("nodes", drain.attribute(access.query(""), PROGRESS, progress));
   }
 }

@@ -3,13 +3,13 @@ package io.systole.tools.coordination;
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedSet;
+import io.systole.admin.AdminException;
 import io.systole.client.AtomicCommit;
 import io.systole.client.Coordinator;
 import io.systole.ipc.IpcException;
 import io.systole.tools.Command;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
-import io.systole.tools.ToolException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -47,7 +47,7 @@ final class CommitCommand implements StoreTool {
 
   @Override
   public ExitCode run(Context context, CommandLine line, Coordinator store)
-      throws ToolException, IpcException {
+      throws AdminException, IpcException {
     String name = context.oneArgument(line, "NAME");
     if (line.hasOption("forget")) {
       AtomicCommit.forget(store, name);
@@ -61,7 +61,7 @@ final class CommitCommand implements StoreTool {
                 .omitEmptyStrings()
                 .split(line.getOptionValue("among", "")));
     if (!all.contains(self)) {
-      throw ToolException.usage(
+      throw AdminException.usage(
           "'" + self + "' is no participant",
           "Name all participants with --among, and this one with --as.");
     }

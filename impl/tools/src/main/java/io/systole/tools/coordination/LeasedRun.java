@@ -1,9 +1,9 @@
 package io.systole.tools.coordination;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.admin.Image;
 import io.systole.client.Lease;
 import io.systole.ipc.IpcException;
-import io.systole.tools.Image;
 import io.systole.tools.Terminal;
 import java.io.IOException;
 import java.io.PrintStream;

@@ -2,6 +2,7 @@ package io.systole.tools.coordination;
 
 import com.google.common.base.Stopwatch;
 import com.google.common.collect.ImmutableList;
+import io.systole.admin.AdminException;
 import io.systole.client.ClusterLock;
 import io.systole.client.Coordinator;
 import io.systole.client.Lease;
@@ -9,7 +10,6 @@ import io.systole.ipc.IpcException;
 import io.systole.tools.Command;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
-import io.systole.tools.ToolException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -51,7 +51,7 @@ record LockCommand(boolean elect) implements StoreTool {
 
   @Override
   public ExitCode run(Context context, CommandLine line, Coordinator store)
-      throws ToolException, IpcException, TimeoutException, IOException {
+      throws AdminException, IpcException, TimeoutException, IOException {
     List<String> words = line.getArgList();
     if (words.size() < 2) {
       Optional<String> holder = ClusterLock.holder(store, context.oneArgument(line, "NAME"));
@@ -71,7 +71,7 @@ record LockCommand(boolean elect) implements StoreTool {
 
   /** A lease that is lost in the queue is replaced. */
   private static LeasedRun acquire(Context context, CommandLine line, Coordinator store)
-      throws ToolException, IpcException, TimeoutException {
+      throws AdminException, IpcException, TimeoutException {
     Duration life = context.seconds(line, "ttl", LEASE);
     Duration timeout = context.seconds(line, "timeout", FOR_EVER);
     String node = context.configuration().node().value();

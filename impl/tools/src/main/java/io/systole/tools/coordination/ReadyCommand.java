@@ -1,13 +1,13 @@
 package io.systole.tools.coordination;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.admin.AdminException;
 import io.systole.client.Coordinator;
 import io.systole.client.Readiness;
 import io.systole.ipc.IpcException;
 import io.systole.tools.Command;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
-import io.systole.tools.ToolException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.TimeoutException;
@@ -38,10 +38,10 @@ final class ReadyCommand implements StoreTool {
 
   @Override
   public ExitCode run(Context context, CommandLine line, Coordinator store)
-      throws ToolException, IpcException, TimeoutException, IOException {
+      throws AdminException, IpcException, TimeoutException, IOException {
     String name = line.getOptionValue("name", context.environment("OCF_RESOURCE_INSTANCE"));
     if (name.isEmpty()) {
-      throw ToolException.usage("the service has no name", "Give --name.");
+      throw AdminException.usage("the service has no name", "Give --name.");
     }
     Readiness readiness = new Readiness(store, context.configuration().node().value(), name);
     Duration timeout = context.seconds(line, "timeout", FOR_EVER);

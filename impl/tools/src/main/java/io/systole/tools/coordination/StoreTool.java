@@ -1,6 +1,8 @@
 package io.systole.tools.coordination;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.admin.AdminException;
+import io.systole.admin.AdminException.Kind;
 import io.systole.client.Coordinator;
 import io.systole.ipc.IpcException;
 import io.systole.tools.Command;
@@ -27,10 +29,10 @@ public interface StoreTool extends Command {
   }
 
   ExitCode run(Context context, CommandLine line, Coordinator store)
-      throws ToolException, IpcException, TimeoutException, IOException;
+      throws AdminException, IpcException, TimeoutException, IOException;
 
   @Override
-  default ExitCode run(Context context, CommandLine line) throws ToolException {
+  default ExitCode run(Context context, CommandLine line) throws AdminException {
     if (context.configuration().coordination().isEmpty()) {
       throw new ToolException(
           ExitCode.NOT_CONFIGURED,
@@ -40,13 +42,13 @@ public interface StoreTool extends Command {
     try (Coordinator store = new Coordinator(context.configuration().socket("coordination"))) {
       return run(context, line, store);
     } catch (IpcException e) {
-      throw new ToolException(ExitCode.UNAVAILABLE, e.error().reason(), e.error().remedy());
+      throw new AdminException(Kind.UNAVAILABLE, e.error().reason(), e.error().remedy());
     } catch (TimeoutException e) {
-      throw new ToolException(
-          ExitCode.TIMEOUT, "the time to wait is over", "Give a longer --timeout.");
+      throw new AdminException(
+          Kind.TIMEOUT, "the time to wait is over", "Give a longer --timeout.");
     } catch (IOException e) {
-      throw new ToolException(
-          ExitCode.ERROR, "the command can't be run: " + e.getMessage(), "Correct its name.");
+      throw new AdminException(
+          Kind.ERROR, "the command can't be run: " + e.getMessage(), "Correct its name.");
     }
   }
 

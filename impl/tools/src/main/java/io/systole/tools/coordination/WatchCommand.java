@@ -1,13 +1,13 @@
 package io.systole.tools.coordination;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.admin.AdminException;
 import io.systole.client.Coordinator;
 import io.systole.ipc.IpcException;
 import io.systole.kernel.PlainText;
 import io.systole.tools.Command;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
-import io.systole.tools.ToolException;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Options;
 
@@ -26,7 +26,7 @@ final class WatchCommand implements StoreTool {
 
   @Override
   public ExitCode run(Context context, CommandLine line, Coordinator store)
-      throws ToolException, IpcException {
+      throws AdminException, IpcException {
     String prefix = context.oneArgument(line, "PREFIX");
     Coordinator.Entries news = store.list(prefix);
     while (true) {

@@ -2,8 +2,8 @@ package io.systole.tools.metrics;
 
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.Maps;
+import io.systole.admin.status.Services;
 import io.systole.scheduler.state.ClusterState;
-import io.systole.tools.status.Services;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;

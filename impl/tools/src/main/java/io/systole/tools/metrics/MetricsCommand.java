@@ -5,11 +5,12 @@ import com.google.common.net.HostAndPort;
 import com.google.common.util.concurrent.Uninterruptibles;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.systole.admin.AdminException;
+import io.systole.admin.AdminException.Kind;
 import io.systole.tools.Command;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
 import io.systole.tools.LongOptions;
-import io.systole.tools.ToolException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
@@ -45,7 +46,7 @@ public final class MetricsCommand implements Command {
   }
 
   @Override
-  public ExitCode run(Context context, CommandLine line) throws ToolException {
+  public ExitCode run(Context context, CommandLine line) throws AdminException {
     context.noArguments(line);
     try (NodeMetrics metrics = new NodeMetrics(context.configuration())) {
       String first = metrics.scrape();
@@ -60,7 +61,7 @@ public final class MetricsCommand implements Command {
     }
   }
 
-  private static HttpServer serve(String address, NodeMetrics metrics) throws ToolException {
+  private static HttpServer serve(String address, NodeMetrics metrics) throws AdminException {
     System.setProperty("jdk.httpserver.maxConnections", Integer.toString(MAX_CONNECTIONS));
     System.setProperty("sun.net.httpserver.maxReqTime", Integer.toString(MAX_REQUEST_SECONDS));
     System.setProperty("sun.net.httpserver.maxRspTime", Integer.toString(6 * MAX_REQUEST_SECONDS));
@@ -76,8 +77,8 @@ public final class MetricsCommand implements Command {
       server.start();
       return server;
     } catch (IOException | IllegalArgumentException e) {
-      throw new ToolException(
-          ExitCode.UNAVAILABLE,
+      throw new AdminException(
+          Kind.UNAVAILABLE,
           "cannot listen at " + address + ": " + e.getMessage(),
           "Name an address of this machine and a free port.");
     }

@@ -1,14 +1,14 @@
 package io.systole.tools.metrics;
 
 import com.google.common.collect.Multimaps;
+import io.systole.admin.AdminException;
+import io.systole.admin.access.ClusterClient;
+import io.systole.admin.status.Services;
 import io.systole.cib.values.Values;
 import io.systole.cluster.corosync.CorosyncConf;
-import io.systole.daemons.runtime.NodeConfiguration;
+import io.systole.node.config.NodeConfiguration;
 import io.systole.scheduler.state.ClusterState;
-import io.systole.tools.ClusterClient;
-import io.systole.tools.ToolException;
 import io.systole.tools.shell.NodeShell;
-import io.systole.tools.status.Services;
 import io.systole.xml.Element;
 import java.time.Duration;
 import java.util.List;
@@ -23,7 +23,7 @@ final class NodeMetrics implements AutoCloseable {
 
   @FunctionalInterface
   private interface Collector {
-    boolean collect(Exposition out) throws ToolException, CorosyncConf.MalformedException;
+    boolean collect(Exposition out) throws AdminException, CorosyncConf.MalformedException;
   }
 
   NodeMetrics(NodeConfiguration node) {
@@ -52,14 +52,14 @@ final class NodeMetrics implements AutoCloseable {
     boolean success;
     try {
       success = collector.collect(out);
-    } catch (ToolException | CorosyncConf.MalformedException e) {
+    } catch (AdminException | CorosyncConf.MalformedException e) {
       success = false;
     }
     out.flag("ha_cluster_scrape_success", success, "collector", name);
     out.add("ha_cluster_scrape_duration_seconds", now() - begin, "collector", name);
   }
 
-  private boolean ofCib(Exposition out) throws ToolException {
+  private boolean ofCib(Exposition out) throws AdminException {
     try (ClusterClient client = new ClusterClient(node.run())) {
       ClusterState cluster = Services.present(client.query(""));
       new CibMetrics(cluster, out).write();
@@ -79,7 +79,7 @@ final class NodeMetrics implements AutoCloseable {
     return true;
   }
 
-  private boolean ofDaemons(Exposition out) throws ToolException {
+  private boolean ofDaemons(Exposition out) throws AdminException {
     try (ClusterClient client = new ClusterClient(node.run())) {
       for (Element role : client.supervisorState().children("role")) {
         String name = role.attribute("name", "");
@@ -107,7 +107,7 @@ final class NodeMetrics implements AutoCloseable {
   }
 
   private static boolean ofCorosync(Exposition out)
-      throws ToolException, CorosyncConf.MalformedException {
+      throws AdminException, CorosyncConf.MalformedException {
     boolean answered =
         CorosyncMetrics.write(
             NodeShell.local(Duration.ofSeconds(5)).must(CorosyncMetrics.SCRIPT), out);

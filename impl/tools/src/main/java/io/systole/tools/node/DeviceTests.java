@@ -3,12 +3,12 @@ package io.systole.tools.node;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
+import io.systole.admin.AdminException;
+import io.systole.admin.access.ClusterClient;
 import io.systole.kernel.NodeName;
 import io.systole.protocol.fencing.FencingLevel;
 import io.systole.protocol.fencing.FencingMessageCodec;
 import io.systole.protocol.fencing.Offer;
-import io.systole.tools.ClusterClient;
-import io.systole.tools.ToolException;
 import io.systole.tools.status.FenceDeviceTest;
 import io.systole.xml.Element;
 import java.time.Duration;
@@ -95,7 +95,7 @@ final class DeviceTests {
     Element known;
     try {
       known = cluster.fencer(question("fence-devices", node));
-    } catch (ToolException e) {
+    } catch (AdminException e) {
       progress.accept(node + " cannot be asked: " + e.getMessage());
       return;
     }
@@ -138,19 +138,19 @@ final class DeviceTests {
                     .map(state -> "; " + target + " is " + state)
                     .orElse("; it cannot tell whether " + target + " has power"));
       }
-    } catch (ToolException e) {
+    } catch (AdminException e) {
       broken.add(new Use(new NodeName(node), device.id()));
       progress.accept(who + "FAILED: " + e.getMessage());
     }
   }
 
   /** Keeps the result for 'systole status'. */
-  private void note(String device, boolean answers, String node) throws ToolException {
+  private void note(String device, boolean answers, String node) throws AdminException {
     long now = System.currentTimeMillis() / 1000;
     FenceDeviceTest.note(cluster, device, answers, node, now);
   }
 
-  private Element ask(String device, String node, String action) throws ToolException {
+  private Element ask(String device, String node, String action) throws AdminException {
     return cluster.fencer(
         question("test-device", node).with("device", device).with("action", action));
   }

@@ -3,21 +3,20 @@ package io.systole.tools.node;
 import static com.google.common.base.Strings.lenientFormat;
 
 import com.google.common.collect.ImmutableList;
-import io.systole.daemons.runtime.NodeConfiguration;
+import io.systole.admin.AdminException;
+import io.systole.admin.AdminException.Kind;
+import io.systole.admin.access.CibFragments;
+import io.systole.admin.access.ClusterClient;
+import io.systole.admin.access.WaitForIdle;
+import io.systole.admin.status.Services;
+import io.systole.node.config.NodeConfiguration;
 import io.systole.scheduler.simulate.PlanDifference;
 import io.systole.scheduler.simulate.Request;
 import io.systole.scheduler.simulate.Simulation;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
-import io.systole.tools.ClusterClient;
 import io.systole.tools.Context;
-import io.systole.tools.ExitCode;
-import io.systole.tools.ToolException;
-import io.systole.tools.WaitForIdle;
-import io.systole.tools.cib.CibAccess;
-import io.systole.tools.cib.CibFragments;
-import io.systole.tools.status.Services;
 import io.systole.xml.Element;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -39,13 +38,13 @@ public record Drain(Context context, String node, Duration limit) {
    */
   public record Outlook(List<String> moves, List<String> obstacles) {}
 
-  public Outlook outlook() throws ToolException {
+  public Outlook outlook() throws AdminException {
     Element cib = context.cluster().query("");
     return outlook(cib, standby(cib, true), node, context.configuration().engine());
   }
 
   static Outlook outlook(Element cib, Element standby, String node, NodeConfiguration.Engine engine)
-      throws ToolException {
+      throws AdminException {
     ClusterState now = Services.present(cib);
     Element drained = CibFragments.merged(cib, "nodes", standby);
     Simulation.Outcome first = Simulation.run(drained, Request.execution(now.now()));
@@ -72,9 +71,9 @@ public record Drain(Context context, String node, Duration limit) {
   }
 
   /** Puts the node in standby or ends that, waits, and fails if a service has stopped working. */
-  public void set(boolean drained, boolean force) throws ToolException {
+  public void set(boolean drained, boolean force) throws AdminException {
     Element cib = context.cluster().query("");
-    CibAccess.of(context).modify("nodes", standby(cib, drained));
+    context.cib().modify("nodes", standby(cib, drained));
     if (CibFragments.isSetUntilReboot(cib, listed(cib).id(), "standby")) {
       context.cluster().clearAttribute(node, "standby");
     }
@@ -82,15 +81,15 @@ public record Drain(Context context, String node, Duration limit) {
     List<String> troubled = new ArrayList<>(Services.lost(Services.present(cib), after));
     troubled.addAll(drained ? held(after, node) : List.of());
     if (!troubled.isEmpty() && !force) {
-      throw new ToolException(
-          ExitCode.ERROR,
+      throw new AdminException(
+          Kind.ERROR,
           String.join(", ", troubled) + " did not move as planned",
           "See: systole why " + troubled.getFirst());
     }
   }
 
   /** Waits until the cluster is idle and the node is as wanted. */
-  public ClusterState await(Predicate<Node> wanted) throws ToolException {
+  public ClusterState await(Predicate<Node> wanted) throws AdminException {
     try (ClusterClient cluster = context.cluster()) {
       return Services.present(
           WaitForIdle.until(
@@ -104,7 +103,7 @@ public record Drain(Context context, String node, Duration limit) {
   }
 
   /** The fragment that sets a lasting attribute of the node. */
-  public Element attribute(Element cib, String name, String value) throws ToolException {
+  public Element attribute(Element cib, String name, String value) throws AdminException {
     Element listed = listed(cib);
     return listed
         .withChildren(ImmutableList.of())
@@ -113,13 +112,13 @@ public record Drain(Context context, String node, Duration limit) {
                 listed.with("id", "nodes-" + listed.id()), "instance_attributes", name, value));
   }
 
-  private Element standby(Element cib, boolean on) throws ToolException {
+  private Element standby(Element cib, boolean on) throws AdminException {
     return attribute(cib, "standby", Boolean.toString(on));
   }
 
-  private Element listed(Element cib) throws ToolException {
+  private Element listed(Element cib) throws AdminException {
     return CibFragments.node(cib, node)
-        .orElseThrow(() -> context.noSuch("node", node, CibFragments.nodeNames(cib)));
+        .orElseThrow(() -> AdminException.noSuch("node", node, CibFragments.nodeNames(cib)));
   }
 
   private static List<String> held(ClusterState cluster, String node) {

@@ -1,12 +1,13 @@
 package io.systole.tools.node;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.admin.AdminException;
+import io.systole.admin.AdminException.Kind;
+import io.systole.admin.access.CibFragments;
 import io.systole.tools.Command;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
 import io.systole.tools.LongOptions;
-import io.systole.tools.ToolException;
-import io.systole.tools.cib.CibFragments;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Options;
 
@@ -43,9 +44,9 @@ record DrainCommand(boolean drains) implements Command {
   }
 
   @Override
-  public ExitCode run(Context context, CommandLine line) throws ToolException {
+  public ExitCode run(Context context, CommandLine line) throws AdminException {
     String named = NodeCommands.named(context, line);
-    String node = CibFragments.knownNode(context, context.cluster().query(""), named);
+    String node = CibFragments.knownNode(context.cluster().query(""), named);
     Drain drain = new Drain(context, node, context.seconds(line, "timeout", Drain.DEFAULT_LIMIT));
     if (drains) {
       Drain.Outlook outlook = drain.outlook();
@@ -53,8 +54,8 @@ record DrainCommand(boolean drains) implements Command {
       outlook.obstacles().forEach(obstacle -> context.terminal().line("problem: " + obstacle));
       if (!outlook.obstacles().isEmpty()
           && (line.hasOption("dry-run") || !line.hasOption("force"))) {
-        throw new ToolException(
-            ExitCode.UNSAFE,
+        throw new AdminException(
+            Kind.UNSAFE,
             node + " must not go down now",
             "Nothing was changed. --force drains it nevertheless.");
       }

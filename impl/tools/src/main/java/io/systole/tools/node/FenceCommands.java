@@ -2,6 +2,8 @@ package io.systole.tools.node;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
+import io.systole.admin.AdminException;
+import io.systole.admin.access.CibFragments;
 import io.systole.agents.FenceAgents;
 import io.systole.kernel.NodeName;
 import io.systole.protocol.fencing.Conclusion;
@@ -9,7 +11,6 @@ import io.systole.tools.Command;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
 import io.systole.tools.ToolException;
-import io.systole.tools.cib.CibFragments;
 import io.systole.xml.Element;
 import java.time.Duration;
 import org.apache.commons.cli.CommandLine;
@@ -45,7 +46,7 @@ public final class FenceCommands {
   }
 
   /** Sends a {@code <fence>} request, and gives the result when the cluster knows it. */
-  public static Element fence(Context context, Element request) throws ToolException {
+  public static Element fence(Context context, Element request) throws AdminException {
     Element known = withKnownTarget(context, request);
     return succeeded(known, context.cluster().fenceKnownToAll(known));
   }
@@ -54,20 +55,20 @@ public final class FenceCommands {
    * The same, as soon as the devices have done it. The target may be any machine that a device
    * knows, also one that is not in the CIB.
    */
-  public static void fenceAtOnce(Context context, Element request) throws ToolException {
+  public static void fenceAtOnce(Context context, Element request) throws AdminException {
     String target =
         CibFragments.spelling(context.cluster().query(""), request.attribute("target", ""));
     Element spelled = request.with("target", target);
     succeeded(spelled, context.cluster().fencer(spelled));
   }
 
-  private static Element withKnownTarget(Context context, Element request) throws ToolException {
+  private static Element withKnownTarget(Context context, Element request) throws AdminException {
     String target = request.attribute("target", "");
     Element cib = context.cluster().query("");
-    return request.with("target", CibFragments.knownNode(context, cib, target));
+    return request.with("target", CibFragments.knownNode(cib, target));
   }
 
-  private static Element succeeded(Element request, Element fenced) throws ToolException {
+  private static Element succeeded(Element request, Element fenced) throws AdminException {
     String target = request.attribute("target", "");
     if (!fenced.attribute("status", "").equals("ok")) {
       String reason = fenced.attribute("reason", "no reason given");
@@ -91,7 +92,7 @@ public final class FenceCommands {
   }
 
   /** Prints what was fenced, a line an operation, of one node or of all. */
-  public static void showHistory(Context context, String target) throws ToolException {
+  public static void showHistory(Context context, String target) throws AdminException {
     for (Element operation : context.cluster().fenceHistory().children()) {
       if (!target.isEmpty() && !NodeName.same(operation.attribute("target", ""), target)) {
         continue;
@@ -139,11 +140,11 @@ public final class FenceCommands {
     }
 
     @Override
-    public ExitCode run(Context context, CommandLine line) throws ToolException {
+    public ExitCode run(Context context, CommandLine line) throws AdminException {
       String target = context.oneArgument(line, "NODE");
       String action = line.getOptionValue("action", "reboot");
       if (!ACTIONS.contains(action)) {
-        throw ToolException.usage(
+        throw AdminException.usage(
             "there is no fence action '" + action + "'", "There are: reboot, off, on.");
       }
       Duration timeout =
@@ -169,7 +170,7 @@ public final class FenceCommands {
     }
 
     @Override
-    public ExitCode run(Context context, CommandLine line) throws ToolException {
+    public ExitCode run(Context context, CommandLine line) throws AdminException {
       context.noArguments(line);
       showHistory(context, "");
       return ExitCode.OK;

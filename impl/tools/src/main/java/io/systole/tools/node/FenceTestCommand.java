@@ -1,18 +1,19 @@
 package io.systole.tools.node;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.admin.AdminException;
+import io.systole.admin.AdminException.Kind;
+import io.systole.admin.access.CibFragments;
+import io.systole.admin.access.ClusterClient;
 import io.systole.cib.ClusterOptions;
 import io.systole.cib.options.ClusterOption;
 import io.systole.kernel.NodeName;
 import io.systole.protocol.fencing.Aim;
 import io.systole.protocol.fencing.FencingAction;
 import io.systole.protocol.fencing.FencingPreview;
-import io.systole.tools.ClusterClient;
 import io.systole.tools.Command;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
-import io.systole.tools.ToolException;
-import io.systole.tools.cib.CibFragments;
 import io.systole.xml.Element;
 import java.io.Console;
 import java.time.Duration;
@@ -75,11 +76,11 @@ final class FenceTestCommand implements Command {
   }
 
   @Override
-  public ExitCode run(Context context, CommandLine line) throws ToolException {
+  public ExitCode run(Context context, CommandLine line) throws AdminException {
     boolean all = line.hasOption("all");
     boolean reboots = line.hasOption("reboot");
     if (all && reboots) {
-      throw ToolException.usage("--all does not reboot", "Reboot one node after the other.");
+      throw AdminException.usage("--all does not reboot", "Reboot one node after the other.");
     }
     ClusterClient cluster = context.cluster();
     Element cib = cluster.query("");
@@ -91,10 +92,10 @@ final class FenceTestCommand implements Command {
       testAll(context, line, cluster, cib);
       return ExitCode.OK;
     }
-    String target = CibFragments.knownNode(context, cib, context.oneArgument(line, "NODE"));
+    String target = CibFragments.knownNode(cib, context.oneArgument(line, "NODE"));
     if (!test(context, line, cluster, cib, target)) {
-      throw new ToolException(
-          ExitCode.ERROR,
+      throw new AdminException(
+          Kind.ERROR,
           target + " cannot be fenced by a device that answers",
           "See 'systole status' for the devices, and the log of the fencer.");
     }
@@ -105,14 +106,14 @@ final class FenceTestCommand implements Command {
     return ExitCode.OK;
   }
 
-  private static boolean isCoordinator(Context context, Element cib) throws ToolException {
+  private static boolean isCoordinator(Context context, Element cib) throws AdminException {
     return CibFragments.node(cib, context.configuration().node().value())
         .filter(node -> node.id().equals(cib.attribute("dc-uuid", "")))
         .isPresent();
   }
 
   private static void testAll(Context context, CommandLine line, ClusterClient cluster, Element cib)
-      throws ToolException {
+      throws AdminException {
     List<String> unsafe = new ArrayList<>();
     for (String node : CibFragments.nodeNames(cib)) {
       if (!test(context, line, cluster, cib, node)) {
@@ -121,8 +122,8 @@ final class FenceTestCommand implements Command {
       context.terminal().line("");
     }
     if (!unsafe.isEmpty()) {
-      throw new ToolException(
-          ExitCode.ERROR,
+      throw new AdminException(
+          Kind.ERROR,
           "no device that answers can fence " + String.join(", ", unsafe),
           "Test one of them alone: 'systole fence-test " + unsafe.getFirst() + "'.");
     }
@@ -131,7 +132,7 @@ final class FenceTestCommand implements Command {
   /** Whether devices that have answered can fence the node. */
   private static boolean test(
       Context context, CommandLine line, ClusterClient cluster, Element cib, String target)
-      throws ToolException {
+      throws AdminException {
     FencingAction action = line.hasOption("reboot") ? FencingAction.REBOOT : configured(cib);
     Duration timeout = context.seconds(line, "timeout", AGENT_TIMEOUT);
     DeviceTests tests =
@@ -154,15 +155,15 @@ final class FenceTestCommand implements Command {
   }
 
   /** A node does not fence itself as long as there are others. */
-  private static List<String> others(ClusterClient cluster, String target) throws ToolException {
+  private static List<String> others(ClusterClient cluster, String target) throws AdminException {
     List<String> others =
         cluster.controllerState().children("node").stream()
             .map(node -> node.attribute("name", ""))
             .filter(name -> !name.isEmpty() && !name.equals(target))
             .toList();
     if (others.isEmpty()) {
-      throw new ToolException(
-          ExitCode.ERROR,
+      throw new AdminException(
+          Kind.ERROR,
           "no other node is there that could fence " + target,
           "Start another node ('systole node start').");
     }
@@ -181,24 +182,24 @@ final class FenceTestCommand implements Command {
   }
 
   @SuppressWarnings("SystemConsoleNull") // it is null again since Java 25 where there is none
-  private static void confirm(CommandLine line, String target) throws ToolException {
+  private static void confirm(CommandLine line, String target) throws AdminException {
     if (line.hasOption("yes")) {
       return;
     }
     Console console = System.console();
     if (console == null) {
-      throw ToolException.usage(
+      throw AdminException.usage(
           "nobody can be asked whether to reboot " + target, "Add --yes in a script.");
     }
     String answer =
         console.readLine("Reboot %s now? What runs there is interrupted. [y/N] ", target);
     if (answer == null || !answer.strip().equalsIgnoreCase("y")) {
-      throw new ToolException(ExitCode.ERROR, target + " was not rebooted", "");
+      throw new AdminException(Kind.ERROR, target + " was not rebooted", "");
     }
   }
 
   private static void reboot(Context context, String target, Duration patience)
-      throws ToolException {
+      throws AdminException {
     NodeReturn watch = new NodeReturn(target);
     ClusterClient watching = context.cluster();
     watching.watchCib(watch::seen, () -> {});
@@ -215,8 +216,8 @@ final class FenceTestCommand implements Command {
                 + since(begun)
                 + " s.");
     if (!watch.await(patience)) {
-      throw new ToolException(
-          ExitCode.TIMEOUT,
+      throw new AdminException(
+          Kind.TIMEOUT,
           target + " is not back after " + since(begun) + " s",
           "See whether it has power and starts the cluster software at boot.");
     }

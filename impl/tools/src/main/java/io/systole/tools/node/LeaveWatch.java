@@ -1,19 +1,19 @@
 package io.systole.tools.node;
 
+import io.systole.admin.AdminException;
+import io.systole.admin.AdminException.Kind;
+import io.systole.admin.access.ClusterClient;
+import io.systole.admin.access.WaitForIdle;
+import io.systole.admin.status.Services;
 import io.systole.cib.upgrade.EffectiveCib;
-import io.systole.daemons.runtime.NodeConfiguration;
+import io.systole.node.config.NodeConfiguration;
 import io.systole.scheduler.Origin;
 import io.systole.scheduler.Plan;
 import io.systole.scheduler.simulate.PlanDifference;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
-import io.systole.tools.ClusterClient;
-import io.systole.tools.ExitCode;
 import io.systole.tools.Terminal;
-import io.systole.tools.ToolException;
-import io.systole.tools.WaitForIdle;
-import io.systole.tools.status.Services;
 import io.systole.xml.Element;
 import java.time.Duration;
 import java.util.List;
@@ -48,15 +48,15 @@ final class LeaveWatch {
   /**
    * Returns when the supervisor has ended.
    *
-   * @throws ToolException if only an administrator can let the node leave. It goes on trying
+   * @throws AdminException if only an administrator can let the node leave. It goes on trying
    */
-  void await(long supervisor) throws ToolException {
+  void await(long supervisor) throws AdminException {
     long begun = System.nanoTime();
     while (!endsSoon(supervisor)) {
       Duration waited = Duration.ofNanos(System.nanoTime() - begun);
       if (waited.compareTo(LONGEST) > 0) {
-        throw new ToolException(
-            ExitCode.TIMEOUT,
+        throw new AdminException(
+            Kind.TIMEOUT,
             name() + " did not stop within " + LONGEST.toMinutes() + " minutes",
             "See the logs in " + configuration.log() + ".");
       }
@@ -69,7 +69,7 @@ final class LeaveWatch {
     }
   }
 
-  private boolean endsSoon(long supervisor) throws ToolException {
+  private boolean endsSoon(long supervisor) throws AdminException {
     Optional<ProcessHandle> process = ProcessHandle.of(supervisor);
     try {
       if (process.isPresent()) {
@@ -80,7 +80,7 @@ final class LeaveWatch {
       return false;
     } catch (InterruptedException | ExecutionException e) {
       Thread.currentThread().interrupt();
-      throw new ToolException(ExitCode.ERROR, "waiting for " + name() + " was interrupted", "");
+      throw new AdminException(Kind.ERROR, "waiting for " + name() + " was interrupted", "");
     }
   }
 
@@ -95,7 +95,7 @@ final class LeaveWatch {
         print(Plan.of(EffectiveCib.of(cib), state.now(), Origin.LIVE));
       }
       return List.of();
-    } catch (ToolException e) {
+    } catch (AdminException e) {
       // The daemons end before their supervisor does.
       return List.of();
     }
@@ -134,9 +134,9 @@ final class LeaveWatch {
         id + " can't be stopped before another resource", "See: systole why " + id + ".");
   }
 
-  private ToolException blocked(List<Obstacle> obstacles) {
-    return new ToolException(
-        ExitCode.ERROR,
+  private AdminException blocked(List<Obstacle> obstacles) {
+    return new AdminException(
+        Kind.ERROR,
         name()
             + " can't stop yet: "
             + obstacles.stream().map(Obstacle::cause).collect(Collectors.joining(", ")),

@@ -1,12 +1,12 @@
 package io.systole.tools.node;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.admin.AdminException;
+import io.systole.admin.access.CibAccess;
+import io.systole.admin.access.CibFragments;
 import io.systole.tools.Command;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
-import io.systole.tools.ToolException;
-import io.systole.tools.cib.CibAccess;
-import io.systole.tools.cib.CibFragments;
 import io.systole.tools.status.ClusterStatus;
 import io.systole.xml.Element;
 import java.util.Optional;
@@ -44,9 +44,9 @@ public final class NodeCommands {
     }
 
     @Override
-    public ExitCode run(Context context, CommandLine line) throws ToolException {
+    public ExitCode run(Context context, CommandLine line) throws AdminException {
       context.noArguments(line);
-      ClusterStatus status = ClusterStatus.of(CibAccess.of(context).query(""));
+      ClusterStatus status = ClusterStatus.of(context.cib().query(""));
       status
           .nodes()
           .values()
@@ -72,7 +72,7 @@ public final class NodeCommands {
     }
 
     @Override
-    public ExitCode run(Context context, CommandLine line) throws ToolException {
+    public ExitCode run(Context context, CommandLine line) throws AdminException {
       context.noArguments(line);
       NodeProcess node = new NodeProcess(context.configuration());
       if (node.isRunning()) {
@@ -98,7 +98,7 @@ public final class NodeCommands {
     }
 
     @Override
-    public ExitCode run(Context context, CommandLine line) throws ToolException {
+    public ExitCode run(Context context, CommandLine line) throws AdminException {
       context.noArguments(line);
       NodeProcess node = new NodeProcess(context.configuration());
       if (!node.isRunning()) {
@@ -112,7 +112,7 @@ public final class NodeCommands {
   }
 
   /** The node that a command names, or else this one. */
-  static String named(Context context, CommandLine line) throws ToolException {
+  static String named(Context context, CommandLine line) throws AdminException {
     return line.getArgList().isEmpty()
         ? context.configuration().node().value()
         : context.oneArgument(line, "NODE");
@@ -138,10 +138,10 @@ public final class NodeCommands {
     }
 
     @Override
-    public ExitCode run(Context context, CommandLine line) throws ToolException {
-      CibAccess access = CibAccess.of(context);
+    public ExitCode run(Context context, CommandLine line) throws AdminException {
+      CibAccess access = context.cib();
       Element cib = access.query("");
-      String name = CibFragments.knownNode(context, cib, named(context, line));
+      String name = CibFragments.knownNode(cib, named(context, line));
       Element node = CibFragments.node(cib, name).orElseThrow();
       Element owner = node.withChildren(ImmutableList.of());
       Element set = attributeOf(node);

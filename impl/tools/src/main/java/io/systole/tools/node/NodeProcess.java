@@ -1,13 +1,13 @@
 package io.systole.tools.node;
 
-import io.systole.daemons.runtime.DefaultConfiguration;
-import io.systole.daemons.runtime.NodeConfiguration;
+import io.systole.admin.AdminException;
+import io.systole.admin.AdminException.Kind;
+import io.systole.admin.Image;
+import io.systole.admin.access.ClusterClient;
+import io.systole.node.config.DefaultConfiguration;
+import io.systole.node.config.NodeConfiguration;
 import io.systole.posix.PrivateFiles;
-import io.systole.tools.ClusterClient;
-import io.systole.tools.ExitCode;
-import io.systole.tools.Image;
 import io.systole.tools.Terminal;
-import io.systole.tools.ToolException;
 import io.systole.tools.shell.NodeShell;
 import java.io.File;
 import java.io.IOException;
@@ -36,13 +36,13 @@ public final class NodeProcess {
     try (ClusterClient client = client()) {
       long _ = client.supervisorPid();
       return true;
-    } catch (ToolException e) {
+    } catch (AdminException e) {
       return false;
     }
   }
 
   /** Starts the supervisor in a session of its own and waits until it answers. */
-  void start() throws ToolException {
+  void start() throws AdminException {
     if (hasUnit("cat")) {
       String _ =
           NodeShell.local(NodeShell.LONG)
@@ -67,15 +67,15 @@ public final class NodeProcess {
               .start();
       awaitAnswer(process, console);
     } catch (IOException e) {
-      throw new ToolException(
-          ExitCode.ERROR,
+      throw new AdminException(
+          Kind.ERROR,
           "cannot start " + Image.systoled() + ": " + e.getMessage(),
           "Look at the image and at the folder " + configuration.log() + ".");
     }
   }
 
   /** Stops the node in order and waits until its supervisor has ended. */
-  public void stop(Terminal terminal) throws ToolException {
+  public void stop(Terminal terminal) throws AdminException {
     boolean unit = hasUnit("is-active");
     long supervisor;
     try (ClusterClient client = client()) {
@@ -94,33 +94,33 @@ public final class NodeProcess {
   }
 
   /** Whether the unit is this node's, and systemd answers a question about it with yes. */
-  private boolean hasUnit(String question) throws ToolException {
+  private boolean hasUnit(String question) throws AdminException {
     return configuration.file().equals(DefaultConfiguration.FILE)
         && Files.isDirectory(Path.of("/run/systemd/system"))
         && NodeShell.local(NodeShell.BRIEF).ask("systemctl " + question + " systole").isPresent();
   }
 
-  private void awaitAnswer(Process process, Path console) throws ToolException {
+  private void awaitAnswer(Process process, Path console) throws AdminException {
     long deadline = System.nanoTime() + START.toNanos();
     try {
       while (!isRunning()) {
         // The launcher may end early; otherwise this is the pause between two looks.
         if (process.waitFor(LOOK_AGAIN.toMillis(), TimeUnit.MILLISECONDS)) {
-          throw new ToolException(
-              ExitCode.ERROR,
+          throw new AdminException(
+              Kind.ERROR,
               name() + " ended at once with status " + process.exitValue(),
               "See " + console + ".");
         }
         if (System.nanoTime() > deadline) {
-          throw new ToolException(
-              ExitCode.TIMEOUT,
+          throw new AdminException(
+              Kind.TIMEOUT,
               name() + " does not answer after " + START.toSeconds() + " s",
               "See " + console + ".");
         }
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new ToolException(ExitCode.ERROR, "waiting for " + name() + " was interrupted", "");
+      throw new AdminException(Kind.ERROR, "waiting for " + name() + " was interrupted", "");
     }
   }
 

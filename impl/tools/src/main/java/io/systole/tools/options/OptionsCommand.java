@@ -1,6 +1,7 @@
 package io.systole.tools.options;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.admin.AdminException;
 import io.systole.cib.options.CibOption;
 import io.systole.cib.options.OptionFacts;
 import io.systole.cib.options.OptionScope;
@@ -9,7 +10,6 @@ import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
 import io.systole.tools.OutputFormat;
 import io.systole.tools.Terminal;
-import io.systole.tools.ToolException;
 import io.systole.xml.Element;
 import java.util.Comparator;
 import java.util.List;
@@ -41,7 +41,7 @@ public final class OptionsCommand implements Command {
   private record Group(OptionScope scope, ImmutableList<CibOption> options) {}
 
   @Override
-  public ExitCode run(Context context, CommandLine line) throws ToolException {
+  public ExitCode run(Context context, CommandLine line) throws AdminException {
     ImmutableList<Group> groups = asked(context, line.getArgList());
     switch (OutputFormat.of(line)) {
       case TEXT -> groups.forEach(group -> text(group, context.terminal()));
@@ -57,7 +57,7 @@ public final class OptionsCommand implements Command {
   }
 
   private static ImmutableList<Group> asked(Context context, List<String> words)
-      throws ToolException {
+      throws AdminException {
     TreeSet<String> known = new TreeSet<>();
     for (OptionScope scope : OptionScope.values()) {
       known.add(scope.word());
@@ -65,7 +65,7 @@ public final class OptionsCommand implements Command {
     }
     for (String word : words) {
       if (!known.contains(word)) {
-        throw context.noSuch("option", word, known);
+        throw AdminException.noSuch("option", word, known);
       }
     }
     ImmutableList.Builder<Group> groups = ImmutableList.builder();

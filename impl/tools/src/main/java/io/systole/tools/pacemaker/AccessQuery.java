@@ -1,17 +1,16 @@
 package io.systole.tools.pacemaker;
 
+import io.systole.admin.AdminException;
+import io.systole.admin.AdminException.Kind;
 import io.systole.cib.Cib;
 import io.systole.cib.CibException;
 import io.systole.cib.CibSection;
 import io.systole.cib.acl.Acl;
 import io.systole.cib.acl.CibUser;
 import io.systole.cib.xpath.CibXPath;
-import io.systole.daemons.cib.SystemGroups;
 import io.systole.ipc.IpcException;
+import io.systole.node.access.SystemGroups;
 import io.systole.tools.Context;
-import io.systole.tools.ExitCode;
-import io.systole.tools.ToolException;
-import io.systole.tools.cib.CibAccess;
 import java.util.List;
 import org.apache.commons.cli.CommandLine;
 
@@ -23,30 +22,30 @@ final class AccessQuery {
 
   private AccessQuery() {}
 
-  static String of(Context context, CommandLine line) throws ToolException {
+  static String of(Context context, CommandLine line) throws AdminException {
     String user = line.getOptionValue("user");
     if (user == null) {
-      throw ToolException.usage(
+      throw AdminException.usage(
           "The supplied command requires -U user specified.", "Name one with --user.");
     }
     AccessView.How how = how(line.getOptionValue("show-access", "auto"), context);
     Cib cib;
     try {
-      cib = Cib.of(CibAccess.of(context).query(""));
+      cib = Cib.of(context.cib().query(""));
     } catch (CibException e) {
-      throw new ToolException(ExitCode.DATA, e.getMessage(), "Mend it first.");
+      throw new AdminException(Kind.DATA, e.getMessage(), "Mend it first.");
     }
     CibUser known;
     try {
       known = SystemGroups.user(user, cib);
     } catch (IpcException e) {
-      throw new ToolException(ExitCode.UNAVAILABLE, e.error().reason(), e.error().remedy());
+      throw new AdminException(Kind.UNAVAILABLE, e.error().reason(), e.error().remedy());
     }
     Acl acl =
         Acl.asIfOn(cib, known)
             .orElseThrow(() ->
-                new ToolException(
-                    ExitCode.CONFIGURATION,
+                new AdminException(
+                    Kind.CONFIGURATION,
                     "Could not evaluate access per request ("
                         + user
                         + ", error: Already in requested state)",
@@ -54,19 +53,19 @@ final class AccessQuery {
     return AccessView.of(user, acl.marked(cib.root()).at(place(cib, line)), how);
   }
 
-  private static AccessView.How how(String word, Context context) throws ToolException {
+  private static AccessView.How how(String word, Context context) throws AdminException {
     if (word.equals("auto")) {
       return context.terminal().interactive() ? AccessView.How.COLOR : AccessView.How.TEXT;
     }
     return AccessView.How.of(word)
         .orElseThrow(() ->
-            ToolException.usage(
+            AdminException.usage(
                 "Unrecognized value for --show-access: \"" + word + "\"",
                 "Give color, text, namespace or auto."));
   }
 
   /** Where in the CIB what is asked for stands. */
-  private static List<Integer> place(Cib cib, CommandLine line) throws ToolException {
+  private static List<Integer> place(Cib cib, CommandLine line) throws AdminException {
     String path = line.getOptionValue("xpath");
     String scope = line.getOptionValue("scope", "");
     if (path == null && scope.isEmpty()) {
@@ -78,19 +77,19 @@ final class AccessQuery {
           .map(CibXPath.Match::indexes)
           .findFirst()
           .orElseThrow(() ->
-              new ToolException(
-                  ExitCode.NO_SUCH,
+              new AdminException(
+                  Kind.NO_SUCH,
                   "the path '" + wanted + "' leads to nothing",
                   "Look at the whole CIB."));
     } catch (CibException e) {
-      throw new ToolException(ExitCode.ERROR, e.getMessage(), "See --help.");
+      throw new AdminException(Kind.ERROR, e.getMessage(), "See --help.");
     }
   }
 
-  private static CibSection section(String scope) throws ToolException {
+  private static CibSection section(String scope) throws AdminException {
     return CibSection.of(scope)
         .orElseThrow(() ->
-            ToolException.usage(
+            AdminException.usage(
                 "a CIB has no section '" + scope + "'", "Name one of " + CibSection.known() + "."));
   }
 }

@@ -4,15 +4,15 @@ import static com.google.common.base.Strings.lenientFormat;
 
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableSet;
+import io.systole.admin.AdminException;
+import io.systole.admin.AdminException.Kind;
+import io.systole.admin.access.CibFragments;
+import io.systole.admin.access.ClusterClient;
+import io.systole.admin.access.WaitForIdle;
 import io.systole.cib.resources.NodeDefinition;
 import io.systole.cib.resources.NodeKind;
-import io.systole.tools.ClusterClient;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
-import io.systole.tools.ToolException;
-import io.systole.tools.WaitForIdle;
-import io.systole.tools.cib.CibAccess;
-import io.systole.tools.cib.CibFragments;
 import io.systole.xml.Element;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
@@ -64,7 +64,7 @@ final class AdminTool implements PacemakerCommand {
   }
 
   @Override
-  public ExitCode run(Context context, CommandLine line) throws ToolException {
+  public ExitCode run(Context context, CommandLine line) throws AdminException {
     Answer answer = new Answer(context, line);
     String asked = PacemakerOptions.theOne(line, "dc_lookup", "nodes", "status", "pacemakerd");
     if (asked.equals("pacemakerd")) {
@@ -78,8 +78,8 @@ final class AdminTool implements PacemakerCommand {
     }
     String dc = context.daemons().controllerState().attribute("dc", "");
     if (dc.isEmpty()) {
-      throw new ToolException(
-          ExitCode.ERROR, "there is no coordinator at present", "Try again in a moment.");
+      throw new AdminException(
+          Kind.ERROR, "there is no coordinator at present", "Try again in a moment.");
     }
     answer.add(
         line.hasOption("quiet") ? dc : "Designated Controller is: " + dc,
@@ -88,7 +88,7 @@ final class AdminTool implements PacemakerCommand {
   }
 
   private static ExitCode supervisor(ClusterClient cluster, CommandLine line, Answer answer)
-      throws ToolException {
+      throws AdminException {
     Element supervisor = cluster.supervisorState();
     boolean started =
         supervisor.children().stream()
@@ -107,7 +107,7 @@ final class AdminTool implements PacemakerCommand {
   }
 
   private static ExitCode status(ClusterClient cluster, CommandLine line, Answer answer)
-      throws ToolException {
+      throws AdminException {
     String node = CibFragments.spelling(cluster.query(""), line.getOptionValue("status"));
     Element controller = cluster.controllerState();
     boolean runs =
@@ -116,8 +116,8 @@ final class AdminTool implements PacemakerCommand {
                 known.attribute("name", "").equals(node)
                     && known.attribute("member", "").equals("true"));
     if (!runs) {
-      throw new ToolException(
-          ExitCode.UNAVAILABLE, "no controller runs on '" + node + "'", "See: crm_mon -1");
+      throw new AdminException(
+          Kind.UNAVAILABLE, "no controller runs on '" + node + "'", "See: crm_mon -1");
     }
     String state = state(cluster, node, controller.attribute("dc", ""));
     answer.add(
@@ -127,7 +127,7 @@ final class AdminTool implements PacemakerCommand {
   }
 
   /** The state of Pacemaker's controller that comes closest. */
-  private static String state(ClusterClient cluster, String node, String dc) throws ToolException {
+  private static String state(ClusterClient cluster, String node, String dc) throws AdminException {
     if (!dc.equals(node)) {
       return dc.isEmpty() ? "S_ELECTION" : "S_NOT_DC";
     }
@@ -135,16 +135,16 @@ final class AdminTool implements PacemakerCommand {
   }
 
   private static ExitCode nodes(Context context, CommandLine line, Answer answer)
-      throws ToolException {
+      throws AdminException {
     List<String> kinds = Splitter.on(',').splitToList(line.getOptionValue("nodes", "all"));
     for (String kind : kinds) {
       if (!KINDS.contains(kind)) {
-        throw ToolException.usage(
+        throw AdminException.usage(
             "there are no nodes of the kind '" + kind + "'",
             "There are: " + String.join(", ", KINDS) + ".");
       }
     }
-    Element cib = CibAccess.of(context).query("");
+    Element cib = context.cib().query("");
     List<NodeDefinition> nodes =
         NodeDefinition.all(cib.child("configuration").orElse(Element.of("configuration"))).stream()
             .filter(node -> node.bundle().isEmpty())

@@ -5,13 +5,15 @@ import static com.google.common.base.Strings.lenientFormat;
 import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
+import io.systole.admin.AdminException;
+import io.systole.admin.AdminException.Kind;
 import io.systole.agents.AgentCall;
 import io.systole.agents.AgentResult;
 import io.systole.agents.AgentRunner;
 import io.systole.cib.Cib;
 import io.systole.cib.values.Values;
-import io.systole.daemons.runtime.Secrets;
 import io.systole.kernel.AgentName;
+import io.systole.node.secrets.Secrets;
 import io.systole.protocol.executor.OperationOrder;
 import io.systole.scheduler.display.ResultWords;
 import io.systole.scheduler.state.Node;
@@ -56,7 +58,7 @@ final class AgentAction {
 
   /** Ends with the agent's exit status. */
   static ExitCode run(Context context, CommandLine line, String what, Answer answer)
-      throws ToolException {
+      throws AdminException {
     String action =
         switch (what) {
           case "validate" -> "validate-all";
@@ -116,19 +118,19 @@ final class AgentAction {
   }
 
   /** Reads words of the form {@code NAME=VALUE}. */
-  static Map<String, String> pairs(List<String> words) throws ToolException {
+  static Map<String, String> pairs(List<String> words) throws AdminException {
     Map<String, String> pairs = new LinkedHashMap<>();
     for (String word : words) {
       int sign = word.indexOf('=');
       if (sign < 1) {
-        throw ToolException.usage("'" + word + "' is no parameter", "Write it as NAME=VALUE.");
+        throw AdminException.usage("'" + word + "' is no parameter", "Write it as NAME=VALUE.");
       }
       pairs.put(word.substring(0, sign), word.substring(sign + 1));
     }
     return pairs;
   }
 
-  private static AgentCall described(CommandLine line, String action) throws ToolException {
+  private static AgentCall described(CommandLine line, String action) throws AdminException {
     AgentName agent =
         new AgentName(
             PacemakerOptions.needed(line, "class"),
@@ -141,7 +143,8 @@ final class AgentAction {
     return AgentCall.of(agent, "test", action, ImmutableSortedMap.copyOf(pairs(options)), TIMEOUT);
   }
 
-  private static AgentCall configured(ResourceRequest request, String action) throws ToolException {
+  private static AgentCall configured(ResourceRequest request, String action)
+      throws AdminException {
     List<Resource> primitives = request.primitives();
     if (primitives.stream().map(Resource::configId).distinct().count() != 1) {
       throw new ToolException(
@@ -155,8 +158,8 @@ final class AgentAction {
     if ((action.equals("start") || action.equals("promote"))
         && !places.isEmpty()
         && !request.has("force")) {
-      throw new ToolException(
-          ExitCode.UNSAFE,
+      throw new AdminException(
+          Kind.UNSAFE,
           "It is not safe to "
               + action
               + " "
@@ -196,7 +199,7 @@ final class AgentAction {
 
   private static ImmutableSortedMap<String, String> revealed(
       Context context, String resource, ImmutableSortedMap<String, String> parameters)
-      throws ToolException {
+      throws AdminException {
     try {
       return parameters.containsValue(Secrets.ELSEWHERE)
           ? Secrets.of(context.configuration()).reveal(resource, parameters)
@@ -210,7 +213,7 @@ final class AgentAction {
   }
 
   private static Element xml(CommandLine line, String what, AgentName agent, AgentResult result)
-      throws ToolException {
+      throws AdminException {
     Element.Builder overrides = Element.builder("overrides");
     pairs(line.getArgList())
         .forEach(

@@ -1,6 +1,9 @@
 package io.systole.tools.pacemaker;
 
 import com.google.common.base.Splitter;
+import io.systole.admin.AdminException;
+import io.systole.admin.AdminException.Kind;
+import io.systole.admin.agents.AgentCatalog;
 import io.systole.agents.AgentException;
 import io.systole.agents.AgentRunner;
 import io.systole.agents.InstalledAgents;
@@ -8,7 +11,6 @@ import io.systole.agents.ResourceClass;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
 import io.systole.tools.ToolException;
-import io.systole.tools.resource.AgentCatalog;
 import io.systole.xml.Element;
 import java.util.Arrays;
 import java.util.Collection;
@@ -30,7 +32,7 @@ record AgentQueries(Context context, Answer answer) {
         .get();
   }
 
-  void run(String what, CommandLine line) throws ToolException {
+  void run(String what, CommandLine line) throws AdminException {
     String value = line.getOptionValue(what, "");
     try {
       switch (what) {
@@ -52,11 +54,11 @@ record AgentQueries(Context context, Answer answer) {
                 new InstalledAgents(context.agents()).providers(value));
       }
     } catch (AgentException e) {
-      throw new ToolException(ExitCode.NO_SUCH, String.valueOf(e.getMessage()), "");
+      throw new AdminException(Kind.NO_SUCH, String.valueOf(e.getMessage()), "");
     }
   }
 
-  static OptionListing options(String kind) throws ToolException {
+  static OptionListing options(String kind) throws AdminException {
     return switch (kind) {
       case "primitive" -> OptionListing.PRIMITIVE;
       case "fencing" -> OptionListing.FENCING;
@@ -66,11 +68,11 @@ record AgentQueries(Context context, Answer answer) {
     };
   }
 
-  private void agents(List<String> parts) throws ToolException, AgentException {
+  private void agents(List<String> parts) throws AdminException, AgentException {
     ResourceClass standard =
         ResourceClass.of(parts.getFirst())
             .orElseThrow(() ->
-                ToolException.usage(
+                AdminException.usage(
                     "there is no class '" + parts.getFirst() + "'",
                     "See crm_resource --list-standards."));
     String provider = parts.size() > 1 ? parts.get(1) : "";

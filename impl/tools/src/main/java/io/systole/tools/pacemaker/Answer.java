@@ -1,5 +1,6 @@
 package io.systole.tools.pacemaker;
 
+import io.systole.admin.AdminException;
 import io.systole.scheduler.display.Bullets;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
@@ -19,7 +20,7 @@ final class Answer {
   private final List<Element> elements = new ArrayList<>();
   private final List<String> warnings = new ArrayList<>();
 
-  Answer(Context context, CommandLine line) throws ToolException {
+  Answer(Context context, CommandLine line) throws AdminException {
     this.context = context;
     this.xml = OutputFormat.of(line) == OutputFormat.XML;
   }
@@ -90,7 +91,7 @@ final class Answer {
   }
 
   /** Ends a command that has failed after parts of its answer, in words that need no remedy. */
-  ExitCode fail(ExitCode code, String why) throws ToolException {
+  ExitCode fail(ExitCode code, String why) throws AdminException {
     if (!xml) {
       throw new ToolException(code, why, "");
     }

@@ -4,12 +4,13 @@ import static com.google.common.base.Strings.lenientFormat;
 
 import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableList;
+import io.systole.admin.AdminException;
+import io.systole.admin.access.CibFragments;
 import io.systole.cib.UtilizationAttributes;
 import io.systole.kernel.NodeName;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
 import io.systole.tools.ToolException;
-import io.systole.tools.cib.CibFragments;
 import io.systole.xml.Element;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -40,7 +41,7 @@ record AttributeHome(
   private static final String NODES = "nodes";
 
   /** The home that the options name. An attribute without a node is one of the local node. */
-  static AttributeHome of(Context context, CommandLine line, Element cib) throws ToolException {
+  static AttributeHome of(Context context, CommandLine line, Element cib) throws AdminException {
     String node = line.getOptionValue("node", "");
     String only = line.getOptionValue("set-name", "");
     String type = section(line.getOptionValue("type", ""));
@@ -80,7 +81,7 @@ record AttributeHome(
     };
   }
 
-  private static Element known(Element cib, String name) throws ToolException {
+  private static Element known(Element cib, String name) throws AdminException {
     return CibFragments.nodes(cib)
         .filter(node -> NodeName.same(node.attribute("uname", ""), name) || node.id().equals(name))
         .findFirst()

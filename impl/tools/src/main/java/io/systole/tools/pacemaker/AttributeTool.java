@@ -3,10 +3,12 @@ package io.systole.tools.pacemaker;
 import static com.google.common.base.Strings.lenientFormat;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.admin.AdminException;
+import io.systole.admin.AdminException.Kind;
+import io.systole.admin.access.CibAccess;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
 import io.systole.tools.ToolException;
-import io.systole.tools.cib.CibAccess;
 import io.systole.xml.Element;
 import java.util.List;
 import java.util.Optional;
@@ -74,26 +76,26 @@ final class AttributeTool implements PacemakerCommand {
   private record Asked(AttributeHome home, Predicate<Element> names, String name, Answer answer) {}
 
   @Override
-  public ExitCode run(Context context, CommandLine line) throws ToolException {
+  public ExitCode run(Context context, CommandLine line) throws AdminException {
     Answer answer = new Answer(context, line);
     String kind = line.getOptionValue("list-options");
     if (kind == null) {
       try {
         run(context, line, answer);
-      } catch (ToolException e) {
+      } catch (AdminException e) {
         throw FailureWords.of(FailureWords.OPERATION, e);
       }
     } else if (kind.equals("cluster")) {
       OptionListing.CLUSTER.add(answer, line.hasOption("all"));
     } else {
-      throw ToolException.usage(
+      throw AdminException.usage(
           "Invalid --list-options value '" + kind + "'. Allowed values: cluster", "");
     }
     return answer.end(ExitCode.OK);
   }
 
   /** Runs it for a command that is a short form of this one. */
-  ExitCode run(Context context, List<String> arguments) throws ToolException {
+  ExitCode run(Context context, List<String> arguments) throws AdminException {
     try {
       return run(context, new DefaultParser().parse(options(), arguments.toArray(String[]::new)));
     } catch (ParseException e) {
@@ -101,7 +103,7 @@ final class AttributeTool implements PacemakerCommand {
     }
   }
 
-  private static void run(Context context, CommandLine line, Answer answer) throws ToolException {
+  private static void run(Context context, CommandLine line, Answer answer) throws AdminException {
     String name = name(context, line);
     String value = line.getOptionValue("update");
     boolean deletes = line.hasOption("delete");
@@ -114,15 +116,15 @@ final class AttributeTool implements PacemakerCommand {
           "Error: must specify attribute name or pattern to " + (deletes ? "delete" : "update"),
           "--name is missing.");
     }
-    CibAccess access = CibAccess.of(context);
+    CibAccess access = context.cib();
     Asked asked =
         new Asked(
             AttributeHome.of(context, line, access.query("")), meant(line, name), name, answer);
     if (value != null) {
       try {
         set(access, line, asked, value);
-      } catch (ToolException e) {
-        if (e.code() == ExitCode.NOT_ALLOWED) {
+      } catch (AdminException e) {
+        if (e.kind() == Kind.NOT_ALLOWED) {
           answer.warn(
               lenientFormat(
                   "Error setting %s=%s (section=%s, set=%s): Permission denied",
@@ -137,12 +139,12 @@ final class AttributeTool implements PacemakerCommand {
     }
   }
 
-  private static String name(Context context, CommandLine line) throws ToolException {
+  private static String name(Context context, CommandLine line) throws AdminException {
     String resource = promoted(context, line);
     return resource.isEmpty() ? line.getOptionValue("name", "") : "master-" + resource;
   }
 
-  private static String promoted(Context context, CommandLine line) throws ToolException {
+  private static String promoted(Context context, CommandLine line) throws AdminException {
     if (!line.hasOption("promotion")) {
       return "";
     }
@@ -158,7 +160,7 @@ final class AttributeTool implements PacemakerCommand {
     return resource;
   }
 
-  private static Predicate<Element> meant(CommandLine line, String name) throws ToolException {
+  private static Predicate<Element> meant(CommandLine line, String name) throws AdminException {
     String id = id(line);
     if (line.hasOption("pattern")) {
       Predicate<String> names = PacemakerOptions.pattern(line);
@@ -169,7 +171,7 @@ final class AttributeTool implements PacemakerCommand {
             && (name.isEmpty() || pair.attribute("name", "").equals(name));
   }
 
-  private static void query(Context context, CommandLine line, Asked asked) throws ToolException {
+  private static void query(Context context, CommandLine line, Asked asked) throws AdminException {
     ImmutableList<Element> found = asked.home().pairs(asked.names());
     if (found.isEmpty() && line.hasOption("default")) {
       found =
@@ -177,8 +179,8 @@ final class AttributeTool implements PacemakerCommand {
               Element.of("nvpair", "name", asked.name(), "value", line.getOptionValue("default")));
     }
     if (found.isEmpty()) {
-      throw new ToolException(
-          ExitCode.NO_SUCH,
+      throw new AdminException(
+          Kind.NO_SUCH,
           lenientFormat("there is no %s in %s", asked.name(), asked.home().scope()),
           "");
     }
@@ -202,7 +204,7 @@ final class AttributeTool implements PacemakerCommand {
   }
 
   private static void set(CibAccess access, CommandLine line, Asked asked, String value)
-      throws ToolException {
+      throws AdminException {
     if (asked.home().isTransient()) {
       setTransient(access, asked, Optional.of(value));
       return;
@@ -223,8 +225,7 @@ final class AttributeTool implements PacemakerCommand {
                       .plus(pair.with("value", value)))
               .toArray(Element[]::new));
     } else if (asked.name().isEmpty()) {
-      throw new ToolException(
-          ExitCode.NO_SUCH, "no attribute matches", "Name a new one by --name.");
+      throw new AdminException(Kind.NO_SUCH, "no attribute matches", "Name a new one by --name.");
     } else {
       access.edit(asked.home().creation(id(line), asked.name(), value));
     }
@@ -239,7 +240,7 @@ final class AttributeTool implements PacemakerCommand {
 
   /** The attribute manager may have a value of that name that is not in the CIB yet. */
   private static void setTransient(CibAccess access, Asked asked, Optional<String> value)
-      throws ToolException {
+      throws AdminException {
     List<String> names =
         asked.name().isEmpty()
             ? asked.home().pairs(asked.names()).stream()
@@ -251,9 +252,9 @@ final class AttributeTool implements PacemakerCommand {
     }
   }
 
-  private static void delete(Context context, CibAccess access, Asked asked) throws ToolException {
+  private static void delete(Context context, CibAccess access, Asked asked) throws AdminException {
     AttributeHome home = asked.home();
-    if (home.isTransient() && !CibAccess.isOfFile(context)) {
+    if (home.isTransient() && !context.isOfFile()) {
       setTransient(access, asked, Optional.empty());
       return;
     }

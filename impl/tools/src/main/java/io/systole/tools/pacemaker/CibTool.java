@@ -1,6 +1,9 @@
 package io.systole.tools.pacemaker;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.admin.AdminException;
+import io.systole.admin.AdminException.Kind;
+import io.systole.admin.access.CibAccess;
 import io.systole.cib.Cib;
 import io.systole.cib.CibException;
 import io.systole.cib.CibSection;
@@ -11,7 +14,6 @@ import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
 import io.systole.tools.OutputFormat;
 import io.systole.tools.ToolException;
-import io.systole.tools.cib.CibAccess;
 import io.systole.tools.cib.Upgrading;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
@@ -105,7 +107,7 @@ final class CibTool implements PacemakerCommand {
   }
 
   @Override
-  public ExitCode run(Context context, CommandLine line) throws ToolException {
+  public ExitCode run(Context context, CommandLine line) throws AdminException {
     String what = PacemakerOptions.theOne(line, COMMANDS.toArray(String[]::new));
     Answer answer = new Answer(context, line);
     PacemakerOptions.time(line, "timeout")
@@ -113,14 +115,14 @@ final class CibTool implements PacemakerCommand {
         .ifPresent(context::changeTimeout);
     try {
       run(context, line, what, answer);
-    } catch (ToolException e) {
+    } catch (AdminException e) {
       throw FailureWords.of(FAILED, e);
     }
     return answer.end(ExitCode.OK);
   }
 
   private static void run(Context context, CommandLine line, String what, Answer answer)
-      throws ToolException {
+      throws AdminException {
     switch (what) {
       case "query" -> query(context, line, answer);
       case "empty" -> {
@@ -155,18 +157,18 @@ final class CibTool implements PacemakerCommand {
     }
   }
 
-  private static void patch(Context context, CommandLine line, Element diff) throws ToolException {
+  private static void patch(Context context, CommandLine line, Element diff) throws AdminException {
     if (diff.child("version").isPresent() && !line.hasOption("timeout")) {
       context.changeTimeout(VERSIONED_PATCH);
     }
-    CibAccess access = CibAccess.of(context);
+    CibAccess access = context.cib();
     Element fitted = fitted(access, diff);
     for (int tries = 1; ; tries++) {
       try {
         change(context, line, Element.of("patch").plus(fitted));
         return;
-      } catch (ToolException e) {
-        Element next = e.code() == ExitCode.OLD ? fitted(access, diff) : fitted;
+      } catch (AdminException e) {
+        Element next = e.kind() == Kind.OLD ? fitted(access, diff) : fitted;
         if (next.equals(fitted) || tries == MAX_PATCH_TRIES) {
           throw e;
         }
@@ -175,16 +177,16 @@ final class CibTool implements PacemakerCommand {
     }
   }
 
-  private static Element fitted(CibAccess access, Element diff) throws ToolException {
+  private static Element fitted(CibAccess access, Element diff) throws AdminException {
     try {
       return PatchCodec.fittedTo(
           diff, access.query(Element.of("query", "section", "", "children", "false")));
     } catch (CibException e) {
-      throw new ToolException(ExitCode.DATA, e.getMessage(), "Mend the CIB first.");
+      throw new AdminException(Kind.DATA, e.getMessage(), "Mend the CIB first.");
     }
   }
 
-  private static void forced(CommandLine line, String danger) throws ToolException {
+  private static void forced(CommandLine line, String danger) throws AdminException {
     if (!line.hasOption("force")) {
       throw ToolException.terse(
           ExitCode.UNSAFE,
@@ -193,7 +195,8 @@ final class CibTool implements PacemakerCommand {
     }
   }
 
-  private static void query(Context context, CommandLine line, Answer answer) throws ToolException {
+  private static void query(Context context, CommandLine line, Answer answer)
+      throws AdminException {
     if (line.hasOption("show-access")) {
       answer.addDocument(OUTPUT, AccessQuery.of(context, line));
       return;
@@ -206,13 +209,13 @@ final class CibTool implements PacemakerCommand {
     String path = line.getOptionValue("xpath");
     if (path == null) {
       query.attribute("section", line.getOptionValue("scope", ""));
-      answer.addDocument(OUTPUT, CibAccess.of(context).query(query.build()));
+      answer.addDocument(OUTPUT, context.cib().query(query.build()));
       return;
     }
-    Element found = CibAccess.of(context).query(query.attribute("xpath", path).build());
+    Element found = context.cib().query(query.attribute("xpath", path).build());
     if (found.children().isEmpty()) {
-      throw new ToolException(
-          ExitCode.NO_SUCH, "the path '" + path + "' leads to nothing", "Look at the whole CIB.");
+      throw new AdminException(
+          Kind.NO_SUCH, "the path '" + path + "' leads to nothing", "Look at the whole CIB.");
     }
     if (line.hasOption("node-path")) {
       found.children().forEach(m -> answer.addDocument(OUTPUT, m.attribute("path", "") + "\n"));
@@ -236,8 +239,8 @@ final class CibTool implements PacemakerCommand {
   }
 
   /** Every change is told; what was before is in the history ({@code systole cib log}). */
-  private static void upgrade(Context context, CommandLine line) throws ToolException {
-    Element old = CibAccess.of(context).query("");
+  private static void upgrade(Context context, CommandLine line) throws AdminException {
+    Element old = context.cib().query("");
     Upgraded upgraded = Upgrading.upgrade("the CIB", old);
     Upgrading.tell(upgraded, context.terminal());
     if (upgraded.isChanged()) {
@@ -245,7 +248,7 @@ final class CibTool implements PacemakerCommand {
     }
   }
 
-  private static void edit(Context context, CommandLine line, String what) throws ToolException {
+  private static void edit(Context context, CommandLine line, String what) throws AdminException {
     String path = line.getOptionValue("xpath");
     if (path != null) {
       Element edit = Element.of(what, "xpath", path);
@@ -269,8 +272,8 @@ final class CibTool implements PacemakerCommand {
     }
     try {
       change(context, line, edit.build());
-    } catch (ToolException e) {
-      if (e.code() == ExitCode.EXISTS && !OutputFormat.isXml(line)) {
+    } catch (AdminException e) {
+      if (e.kind() == Kind.EXISTS && !OutputFormat.isXml(line)) {
         context.terminal().document(Xml.writeBare(failed(document)));
       }
       throw e;
@@ -319,28 +322,29 @@ final class CibTool implements PacemakerCommand {
 
   /** Without --allow-create the document's own element has to be there; what is in it need not. */
   private static void needed(Context context, String section, Element document)
-      throws ToolException {
-    Element there = CibAccess.of(context).query(section);
+      throws AdminException {
+    Element there = context.cib().query(section);
     boolean found =
         there
             .descendants()
             .anyMatch(element -> element.is(document.name()) && element.id().equals(document.id()));
     if (!found) {
-      throw new ToolException(
-          ExitCode.NO_SUCH,
+      throw new AdminException(
+          Kind.NO_SUCH,
           "<" + document.name() + " id=\"" + document.id() + "\"> is not in " + there.name(),
           "Add --allow-create to make it.");
     }
   }
 
-  private static void change(Context context, CommandLine line, Element edit) throws ToolException {
+  private static void change(Context context, CommandLine line, Element edit)
+      throws AdminException {
     Element.Builder change = Element.builder("change").child(edit);
     change.attribute("user", Optional.ofNullable(line.getOptionValue("user")));
-    CibAccess access = CibAccess.of(context);
+    CibAccess access = context.cib();
     try {
       access.change(change.build());
-    } catch (ToolException e) {
-      if (e.code() != ExitCode.CONFIGURATION) {
+    } catch (AdminException e) {
+      if (e.kind() != Kind.CONFIGURATION) {
         throw e;
       }
       // The form in which Pacemaker's validator prints its findings.
@@ -349,11 +353,11 @@ final class CibTool implements PacemakerCommand {
           .err()
           .println("Relax-NG validity error : " + e.getMessage() + "; " + e.remedy());
       throw new ToolException(
-          e.code(), FAILED + "Update does not conform to the configured schema", "");
+          ExitCode.of(e), FAILED + "Update does not conform to the configured schema", "");
     }
   }
 
-  private static Element document(CommandLine line) throws ToolException {
+  private static Element document(CommandLine line) throws AdminException {
     return switch (PacemakerOptions.theOne(line, "xml-file", "xml-text", "xml-pipe")) {
       case "xml-file" -> Documents.read(line.getOptionValue("xml-file"));
       case "xml-pipe" -> Documents.read("-");
@@ -361,7 +365,7 @@ final class CibTool implements PacemakerCommand {
     };
   }
 
-  private static Element commented(CommandLine line) throws ToolException {
+  private static Element commented(CommandLine line) throws AdminException {
     return PacemakerOptions.theOne(line, "xml-file", "xml-text", "xml-pipe").equals("xml-text")
         ? Documents.parseCommented(line.getOptionValue("xml-text"))
         : Documents.readCommented(line.getOptionValue("xml-file", "-"));

@@ -1,8 +1,8 @@
 package io.systole.tools.pacemaker;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.admin.Caller;
 import io.systole.cluster.corosync.CorosyncConf;
-import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
 import io.systole.tools.Systole;
 import io.systole.tools.Terminal;
@@ -94,7 +94,7 @@ public final class ClassArchiveTraining {
         new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
     Terminal terminal = new Terminal(nowhere, nowhere, false);
     PacemakerCommands patient =
-        new PacemakerCommands(PacemakerCommands.all(), terminal, Context::ofProcess);
+        new PacemakerCommands(PacemakerCommands.all(), terminal, Caller::ofProcess);
     long end = System.nanoTime() + LONGEST.toNanos();
     while (patient.run(List.of("crmadmin", "-D", "--config", config)) != ExitCode.OK) {
       if (System.nanoTime() - end > 0) {
@@ -105,7 +105,7 @@ public final class ClassArchiveTraining {
     }
     PacemakerCommands strict =
         new PacemakerCommands(
-            PacemakerCommands.all(), new Terminal(nowhere, System.err, false), Context::ofProcess);
+            PacemakerCommands.all(), new Terminal(nowhere, System.err, false), Caller::ofProcess);
     for (ImmutableList<String> command : COMMANDS) {
       ExitCode code =
           strict.run(

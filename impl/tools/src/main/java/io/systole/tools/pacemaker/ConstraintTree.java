@@ -4,6 +4,8 @@ import static com.google.common.base.Strings.lenientFormat;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableListMultimap;
+import io.systole.admin.AdminException;
+import io.systole.admin.AdminException.Kind;
 import io.systole.cib.values.Score;
 import io.systole.scheduler.display.Bullets;
 import io.systole.scheduler.preferences.Colocation;
@@ -12,8 +14,6 @@ import io.systole.scheduler.preferences.Preferences;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.state.Role;
-import io.systole.tools.ExitCode;
-import io.systole.tools.ToolException;
 import io.systole.tools.resource.Placements;
 import io.systole.xml.Element;
 import java.util.ArrayList;
@@ -56,7 +56,7 @@ final class ConstraintTree {
                     Contribution::resource, part -> part));
   }
 
-  void show() throws ToolException {
+  void show() throws AdminException {
     Resource resource = request.has("force") ? request.resource() : request.resource().top();
     locations(resource);
     colocations(resource, true, 0);
@@ -101,12 +101,10 @@ final class ConstraintTree {
     text.end();
   }
 
-  private void colocations(Resource resource, boolean dependents, int depth) throws ToolException {
+  private void colocations(Resource resource, boolean dependents, int depth) throws AdminException {
     if (depth > MAX_DEPTH) {
-      throw new ToolException(
-          ExitCode.ERROR,
-          "the chain of colocations is longer than " + MAX_DEPTH,
-          "Use --constraints.");
+      throw new AdminException(
+          Kind.ERROR, "the chain of colocations is longer than " + MAX_DEPTH, "Use --constraints.");
     }
     visited.add(resource);
     List<Colocation> all =

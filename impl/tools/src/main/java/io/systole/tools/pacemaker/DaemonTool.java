@@ -1,11 +1,11 @@
 package io.systole.tools.pacemaker;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.admin.AdminException;
+import io.systole.admin.Version;
 import io.systole.cib.Cib;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
-import io.systole.tools.ToolException;
-import io.systole.tools.Version;
 import io.systole.xml.Element;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Options;
@@ -39,7 +39,7 @@ final class DaemonTool implements PacemakerCommand {
   }
 
   @Override
-  public ExitCode run(Context context, CommandLine line) throws ToolException {
+  public ExitCode run(Context context, CommandLine line) throws AdminException {
     Answer answer = new Answer(context, line);
     switch (PacemakerOptions.theOne(line, "features", "shutdown", "metadata")) {
       case "features" -> features(answer);
@@ -64,7 +64,7 @@ final class DaemonTool implements PacemakerCommand {
   }
 
   /** Front ends join the options of all daemons, so one of them has all those of the cluster. */
-  private static Element metadata(String daemon) throws ToolException {
+  private static Element metadata(String daemon) throws AdminException {
     return switch (daemon) {
       case "pacemaker-fenced" -> OptionListing.FENCING.metadata(daemon);
       case "pacemaker-schedulerd" -> OptionListing.CLUSTER.metadata(daemon);
@@ -74,7 +74,7 @@ final class DaemonTool implements PacemakerCommand {
               .withoutChildren(child -> child.is("parameters"))
               .plus(Element.of("parameters"));
       default ->
-          throw ToolException.usage(
+          throw AdminException.usage(
               "'" + daemon + "' has no options", "Name pacemaker-schedulerd or pacemaker-fenced.");
     };
   }

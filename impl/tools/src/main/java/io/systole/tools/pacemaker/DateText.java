@@ -1,7 +1,7 @@
 package io.systole.tools.pacemaker;
 
 import io.systole.cib.rules.Moment;
-import io.systole.cib.rules.Span;
+import io.systole.cib.values.Span;
 import java.time.LocalDateTime;
 import java.time.format.DateTimeFormatter;
 import java.time.temporal.IsoFields;

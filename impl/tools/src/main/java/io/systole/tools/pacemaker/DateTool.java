@@ -1,11 +1,11 @@
 package io.systole.tools.pacemaker;
 
+import io.systole.admin.AdminException;
 import io.systole.cib.rules.Interval;
 import io.systole.cib.rules.Moment;
-import io.systole.cib.rules.Span;
+import io.systole.cib.values.Span;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
-import io.systole.tools.ToolException;
 import io.systole.xml.Element;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -47,7 +47,7 @@ final class DateTool implements PacemakerCommand {
   }
 
   @Override
-  public ExitCode run(Context context, CommandLine line) throws ToolException {
+  public ExitCode run(Context context, CommandLine line) throws AdminException {
     Answer answer = new Answer(context, line);
     DateText text = DateText.of(line);
     Moment now = now();
@@ -101,7 +101,7 @@ final class DateTool implements PacemakerCommand {
     return Moment.ofEpochSecond(now.getEpochSecond(), offset);
   }
 
-  private static ExitCode invalid(Answer answer, String what, String text) throws ToolException {
+  private static ExitCode invalid(Answer answer, String what, String text) throws AdminException {
     return answer.fail(ExitCode.INVALID_PARAMETER, "Invalid " + what + " specified: " + text);
   }
 

@@ -1,9 +1,9 @@
 package io.systole.tools.pacemaker;
 
+import io.systole.admin.AdminException;
 import io.systole.cib.PatchCodec;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
-import io.systole.tools.ToolException;
 import io.systole.xml.Element;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Options;
@@ -39,9 +39,9 @@ final class DiffTool implements PacemakerCommand {
   }
 
   @Override
-  public ExitCode run(Context context, CommandLine line) throws ToolException {
+  public ExitCode run(Context context, CommandLine line) throws AdminException {
     if (line.hasOption("no-version") && line.hasOption("cib")) {
-      throw ToolException.usage("-u/--no-version incompatible with -c/--cib", "");
+      throw AdminException.usage("-u/--no-version incompatible with -c/--cib", "");
     }
 
     Answer answer = new Answer(context, line);
@@ -57,7 +57,7 @@ final class DiffTool implements PacemakerCommand {
     return answer.end(ExitCode.OK);
   }
 
-  private static Element document(CommandLine line, String option) throws ToolException {
+  private static Element document(CommandLine line, String option) throws AdminException {
     String value = line.getOptionValue(option);
     return option.endsWith("-string")
         ? Documents.parseCommented(value)
@@ -65,7 +65,7 @@ final class DiffTool implements PacemakerCommand {
   }
 
   private static ExitCode compare(Answer answer, CommandLine line, Element before, Element after)
-      throws ToolException {
+      throws AdminException {
     Element diff = DocumentDiff.between(before, after, !line.hasOption("cib"));
     if (line.hasOption("no-version")) {
       diff = PatchCodec.withoutVersions(diff);

@@ -2,10 +2,11 @@ package io.systole.tools.pacemaker;
 
 import com.google.common.io.ByteStreams;
 import com.google.common.primitives.Longs;
-import io.systole.daemons.runtime.NodeConfiguration;
+import io.systole.admin.AdminException;
+import io.systole.admin.AdminException.Kind;
+import io.systole.node.config.NodeConfiguration;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
-import io.systole.tools.ToolException;
 import io.systole.tools.node.FenceCommands;
 import io.systole.xml.Element;
 import java.io.IOException;
@@ -36,7 +37,7 @@ final class DlmFencingTool implements PacemakerCommand {
    */
   record Request(long node, Optional<Long> failTime) {
 
-    static Request of(CommandLine line, InputStream input) throws ToolException {
+    static Request of(CommandLine line, InputStream input) throws AdminException {
       Properties given = line.hasOption("node") ? new Properties() : read(input);
       String node = line.getOptionValue("node", given.getProperty("node", ""));
       String time = line.getOptionValue("fail-time", given.getProperty("fail_time", "0"));
@@ -51,22 +52,22 @@ final class DlmFencingTool implements PacemakerCommand {
           .isPresent();
     }
 
-    private static Properties read(InputStream input) throws ToolException {
+    private static Properties read(InputStream input) throws AdminException {
       try {
         byte[] bytes = ByteStreams.limit(input, MAX_INPUT_BYTES).readAllBytes();
         Properties given = new Properties();
         given.load(new StringReader(new String(bytes, StandardCharsets.UTF_8)));
         return given;
       } catch (IOException | IllegalArgumentException e) {
-        throw new ToolException(
-            ExitCode.NO_INPUT, "standard input can't be read: " + e, "Give lines NAME=VALUE.");
+        throw new AdminException(
+            Kind.NO_INPUT, "standard input can't be read: " + e, "Give lines NAME=VALUE.");
       }
     }
 
-    private static long number(String name, String text) throws ToolException {
+    private static long number(String name, String text) throws AdminException {
       Long number = Longs.tryParse(text.strip());
       if (number == null || number < 0) {
-        throw ToolException.usage(
+        throw AdminException.usage(
             name + " is '" + text + "', expected is a number", "See: dlm_stonith --help");
       }
       return number;
@@ -93,7 +94,7 @@ final class DlmFencingTool implements PacemakerCommand {
   }
 
   @Override
-  public ExitCode run(Context context, CommandLine line) throws ToolException {
+  public ExitCode run(Context context, CommandLine line) throws AdminException {
     Request request = Request.of(line, System.in);
     String node = nameOf(context, request.node());
     if (!request.isMetBy(context.cluster().fenceHistory().children(), node)) {
@@ -103,12 +104,12 @@ final class DlmFencingTool implements PacemakerCommand {
     return ExitCode.OK;
   }
 
-  private static String nameOf(Context context, long id) throws ToolException {
+  private static String nameOf(Context context, long id) throws AdminException {
     for (NodeConfiguration.Member member : context.configuration().engine().members()) {
       if (member.id() == id) {
         return member.node().value();
       }
     }
-    throw new ToolException(ExitCode.NO_SUCH, "no node has the id " + id, "See: crm_node --list");
+    throw new AdminException(Kind.NO_SUCH, "no node has the id " + id, "See: crm_node --list");
   }
 }

@@ -1,9 +1,9 @@
 package io.systole.tools.pacemaker;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.admin.AdminException;
+import io.systole.admin.AdminException.Kind;
 import io.systole.cib.PatchPath;
-import io.systole.tools.ExitCode;
-import io.systole.tools.ToolException;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import java.util.ArrayList;
@@ -40,10 +40,10 @@ final class DocumentDiff {
    * @param attributeOrder whether an attribute in another place counts as changed
    */
   static Element between(Element before, Element after, boolean attributeOrder)
-      throws ToolException {
+      throws AdminException {
     if (!step(before).equals(step(after)) || !isComparable(before, after)) {
-      throw new ToolException(
-          ExitCode.DATA,
+      throw new AdminException(
+          Kind.DATA,
           "the two are no versions of one document",
           "Name two CIBs, as cibadmin -Q prints.");
     }

@@ -3,6 +3,8 @@ package io.systole.tools.pacemaker;
 import com.google.common.collect.ListMultimap;
 import com.google.common.collect.MultimapBuilder;
 import com.google.common.primitives.Ints;
+import io.systole.admin.AdminException;
+import io.systole.admin.AdminException.Kind;
 import io.systole.tools.ExitCode;
 import io.systole.tools.ToolException;
 import io.systole.xml.Element;
@@ -22,10 +24,10 @@ final class DocumentPatch {
   private DocumentPatch() {}
 
   /** All changes or none: each has to find its element, and a digest has to be right. */
-  static Element apply(Element document, Element diff) throws ToolException {
+  static Element apply(Element document, Element diff) throws AdminException {
     if (!diff.is("diff") || !diff.attribute("format", "").equals("2")) {
-      throw new ToolException(
-          ExitCode.DATA,
+      throw new AdminException(
+          Kind.DATA,
           "a patchset is <diff format=\"2\">",
           "Make it with crm_diff --original --new.");
     }
@@ -85,7 +87,7 @@ final class DocumentPatch {
         : change.attribute("path", "").endsWith("/comment");
   }
 
-  private Element changed(String path, Element element) throws ToolException {
+  private Element changed(String path, Element element) throws AdminException {
     Deque<Element> staying = new ArrayDeque<>();
     ListMultimap<Integer, Element> placed = MultimapBuilder.treeKeys().arrayListValues().build();
     for (Element child : element.children()) {
@@ -135,7 +137,7 @@ final class DocumentPatch {
     return result;
   }
 
-  private static int position(Element change) throws ToolException {
+  private static int position(Element change) throws AdminException {
     Integer position = Ints.tryParse(change.attribute("position", ""));
     if (position == null) {
       throw failed("The change in line " + change.line() + " has no position.");
@@ -143,7 +145,7 @@ final class DocumentPatch {
     return position;
   }
 
-  private static ToolException failed(String why) {
+  private static AdminException failed(String why) {
     return ToolException.terse(
         ExitCode.ERROR, "Could not apply patch: Application of update diff failed", why);
   }

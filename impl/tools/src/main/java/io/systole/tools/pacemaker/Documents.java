@@ -1,9 +1,9 @@
 package io.systole.tools.pacemaker;
 
 import com.google.common.hash.Hashing;
-import io.systole.tools.ExitCode;
-import io.systole.tools.InputFiles;
-import io.systole.tools.ToolException;
+import io.systole.admin.AdminException;
+import io.systole.admin.AdminException.Kind;
+import io.systole.admin.InputFiles;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import io.systole.xml.XmlException;
@@ -19,33 +19,33 @@ final class Documents {
   private Documents() {}
 
   /** Reads a file, or standard input where {@code file} is {@code -}. */
-  static Element read(String file) throws ToolException {
+  static Element read(String file) throws AdminException {
     return read(file, false);
   }
 
-  static Element readCommented(String file) throws ToolException {
+  static Element readCommented(String file) throws AdminException {
     return read(file, true);
   }
 
-  private static Element read(String file, boolean comments) throws ToolException {
+  private static Element read(String file, boolean comments) throws AdminException {
     try (InputStream in = InputFiles.open(file)) {
       return comments ? Xml.parseCommented(in, XmlLimits.FILE) : Xml.parse(in, XmlLimits.FILE);
     } catch (XmlException e) {
       throw malformed(file.equals("-") ? "standard input" : file, e);
     } catch (IOException e) {
-      throw new ToolException(
-          ExitCode.NO_INPUT,
+      throw new AdminException(
+          Kind.NO_INPUT,
           "cannot read " + file + ": " + InputFiles.reason(e),
           "Name a file that can be read.");
     }
   }
 
   /** Reads what stands on the command line. */
-  static Element parse(String text) throws ToolException {
+  static Element parse(String text) throws AdminException {
     return withoutComments(parseCommented(text));
   }
 
-  static Element parseCommented(String text) throws ToolException {
+  static Element parseCommented(String text) throws AdminException {
     try {
       return Xml.parseCommented(
           new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)), XmlLimits.FILE);
@@ -78,7 +78,7 @@ final class Documents {
     return Hashing.md5().hashString(text, StandardCharsets.UTF_8).toString();
   }
 
-  private static ToolException malformed(String what, Exception e) {
-    return new ToolException(ExitCode.DATA, what + ": " + e.getMessage(), "Nothing was changed.");
+  private static AdminException malformed(String what, Exception e) {
+    return new AdminException(Kind.DATA, what + ": " + e.getMessage(), "Nothing was changed.");
   }
 }

@@ -3,10 +3,10 @@ package io.systole.tools.pacemaker;
 import static com.google.common.base.Strings.lenientFormat;
 
 import com.google.common.primitives.Ints;
+import io.systole.admin.AdminException;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
 import io.systole.tools.ResultCode;
-import io.systole.tools.ToolException;
 import io.systole.xml.Element;
 import java.util.Locale;
 import org.apache.commons.cli.CommandLine;
@@ -38,7 +38,7 @@ final class ErrorTool implements PacemakerCommand {
   }
 
   @Override
-  public ExitCode run(Context context, CommandLine line) throws ToolException {
+  public ExitCode run(Context context, CommandLine line) throws AdminException {
     ResultCode.Family family =
         line.hasOption("exit")
             ? ResultCode.Family.EXIT
@@ -57,7 +57,7 @@ final class ErrorTool implements PacemakerCommand {
       return answer.end(ExitCode.OK);
     }
     if (line.getArgList().isEmpty()) {
-      throw ToolException.usage("no code was given", "Give one or more, or --list.");
+      throw AdminException.usage("no code was given", "Give one or more, or --list.");
     }
     for (String word : line.getArgList()) {
       ResultCode code = family.of(number(word));
@@ -68,10 +68,10 @@ final class ErrorTool implements PacemakerCommand {
     return answer.end(ExitCode.OK);
   }
 
-  private static int number(String word) throws ToolException {
+  private static int number(String word) throws AdminException {
     Integer number = Ints.tryParse(word.strip());
     if (number == null) {
-      throw ToolException.usage("'" + word + "' is no result code", "Give a whole number.");
+      throw AdminException.usage("'" + word + "' is no result code", "Give a whole number.");
     }
     return number;
   }

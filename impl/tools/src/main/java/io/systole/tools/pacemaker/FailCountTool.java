@@ -1,10 +1,10 @@
 package io.systole.tools.pacemaker;
 
+import io.systole.admin.AdminException;
 import io.systole.cib.values.Score;
 import io.systole.scheduler.state.Node;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
-import io.systole.tools.ToolException;
 import java.util.List;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Options;
@@ -41,7 +41,7 @@ final class FailCountTool implements PacemakerCommand {
   }
 
   @Override
-  public ExitCode run(Context context, CommandLine line) throws ToolException {
+  public ExitCode run(Context context, CommandLine line) throws AdminException {
     String id = PacemakerOptions.needed(line, "resource");
     ResourceRequest request = ResourceRequest.read(context, line, new Answer(context, line));
     Node node = request.node(LocalNode.orNamed(context, line.getOptionValue("node", "")));

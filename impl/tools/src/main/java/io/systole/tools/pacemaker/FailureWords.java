@@ -1,5 +1,7 @@
 package io.systole.tools.pacemaker;
 
+import io.systole.admin.AdminException;
+import io.systole.tools.ExitCode;
 import io.systole.tools.ToolException;
 
 /** Pacemaker's words for what the CIB refuses. Scripts look for them. */
@@ -13,16 +15,18 @@ final class FailureWords {
   private FailureWords() {}
 
   /** A failure in these words, if there are some for it. */
-  static ToolException of(String beginning, ToolException failure) {
+  static AdminException of(String beginning, AdminException failure) {
     String words =
-        switch (failure.code()) {
+        switch (ExitCode.of(failure)) {
           case NO_SUCH -> NO_SUCH;
           case EXISTS -> "File exists";
           case OLD -> "Update was older than existing configuration";
           case NOT_ALLOWED -> "Permission denied";
           default -> "";
         };
-    return words.isEmpty() || failure.isTerse() ? failure : failure.inWords(beginning + words);
+    return words.isEmpty() || ToolException.isTerse(failure)
+        ? failure
+        : ToolException.inWords(failure, beginning + words);
   }
 
   static String forceIsNeeded(String endangered) {

@@ -2,16 +2,16 @@ package io.systole.tools.pacemaker;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
+import io.systole.admin.AdminException;
 import io.systole.agents.AgentException;
 import io.systole.agents.AgentResult;
 import io.systole.agents.FenceAction;
 import io.systole.agents.FenceAgents;
 import io.systole.agents.FenceCall;
 import io.systole.agents.FenceDevice;
-import io.systole.daemons.runtime.Secrets;
+import io.systole.node.secrets.Secrets;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
-import io.systole.tools.ToolException;
 import io.systole.tools.pacemaker.FencingOutput.Kind;
 import io.systole.xml.Element;
 import java.time.Duration;
@@ -34,19 +34,19 @@ final class FencingAgents {
     this.output = output;
   }
 
-  static FencingAgents of(Context context, FencingOutput output) throws ToolException {
+  static FencingAgents of(Context context, FencingOutput output) throws AdminException {
     return new FencingAgents(context, new FenceAgents(context.agents()), output);
   }
 
-  void list() throws ToolException {
+  void list() throws AdminException {
     try {
       output.list(INSTALLED, agents.installed().asList());
     } catch (AgentException e) {
-      throw new ToolException(ExitCode.UNAVAILABLE, String.valueOf(e.getMessage()), "");
+      throw new AdminException(AdminException.Kind.UNAVAILABLE, String.valueOf(e.getMessage()), "");
     }
   }
 
-  void metadata(String agent) throws ToolException {
+  void metadata(String agent) throws AdminException {
     try {
       String metadata = agents.description(agent);
       if (output.xml()) {
@@ -55,8 +55,8 @@ final class FencingAgents {
         output.terminal().document(metadata);
       }
     } catch (AgentException e) {
-      throw new ToolException(
-          ExitCode.NO_SUCH,
+      throw new AdminException(
+          AdminException.Kind.NO_SUCH,
           Objects.toString(e.getMessage(), "the agent says nothing"),
           "See 'stonith_admin --list-installed'.");
     }
@@ -68,7 +68,7 @@ final class FencingAgents {
    * @param device as which secrets are looked up
    * @param quiet whether the exit code is all that is wanted
    */
-  ExitCode validate(FenceDevice device, Duration timeout, boolean quiet) throws ToolException {
+  ExitCode validate(FenceDevice device, Duration timeout, boolean quiet) throws AdminException {
     ImmutableSortedMap<String, String> parameters;
     try {
       parameters =
@@ -76,8 +76,8 @@ final class FencingAgents {
               ? Secrets.of(context.configuration()).reveal(device.id(), device.parameters())
               : device.parameters();
     } catch (Secrets.SecretException e) {
-      throw new ToolException(
-          ExitCode.CONFIGURATION,
+      throw new AdminException(
+          AdminException.Kind.CONFIGURATION,
           Objects.toString(e.getMessage(), "a secret is missing"),
           "See cibsecret --help.");
     }

@@ -2,9 +2,10 @@ package io.systole.tools.pacemaker;
 
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
+import io.systole.admin.AdminException;
+import io.systole.admin.access.ClusterClient;
 import io.systole.agents.FenceTargetList;
 import io.systole.kernel.NodeName;
-import io.systole.tools.ClusterClient;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
 import io.systole.tools.ToolException;
@@ -34,7 +35,7 @@ final class FencingDevices {
   private final FencingOutput output;
   private final Duration timeout;
 
-  FencingDevices(Context context, FencingOutput output, Duration timeout) throws ToolException {
+  FencingDevices(Context context, FencingOutput output, Duration timeout) throws AdminException {
     this.context = context;
     this.cluster = context.cluster();
     this.output = output;
@@ -42,7 +43,7 @@ final class FencingDevices {
   }
 
   /** All devices, or with a target those that can fence it. */
-  void list(String target) throws ToolException {
+  void list(String target) throws AdminException {
     Element question = timed("fence-devices");
     List<String> names =
         known(
@@ -55,12 +56,12 @@ final class FencingDevices {
     output.list(REGISTERED, names);
   }
 
-  private ImmutableList<Element> known(Element question) throws ToolException {
+  private ImmutableList<Element> known(Element question) throws AdminException {
     return cluster.fencer(question).children("fence-device");
   }
 
   /** The nodes that the configuration names for a device, or else those that its agent lists. */
-  void listTargets(String device) throws ToolException {
+  void listTargets(String device) throws AdminException {
     List<String> configured =
         known(timed("fence-devices")).stream()
             .filter(known -> known.id().equals(device))
@@ -76,7 +77,7 @@ final class FencingDevices {
   }
 
   /** Whether a device answers. One that cannot be monitored may still list its targets. */
-  void query(String device) throws ToolException {
+  void query(String device) throws AdminException {
     Element answer = test(device, "monitor");
     if (!isOk(answer)) {
       ask(device, "list");
@@ -84,7 +85,7 @@ final class FencingDevices {
     output.done();
   }
 
-  private Element ask(String device, String action) throws ToolException {
+  private Element ask(String device, String action) throws AdminException {
     Element answer = test(device, action);
     if (!isOk(answer)) {
       throw new ToolException(
@@ -95,7 +96,7 @@ final class FencingDevices {
     return answer;
   }
 
-  private Element test(String device, String action) throws ToolException {
+  private Element test(String device, String action) throws AdminException {
     return cluster.fencer(timed("test-device").with("device", device).with("action", action));
   }
 
@@ -107,7 +108,7 @@ final class FencingDevices {
     return Element.of(request, "timeout-millis", Long.toString(timeout.toMillis()));
   }
 
-  void register(String device, String agent, Map<String, String> parameters) throws ToolException {
+  void register(String device, String agent, Map<String, String> parameters) throws AdminException {
     Element.Builder added =
         Element.builder("device").attribute("id", device).attribute("agent", agent);
     parameters.forEach(
@@ -115,11 +116,11 @@ final class FencingDevices {
     send(Element.of("register-devices").plus(added.build()));
   }
 
-  void deregister(String device) throws ToolException {
+  void deregister(String device) throws AdminException {
     send(Element.of("deregister-devices").plus(Element.of("device", "id", device)));
   }
 
-  void registerLevel(String target, String index, List<String> devices) throws ToolException {
+  void registerLevel(String target, String index, List<String> devices) throws AdminException {
     Element request = Element.of("register-devices");
     for (Element level : levels(target, index)) {
       request = request.plus(level.with("devices", String.join(",", devices)));
@@ -127,31 +128,31 @@ final class FencingDevices {
     send(request);
   }
 
-  void deregisterLevel(String target, String index) throws ToolException {
+  void deregisterLevel(String target, String index) throws AdminException {
     send(Element.of("deregister-devices").withChildren(levels(target, index)));
   }
 
-  private void send(Element request) throws ToolException {
+  private void send(Element request) throws AdminException {
     cluster.fencer(request);
     output.done();
   }
 
   /** One level for each node that the target means; the fencer knows nodes by name alone. */
-  private ImmutableList<Element> levels(String target, String index) throws ToolException {
+  private ImmutableList<Element> levels(String target, String index) throws AdminException {
     ImmutableList<Element> levels =
         nodes(target).stream()
             .map(node -> Element.of("level", "target", node, "index", index))
             .collect(ImmutableList.toImmutableList());
     if (levels.isEmpty()) {
-      throw new ToolException(
-          ExitCode.NO_SUCH,
+      throw new AdminException(
+          AdminException.Kind.NO_SUCH,
           "no node is meant by '" + target + "'",
           "Give a node's name, @ and a pattern, or ATTRIBUTE=VALUE.");
     }
     return levels;
   }
 
-  private List<String> nodes(String target) throws ToolException {
+  private List<String> nodes(String target) throws AdminException {
     int assign = target.indexOf('=');
     if (!target.startsWith("@") && assign < 1) {
       return List.of(LocalNode.spelling(context, target));
@@ -178,11 +179,11 @@ final class FencingDevices {
     return NAMES.splitToStream(device.attribute("targets", ""));
   }
 
-  private static Predicate<String> byName(String pattern) throws ToolException {
+  private static Predicate<String> byName(String pattern) throws AdminException {
     try {
       return Pattern.compile(pattern).asPredicate();
     } catch (PatternSyntaxException e) {
-      throw ToolException.usage(
+      throw AdminException.usage(
           "'" + pattern + "' is no pattern: " + e.getDescription(), "Give a regular expression.");
     }
   }

@@ -2,12 +2,12 @@ package io.systole.tools.pacemaker;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
+import io.systole.admin.AdminException;
 import io.systole.agents.FenceDevice;
 import io.systole.kernel.NodeName;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
 import io.systole.tools.OutputFormat;
-import io.systole.tools.ToolException;
 import io.systole.tools.node.FenceCommands;
 import io.systole.xml.Element;
 import java.time.Duration;
@@ -111,7 +111,7 @@ final class FencingTool implements PacemakerCommand {
   }
 
   @Override
-  public ExitCode run(Context context, CommandLine line) throws ToolException {
+  public ExitCode run(Context context, CommandLine line) throws AdminException {
     FencingOutput output =
         new FencingOutput(
             context.terminal(), context.request(), OutputFormat.of(line) == OutputFormat.XML);
@@ -119,7 +119,7 @@ final class FencingTool implements PacemakerCommand {
   }
 
   private ExitCode run(Context context, CommandLine line, FencingOutput output)
-      throws ToolException {
+      throws AdminException {
     String what = PacemakerOptions.theOne(line, COMMANDS.toArray(String[]::new));
     switch (what) {
       case "fence" -> fence(context, line, "off", line.getOptionValue(what));
@@ -147,7 +147,7 @@ final class FencingTool implements PacemakerCommand {
   }
 
   private void fence(Context context, CommandLine line, String action, String node)
-      throws ToolException {
+      throws AdminException {
     Duration tolerance = context.seconds(line, "tolerance", Duration.ZERO);
     if (tolerance.isPositive() && isDone(context, action, node, tolerance)) {
       return;
@@ -157,7 +157,7 @@ final class FencingTool implements PacemakerCommand {
             .with("client", client(line));
     String delay = line.getOptionValue("delay", "0");
     if (delay.equals("-1")) {
-      throw ToolException.usage(
+      throw AdminException.usage(
           "--delay -1 is not supported: the devices keep their own delays",
           "Change pcmk_delay_base and pcmk_delay_max of the devices.");
     }
@@ -169,7 +169,7 @@ final class FencingTool implements PacemakerCommand {
   }
 
   private static boolean isDone(Context context, String action, String node, Duration tolerance)
-      throws ToolException {
+      throws AdminException {
     long since = Instant.now().minus(tolerance).getEpochSecond();
     return context.cluster().fenceHistory().children().stream()
         .anyMatch(o ->
@@ -179,7 +179,7 @@ final class FencingTool implements PacemakerCommand {
                 && Long.parseLong(o.attribute("finished", "0")) >= since);
   }
 
-  private void confirm(Context context, CommandLine line) throws ToolException {
+  private void confirm(Context context, CommandLine line) throws AdminException {
     FenceCommands.fence(
         context,
         Element.of("fence", "target", line.getOptionValue("confirm"), "action", "off")
@@ -193,7 +193,7 @@ final class FencingTool implements PacemakerCommand {
   }
 
   private static void history(Context context, CommandLine line, FencingOutput output)
-      throws ToolException {
+      throws AdminException {
     String node = line.getOptionValue("history");
     if (line.hasOption("cleanup")) {
       Element clear = Element.of("clear-fence-history");
@@ -216,7 +216,7 @@ final class FencingTool implements PacemakerCommand {
   }
 
   private static void last(Context context, CommandLine line, FencingOutput output)
-      throws ToolException {
+      throws AdminException {
     String given = line.getOptionValue("last");
     String node = given;
     if (line.hasOption("as-node-id")) {
@@ -231,7 +231,7 @@ final class FencingTool implements PacemakerCommand {
   }
 
   private static ExitCode agents(Context context, CommandLine line, FencingOutput output)
-      throws ToolException {
+      throws AdminException {
     FencingAgents agents = FencingAgents.of(context, output);
     if (line.hasOption("list-installed")) {
       agents.list();
@@ -249,7 +249,7 @@ final class FencingTool implements PacemakerCommand {
   }
 
   private static void devices(Context context, CommandLine line, FencingOutput output)
-      throws ToolException {
+      throws AdminException {
     FencingDevices devices =
         new FencingDevices(context, output, context.seconds(line, "timeout", DEFAULT_TIMEOUT));
     if (line.hasOption("list") || line.hasOption("list-registered")) {
@@ -276,28 +276,29 @@ final class FencingTool implements PacemakerCommand {
     }
   }
 
-  private static String index(CommandLine line) throws ToolException {
+  private static String index(CommandLine line) throws AdminException {
     String index = PacemakerOptions.needed(line, "index");
     if (!index.matches("[1-9]")) {
-      throw ToolException.usage("--index '" + index + "' is no level", "Give 1 to 9.");
+      throw AdminException.usage("--index '" + index + "' is no level", "Give 1 to 9.");
     }
     return index;
   }
 
   private static ImmutableSortedMap<String, String> parameters(Context context, CommandLine line)
-      throws ToolException {
+      throws AdminException {
     Map<String, String> parameters = new TreeMap<>();
     for (String option : values(line, "option")) {
       int assign = option.indexOf('=');
       if (assign < 1) {
-        throw ToolException.usage("--option '" + option + "' has no value", "Give NAME=VALUE.");
+        throw AdminException.usage("--option '" + option + "' has no value", "Give NAME=VALUE.");
       }
       parameters.put(option.substring(0, assign), option.substring(assign + 1));
     }
     for (String name : values(line, "env-option")) {
       String value = context.environment("OCF_RESKEY_" + name);
       if (value.isEmpty()) {
-        throw ToolException.usage("OCF_RESKEY_" + name + " is not set", "Set it, or use --option.");
+        throw AdminException.usage(
+            "OCF_RESKEY_" + name + " is not set", "Set it, or use --option.");
       }
       parameters.put(name, value);
     }

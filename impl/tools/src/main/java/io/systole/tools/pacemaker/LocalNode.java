@@ -1,10 +1,10 @@
 package io.systole.tools.pacemaker;
 
+import io.systole.admin.AdminException;
+import io.systole.admin.AdminException.Kind;
+import io.systole.admin.access.CibFragments;
 import io.systole.kernel.NodeName;
 import io.systole.tools.Context;
-import io.systole.tools.ExitCode;
-import io.systole.tools.ToolException;
-import io.systole.tools.cib.CibFragments;
 import io.systole.xml.Element;
 
 /** Which node a command means that names none. */
@@ -16,7 +16,7 @@ final class LocalNode {
   private LocalNode() {}
 
   /** The node that was named, or else the one that the command, or its agent, runs on. */
-  static String orNamed(Context context, String named) throws ToolException {
+  static String orNamed(Context context, String named) throws AdminException {
     if (!named.isEmpty()) {
       return named;
     }
@@ -25,7 +25,7 @@ final class LocalNode {
   }
 
   /** A node's name as the daemons spell it. The name of this node needs no request. */
-  static String spelling(Context context, String name) throws ToolException {
+  static String spelling(Context context, String name) throws AdminException {
     String self = context.configuration().node().value();
     if (NodeName.same(name, self)) {
       return self;
@@ -33,9 +33,9 @@ final class LocalNode {
     try {
       return CibFragments.spelling(
           Element.of("cib").plus(context.cluster().query("configuration")), name);
-    } catch (ToolException e) {
+    } catch (AdminException e) {
       // The fencer and the attribute manager also serve while the CIB can't be read.
-      if (e.code() == ExitCode.UNAVAILABLE || e.code() == ExitCode.NOT_ALLOWED) {
+      if (e.kind() == Kind.UNAVAILABLE || e.kind() == Kind.NOT_ALLOWED) {
         return name;
       }
       throw e;

@@ -1,14 +1,15 @@
 package io.systole.tools.pacemaker;
 
 import com.google.common.collect.Sets;
+import io.systole.admin.AdminException;
+import io.systole.admin.AdminException.Kind;
+import io.systole.admin.Image;
 import io.systole.cib.alerts.AlertEvent;
 import io.systole.cib.alerts.AlertEvents;
 import io.systole.scheduler.display.Source;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
-import io.systole.tools.Image;
 import io.systole.tools.Terminal;
-import io.systole.tools.ToolException;
 import io.systole.tools.status.StatusCommand;
 import io.systole.xml.Element;
 import java.io.ByteArrayOutputStream;
@@ -49,9 +50,9 @@ final class MonitorDaemon {
   }
 
   /** Starts the same command in the background. */
-  ExitCode detach() throws ToolException {
+  ExitCode detach() throws AdminException {
     if (file().isEmpty() && !line.hasOption("external-agent")) {
-      throw ToolException.usage(
+      throw AdminException.usage(
           "--daemonize has nothing to do", "Give --output-to or --external-agent.");
     }
     List<String> command =
@@ -73,8 +74,8 @@ final class MonitorDaemon {
       }
       return ExitCode.OK;
     } catch (IOException e) {
-      throw new ToolException(
-          ExitCode.CANNOT_CREATE, "it can't be started: " + e, "Name another --pid-file.");
+      throw new AdminException(
+          Kind.CANNOT_CREATE, "it can't be started: " + e, "Name another --pid-file.");
     }
   }
 
@@ -83,7 +84,7 @@ final class MonitorDaemon {
     while (true) {
       try (Context round = fresh()) {
         return StatusCommand.watch(round, this::changed);
-      } catch (ToolException e) {
+      } catch (AdminException e) {
         context.terminal().err().println(e.getMessage());
         // Nothing announces that the CIB manager is back.
         LockSupport.parkNanos(RECONNECT.toNanos());
@@ -91,7 +92,7 @@ final class MonitorDaemon {
     }
   }
 
-  synchronized void changed(Element cib) throws ToolException {
+  synchronized void changed(Element cib) throws AdminException {
     try (Context once = fresh()) {
       if (file().isPresent()) {
         write(file().get(), cib, display.ofCluster(once));
@@ -105,7 +106,7 @@ final class MonitorDaemon {
         }
       }
     } catch (IOException e) {
-      throw new ToolException(ExitCode.CANNOT_CREATE, e.toString(), "");
+      throw new AdminException(Kind.CANNOT_CREATE, e.toString(), "");
     }
   }
 

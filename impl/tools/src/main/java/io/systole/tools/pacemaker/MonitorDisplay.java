@@ -1,6 +1,8 @@
 package io.systole.tools.pacemaker;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.admin.AdminException;
+import io.systole.admin.Version;
 import io.systole.cib.upgrade.EffectiveCib;
 import io.systole.scheduler.Origin;
 import io.systole.scheduler.display.Bullets;
@@ -13,8 +15,6 @@ import io.systole.scheduler.state.ClusterState;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
 import io.systole.tools.Terminal;
-import io.systole.tools.ToolException;
-import io.systole.tools.Version;
 import io.systole.tools.pacemaker.MonitorOptions.Format;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
@@ -30,7 +30,7 @@ record MonitorDisplay(
     Format format, ClusterDisplay.Request request, MonitorPage page, String words) {
 
   /** What there is to know of a running cluster beside its CIB. */
-  Source ofCluster(Context context) throws ToolException {
+  Source ofCluster(Context context) throws AdminException {
     boolean fencing = request.sections().stream().anyMatch(Section.FENCING::contains);
     return new Source(
         true,
@@ -40,10 +40,10 @@ record MonitorDisplay(
   }
 
   /** Without its fencer a node can still tell the rest. */
-  private static Optional<ImmutableList<Element>> history(Context context) throws ToolException {
+  private static Optional<ImmutableList<Element>> history(Context context) throws AdminException {
     try {
       return Optional.of(context.cluster().fenceHistory().children());
-    } catch (ToolException e) {
+    } catch (AdminException e) {
       return Optional.empty();
     }
   }

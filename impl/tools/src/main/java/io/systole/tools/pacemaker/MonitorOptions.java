@@ -4,10 +4,10 @@ import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Sets;
 import com.google.common.primitives.Ints;
+import io.systole.admin.AdminException;
 import io.systole.scheduler.display.ClusterDisplay;
 import io.systole.scheduler.display.Detail;
 import io.systole.scheduler.display.Section;
-import io.systole.tools.ToolException;
 import java.util.EnumSet;
 import java.util.Set;
 import org.apache.commons.cli.CommandLine;
@@ -115,7 +115,7 @@ final class MonitorOptions {
         .flag("j", "pending", "Show what is under way, which is always shown.");
   }
 
-  static Format format(CommandLine line) throws ToolException {
+  static Format format(CommandLine line) throws AdminException {
     if (line.hasOption("simple-status")) {
       return Format.SIMPLE;
     }
@@ -129,16 +129,16 @@ final class MonitorOptions {
       case "html" -> Format.HTML;
       case "none" -> Format.NONE;
       default ->
-          throw ToolException.usage(
+          throw AdminException.usage(
               "there is no output format '" + asked + "'", "There are: text, xml, html, none.");
     };
   }
 
-  static ClusterDisplay.Request request(CommandLine line) throws ToolException {
+  static ClusterDisplay.Request request(CommandLine line) throws AdminException {
     return new MonitorOptions(line, format(line)).read();
   }
 
-  private ClusterDisplay.Request read() throws ToolException {
+  private ClusterDisplay.Request read() throws AdminException {
     sections.addAll(usual());
     if (line.hasOption("quiet")) {
       sections.remove(Section.TIMES);
@@ -181,14 +181,14 @@ final class MonitorOptions {
         : Section.ALL;
   }
 
-  private void readFencing() throws ToolException {
+  private void readFencing() throws AdminException {
     String given = line.hasOption("fence-history") ? "2" : "1";
     Integer level =
         line.hasOption("watch-fencing")
             ? Integer.valueOf(0)
             : Ints.tryParse(line.getOptionValue("fence-history", given));
     if (level == null || level < 0 || level > 3) {
-      throw ToolException.usage("--fence-history has no such level", "Give 0, 1, 2 or 3.");
+      throw AdminException.usage("--fence-history has no such level", "Give 0, 1, 2 or 3.");
     }
     switch (level) {
       case 0 -> sections.removeAll(Section.FENCING);
@@ -197,7 +197,7 @@ final class MonitorOptions {
     }
   }
 
-  private void include(String names) throws ToolException {
+  private void include(String names) throws AdminException {
     for (String name : Splitter.on(',').split(names)) {
       switch (name) {
         case "all" -> reset(everything());
@@ -215,7 +215,7 @@ final class MonitorOptions {
     }
   }
 
-  private void exclude(String names) throws ToolException {
+  private void exclude(String names) throws AdminException {
     for (String name : Splitter.on(',').split(names)) {
       switch (name) {
         case "all" -> sections.clear();
@@ -230,10 +230,10 @@ final class MonitorOptions {
     sections.addAll(all);
   }
 
-  private static ImmutableSet<Section> named(String option, String name) throws ToolException {
+  private static ImmutableSet<Section> named(String option, String name) throws AdminException {
     ImmutableSet<Section> named = Section.named(name);
     if (named.isEmpty()) {
-      throw ToolException.usage(
+      throw AdminException.usage(
           "--" + option + ": there is no section '" + name + "'", "There are: " + SECTIONS + ".");
     }
     return named;

@@ -1,11 +1,12 @@
 package io.systole.tools.pacemaker;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.admin.AdminException;
+import io.systole.admin.AdminException.Kind;
+import io.systole.admin.access.CibAccess;
 import io.systole.scheduler.display.Source;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
-import io.systole.tools.ToolException;
-import io.systole.tools.cib.CibAccess;
 import io.systole.tools.pacemaker.MonitorOptions.Format;
 import io.systole.tools.status.StatusCommand;
 import io.systole.xml.Element;
@@ -36,12 +37,12 @@ final class MonitorTool implements PacemakerCommand {
   }
 
   @Override
-  public ExitCode run(Context context, CommandLine line) throws ToolException {
+  public ExitCode run(Context context, CommandLine line) throws AdminException {
     return answer(context, line, name());
   }
 
   @Override
-  public ExitCode answer(Context context, CommandLine line, String request) throws ToolException {
+  public ExitCode answer(Context context, CommandLine line, String request) throws AdminException {
     context.noArguments(line);
     MonitorDisplay display =
         new MonitorDisplay(
@@ -51,8 +52,8 @@ final class MonitorTool implements PacemakerCommand {
             request);
     try {
       return run(context, line, display);
-    } catch (ToolException e) {
-      ToolException told = isAbsence(e) ? absent(e) : e;
+    } catch (AdminException e) {
+      AdminException told = isAbsence(e) ? absent(e) : e;
       if (display.format() == Format.SIMPLE) {
         context.terminal().line("CLUSTER CRIT: Connection to cluster failed: " + e.getMessage());
         return NAGIOS_CRITICAL;
@@ -61,34 +62,34 @@ final class MonitorTool implements PacemakerCommand {
         throw told;
       }
       PacemakerResults.printFailure(
-          context, ImmutableList.of(), told.code(), Objects.toString(told.getMessage(), ""));
-      return told.code();
+          context, ImmutableList.of(), ExitCode.of(told), Objects.toString(told.getMessage(), ""));
+      return ExitCode.of(told);
     }
   }
 
   /** Whether there is no cluster to ask, and not only a question that it refuses. */
-  private static boolean isAbsence(ToolException e) {
-    return e.code() == ExitCode.UNAVAILABLE || e.code() == ExitCode.CONFIGURATION;
+  private static boolean isAbsence(AdminException e) {
+    return e.kind() == Kind.UNAVAILABLE || e.kind() == Kind.CONFIGURATION;
   }
 
-  private static ToolException absent(ToolException cause) {
-    return new ToolException(
-        ExitCode.DISCONNECTED,
+  private static AdminException absent(AdminException cause) {
+    return new AdminException(
+        Kind.DISCONNECTED,
         "Error: cluster is not available on this node: " + cause.getMessage(),
         cause.remedy());
   }
 
   private static ExitCode run(Context context, CommandLine line, MonitorDisplay display)
-      throws ToolException {
+      throws AdminException {
     if (line.hasOption("daemonize")) {
       MonitorDaemon daemon = new MonitorDaemon(context, line, display);
       return line.hasOption("foreground") ? daemon.run() : daemon.detach();
     }
     String file = line.getOptionValue("xml-file", "");
     if (!file.isEmpty()
-        || CibAccess.isOfFile(context)
+        || context.isOfFile()
         || !context.environment(CibAccess.PORT_VARIABLE).isEmpty()) {
-      CibAccess access = file.isEmpty() ? CibAccess.of(context) : CibAccess.ofFile(file);
+      CibAccess access = file.isEmpty() ? context.cib() : CibAccess.ofFile(file);
       Source source = Source.ofFile(ZoneId.systemDefault());
       return display.draw(context.terminal(), access.query(""), source);
     }

@@ -1,12 +1,13 @@
 package io.systole.tools.pacemaker;
 
+import io.systole.admin.AdminException;
+import io.systole.admin.AdminException.Kind;
+import io.systole.admin.access.CibAccess;
 import io.systole.cib.NodeState;
 import io.systole.kernel.NodeName;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
 import io.systole.tools.Terminal;
-import io.systole.tools.ToolException;
-import io.systole.tools.cib.CibAccess;
 import io.systole.xml.Element;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -42,7 +43,7 @@ final class NodeTool implements PacemakerCommand {
   }
 
   @Override
-  public ExitCode run(Context context, CommandLine line) throws ToolException {
+  public ExitCode run(Context context, CommandLine line) throws AdminException {
     // Agents ask for the partition by "-l -p".
     String asked =
         line.hasOption("list") && line.hasOption("partition")
@@ -73,23 +74,23 @@ final class NodeTool implements PacemakerCommand {
   }
 
   private static Element node(Context context, String attribute, String value)
-      throws ToolException {
+      throws AdminException {
     List<Element> nodes = context.daemons().query("nodes").children("node");
     return nodes.stream()
         .filter(node -> NodeName.same(node.attribute(attribute, ""), value))
         .findFirst()
         .orElseThrow(() ->
-            context.noSuch(
+            AdminException.noSuch(
                 "node", value, nodes.stream().map(node -> node.attribute(attribute, "")).toList()));
   }
 
   /** A node that may still hold resources stays: the cluster could not fence it otherwise. */
-  private static void remove(Context context, CommandLine line) throws ToolException {
+  private static void remove(Context context, CommandLine line) throws AdminException {
     if (!line.hasOption("force")) {
-      throw ToolException.usage("--remove also deletes the node's attributes", "Add --force.");
+      throw AdminException.usage("--remove also deletes the node's attributes", "Add --force.");
     }
     String given = line.getOptionValue("remove");
-    CibAccess access = CibAccess.of(context);
+    CibAccess access = context.cib();
     List<Element> entries =
         access
             .query("")
@@ -102,10 +103,8 @@ final class NodeTool implements PacemakerCommand {
         .filter(entry -> entry.is("node_state"))
         .map(NodeState::new)
         .anyMatch(state -> state.hasController() || state.isExpectedUp())) {
-      throw new ToolException(
-          ExitCode.UNSAFE,
-          given + " may still run resources",
-          "Stop the cluster there, or fence it.");
+      throw new AdminException(
+          Kind.UNSAFE, given + " may still run resources", "Stop the cluster there, or fence it.");
     }
     if (!entries.isEmpty()) {
       access.edit(
@@ -117,7 +116,7 @@ final class NodeTool implements PacemakerCommand {
     }
   }
 
-  private static void list(Context context, Element state) throws ToolException {
+  private static void list(Context context, Element state) throws AdminException {
     for (Element node : context.daemons().query("nodes").children("node")) {
       String name = node.attribute("uname", node.id());
       boolean member =

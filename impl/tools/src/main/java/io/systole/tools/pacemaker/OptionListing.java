@@ -5,7 +5,7 @@ import io.systole.cib.options.CibOption;
 import io.systole.cib.options.OptionFacts;
 import io.systole.cib.options.OptionScope;
 import io.systole.cib.options.OptionType;
-import io.systole.daemons.runtime.Builds;
+import io.systole.node.Builds;
 import io.systole.scheduler.display.Bullets;
 import io.systole.xml.Element;
 

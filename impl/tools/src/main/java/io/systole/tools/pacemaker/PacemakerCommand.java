@@ -1,8 +1,8 @@
 package io.systole.tools.pacemaker;
 
+import io.systole.admin.AdminException;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
-import io.systole.tools.ToolException;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Options;
 
@@ -17,16 +17,16 @@ public interface PacemakerCommand {
   Options options();
 
   /** Refuses values of options before the form of the output is chosen. */
-  default void check(CommandLine line) throws ToolException {}
+  default void check(CommandLine line) throws AdminException {}
 
-  ExitCode run(Context context, CommandLine line) throws ToolException;
+  ExitCode run(Context context, CommandLine line) throws AdminException;
 
   /**
    * The same for commands that write for programs what they were asked.
    *
    * @param request the command line as it was given
    */
-  default ExitCode answer(Context context, CommandLine line, String request) throws ToolException {
+  default ExitCode answer(Context context, CommandLine line, String request) throws AdminException {
     return run(context, line);
   }
 }

@@ -2,13 +2,16 @@ package io.systole.tools.pacemaker;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
+import io.systole.admin.AdminException;
+import io.systole.admin.AdminException.Kind;
+import io.systole.admin.Caller;
+import io.systole.admin.Version;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
 import io.systole.tools.Help;
 import io.systole.tools.OutputFormat;
 import io.systole.tools.Terminal;
 import io.systole.tools.ToolException;
-import io.systole.tools.Version;
 import io.systole.tools.report.ReportCommand;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -41,7 +44,7 @@ public final class PacemakerCommands {
 
   public static void main(String[] args) {
     ExitCode code =
-        new PacemakerCommands(all(), Terminal.ofProcess(), Context::ofProcess).run(List.of(args));
+        new PacemakerCommands(all(), Terminal.ofProcess(), Caller::ofProcess).run(List.of(args));
     System.out.flush();
     System.exit(code.status());
   }
@@ -81,20 +84,20 @@ public final class PacemakerCommands {
     }
     try {
       return run(command, args.subList(1, args.size()));
-    } catch (ToolException e) {
+    } catch (AdminException e) {
       terminal.err().println(command.name() + ": " + e.getMessage());
       boolean detailed =
           terminal.interactive()
               || args.contains("--verbose")
               || args.stream().anyMatch(arg -> arg.matches("-V+"));
-      if (!e.remedy().isEmpty() && (detailed || !e.isTerse())) {
+      if (!e.remedy().isEmpty() && (detailed || !ToolException.isTerse(e))) {
         terminal.err().println("  " + e.remedy());
       }
-      return e.code();
+      return ExitCode.of(e);
     }
   }
 
-  private ExitCode run(PacemakerCommand command, List<String> args) throws ToolException {
+  private ExitCode run(PacemakerCommand command, List<String> args) throws AdminException {
     Options options = options(command);
     try {
       CommandLine line = parse(options, args);
@@ -109,7 +112,7 @@ public final class PacemakerCommands {
       command.check(line);
       return run(command, line, ShellWords.line(command.name(), args));
     } catch (ParseException e) {
-      throw ToolException.usage(
+      throw AdminException.usage(
           Objects.requireNonNullElse(e.getMessage(), "the options are wrong"),
           "See: " + command.name() + " --help");
     } catch (OutOfMemoryError e) {
@@ -118,7 +121,7 @@ public final class PacemakerCommands {
   }
 
   private ExitCode run(PacemakerCommand command, CommandLine line, String request)
-      throws ToolException {
+      throws AdminException {
     String file = line.getOptionValue(PacemakerOptions.OUTPUT_TO, "-");
     if (file.equals("-")) {
       return run(command, line, request, terminal);
@@ -127,23 +130,23 @@ public final class PacemakerCommands {
       Terminal written = new Terminal(out, terminal.err(), false);
       return run(command, line, request, written);
     } catch (IOException e) {
-      throw new ToolException(
-          ExitCode.CANNOT_CREATE, file + " can't be written: " + e, "Name another file.");
+      throw new AdminException(
+          Kind.CANNOT_CREATE, file + " can't be written: " + e, "Name another file.");
     }
   }
 
   private ExitCode run(PacemakerCommand command, CommandLine line, String request, Terminal written)
-      throws ToolException {
+      throws AdminException {
     try (Context context = Context.of(line, written, environment, request)) {
       try {
         return command.answer(context, line, request);
-      } catch (ToolException e) {
+      } catch (AdminException e) {
         if (!OutputFormat.isXml(line)) {
           throw e;
         }
         String why = command.name() + ": " + e.getMessage();
-        PacemakerResults.printFailure(context, ImmutableList.of(), e.code(), why);
-        return e.code();
+        PacemakerResults.printFailure(context, ImmutableList.of(), ExitCode.of(e), why);
+        return ExitCode.of(e);
       }
     }
   }

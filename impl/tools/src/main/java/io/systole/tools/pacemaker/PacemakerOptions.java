@@ -1,10 +1,10 @@
 package io.systole.tools.pacemaker;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.admin.AdminException;
 import io.systole.cib.resources.PosixPattern;
 import io.systole.cib.values.Values;
 import io.systole.tools.OutputFormat;
-import io.systole.tools.ToolException;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
@@ -77,35 +77,35 @@ final class PacemakerOptions {
     return options;
   }
 
-  static String needed(CommandLine line, String name) throws ToolException {
+  static String needed(CommandLine line, String name) throws AdminException {
     String value = line.getOptionValue(name);
     if (value == null) {
-      throw ToolException.usage("--" + name + " is missing", "See --help.");
+      throw AdminException.usage("--" + name + " is missing", "See --help.");
     }
     return value;
   }
 
   /** The one of these options that was given: a command does one thing at a time. */
-  static String theOne(CommandLine line, String... names) throws ToolException {
+  static String theOne(CommandLine line, String... names) throws AdminException {
     String given = null;
     for (String name : names) {
       if (line.hasOption(name)) {
         if (given != null) {
-          throw ToolException.usage(
+          throw AdminException.usage(
               "--" + given + " and --" + name + " exclude each other", "Give one of them.");
         }
         given = name;
       }
     }
     if (given == null) {
-      throw ToolException.usage(
+      throw AdminException.usage(
           "nothing was asked for", "Give one of --" + String.join(", --", names) + ".");
     }
     return Objects.requireNonNull(given);
   }
 
   /** The value of an option that is a time, such as {@code 30} or {@code 2min}. */
-  static Optional<Duration> time(CommandLine line, String name) throws ToolException {
+  static Optional<Duration> time(CommandLine line, String name) throws AdminException {
     String value = line.getOptionValue(name);
     if (value == null) {
       return Optional.empty();
@@ -114,17 +114,17 @@ final class PacemakerOptions {
         Values.strictDuration(value)
             .filter(time -> !time.isNegative())
             .orElseThrow(() ->
-                ToolException.usage(
+                AdminException.usage(
                     "--" + name + " '" + value + "' is no time", "Write it as 30, 30s or 2min.")));
   }
 
   /** The names that {@code --pattern} matches. */
-  static Predicate<String> pattern(CommandLine line) throws ToolException {
+  static Predicate<String> pattern(CommandLine line) throws AdminException {
     String text = needed(line, "pattern");
     PosixPattern pattern =
         PosixPattern.compile(text)
             .orElseThrow(() ->
-                ToolException.usage(
+                AdminException.usage(
                     "--pattern '" + text + "' can't be read",
                     "Give an extended regular expression."));
     return name -> pattern.find(name).isPresent();

@@ -5,12 +5,12 @@ import static com.google.common.base.Strings.lenientFormat;
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Maps;
+import io.systole.admin.AdminException;
 import io.systole.cib.values.Values;
 import io.systole.scheduler.display.Bullets;
 import io.systole.scheduler.state.Digests;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
-import io.systole.tools.ToolException;
 import io.systole.xml.Element;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -26,7 +26,7 @@ final class ParameterDigests {
 
   private ParameterDigests() {}
 
-  static void show(ResourceRequest request) throws ToolException {
+  static void show(ResourceRequest request) throws AdminException {
     Resource resource = request.resource();
     Node node = request.node(PacemakerOptions.needed(request.line(), "node"));
     Map<String, String> overrides = AgentAction.pairs(request.line().getArgList());

@@ -1,11 +1,11 @@
 package io.systole.tools.pacemaker;
 
+import io.systole.admin.AdminException;
+import io.systole.admin.AdminException.Kind;
 import io.systole.cib.FailCountKey;
 import io.systole.scheduler.state.HistoryEntry;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
-import io.systole.tools.ExitCode;
-import io.systole.tools.ToolException;
 import io.systole.xml.Element;
 import java.util.Comparator;
 import java.util.List;
@@ -18,12 +18,12 @@ final class ReportedFailure {
 
   private ReportedFailure() {}
 
-  static void record(ResourceRequest request) throws ToolException {
+  static void record(ResourceRequest request) throws AdminException {
     Resource resource = request.resource();
     List<Node> places =
         request.has("node") ? request.node().stream().toList() : request.places(false);
     if (!resource.isPrimitive() || places.size() != 1) {
-      throw ToolException.usage(
+      throw AdminException.usage(
           "--fail needs a primitive and one node", "Name them with --resource and --node.");
     }
     Node node = places.getFirst();
@@ -34,8 +34,8 @@ final class ReportedFailure {
             .flatMap(history -> history.children("lrm_rsc_op").stream())
             .max(Comparator.comparingInt(entry -> HistoryEntry.of(entry).callId()))
             .orElseThrow(() ->
-                new ToolException(
-                    ExitCode.NO_SUCH,
+                new AdminException(
+                    Kind.NO_SUCH,
                     id + " has never run on " + node.name(),
                     "See: crm_resource --locate"));
     String now = Long.toString(request.cluster().now());

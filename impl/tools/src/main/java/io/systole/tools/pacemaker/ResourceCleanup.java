@@ -6,6 +6,9 @@ import com.google.common.collect.Iterables;
 import com.google.common.collect.ListMultimap;
 import com.google.common.collect.Lists;
 import com.google.common.collect.MultimapBuilder;
+import io.systole.admin.AdminException;
+import io.systole.admin.AdminException.Kind;
+import io.systole.admin.access.CibFragments;
 import io.systole.cib.FailCountKey;
 import io.systole.cib.values.Score;
 import io.systole.cib.xpath.CibXPath;
@@ -14,9 +17,6 @@ import io.systole.scheduler.state.HistoryEntry;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 import io.systole.tools.Context;
-import io.systole.tools.ExitCode;
-import io.systole.tools.ToolException;
-import io.systole.tools.cib.CibFragments;
 import io.systole.xml.Element;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -57,7 +57,7 @@ public final class ResourceCleanup {
    * @return how many fail counts and times of failures were removed
    */
   public static int run(Context context, String resource, Optional<String> node)
-      throws ToolException {
+      throws AdminException {
     List<String> words = new ArrayList<>(List.of("--resource=" + resource));
     node.ifPresent(name -> words.add("--node=" + name));
     try {
@@ -72,7 +72,7 @@ public final class ResourceCleanup {
   }
 
   /** A member stands for its whole group, clone or bundle, unless {@code --force} is given. */
-  static ResourceCleanup of(ResourceRequest request) throws ToolException {
+  static ResourceCleanup of(ResourceRequest request) throws AdminException {
     if (!request.has("resource")) {
       return new ResourceCleanup(request, request.cluster().resources());
     }
@@ -83,7 +83,7 @@ public final class ResourceCleanup {
             : ResourceRequest.primitives(request.resource().top()).toList());
   }
 
-  ResourceCleanup(ResourceRequest request, List<Resource> meant) throws ToolException {
+  ResourceCleanup(ResourceRequest request, List<Resource> meant) throws AdminException {
     this.request = request;
     for (Resource resource : meant) {
       // Nothing would probe, and so stop, a resource that is not configured.
@@ -111,7 +111,7 @@ public final class ResourceCleanup {
    *
    * @param refresh whether also what has not failed is probed
    */
-  void clean(boolean refresh) throws ToolException {
+  void clean(boolean refresh) throws AdminException {
     clean(
         request.has("node")
             ? request.node().stream().toList()
@@ -131,14 +131,12 @@ public final class ResourceCleanup {
    * The histories go first, on all nodes together. Otherwise the cluster could start a resource
    * before it has probed the node where somebody has started it by hand.
    */
-  void clean(List<Node> nodes, boolean refresh) throws ToolException {
+  void clean(List<Node> nodes, boolean refresh) throws AdminException {
     ListMultimap<String, Element> removals = MultimapBuilder.treeKeys().arrayListValues().build();
     for (Node node : nodes) {
       if (!node.online() && node.unclean()) {
-        throw new ToolException(
-            ExitCode.UNSAFE,
-            node.name() + " is lost and may still run resources",
-            "Fence it first.");
+        throw new AdminException(
+            Kind.UNSAFE, node.name() + " is lost and may still run resources", "Fence it first.");
       }
       toProbe(node, refresh).forEach(id -> removals.put(id, removal(node, id)));
     }

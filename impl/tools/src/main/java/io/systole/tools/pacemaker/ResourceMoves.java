@@ -3,9 +3,11 @@ package io.systole.tools.pacemaker;
 import static com.google.common.base.Strings.lenientFormat;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.admin.AdminException;
+import io.systole.admin.AdminException.Kind;
 import io.systole.cib.rules.Dates;
 import io.systole.cib.rules.Moment;
-import io.systole.cib.rules.Span;
+import io.systole.cib.values.Span;
 import io.systole.kernel.NodeName;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
@@ -25,7 +27,7 @@ record ResourceMoves(ResourceRequest request) {
   private static final DateTimeFormatter DATE =
       DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss'Z'", Locale.ROOT);
 
-  void move() throws ToolException {
+  void move() throws AdminException {
     String id = request.wholeResource().configId();
     Optional<Node> node = request.node();
     if (node.isEmpty()) {
@@ -46,13 +48,13 @@ record ResourceMoves(ResourceRequest request) {
     }
   }
 
-  void ban() throws ToolException {
+  void ban() throws AdminException {
     String id = request.wholeResource().configId();
     List<Node> places =
         request.has("node") ? request.node().stream().toList() : request.places(false);
     List<Node> meant = places.size() > 1 ? request.places(true) : places;
     if (meant.size() != 1) {
-      throw ToolException.usage(
+      throw AdminException.usage(
           lenientFormat(
               "Resource '%s' not moved: active in %s locations.\n"
                   + "To prevent '%s' from running on a specific location, specify a node.",
@@ -62,7 +64,7 @@ record ResourceMoves(ResourceRequest request) {
     make(true, meant.getFirst());
   }
 
-  void clear() throws ToolException {
+  void clear() throws AdminException {
     Optional<String> resource =
         request.has("expired") && !request.has("resource")
             ? Optional.empty()
@@ -100,7 +102,7 @@ record ResourceMoves(ResourceRequest request) {
                 <= request.cluster().now());
   }
 
-  private boolean isPromoted() throws ToolException {
+  private boolean isPromoted() throws AdminException {
     return (request.has("promoted") || request.has("master"))
         && request.primitives().stream().anyMatch(ResourceMoves::isPromotable);
   }
@@ -110,7 +112,7 @@ record ResourceMoves(ResourceRequest request) {
     return parent != null && (parent.promotable() || isPromotable(parent));
   }
 
-  private void make(boolean ban, Node node) throws ToolException {
+  private void make(boolean ban, Node node) throws AdminException {
     String id = request.resource().configId();
     ManualConstraint constraint = new ManualConstraint(ban, id, node.name(), isPromoted(), until());
     constraint.make(request.access(), request.cluster().cib());
@@ -130,7 +132,7 @@ record ResourceMoves(ResourceRequest request) {
     }
   }
 
-  private Optional<String> until() throws ToolException {
+  private Optional<String> until() throws AdminException {
     String lifetime = request.line().getOptionValue("lifetime");
     if (lifetime == null) {
       return Optional.empty();
@@ -139,8 +141,8 @@ record ResourceMoves(ResourceRequest request) {
         Span.read(lifetime)
             .flatMap(Moment.ofEpochSecond(request.cluster().now(), 0)::plus)
             .orElseThrow(() ->
-                new ToolException(
-                    ExitCode.INVALID_PARAMETER,
+                new AdminException(
+                    Kind.INVALID_PARAMETER,
                     "--lifetime '" + lifetime + "' is no duration",
                     "Write it as PT30M or P1D."));
     return Optional.of(DATE.format(end.local()));

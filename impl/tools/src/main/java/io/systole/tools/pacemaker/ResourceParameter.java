@@ -4,13 +4,13 @@ import static com.google.common.base.Strings.lenientFormat;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
+import io.systole.admin.AdminException;
+import io.systole.admin.access.CibFragments;
 import io.systole.cib.resources.SetKind;
 import io.systole.scheduler.preferences.Preferences;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Parameters;
 import io.systole.scheduler.state.Resource;
-import io.systole.tools.ToolException;
-import io.systole.tools.cib.CibFragments;
 import io.systole.xml.Element;
 import io.systole.xml.XmlNames;
 import java.util.ArrayDeque;
@@ -42,7 +42,7 @@ final class ResourceParameter {
     this.kind = request.has("meta") ? SetKind.OPTIONS : other;
   }
 
-  void get() throws ToolException {
+  void get() throws AdminException {
     Resource resource = request.resource();
     String value = values(resource).get(name);
     if (value == null) {
@@ -54,7 +54,7 @@ final class ResourceParameter {
     }
   }
 
-  private Map<String, String> values(Resource resource) throws ToolException {
+  private Map<String, String> values(Resource resource) throws AdminException {
     ClusterState cluster = request.cluster();
     if (request.has("element")) {
       return request.element(resource).attributes();
@@ -69,11 +69,11 @@ final class ResourceParameter {
         : Parameters.of(cluster, resource, request.node().orElse(resource.status().onlyRunning()));
   }
 
-  void set() throws ToolException {
+  void set() throws AdminException {
     String value = PacemakerOptions.needed(request.line(), "parameter-value");
     if (request.has("element")) {
       if (!XmlNames.isAttributeName(name)) {
-        throw ToolException.usage(
+        throw AdminException.usage(
             "'" + name + "' can't be an attribute of an element", "Leave out --element.");
       }
       replace(request.element(request.resource()).with(name, value));
@@ -89,7 +89,7 @@ final class ResourceParameter {
     answer.add(settings.build());
   }
 
-  private Element set(Element owner, String value) throws ToolException {
+  private Element set(Element owner, String value) throws AdminException {
     Optional<Element> holder =
         sets(owner).filter(set -> pairs(set).findAny().isPresent()).findFirst();
     String setId =
@@ -117,7 +117,7 @@ final class ResourceParameter {
     return fragment;
   }
 
-  void delete() throws ToolException {
+  void delete() throws AdminException {
     if (request.has("element")) {
       replace(request.element(request.resource()).without(name));
       answer.note("Deleted attribute: " + name);
@@ -137,14 +137,14 @@ final class ResourceParameter {
   }
 
   /** With Pacemaker a replacement counts as a change even if nothing differs. */
-  private void replace(Element resource) throws ToolException {
+  private void replace(Element resource) throws AdminException {
     request
         .access()
         .edit(Element.of("replace", "section", "resources").plus(resource), Element.of("bump"));
   }
 
   /** The named resource, and with {@code --recursive} all that want to be where it is. */
-  private ImmutableSet<Resource> withDependents() throws ToolException {
+  private ImmutableSet<Resource> withDependents() throws AdminException {
     if (!request.has("recursive") || kind != SetKind.OPTIONS) {
       return ImmutableSet.of(request.resource());
     }
@@ -164,7 +164,7 @@ final class ResourceParameter {
   }
 
   /** Where a meta-attribute has to change to have an effect: a child's value overrules. */
-  private List<Element> owners(Resource resource, String verb) throws ToolException {
+  private List<Element> owners(Resource resource, String verb) throws AdminException {
     Element named = request.element(resource);
     if (kind != SetKind.OPTIONS || request.has("force")) {
       return ImmutableList.of(named);

@@ -3,6 +3,7 @@ package io.systole.tools.pacemaker;
 import static com.google.common.base.Strings.lenientFormat;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.admin.AdminException;
 import io.systole.kernel.AgentName;
 import io.systole.scheduler.display.Bullets;
 import io.systole.scheduler.display.ResourceListing;
@@ -10,7 +11,6 @@ import io.systole.scheduler.display.ResultWords;
 import io.systole.scheduler.state.HistoryEntry;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
-import io.systole.tools.ToolException;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import java.util.Comparator;
@@ -41,7 +41,7 @@ record ResourceQueries(ResourceRequest request) {
     request.answer().add(all.build());
   }
 
-  void configuration(boolean raw) throws ToolException {
+  void configuration(boolean raw) throws AdminException {
     Resource resource = request.resource();
     Element written = request.element(resource);
     String xml =
@@ -61,7 +61,7 @@ record ResourceQueries(ResourceRequest request) {
                     .plus(Element.builder("xml").text(xml).build())));
   }
 
-  void locate() throws ToolException {
+  void locate() throws AdminException {
     String id = PacemakerOptions.needed(request.line(), "resource");
     List<Node> places = request.places(false);
     List<Node> promoted = request.places(true);
@@ -83,7 +83,7 @@ record ResourceQueries(ResourceRequest request) {
     request.answer().add(nodes.build());
   }
 
-  void operations(boolean all) throws ToolException {
+  void operations(boolean all) throws AdminException {
     Map<String, Resource> meant = new HashMap<>();
     for (Resource resource :
         request.has("resource") ? request.primitives() : request.cluster().resources()) {

@@ -1,5 +1,9 @@
 package io.systole.tools.pacemaker;
 
+import io.systole.admin.AdminException;
+import io.systole.admin.AdminException.Kind;
+import io.systole.admin.access.CibAccess;
+import io.systole.admin.access.CibFragments;
 import io.systole.cib.upgrade.EffectiveCib;
 import io.systole.scheduler.Origin;
 import io.systole.scheduler.state.ClusterState;
@@ -9,8 +13,6 @@ import io.systole.scheduler.state.Role;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
 import io.systole.tools.ToolException;
-import io.systole.tools.cib.CibAccess;
-import io.systole.tools.cib.CibFragments;
 import io.systole.xml.Element;
 import java.util.Comparator;
 import java.util.List;
@@ -23,11 +25,11 @@ record ResourceRequest(
     Context context, CommandLine line, Answer answer, CibAccess access, ClusterState cluster) {
 
   static ResourceRequest read(Context context, CommandLine line, Answer answer)
-      throws ToolException {
+      throws AdminException {
     CibAccess access =
         line.hasOption("xml-file")
             ? CibAccess.ofFile(line.getOptionValue("xml-file"))
-            : CibAccess.of(context);
+            : context.cib();
     Origin origin = isOfFile(context, line) ? Origin.SAVED : Origin.LIVE;
     try {
       return new ResourceRequest(
@@ -37,17 +39,17 @@ record ResourceRequest(
           access,
           ClusterState.readPresent(
               EffectiveCib.of(access.query("")), System.currentTimeMillis() / 1000, origin));
-    } catch (ToolException e) {
-      if (e.code() != ExitCode.NOT_ALLOWED) {
+    } catch (AdminException e) {
+      if (e.kind() != Kind.NOT_ALLOWED) {
         throw e;
       }
       answer.warn("Could not obtain the current CIB: Permission denied");
-      throw e.inWords(FailureWords.OPERATION + e.code().description());
+      throw ToolException.inWords(e, FailureWords.OPERATION + ExitCode.of(e).description());
     }
   }
 
-  static boolean isOfFile(Context context, CommandLine line) throws ToolException {
-    return line.hasOption("xml-file") || CibAccess.isOfFile(context);
+  static boolean isOfFile(Context context, CommandLine line) throws AdminException {
+    return line.hasOption("xml-file") || context.isOfFile();
   }
 
   boolean has(String option) {
@@ -55,12 +57,12 @@ record ResourceRequest(
   }
 
   /** The same request, with the cluster as it is now. */
-  ResourceRequest again() throws ToolException {
+  ResourceRequest again() throws AdminException {
     return read(context, line, answer);
   }
 
   /** The resource that is named, or all its instances if it is cloned. Never empty. */
-  List<Resource> instances() throws ToolException {
+  List<Resource> instances() throws AdminException {
     String id = PacemakerOptions.needed(line, "resource");
     List<Resource> found =
         cluster.resources().stream()
@@ -70,17 +72,17 @@ record ResourceRequest(
       throw failure(
           ExitCode.NO_SUCH,
           "Resource '" + id + "' not found",
-          context.noSuch("resource", id, CibFragments.resourceIds(cluster.cib())).remedy());
+          AdminException.noSuch("resource", id, CibFragments.resourceIds(cluster.cib())).remedy());
     }
     return found;
   }
 
-  Resource resource() throws ToolException {
+  Resource resource() throws AdminException {
     return instances().getFirst();
   }
 
   /** The resource, for commands that can't tell the instances of a clone apart. */
-  Resource wholeResource() throws ToolException {
+  Resource wholeResource() throws AdminException {
     Resource resource = resource();
     if (!resource.configId().equals(line.getOptionValue("resource"))) {
       throw failure(
@@ -92,7 +94,7 @@ record ResourceRequest(
   }
 
   /** A resource as it is written in the configuration. */
-  Element element(Resource resource) throws ToolException {
+  Element element(Resource resource) throws AdminException {
     return CibFragments.resource(cluster.cib(), resource.configId())
         .orElseThrow(() ->
             failure(
@@ -102,7 +104,7 @@ record ResourceRequest(
   }
 
   /** The primitives that the named resource consists of. */
-  List<Resource> primitives() throws ToolException {
+  List<Resource> primitives() throws AdminException {
     return instances().stream().flatMap(ResourceRequest::primitives).toList();
   }
 
@@ -113,7 +115,7 @@ record ResourceRequest(
   }
 
   /** Where the named resource is active, in the order of the nodes. A bundle is on its hosts. */
-  List<Node> places(boolean promoted) throws ToolException {
+  List<Node> places(boolean promoted) throws AdminException {
     boolean onHosts = resource().isBundle();
     return primitives().stream()
         .filter(primitive -> !promoted || primitive.status().role() == Role.PROMOTED)
@@ -130,22 +132,22 @@ record ResourceRequest(
     return container == null ? Stream.of(node) : container.status().running().stream();
   }
 
-  Optional<Node> node() throws ToolException {
+  Optional<Node> node() throws AdminException {
     return has("node") ? Optional.of(node(line.getOptionValue("node"))) : Optional.empty();
   }
 
-  Node node(String name) throws ToolException {
+  Node node(String name) throws AdminException {
     Node node = cluster.node(name);
     if (node == null) {
       throw failure(
           ExitCode.NO_SUCH,
           "Node '" + name + "' not found",
-          context.noSuch("node", name, CibFragments.nodeNames(cluster.cib())).remedy());
+          AdminException.noSuch("node", name, CibFragments.nodeNames(cluster.cib())).remedy());
     }
     return node;
   }
 
-  private static ToolException failure(ExitCode code, String problem, String remedy) {
+  private static AdminException failure(ExitCode code, String problem, String remedy) {
     return ToolException.terse(
         code, problem + "\n" + FailureWords.OPERATION + code.description(), remedy);
   }

@@ -1,10 +1,10 @@
 package io.systole.tools.pacemaker;
 
+import io.systole.admin.AdminException;
+import io.systole.admin.AdminException.Kind;
+import io.systole.admin.access.WaitForIdle;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
-import io.systole.tools.ExitCode;
-import io.systole.tools.ToolException;
-import io.systole.tools.WaitForIdle;
 import io.systole.tools.resource.ManualConstraint;
 import io.systole.xml.Element;
 import java.time.Duration;
@@ -19,17 +19,17 @@ import java.util.Optional;
  */
 record ResourceRestart(ResourceRequest request, Duration timeout) {
 
-  void run() throws ToolException {
+  void run() throws AdminException {
     if (ResourceRequest.isOfFile(request.context(), request.line())) {
-      throw ToolException.usage(
+      throw AdminException.usage(
           "only a running cluster can restart a resource", "Unset CIB_file and CIB_shadow.");
     }
     Resource named = request.wholeResource();
     boolean cloned = named.top().isClone() || named.top().isBundle();
     String id = cloned ? named.top().id() : named.id();
     if (!isActive(request)) {
-      throw new ToolException(
-          ExitCode.NO_SUCH,
+      throw new AdminException(
+          Kind.NO_SUCH,
           id
               + " is not running "
               + request.node().map(node -> "on " + node.name()).orElse("anywhere")
@@ -37,8 +37,8 @@ record ResourceRestart(ResourceRequest request, Duration timeout) {
           "");
     }
     if (!named.status().managed()) {
-      throw new ToolException(
-          ExitCode.ERROR, id + " is not managed", "The cluster would not stop it.");
+      throw new AdminException(
+          Kind.ERROR, id + " is not managed", "The cluster would not stop it.");
     }
     Element ban = ban(id, request.node().filter(_ -> cloned));
     request
@@ -62,7 +62,7 @@ record ResourceRestart(ResourceRequest request, Duration timeout) {
     }
   }
 
-  private static boolean isActive(ResourceRequest now) throws ToolException {
+  private static boolean isActive(ResourceRequest now) throws AdminException {
     Optional<Node> only = now.node();
     return now.places(false).stream().anyMatch(node -> only.orElse(node).equals(node));
   }
@@ -90,7 +90,7 @@ record ResourceRestart(ResourceRequest request, Duration timeout) {
     return Element.of("rsc_location", "id", id, "rsc", resource).plus(rule.build());
   }
 
-  private static ToolException failed(String id, String verb) {
-    return new ToolException(ExitCode.ERROR, id + " did not " + verb, "See: systole why " + id);
+  private static AdminException failed(String id, String verb) {
+    return new AdminException(Kind.ERROR, id + " did not " + verb, "See: systole why " + id);
   }
 }

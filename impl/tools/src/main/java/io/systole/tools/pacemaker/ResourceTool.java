@@ -2,11 +2,11 @@ package io.systole.tools.pacemaker;
 
 import static com.google.common.base.Strings.lenientFormat;
 
+import io.systole.admin.AdminException;
+import io.systole.admin.access.CibFragments;
+import io.systole.admin.access.WaitForIdle;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
-import io.systole.tools.ToolException;
-import io.systole.tools.WaitForIdle;
-import io.systole.tools.cib.CibFragments;
 import io.systole.xml.Element;
 import java.time.Duration;
 import java.util.Arrays;
@@ -33,7 +33,7 @@ final class ResourceTool implements PacemakerCommand {
   }
 
   @Override
-  public void check(CommandLine line) throws ToolException {
+  public void check(CommandLine line) throws AdminException {
     OptionListing _ = AgentQueries.options(line.getOptionValue("list-options", "primitive"));
   }
 
@@ -109,7 +109,7 @@ final class ResourceTool implements PacemakerCommand {
   }
 
   @Override
-  public ExitCode run(Context context, CommandLine line) throws ToolException {
+  public ExitCode run(Context context, CommandLine line) throws AdminException {
     String what = asked(line);
     boolean runsAgent = AgentAction.commands().hasLongOption(what);
     check(line, runsAgent, runsAgent || what.equals("digests"));
@@ -129,7 +129,7 @@ final class ResourceTool implements PacemakerCommand {
     return answer.end(ExitCode.OK);
   }
 
-  private static void run(String what, ResourceRequest request) throws ToolException {
+  private static void run(String what, ResourceRequest request) throws AdminException {
     ResourceQueries queries = new ResourceQueries(request);
     switch (what) {
       case "list" -> queries.list();
@@ -156,12 +156,12 @@ final class ResourceTool implements PacemakerCommand {
     }
   }
 
-  static Optional<Duration> timeout(CommandLine line) throws ToolException {
+  static Optional<Duration> timeout(CommandLine line) throws AdminException {
     return PacemakerOptions.time(line, line.hasOption("timeout") ? "timeout" : "time-limit")
         .filter(Duration::isPositive);
   }
 
-  private static String asked(CommandLine line) throws ToolException {
+  private static String asked(CommandLine line) throws AdminException {
     Options details = details();
     String[] given =
         Arrays.stream(line.getOptions())
@@ -173,18 +173,18 @@ final class ResourceTool implements PacemakerCommand {
   }
 
   private static void check(CommandLine line, boolean runsAgent, boolean takesWords)
-      throws ToolException {
+      throws AdminException {
     List<String> words = line.getArgList();
     if (!takesWords && !words.isEmpty()) {
       StringBuilder text = new StringBuilder("non-option ARGV-elements:");
       for (int i = 0; i < words.size(); i++) {
         text.append(lenientFormat("\n[%s of %s] %s", i + 1, words.size(), words.get(i)));
       }
-      throw ToolException.usage(text.toString(), "");
+      throw AdminException.usage(text.toString(), "");
     }
     boolean namesAgent = Stream.of("class", "agent", "provider").anyMatch(line::hasOption);
     if (namesAgent && (line.hasOption("resource") || !runsAgent)) {
-      throw ToolException.usage(
+      throw AdminException.usage(
           "--class, --agent, and --provider "
               + (line.hasOption("resource")
                   ? "cannot be used with -r/--resource"
@@ -193,7 +193,7 @@ final class ResourceTool implements PacemakerCommand {
     }
   }
 
-  private static void delete(ResourceRequest request) throws ToolException {
+  private static void delete(ResourceRequest request) throws AdminException {
     String id = PacemakerOptions.needed(request.line(), "resource");
     String type =
         request.line().getOptionValue("resource-type", request.line().getOptionValue("timeout"));
@@ -202,7 +202,7 @@ final class ResourceTool implements PacemakerCommand {
       return;
     }
     if (type == null || !found.get().is(type)) {
-      throw ToolException.usage(
+      throw AdminException.usage(
           "'" + id + "' is a " + found.get().name(), "Confirm that by --resource-type.");
     }
     request

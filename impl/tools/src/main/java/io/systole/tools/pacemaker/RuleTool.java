@@ -2,11 +2,11 @@ package io.systole.tools.pacemaker;
 
 import static com.google.common.base.Strings.lenientFormat;
 
+import io.systole.admin.AdminException;
 import io.systole.cib.rules.RuleStatus;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
 import io.systole.tools.ToolException;
-import io.systole.tools.cib.CibAccess;
 import io.systole.tools.rules.RuleCheck;
 import io.systole.xml.Element;
 import java.util.List;
@@ -40,7 +40,7 @@ final class RuleTool implements PacemakerCommand {
   }
 
   @Override
-  public ExitCode run(Context context, CommandLine line) throws ToolException {
+  public ExitCode run(Context context, CommandLine line) throws AdminException {
     if (!line.hasOption("check") || !line.hasOption("rule")) {
       throw ToolException.terse(
           ExitCode.USAGE,
@@ -100,16 +100,16 @@ final class RuleTool implements PacemakerCommand {
     };
   }
 
-  private static Element cib(Context context, CommandLine line) throws ToolException {
+  private static Element cib(Context context, CommandLine line) throws AdminException {
     String text = line.getOptionValue("xml-text");
     if (text == null) {
-      return CibAccess.of(context).query("");
+      return context.cib().query("");
     }
     try {
       return text.equals("-") ? Documents.read("-") : Documents.parse(text);
-    } catch (ToolException e) {
-      throw e.inWords(
-          "Couldn't parse input " + (text.equals("-") ? "from STDIN" : "string: " + text));
+    } catch (AdminException e) {
+      throw ToolException.inWords(
+          e, "Couldn't parse input " + (text.equals("-") ? "from STDIN" : "string: " + text));
     }
   }
 }

@@ -2,15 +2,15 @@ package io.systole.tools.pacemaker;
 
 import com.google.common.base.Splitter;
 import com.google.common.net.InetAddresses;
+import io.systole.admin.AdminException;
+import io.systole.admin.AdminException.Kind;
 import io.systole.cib.resources.NodeDefinition;
 import io.systole.cib.resources.NodeKind;
-import io.systole.daemons.runtime.ConfigurationException;
-import io.systole.daemons.runtime.NodeConfiguration;
-import io.systole.daemons.runtime.Secrets;
 import io.systole.kernel.NodeName;
+import io.systole.node.config.ConfigurationException;
+import io.systole.node.config.NodeConfiguration;
+import io.systole.node.secrets.Secrets;
 import io.systole.tools.Context;
-import io.systole.tools.ExitCode;
-import io.systole.tools.ToolException;
 import io.systole.tools.shell.NodeShell;
 import io.systole.tools.shell.Shell;
 import io.systole.xml.Element;
@@ -94,7 +94,7 @@ final class SecretCopies {
   }
 
   /** Fails unless every node answers and can store secrets. */
-  void checkReach() throws ToolException {
+  void checkReach() throws AdminException {
     onAll(
         "",
         "",
@@ -103,12 +103,12 @@ final class SecretCopies {
   }
 
   /** Returns when every node has the secret on its disk. */
-  void send(Secret secret) throws ToolException {
+  void send(Secret secret) throws AdminException {
     onAll(RECEIVE, secret.line(), "The CIB was not changed. Repeat the command.");
   }
 
   /** Gives every node that can be reached these secrets, and takes all others away. */
-  void replaceAll(List<Secret> secrets) throws ToolException {
+  void replaceAll(List<Secret> secrets) throws AdminException {
     List<String> kept = secrets.stream().map(s -> s.resource() + "/" + s.parameter()).toList();
     onAll(
         RECEIVE + assignment("kept", String.join("\n", kept)) + PRUNE,
@@ -116,28 +116,28 @@ final class SecretCopies {
         "Run cibsecret sync again when all nodes can be reached.");
   }
 
-  void remove(String resource, String parameter) throws ToolException {
+  void remove(String resource, String parameter) throws AdminException {
     onAll(
         assignment("resource", resource) + assignment("name", parameter) + REMOVE,
         "",
         "The CIB no longer names the secret. Run cibsecret sync to remove the remaining files.");
   }
 
-  private void onAll(String script, String input, String remedy) throws ToolException {
+  private void onAll(String script, String input, String remedy) throws AdminException {
     List<String> failures = new ArrayList<>();
     for (String node : nodes) {
       try {
         run(node, script, input);
-      } catch (ToolException e) {
+      } catch (AdminException e) {
         failures.add(node + " did not get the secrets; " + e.getMessage());
       }
     }
     if (!failures.isEmpty()) {
-      throw new ToolException(ExitCode.ERROR, String.join("\n", failures), remedy);
+      throw new AdminException(Kind.ERROR, String.join("\n", failures), remedy);
     }
   }
 
-  private void run(String node, String script, String input) throws ToolException {
+  private void run(String node, String script, String input) throws AdminException {
     boolean local = isOnThisMachine(node);
     Path folder = Secrets.of(local ? neighbour(node) : self).folder();
     Shell.Result result =
@@ -145,24 +145,24 @@ final class SecretCopies {
             .run(assignment("folder", folder.toString()) + PREPARE + script, Shell.bytes(input));
     if (result.status() != 0) {
       List<String> lines = Splitter.on('\n').omitEmptyStrings().splitToList(result.err());
-      throw new ToolException(
-          ExitCode.ERROR, lines.isEmpty() ? "status " + result.status() : lines.getLast(), "");
+      throw new AdminException(
+          Kind.ERROR, lines.isEmpty() ? "status " + result.status() : lines.getLast(), "");
     }
   }
 
-  private NodeShell remote(String node) throws ToolException {
+  private NodeShell remote(String node) throws AdminException {
     String named = context.environment(PROGRAM_VARIABLE);
     return NodeShell.over(named.isEmpty() ? "ssh" : named, node, NodeShell.BRIEF);
   }
 
-  private NodeConfiguration neighbour(String node) throws ToolException {
+  private NodeConfiguration neighbour(String node) throws AdminException {
     Path own = Objects.requireNonNull(self.file().toAbsolutePath().getParent());
     Path file = own.resolveSibling(node).resolve("systole.xml");
     try {
       return NodeConfiguration.read(file);
     } catch (ConfigurationException e) {
-      throw new ToolException(
-          ExitCode.CONFIGURATION,
+      throw new AdminException(
+          Kind.CONFIGURATION,
           "it runs on this machine too, and its configuration is not " + file,
           "");
     }

@@ -1,15 +1,17 @@
 package io.systole.tools.pacemaker;
 
 import com.google.common.collect.ImmutableList;
-import io.systole.daemons.runtime.NodeConfiguration;
-import io.systole.daemons.runtime.Secrets;
+import io.systole.admin.AdminException;
+import io.systole.admin.AdminException.Kind;
+import io.systole.admin.access.CibAccess;
+import io.systole.admin.access.CibFragments;
+import io.systole.admin.access.WaitForIdle;
+import io.systole.node.config.NodeConfiguration;
+import io.systole.node.secrets.Secrets;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
 import io.systole.tools.SecretInput;
 import io.systole.tools.ToolException;
-import io.systole.tools.WaitForIdle;
-import io.systole.tools.cib.CibAccess;
-import io.systole.tools.cib.CibFragments;
 import io.systole.xml.Element;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -57,13 +59,13 @@ final class SecretTool implements PacemakerCommand {
   }
 
   @Override
-  public ExitCode run(Context context, CommandLine line) throws ToolException {
+  public ExitCode run(Context context, CommandLine line) throws AdminException {
     List<String> words = line.getArgList();
     String command = words.isEmpty() ? "" : words.getFirst();
     boolean hasValue = command.equals("set") && words.size() == 4;
     int expected = hasValue ? 4 : command.equals("sync") ? 1 : 3;
     if (words.size() != expected) {
-      throw ToolException.usage(
+      throw AdminException.usage(
           "'" + String.join(" ", words) + "' is no command", "See: cibsecret --help");
     }
     NodeConfiguration node = context.configuration();
@@ -79,12 +81,12 @@ final class SecretTool implements PacemakerCommand {
       }
       return ExitCode.OK;
     } catch (Secrets.SecretException e) {
-      throw new ToolException(ExitCode.NO_SUCH, String.valueOf(e.getMessage()), "");
+      throw new AdminException(Kind.NO_SUCH, String.valueOf(e.getMessage()), "");
     }
   }
 
   private static void carryOut(Work work, String command, List<String> words)
-      throws ToolException, Secrets.SecretException {
+      throws AdminException, Secrets.SecretException {
     switch (command) {
       case "get" -> work.context().terminal().document(value(work) + "\n");
       case "check" -> {
@@ -95,65 +97,63 @@ final class SecretTool implements PacemakerCommand {
       case "unstash" -> unstash(work);
       case "delete" -> delete(work);
       default ->
-          throw ToolException.usage(
+          throw AdminException.usage(
               "there is no command '" + command + "'",
               "There are: set, get, check, stash, unstash, delete, sync.");
     }
   }
 
-  private static String newValue(List<String> words) throws ToolException {
+  private static String newValue(List<String> words) throws AdminException {
     return words.size() == 4 && !words.get(3).equals(FROM_INPUT)
         ? words.get(3)
         : SecretInput.read("Value of " + words.get(2) + " of " + words.get(1));
   }
 
-  private static String value(Work work) throws ToolException, Secrets.SecretException {
+  private static String value(Work work) throws AdminException, Secrets.SecretException {
     return work.secrets()
         .get(work.resource(), work.parameter())
         .orElseThrow(() ->
-            new ToolException(
-                ExitCode.NO_SUCH,
+            new AdminException(
+                Kind.NO_SUCH,
                 "this node has no secret " + work.parameter() + " of " + work.resource(),
                 "Set it, or copy the secrets of another node by cibsecret sync there."));
   }
 
-  private static void set(Work work, String value) throws ToolException, Secrets.SecretException {
+  private static void set(Work work, String value) throws AdminException, Secrets.SecretException {
     if (!work.cibToo()) {
       work.secrets().set(work.resource(), work.parameter(), value);
       return;
     }
     if (!inCib(work).orElse(Secrets.ELSEWHERE).equals(Secrets.ELSEWHERE)) {
-      throw new ToolException(
-          ExitCode.EXISTS,
+      throw new AdminException(
+          Kind.EXISTS,
           work.parameter() + " of " + work.resource() + " has a value in the CIB",
           "Move it out of the CIB with cibsecret stash, and set it then.");
     }
     hide(work, value);
   }
 
-  private static void stash(Work work) throws ToolException, Secrets.SecretException {
+  private static void stash(Work work) throws AdminException, Secrets.SecretException {
     String now = needed(work);
     if (now.equals(Secrets.ELSEWHERE)) {
-      throw new ToolException(
-          ExitCode.EXISTS,
-          work.parameter() + " of " + work.resource() + " is a secret already",
-          "");
+      throw new AdminException(
+          Kind.EXISTS, work.parameter() + " of " + work.resource() + " is a secret already", "");
     }
     hide(work, now);
   }
 
   /** Any node may run the agent as soon as the CIB names the secret, so the CIB comes last. */
-  private static void hide(Work work, String value) throws ToolException, Secrets.SecretException {
+  private static void hide(Work work, String value) throws AdminException, Secrets.SecretException {
     SecretCopies copies = reachAll(work);
     work.secrets().set(work.resource(), work.parameter(), value);
     copies.send(new SecretCopies.Secret(work.resource(), work.parameter(), value));
     putIntoCib(work, Secrets.ELSEWHERE);
   }
 
-  private static void unstash(Work work) throws ToolException, Secrets.SecretException {
+  private static void unstash(Work work) throws AdminException, Secrets.SecretException {
     if (!needed(work).equals(Secrets.ELSEWHERE)) {
-      throw new ToolException(
-          ExitCode.NO_SUCH, work.parameter() + " of " + work.resource() + " is no secret", "");
+      throw new AdminException(
+          Kind.NO_SUCH, work.parameter() + " of " + work.resource() + " is no secret", "");
     }
     String value = work.secrets().checked(work.resource(), work.parameter());
     SecretCopies copies = reachAll(work);
@@ -161,7 +161,7 @@ final class SecretTool implements PacemakerCommand {
     removeFiles(work, copies);
   }
 
-  private static void delete(Work work) throws ToolException, Secrets.SecretException {
+  private static void delete(Work work) throws AdminException, Secrets.SecretException {
     if (!work.cibToo()) {
       work.secrets().delete(work.resource(), work.parameter());
       return;
@@ -173,13 +173,13 @@ final class SecretTool implements PacemakerCommand {
 
   /** Monitors and the stop use the old parameters until the cluster has acted on the change. */
   private static void removeFiles(Work work, SecretCopies copies)
-      throws ToolException, Secrets.SecretException {
-    if (CibAccess.of(work.context()).isLive()) {
+      throws AdminException, Secrets.SecretException {
+    if (work.context().cib().isLive()) {
       try {
         WaitForIdle.await(work.context().cluster(), LONGEST_WAIT);
-      } catch (ToolException e) {
+      } catch (AdminException e) {
         throw new ToolException(
-            e.code(),
+            ExitCode.of(e),
             "the CIB is changed, but the files of the secret stay: " + e.getMessage(),
             "When the cluster is idle, remove them: cibsecret -C delete, then cibsecret sync.");
       }
@@ -188,45 +188,46 @@ final class SecretTool implements PacemakerCommand {
     copies.remove(work.resource(), work.parameter());
   }
 
-  private static SecretCopies reachAll(Work work) throws ToolException {
+  private static SecretCopies reachAll(Work work) throws AdminException {
     SecretCopies copies = copies(work.context(), work.node());
     copies.checkReach();
     return copies;
   }
 
   /** The files are those of this node's cluster, so no other CIB may decide about them. */
-  private static SecretCopies copies(Context context, NodeConfiguration node) throws ToolException {
-    if (!CibAccess.isOfFile(context) || Files.exists(node.socket("cib"))) {
+  private static SecretCopies copies(Context context, NodeConfiguration node)
+      throws AdminException {
+    if (!context.isOfFile() || Files.exists(node.socket("cib"))) {
       context.requireOwnCluster();
     }
-    return new SecretCopies(context, node, CibAccess.of(context).query(""));
+    return new SecretCopies(context, node, context.cib().query(""));
   }
 
-  private static String needed(Work work) throws ToolException {
+  private static String needed(Work work) throws AdminException {
     if (!work.cibToo()) {
-      throw ToolException.usage("this command is about the CIB", "Leave -C out.");
+      throw AdminException.usage("this command is about the CIB", "Leave -C out.");
     }
     return inCib(work)
         .orElseThrow(() ->
-            new ToolException(
-                ExitCode.NO_SUCH,
+            new AdminException(
+                Kind.NO_SUCH,
                 work.resource() + " has no parameter " + work.parameter() + " in the CIB",
                 ""));
   }
 
-  private static Optional<String> inCib(Work work) throws ToolException {
+  private static Optional<String> inCib(Work work) throws AdminException {
     return CibFragments.pair(resource(work, cib(work)), SET, work.parameter())
         .flatMap(pair -> pair.attribute("value"));
   }
 
-  private static void putIntoCib(Work work, String value) throws ToolException {
+  private static void putIntoCib(Work work, String value) throws AdminException {
     Element cib = cib(work);
     Element content = CibFragments.attribute(resource(work, cib), SET, work.parameter(), value);
     Element fragment = CibFragments.around(cib, work.resource(), content).orElseThrow();
     change(work, Element.of("modify", "section", "resources", "create", "true").plus(fragment));
   }
 
-  private static void removeFromCib(Work work) throws ToolException, Secrets.SecretException {
+  private static void removeFromCib(Work work) throws AdminException, Secrets.SecretException {
     // The files of a resource that was deleted can still be removed.
     Optional<Element> pair =
         work.secrets().names().containsKey(work.resource())
@@ -241,28 +242,28 @@ final class SecretTool implements PacemakerCommand {
     }
   }
 
-  private static Element cib(Work work) throws ToolException {
-    return CibAccess.of(work.context()).query("");
+  private static Element cib(Work work) throws AdminException {
+    return work.context().cib().query("");
   }
 
-  private static void change(Work work, Element edit) throws ToolException {
-    Element _ = CibAccess.of(work.context()).change(Element.of("change").plus(edit));
+  private static void change(Work work, Element edit) throws AdminException {
+    Element _ = work.context().cib().change(Element.of("change").plus(edit));
   }
 
-  private static Element resource(Work work, Element cib) throws ToolException {
+  private static Element resource(Work work, Element cib) throws AdminException {
     return CibFragments.resource(cib, work.resource())
         .orElseThrow(() -> noSuch(work, CibFragments.resourceIds(cib)));
   }
 
-  private static ToolException noSuch(Work work, ImmutableList<String> known) {
-    return work.context().noSuch("resource", work.resource(), known);
+  private static AdminException noSuch(Work work, ImmutableList<String> known) {
+    return AdminException.noSuch("resource", work.resource(), known);
   }
 
   /** A node that lacks a secret, such as a new one, must not take it from the others. */
   private static void sync(Context context, NodeConfiguration node, Secrets secrets)
-      throws ToolException, Secrets.SecretException {
+      throws AdminException, Secrets.SecretException {
     SecretCopies copies = copies(context, node);
-    Element cib = CibAccess.of(context).query("");
+    Element cib = context.cib().query("");
     for (Element primitive : cib.descendants().filter(e -> e.is("primitive")).toList()) {
       for (Element set : primitive.children(SET)) {
         for (Element pair : set.children("nvpair")) {

@@ -2,14 +2,15 @@ package io.systole.tools.pacemaker;
 
 import static com.google.common.base.Strings.lenientFormat;
 
+import io.systole.admin.AdminException;
+import io.systole.admin.AdminException.Kind;
+import io.systole.admin.access.ShadowCopy;
 import io.systole.cib.Cib;
 import io.systole.cib.CibException;
 import io.systole.cib.schema.GrammarName;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
 import io.systole.tools.ToolException;
-import io.systole.tools.cib.CibAccess;
-import io.systole.tools.cib.ShadowCopy;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import java.io.IOException;
@@ -61,7 +62,7 @@ final class ShadowTool implements PacemakerCommand {
   }
 
   @Override
-  public ExitCode run(Context context, CommandLine line) throws ToolException {
+  public ExitCode run(Context context, CommandLine line) throws AdminException {
     String what =
         PacemakerOptions.theOne(
             line,
@@ -89,9 +90,9 @@ final class ShadowTool implements PacemakerCommand {
           answer.add(copy.file().toString(), shadow.with("file", copy.file().toString()));
       case "display" -> {
         if (answer.isXml()) {
-          answer.add(shadow.plus(quoted("content", copy.read())));
+          answer.add(shadow.plus(quoted("content", read(copy))));
         } else {
-          answer.addDocument("content", copy.read());
+          answer.addDocument("content", read(copy));
         }
       }
       case "edit" -> {
@@ -108,19 +109,20 @@ final class ShadowTool implements PacemakerCommand {
     return Element.builder(name).text(Xml.writeBare(document)).build();
   }
 
-  private static ShadowCopy active(Context context) throws ToolException {
-    return ShadowCopy.active(context)
+  private static ShadowCopy active(Context context) throws AdminException {
+    return context
+        .shadow()
         .orElseThrow(() ->
             ToolException.terse(
                 ExitCode.NO_SUCH, "No active shadow configuration defined", "Set CIB_shadow."));
   }
 
-  private static ExitCode edit(ShadowCopy copy) throws ToolException {
+  private static ExitCode edit(ShadowCopy copy) throws AdminException {
     String editor = System.getenv("EDITOR");
     if (editor == null || editor.isEmpty()) {
-      throw new ToolException(ExitCode.NOT_ALLOWED, "EDITOR is not set", "Set it to an editor.");
+      throw new AdminException(Kind.NOT_ALLOWED, "EDITOR is not set", "Set it to an editor.");
     }
-    Element _ = copy.read();
+    Element _ = read(copy);
     try {
       int status =
           new ProcessBuilder("/bin/sh", "-c", editor + " \"$1\"", "sh", copy.file().toString())
@@ -129,24 +131,24 @@ final class ShadowTool implements PacemakerCommand {
               .waitFor();
       return status == 0 ? ExitCode.OK : ExitCode.ERROR;
     } catch (IOException e) {
-      throw new ToolException(ExitCode.ERROR, "the editor can't be started: " + e, "");
+      throw new AdminException(Kind.ERROR, "the editor can't be started: " + e, "");
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return ExitCode.ERROR;
     }
   }
 
-  private static Element original(Context context) throws ToolException {
+  private static Element original(Context context) throws AdminException {
     try {
-      return CibAccess.ofCluster(context).query("");
-    } catch (ToolException e) {
+      return context.originalCib().query("");
+    } catch (AdminException e) {
       throw FailureWords.of("Could not connect to CIB: ", e);
     }
   }
 
   private static ExitCode diff(Context context, Element shadow, Answer answer)
-      throws ToolException {
-    Element after = active(context).read();
+      throws AdminException {
+    Element after = read(active(context));
     try {
       Element patchset = DocumentDiff.between(original(context), Cib.of(after).root(), true);
       if (patchset.children("change").isEmpty()) {
@@ -157,14 +159,14 @@ final class ShadowTool implements PacemakerCommand {
       PatchText.lines(patchset).forEach(answer::note);
       return ExitCode.ERROR;
     } catch (CibException e) {
-      throw new ToolException(ExitCode.DATA, e.getMessage(), "Mend the copy first.");
+      throw new AdminException(Kind.DATA, e.getMessage(), "Mend the copy first.");
     }
   }
 
   private static void change(Context context, CommandLine line, String what, Answer answer)
-      throws ToolException {
-    ShadowCopy copy = ShadowCopy.named(context, line.getOptionValue(what));
-    Optional<ShadowCopy> active = ShadowCopy.active(context);
+      throws AdminException {
+    ShadowCopy copy = ShadowCopy.named(context::environment, line.getOptionValue(what));
+    Optional<ShadowCopy> active = context.shadow();
     if (!line.hasOption("force")) {
       refuseDanger(what, copy, active);
     }
@@ -176,7 +178,7 @@ final class ShadowTool implements PacemakerCommand {
       case "create-empty" -> {
         String schema = line.getOptionValue("validate-with", GrammarName.newest().text());
         if (GrammarName.of(schema).isEmpty()) {
-          throw ToolException.usage(
+          throw AdminException.usage(
               "there is no schema '" + schema + "'",
               "There are: " + String.join(", ", GrammarName.texts()) + ".");
         }
@@ -185,7 +187,7 @@ final class ShadowTool implements PacemakerCommand {
         tellUse(answer, CREATED, copy);
       }
       case "switch" -> {
-        Element _ = copy.read();
+        Element _ = read(copy);
         tellUse(answer, "To switch to the named shadow instance", copy);
       }
       case "commit" -> commit(context, line, copy);
@@ -202,10 +204,10 @@ final class ShadowTool implements PacemakerCommand {
   }
 
   private static void refuseDanger(String what, ShadowCopy copy, Optional<ShadowCopy> active)
-      throws ToolException {
+      throws AdminException {
     if (what.startsWith("create") && copy.exists()) {
-      throw new ToolException(
-          ExitCode.CANNOT_CREATE,
+      throw new AdminException(
+          Kind.CANNOT_CREATE,
           "A shadow instance '"
               + copy.name()
               + "' already exists.\n"
@@ -231,7 +233,7 @@ final class ShadowTool implements PacemakerCommand {
                         + " active one (%s).\n",
                     copy.name(), known.name()))
             .orElse("");
-    throw ToolException.usage(
+    throw AdminException.usage(
         lenientFormat(
             "The %s command %s.\n%s%s",
             what,
@@ -252,18 +254,27 @@ final class ShadowTool implements PacemakerCommand {
 
   /** The version is the cluster's to count, so that no other change in between is lost unseen. */
   private static void commit(Context context, CommandLine line, ShadowCopy copy)
-      throws ToolException {
-    Element cib = copy.read();
+      throws AdminException {
+    Element cib = read(copy);
     boolean all = line.hasOption("all");
     Element put =
         all
             ? cib
             : cib.child("configuration")
                 .orElseThrow(() ->
-                    new ToolException(
-                        ExitCode.DATA, copy.file() + " has no <configuration>", "Mend it first."));
+                    new AdminException(
+                        Kind.DATA, copy.file() + " has no <configuration>", "Mend it first."));
     Element replace = Element.of("replace", "section", all ? "" : "configuration").plus(put);
     Element _ = original(context);
-    CibAccess.ofCluster(context).edit(replace);
+    context.originalCib().edit(replace);
+  }
+
+  /** Scripts compare the message for a missing copy. */
+  private static Element read(ShadowCopy copy) throws AdminException {
+    try {
+      return copy.read();
+    } catch (AdminException e) {
+      throw copy.exists() ? e : ToolException.terse(ExitCode.of(e), e.getMessage(), e.remedy());
+    }
   }
 }

@@ -1,11 +1,10 @@
 package io.systole.tools.pacemaker;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.admin.AdminException;
+import io.systole.admin.access.CibFragments;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
-import io.systole.tools.ToolException;
-import io.systole.tools.cib.CibAccess;
-import io.systole.tools.cib.CibFragments;
 import io.systole.xml.Element;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,7 +43,7 @@ final class StandbyTool implements PacemakerCommand {
   }
 
   @Override
-  public ExitCode run(Context context, CommandLine line) throws ToolException {
+  public ExitCode run(Context context, CommandLine line) throws AdminException {
     List<String> same = new ArrayList<>(ImmutableList.of("--name=standby", "--default=off"));
     for (Option option : line.getOptions()) {
       if (options().hasLongOption(option.getLongOpt())) {
@@ -60,8 +59,8 @@ final class StandbyTool implements PacemakerCommand {
   }
 
   /** Whether the value that counts is in the configuration. */
-  private static boolean isPermanent(Context context, CommandLine line) throws ToolException {
-    Element cib = CibAccess.of(context).query("");
+  private static boolean isPermanent(Context context, CommandLine line) throws AdminException {
+    Element cib = context.cib().query("");
     return CibFragments.node(cib, LocalNode.orNamed(context, line.getOptionValue("node", "")))
         .filter(node -> !CibFragments.isSetUntilReboot(cib, node.id(), "standby"))
         .flatMap(node -> CibFragments.pair(node, "instance_attributes", "standby"))

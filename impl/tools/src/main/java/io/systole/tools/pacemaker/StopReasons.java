@@ -3,13 +3,13 @@ package io.systole.tools.pacemaker;
 import static com.google.common.base.Strings.lenientFormat;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.admin.AdminException;
 import io.systole.cib.options.ClusterOption;
 import io.systole.cib.options.ResourceOption;
 import io.systole.scheduler.display.ResourceListing;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.state.Role;
-import io.systole.tools.ToolException;
 import io.systole.xml.Element;
 import java.util.List;
 import java.util.Optional;
@@ -17,7 +17,7 @@ import java.util.Optional;
 /** {@code crm_resource --why}: the settings that keep a resource from running. */
 record StopReasons(ResourceRequest request) {
 
-  void show() throws ToolException {
+  void show() throws AdminException {
     if (request.has("resource")) {
       request
           .answer()
@@ -36,7 +36,7 @@ record StopReasons(ResourceRequest request) {
   }
 
   private Element describe(Resource resource, List<Resource> primitives, Element.Builder reason)
-      throws ToolException {
+      throws AdminException {
     Optional<Node> node = request.node();
     boolean runs =
         primitives.stream()

@@ -3,11 +3,11 @@ package io.systole.tools.pacemaker;
 import static com.google.common.base.Strings.lenientFormat;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.admin.AdminException;
 import io.systole.cib.rules.Moment;
 import io.systole.cib.values.Values;
 import io.systole.scheduler.display.Bullets;
 import io.systole.tools.ExitCode;
-import io.systole.tools.ToolException;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import java.util.ArrayList;
@@ -25,7 +25,7 @@ final class TicketAnswers {
 
   /** The tickets, each on a line. */
   static ExitCode list(Answer answer, CommandLine line, ImmutableList<Element> tickets)
-      throws ToolException {
+      throws AdminException {
     if (answer.isXml()) {
       Element.Builder all = Element.builder("tickets");
       tickets.forEach(ticket -> all.child(summary(ticket)));
@@ -90,7 +90,7 @@ final class TicketAnswers {
   }
 
   /** What is stored of a ticket, or of all of them. */
-  static ExitCode state(Answer answer, Tickets tickets, String id) throws ToolException {
+  static ExitCode state(Answer answer, Tickets tickets, String id) throws AdminException {
     ImmutableList<Element> found =
         id.isEmpty()
             ? tickets.states()
@@ -107,7 +107,7 @@ final class TicketAnswers {
   }
 
   /** The constraints that need a ticket. For a program also their resources, by their ids. */
-  static ExitCode constraints(Answer answer, Tickets tickets, String id) throws ToolException {
+  static ExitCode constraints(Answer answer, Tickets tickets, String id) throws AdminException {
     ImmutableList<Element> found = tickets.constraints(id);
     if (found.isEmpty()) {
       return answer.fail(

@@ -3,11 +3,12 @@ package io.systole.tools.pacemaker;
 import static com.google.common.base.Strings.lenientFormat;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.admin.AdminException;
+import io.systole.admin.AdminException.Kind;
+import io.systole.admin.access.CibAccess;
 import io.systole.cib.values.Values;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
-import io.systole.tools.ToolException;
-import io.systole.tools.cib.CibAccess;
 import io.systole.xml.Element;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -64,8 +65,8 @@ final class TicketTool implements PacemakerCommand {
   }
 
   @Override
-  public ExitCode run(Context context, CommandLine line) throws ToolException {
-    CibAccess access = CibAccess.of(context);
+  public ExitCode run(Context context, CommandLine line) throws AdminException {
+    CibAccess access = context.cib();
     String file = line.getOptionValue("xml-file");
     Tickets tickets = new Tickets(file == null ? access.query("") : Documents.read(file));
     Answer answer = new Answer(context, line);
@@ -88,23 +89,23 @@ final class TicketTool implements PacemakerCommand {
     return change(access, answer, tickets, line);
   }
 
-  private static String needed(String id) throws ToolException {
+  private static String needed(String id) throws AdminException {
     if (id.isEmpty()) {
-      throw ToolException.usage("Must supply ticket ID with -t", "");
+      throw AdminException.usage("Must supply ticket ID with -t", "");
     }
     return id;
   }
 
-  private static ImmutableList<Element> one(Tickets tickets, String id) throws ToolException {
+  private static ImmutableList<Element> one(Tickets tickets, String id) throws AdminException {
     return ImmutableList.of(
         tickets
             .find(id)
             .orElseThrow(
-                () -> new ToolException(ExitCode.NO_SUCH, "No such ticket '" + id + "'", "")));
+                () -> new AdminException(Kind.NO_SUCH, "No such ticket '" + id + "'", "")));
   }
 
   private static ExitCode attribute(Answer answer, CommandLine line, Tickets tickets, String id)
-      throws ToolException {
+      throws AdminException {
     String name = line.getOptionValue("get-attr");
     Optional<String> value =
         tickets
@@ -122,7 +123,7 @@ final class TicketTool implements PacemakerCommand {
 
   private static ExitCode cleanUp(
       CibAccess access, Answer answer, Tickets tickets, String id, boolean force)
-      throws ToolException {
+      throws AdminException {
     if (!force && Values.isTrue(one(tickets, id).getFirst().attribute(GRANTED, ""))) {
       throw revoking(id);
     }
@@ -134,11 +135,11 @@ final class TicketTool implements PacemakerCommand {
   }
 
   private static ExitCode change(CibAccess access, Answer answer, Tickets tickets, CommandLine line)
-      throws ToolException {
+      throws AdminException {
     Map<String, String> set = asked(line);
     String[] removed = line.getOptionValues("delete-attr");
     if (set.isEmpty() && removed == null) {
-      throw ToolException.usage("Must supply a command", "See: crm_ticket --help");
+      throw AdminException.usage("Must supply a command", "See: crm_ticket --help");
     }
     String id = needed(line.getOptionValue("ticket", ""));
     ImmutableList<String> remove =
@@ -168,7 +169,7 @@ final class TicketTool implements PacemakerCommand {
   }
 
   /** The attributes to set; where options contradict each other, the last one counts. */
-  private static Map<String, String> asked(CommandLine line) throws ToolException {
+  private static Map<String, String> asked(CommandLine line) throws AdminException {
     Map<String, String> set = new LinkedHashMap<>();
     for (Option option : line.getOptions()) {
       switch (option.getLongOpt()) {
@@ -184,11 +185,11 @@ final class TicketTool implements PacemakerCommand {
     String[] names = Objects.requireNonNullElse(line.getOptionValues("set-attr"), new String[0]);
     String[] values = Objects.requireNonNullElse(line.getOptionValues("attr-value"), new String[0]);
     if (names.length > values.length) {
-      throw ToolException.usage(
+      throw AdminException.usage(
           "Must supply attribute value with -v for -S " + names[values.length], "");
     }
     if (values.length > names.length) {
-      throw ToolException.usage(
+      throw AdminException.usage(
           "Must supply attribute name with -S for -v " + values[names.length], "");
     }
     for (int i = 0; i < names.length; i++) {
@@ -197,16 +198,16 @@ final class TicketTool implements PacemakerCommand {
     return set;
   }
 
-  private static ToolException granting(String id) {
-    return new ToolException(
-        ExitCode.NOT_ALLOWED,
+  private static AdminException granting(String id) {
+    return new AdminException(
+        Kind.NOT_ALLOWED,
         lenientFormat("This command cannot tell whether '%s' is granted to another site", id),
         "Make sure that it is not, then add --force.");
   }
 
-  private static ToolException revoking(String id) {
-    return new ToolException(
-        ExitCode.NOT_ALLOWED,
+  private static AdminException revoking(String id) {
+    return new AdminException(
+        Kind.NOT_ALLOWED,
         lenientFormat("Revoking '%s' can stop resources, or fence the nodes they run on", id),
         lenientFormat(
             "See crm_ticket --ticket %s --constraints; --standby stops them in order. To revoke"

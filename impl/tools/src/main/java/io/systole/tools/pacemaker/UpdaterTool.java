@@ -3,12 +3,13 @@ package io.systole.tools.pacemaker;
 import static com.google.common.base.Strings.lenientFormat;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.admin.AdminException;
+import io.systole.admin.AdminException.Kind;
 import io.systole.cib.UtilizationAttributes;
 import io.systole.protocol.attributes.Publication;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
 import io.systole.tools.OutputFormat;
-import io.systole.tools.ToolException;
 import io.systole.xml.Element;
 import java.time.Duration;
 import java.util.function.Predicate;
@@ -62,7 +63,7 @@ final class UpdaterTool implements PacemakerCommand {
   }
 
   @Override
-  public ExitCode run(Context context, CommandLine line) throws ToolException {
+  public ExitCode run(Context context, CommandLine line) throws AdminException {
     if (line.hasOption("query") || CHANGES.stream().noneMatch(line::hasOption)) {
       return query(context, line);
     }
@@ -71,7 +72,7 @@ final class UpdaterTool implements PacemakerCommand {
     return answer.end(ExitCode.OK);
   }
 
-  private static void change(Context context, CommandLine line) throws ToolException {
+  private static void change(Context context, CommandLine line) throws AdminException {
     String value = line.getOptionValue("update", line.getOptionValue("value"));
     value = line.getOptionValue("update-both", value);
     if (value == null && !line.hasOption("delete")) {
@@ -90,11 +91,11 @@ final class UpdaterTool implements PacemakerCommand {
     }
   }
 
-  private static String node(Context context, CommandLine line) throws ToolException {
+  private static String node(Context context, CommandLine line) throws AdminException {
     return LocalNode.spelling(context, LocalNode.orNamed(context, line.getOptionValue("node", "")));
   }
 
-  private static void updateDelay(Context context, CommandLine line) throws ToolException {
+  private static void updateDelay(Context context, CommandLine line) throws AdminException {
     String _ = PacemakerOptions.needed(line, "delay");
     for (Element attribute : known(context, line, "")) {
       context
@@ -107,14 +108,14 @@ final class UpdaterTool implements PacemakerCommand {
     }
   }
 
-  private static Publication publication(CommandLine line) throws ToolException {
+  private static Publication publication(CommandLine line) throws AdminException {
     return new Publication(
         line.hasOption("private"), PacemakerOptions.time(line, "delay").map(Duration::toMillis));
   }
 
   /** The names that a change is about. An update by name needs no query. */
   private static ImmutableList<String> changed(Context context, CommandLine line, String node)
-      throws ToolException {
+      throws AdminException {
     if (!line.hasOption("pattern")) {
       String name = PacemakerOptions.needed(line, "name");
       if (line.hasOption("utilization")) {
@@ -133,7 +134,7 @@ final class UpdaterTool implements PacemakerCommand {
 
   /** The attributes that are meant and have a value; of all nodes where {@code node} is empty. */
   private static ImmutableList<Element> known(Context context, CommandLine line, String node)
-      throws ToolException {
+      throws AdminException {
     Predicate<String> names = names(line);
     return context.cluster().attributes().children("attribute").stream()
         .filter(attribute -> attribute.attribute("value").isPresent())
@@ -151,19 +152,19 @@ final class UpdaterTool implements PacemakerCommand {
     return UtilizationAttributes.set(attribute.attribute("name", "")).equals("utilization");
   }
 
-  private static Predicate<String> names(CommandLine line) throws ToolException {
+  private static Predicate<String> names(CommandLine line) throws AdminException {
     return line.hasOption("pattern")
         ? PacemakerOptions.pattern(line)
         : PacemakerOptions.needed(line, "name")::equals;
   }
 
-  private static ExitCode query(Context context, CommandLine line) throws ToolException {
+  private static ExitCode query(Context context, CommandLine line) throws AdminException {
     boolean all = line.hasOption("all");
     String node = all ? "" : node(context, line);
     ImmutableList<Element> found = known(context, line, node);
     if (found.isEmpty()) {
-      throw new ToolException(
-          ExitCode.CONFIGURATION,
+      throw new AdminException(
+          Kind.CONFIGURATION,
           lenientFormat(
               "Could not query value of %s: attribute does not exist",
               line.getOptionValue("name", line.getOptionValue("pattern"))),

@@ -3,14 +3,14 @@ package io.systole.tools.pacemaker;
 import static com.google.common.base.Strings.lenientFormat;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.admin.AdminException;
+import io.systole.admin.AdminException.Kind;
 import io.systole.cib.Finding;
 import io.systole.cib.check.UnpromotableClone;
 import io.systole.posix.PrivateFiles;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
 import io.systole.tools.OutputFormat;
-import io.systole.tools.ToolException;
-import io.systole.tools.cib.CibAccess;
 import io.systole.tools.verify.Verdict;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
@@ -53,13 +53,13 @@ final class VerifyTool implements PacemakerCommand {
   }
 
   @Override
-  public ExitCode run(Context context, CommandLine line) throws ToolException {
+  public ExitCode run(Context context, CommandLine line) throws AdminException {
     Element cib =
         switch (PacemakerOptions.theOne(line, "live-check", "xml-file", "xml-text", "xml-pipe")) {
           case "xml-file" -> Documents.read(line.getOptionValue("xml-file"));
           case "xml-text" -> Documents.parse(line.getOptionValue("xml-text"));
           case "xml-pipe" -> Documents.read("-");
-          default -> CibAccess.of(context).query("");
+          default -> context.cib().query("");
         };
     if (line.hasOption("save-xml")) {
       save(Path.of(line.getOptionValue("save-xml")), cib);
@@ -119,12 +119,12 @@ final class VerifyTool implements PacemakerCommand {
     }
   }
 
-  private static void save(Path file, Element cib) throws ToolException {
+  private static void save(Path file, Element cib) throws AdminException {
     try {
       PrivateFiles.write(file, Xml.writeBare(cib));
     } catch (IOException e) {
-      throw new ToolException(
-          ExitCode.CANNOT_CREATE, "cannot write " + file + ": " + e, "Name another file.");
+      throw new AdminException(
+          Kind.CANNOT_CREATE, "cannot write " + file + ": " + e, "Name another file.");
     }
   }
 }

@@ -1,6 +1,8 @@
 package io.systole.tools.preflight;
 
 import com.google.common.collect.Multimaps;
+import io.systole.admin.AdminException;
+import io.systole.admin.agents.AgentCatalog;
 import io.systole.agents.AgentMetadata;
 import io.systole.cib.values.Values;
 import io.systole.kernel.AgentName;
@@ -10,8 +12,6 @@ import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Operation;
 import io.systole.scheduler.state.Resource;
-import io.systole.tools.ToolException;
-import io.systole.tools.resource.AgentCatalog;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -20,7 +20,7 @@ record AgentChecks(AgentChecks.Catalog agents, ClusterState cluster, Findings ou
   /** The agents of the node. */
   @FunctionalInterface
   interface Catalog {
-    AgentMetadata describe(AgentName agent) throws ToolException;
+    AgentMetadata describe(AgentName agent) throws AdminException;
   }
 
   void check(String self) {
@@ -44,7 +44,7 @@ record AgentChecks(AgentChecks.Catalog agents, ClusterState cluster, Findings ou
             users.stream()
                 .filter(user -> user.standard().equals("ocf"))
                 .forEach(user -> timeouts(user, metadata));
-          } catch (ToolException e) {
+          } catch (AdminException e) {
             out.add(
                 Check.AGENT_MISSING,
                 agent + " cannot be used: " + e.getMessage(),

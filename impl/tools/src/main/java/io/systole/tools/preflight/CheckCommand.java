@@ -1,22 +1,21 @@
 package io.systole.tools.preflight;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.admin.AdminException;
+import io.systole.admin.AdminException.Kind;
+import io.systole.admin.status.Services;
 import io.systole.cib.values.Values;
 import io.systole.cluster.corosync.CorosyncConf;
-import io.systole.daemons.runtime.NodeConfiguration;
 import io.systole.kernel.NodeName;
+import io.systole.node.config.NodeConfiguration;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.tools.Command;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
 import io.systole.tools.LongOptions;
 import io.systole.tools.OutputFormat;
-import io.systole.tools.ToolException;
-import io.systole.tools.cib.CibAccess;
-import io.systole.tools.resource.AgentCatalog;
 import io.systole.tools.shell.NodeShell;
 import io.systole.tools.shell.Shell;
-import io.systole.tools.status.Services;
 import io.systole.tools.status.WatchdogRefusals;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
@@ -56,7 +55,7 @@ public final class CheckCommand implements Command {
   }
 
   @Override
-  public ExitCode run(Context context, CommandLine line) throws ToolException {
+  public ExitCode run(Context context, CommandLine line) throws AdminException {
     context.noArguments(line);
     if (line.hasOption("silence")) {
       Silences.set(context, line);
@@ -64,7 +63,7 @@ public final class CheckCommand implements Command {
     }
     String format = line.getOptionValue("output-as", "text");
     if (!format.matches("text|xml|junit")) {
-      throw ToolException.usage("there is no format '" + format + "'", "Give text, xml or junit.");
+      throw AdminException.usage("there is no format '" + format + "'", "Give text, xml or junit.");
     }
     try {
       CorosyncConf conf =
@@ -84,13 +83,13 @@ public final class CheckCommand implements Command {
       }
       return code;
     } catch (CorosyncConf.MalformedException e) {
-      throw new ToolException(
-          ExitCode.CONFIGURATION, String.valueOf(e.getMessage()), "Correct the file.");
+      throw new AdminException(
+          Kind.CONFIGURATION, String.valueOf(e.getMessage()), "Correct the file.");
     }
   }
 
   private static Element check(Context context, CorosyncConf conf, boolean local)
-      throws ToolException, CorosyncConf.MalformedException {
+      throws AdminException, CorosyncConf.MalformedException {
     Findings whole = new Findings();
     Optional<ClusterState> cluster = ofCluster(context, conf, whole);
     List<Element> nodes = new ArrayList<>(List.of(ofThisNode(context, conf, cluster)));
@@ -112,8 +111,8 @@ public final class CheckCommand implements Command {
       throws CorosyncConf.MalformedException {
     ClusterState cluster;
     try {
-      cluster = Services.present(CibAccess.of(context).query(""));
-    } catch (ToolException e) {
+      cluster = Services.present(context.cib().query(""));
+    } catch (AdminException e) {
       out.add(Check.NOT_CHECKED, "the node does not run, so its CIB is not looked at", "", "");
       return Optional.empty();
     }
@@ -121,7 +120,7 @@ public final class CheckCommand implements Command {
     fencing.check(conf.nodes().size());
     new ResourceChecks(cluster, out).check(conf.nodes());
     try {
-      if (CibAccess.redirection(context).isEmpty()) {
+      if (context.redirection().isEmpty()) {
         fencing.ask(new RunningFencer(context.cluster(), cluster));
         for (Element refusal : WatchdogRefusals.of(context.cluster(), cluster)) {
           out.add(
@@ -131,7 +130,7 @@ public final class CheckCommand implements Command {
               refusal.attribute("remedy", ""));
         }
       }
-    } catch (ToolException e) {
+    } catch (AdminException e) {
       out.add(Check.NOT_CHECKED, "the devices are not looked at: " + e.getMessage(), "", "");
     }
     return Optional.of(cluster);
@@ -139,13 +138,13 @@ public final class CheckCommand implements Command {
 
   private static Element ofThisNode(
       Context context, CorosyncConf conf, Optional<ClusterState> cluster)
-      throws ToolException, CorosyncConf.MalformedException {
+      throws AdminException, CorosyncConf.MalformedException {
     Shell shell = NodeShell.local(NodeShell.BRIEF);
     Findings out = new Findings();
     Optional<NodeConfiguration> node = Optional.empty();
     try {
       node = Optional.of(context.configuration());
-    } catch (ToolException e) {
+    } catch (AdminException e) {
       out.add(Check.NOT_CHECKED, String.valueOf(e.getMessage()), "", "");
     }
     String self = node.isPresent() ? node.get().node().value() : shell.must("uname -n").strip();
@@ -155,7 +154,7 @@ public final class CheckCommand implements Command {
         .check(node.flatMap(known -> known.supervision().watchdog()));
     if (cluster.isPresent()) {
       new UnitChecks(shell, cluster.get(), out).check();
-      new AgentChecks(new AgentCatalog(context)::describe, cluster.get(), out).check(self);
+      new AgentChecks(context.agentCatalog()::describe, cluster.get(), out).check(self);
     }
     return out.in(
         Element.of("node", "name", self, "time-millis", Long.toString(System.currentTimeMillis())));
@@ -179,7 +178,7 @@ public final class CheckCommand implements Command {
                   "at most " + MAX_SKEW_MILLIS + " ms",
                   "timedatectl set-ntp true"));
       return node;
-    } catch (ToolException e) {
+    } catch (AdminException e) {
       out.add(
           Check.NOT_CHECKED,
           name + " is not looked at: " + e.remedy(),

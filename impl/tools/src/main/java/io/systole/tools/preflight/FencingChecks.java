@@ -3,13 +3,13 @@ package io.systole.tools.preflight;
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Maps;
+import io.systole.admin.AdminException;
 import io.systole.cib.options.ClusterOption;
 import io.systole.cib.values.Values;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Parameters;
 import io.systole.scheduler.state.Resource;
-import io.systole.tools.ToolException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,9 +23,9 @@ record FencingChecks(ClusterState cluster, Findings out) {
 
   /** What the running fencer knows. */
   interface Fencer {
-    boolean canFence(String node) throws ToolException;
+    boolean canFence(String node) throws AdminException;
 
-    boolean hasFenced(String node) throws ToolException;
+    boolean hasFenced(String node) throws AdminException;
   }
 
   void check(int nodes) {
@@ -53,7 +53,7 @@ record FencingChecks(ClusterState cluster, Findings out) {
     devices().forEach(this::device);
   }
 
-  void ask(Fencer fencer) throws ToolException {
+  void ask(Fencer fencer) throws AdminException {
     for (Node node : cluster.nodes()) {
       if (!node.isMember() || devices().isEmpty() || cluster.nodes().size() < 2) {
         continue;

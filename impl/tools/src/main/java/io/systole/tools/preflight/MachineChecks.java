@@ -3,10 +3,10 @@ package io.systole.tools.preflight;
 import com.google.common.base.Ascii;
 import com.google.common.hash.Hashing;
 import com.google.common.net.InetAddresses;
+import io.systole.admin.AdminException;
 import io.systole.cib.values.Values;
 import io.systole.cluster.corosync.CorosyncConf;
-import io.systole.daemons.runtime.Builds;
-import io.systole.tools.ToolException;
+import io.systole.node.Builds;
 import io.systole.tools.shell.Shell;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
@@ -24,7 +24,7 @@ record MachineChecks(Shell shell, CorosyncConf conf, Findings out) {
           + " redhat password CHANGEME)) { print qq(known) if length $F[1] > 12 &&"
           + " crypt($word, $F[1]) eq $F[1] }'";
 
-  void check(String self) throws ToolException, CorosyncConf.MalformedException {
+  void check(String self) throws AdminException, CorosyncConf.MalformedException {
     files();
     for (CorosyncConf.Node node : conf.nodes()) {
       addresses(node, node.name().equals(Optional.of(self)));
@@ -61,7 +61,7 @@ record MachineChecks(Shell shell, CorosyncConf conf, Findings out) {
     }
   }
 
-  private void files() throws ToolException {
+  private void files() throws AdminException {
     String digest =
         Hashing.sha256().hashString(conf.values().toString(), StandardCharsets.UTF_8).toString();
     out.same(
@@ -102,7 +102,7 @@ record MachineChecks(Shell shell, CorosyncConf conf, Findings out) {
     return setting.replaceFirst("^nodelist\\.node\\.?\\d+", "node");
   }
 
-  private void addresses(CorosyncConf.Node node, boolean own) throws ToolException {
+  private void addresses(CorosyncConf.Node node, boolean own) throws AdminException {
     String name = node.name().orElse("" + node.id());
     Set<String> interfaces = new HashSet<>();
     for (String address : node.addresses()) {
@@ -129,7 +129,7 @@ record MachineChecks(Shell shell, CorosyncConf conf, Findings out) {
     }
   }
 
-  private Optional<String> resolved(String name) throws ToolException {
+  private Optional<String> resolved(String name) throws AdminException {
     Optional<String> number =
         shell.ask("getent ahosts " + Shell.quoted(name)).map(line -> line.split("\\s", 2)[0]);
     if (number.isPresent()) {
@@ -146,7 +146,7 @@ record MachineChecks(Shell shell, CorosyncConf conf, Findings out) {
   }
 
   /** A guess: rules that accept by address or interface are not followed. */
-  private void firewall() throws ToolException {
+  private void firewall() throws AdminException {
     String rules = shell.ask("nft list ruleset || iptables-save").orElse("");
     int port = Values.integer(conf.values().getOrDefault("totem.interface0.mcastport", ""), 5405);
     List<String> about =

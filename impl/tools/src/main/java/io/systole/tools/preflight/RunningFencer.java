@@ -1,10 +1,10 @@
 package io.systole.tools.preflight;
 
 import com.google.common.base.Splitter;
+import io.systole.admin.AdminException;
+import io.systole.admin.access.ClusterClient;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
-import io.systole.tools.ClusterClient;
-import io.systole.tools.ToolException;
 import io.systole.xml.Element;
 import java.util.HashSet;
 import java.util.List;
@@ -13,7 +13,7 @@ import java.util.Set;
 /** Asks the fencers of the online nodes. They run the agents' {@code list} where that is needed. */
 record RunningFencer(ClusterClient client, ClusterState cluster) implements FencingChecks.Fencer {
   @Override
-  public boolean canFence(String target) throws ToolException {
+  public boolean canFence(String target) throws AdminException {
     Set<String> devices = new HashSet<>();
     List<Node> others =
         cluster.nodes().stream()
@@ -39,7 +39,7 @@ record RunningFencer(ClusterClient client, ClusterState cluster) implements Fenc
   }
 
   @Override
-  public boolean hasFenced(String node) throws ToolException {
+  public boolean hasFenced(String node) throws AdminException {
     return client.fenceHistory().children().stream()
         .anyMatch(one ->
             one.attribute("target", "").equals(node)

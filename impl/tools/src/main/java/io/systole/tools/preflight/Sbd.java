@@ -3,8 +3,8 @@ package io.systole.tools.preflight;
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
+import io.systole.admin.AdminException;
 import io.systole.cib.values.Values;
-import io.systole.tools.ToolException;
 import io.systole.tools.shell.Shell;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -35,7 +35,7 @@ public record Sbd(Shell shell, ImmutableMap<String, String> settings) {
     }
   }
 
-  public static Sbd of(Shell shell) throws ToolException {
+  public static Sbd of(Shell shell) throws AdminException {
     String file = shell.ask("cat /etc/sysconfig/sbd || cat /etc/default/sbd").orElse("");
     return new Sbd(shell, ImmutableMap.copyOf(UnitChecks.settings(file)));
   }
@@ -54,7 +54,7 @@ public record Sbd(Shell shell, ImmutableMap<String, String> settings) {
   }
 
   /** Empty if the disk cannot be read. */
-  public Optional<Header> header(String disk) throws ToolException {
+  public Optional<Header> header(String disk) throws AdminException {
     Matcher times = HEADER.matcher(shell.ask("sbd -d " + Shell.quoted(disk) + " dump").orElse(""));
     return times.find()
         ? Optional.of(

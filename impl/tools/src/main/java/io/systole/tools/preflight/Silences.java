@@ -1,10 +1,9 @@
 package io.systole.tools.preflight;
 
+import io.systole.admin.AdminException;
 import io.systole.cib.rules.Dates;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.tools.Context;
-import io.systole.tools.ToolException;
-import io.systole.tools.cib.CibAccess;
 import io.systole.xml.Element;
 import java.time.Instant;
 import java.util.Arrays;
@@ -18,20 +17,21 @@ final class Silences {
 
   private Silences() {}
 
-  static void set(Context context, CommandLine line) throws ToolException {
+  static void set(Context context, CommandLine line) throws AdminException {
     String id = line.getOptionValue("silence");
     List<String> ids = Arrays.stream(Check.values()).map(Check::id).toList();
     if (!ids.contains(id)) {
-      throw context.noSuch("check", id, ids);
+      throw AdminException.noSuch("check", id, ids);
     }
     OptionalLong until = Dates.parse(line.getOptionValue("until", ""));
     if (until.isEmpty() || line.getOptionValue("reason", "").isBlank()) {
-      throw ToolException.usage(
+      throw AdminException.usage(
           "a silence needs an end and a reason", "Add --until 2027-01-31 --reason TEXT.");
     }
     String value = Instant.ofEpochSecond(until.getAsLong()) + " " + line.getOptionValue("reason");
     Element pair = Element.of("nvpair", "id", PREFIX + id, "name", PREFIX + id, "value", value);
-    CibAccess.of(context)
+    context
+        .cib()
         .modify(
             "crm_config",
             Element.of("cluster_property_set", "id", "cib-bootstrap-options").plus(pair));

@@ -3,12 +3,12 @@ package io.systole.tools.preflight;
 import com.google.common.base.Ascii;
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableMap;
+import io.systole.admin.AdminException;
 import io.systole.cib.values.Values;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.OperationMeta;
 import io.systole.scheduler.state.Parameters;
 import io.systole.scheduler.state.Resource;
-import io.systole.tools.ToolException;
 import io.systole.tools.shell.Shell;
 import java.util.HashMap;
 import java.util.List;
@@ -47,7 +47,7 @@ record UnitChecks(Shell shell, ClusterState cluster, Findings out) {
           + " UnitFileState,Restart,TimeoutStartUSec,TimeoutStopUSec,After,Requires,BindsTo"
           + " -- ";
 
-  void check() throws ToolException {
+  void check() throws AdminException {
     String fstab = shell.ask("cat /etc/fstab").orElse("");
     Map<String, Map<String, String>> units = new HashMap<>();
     for (Resource resource : Findings.primitives(cluster)) {
@@ -104,7 +104,7 @@ record UnitChecks(Shell shell, ClusterState cluster, Findings out) {
   }
 
   private void unit(Resource resource, String unit, Map<String, String> shown)
-      throws ToolException {
+      throws AdminException {
     String edit = "systemctl edit --full " + unit;
     if (!shown.getOrDefault("Restart", "no").equals("no")) {
       out.add(

@@ -2,14 +2,14 @@ package io.systole.tools.preflight;
 
 import static com.google.common.base.Strings.lenientFormat;
 
+import io.systole.admin.AdminException;
 import io.systole.cib.options.ClusterOption;
 import io.systole.cib.options.WatchdogWait;
 import io.systole.cib.values.Values;
 import io.systole.cluster.corosync.CorosyncConf;
-import io.systole.daemons.runtime.EngineQuorum;
-import io.systole.daemons.runtime.NodeConfiguration;
+import io.systole.node.config.EngineQuorum;
+import io.systole.node.config.NodeConfiguration;
 import io.systole.scheduler.state.ClusterState;
-import io.systole.tools.ToolException;
 import io.systole.tools.shell.Shell;
 import io.systole.tools.status.WatchdogRefusals;
 import java.util.List;
@@ -23,7 +23,7 @@ record WatchdogChecks(
   private static final int SBD_DEFAULT_SECONDS = 5;
 
   void check(Optional<NodeConfiguration.Watchdog> own)
-      throws ToolException, CorosyncConf.MalformedException {
+      throws AdminException, CorosyncConf.MalformedException {
     if (cluster.filter(WatchdogRefusals::isReliedOn).isPresent()) {
       votes(own);
     }
@@ -63,7 +63,7 @@ record WatchdogChecks(
                 refusal.remedy()));
   }
 
-  private void settings(Sbd sbd) throws ToolException {
+  private void settings(Sbd sbd) throws AdminException {
     if (shell.ask("systemctl is-enabled sbd && systemctl is-active sbd").isEmpty()) {
       out.add(
           Check.SBD_INACTIVE,
@@ -85,7 +85,7 @@ record WatchdogChecks(
     }
   }
 
-  private void disks(Sbd sbd) throws ToolException {
+  private void disks(Sbd sbd) throws AdminException {
     List<String> disks = sbd.disks();
     Set<String> times = new TreeSet<>();
     for (String disk : disks) {
@@ -131,7 +131,7 @@ record WatchdogChecks(
   }
 
   /** The device is never opened: that would arm it. */
-  private void device(String path, boolean both) throws ToolException {
+  private void device(String path, boolean both) throws AdminException {
     List<String> kinds =
         shell.ask("cat /sys/class/watchdog/*/identity").orElse("").lines().toList();
     if (shell.ask("test -e " + Shell.quoted(path)).isEmpty()) {

@@ -4,6 +4,8 @@ import static com.google.common.base.Strings.lenientFormat;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.primitives.Ints;
+import io.systole.admin.AdminException;
+import io.systole.admin.AdminException.Kind;
 import io.systole.cib.Cib;
 import io.systole.cib.CibException;
 import io.systole.kernel.trace.Canonical;
@@ -11,7 +13,6 @@ import io.systole.tools.Command;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
 import io.systole.tools.Terminal;
-import io.systole.tools.ToolException;
 import io.systole.tools.simulate.CibSource;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
@@ -49,10 +50,10 @@ public final class RehearseCommand implements Command {
   }
 
   @Override
-  public ExitCode run(Context context, CommandLine line) throws ToolException {
+  public ExitCode run(Context context, CommandLine line) throws AdminException {
     Integer pairs = Ints.tryParse(line.getOptionValue("pairs", "2000"));
     if (pairs == null || pairs < 0 || pairs > 1_000_000) {
-      throw ToolException.usage("--pairs is no such number", "Give 0 to 1000000.");
+      throw AdminException.usage("--pairs is no such number", "Give 0 to 1000000.");
     }
     Rehearsal rehearsal = new Rehearsal(cib(context, line), System.currentTimeMillis() / 1000);
     Terminal terminal = context.terminal();
@@ -76,8 +77,8 @@ public final class RehearseCommand implements Command {
             Path.of(line.getOptionValue("picture")),
             Xml.writeIndented(Picture.of(rehearsal.worst().get())));
       } catch (IOException e) {
-        throw new ToolException(
-            ExitCode.CANNOT_CREATE, "the picture can't be written: " + e, "Name another file.");
+        throw new AdminException(
+            Kind.CANNOT_CREATE, "the picture can't be written: " + e, "Name another file.");
       }
     }
     return found.hasSinglePoint() ? ExitCode.ERROR : ExitCode.OK;
@@ -87,19 +88,19 @@ public final class RehearseCommand implements Command {
     return String.format(Locale.ROOT, "%.1f s", millis / 1000.0);
   }
 
-  private static Element cib(Context context, CommandLine line) throws ToolException {
+  private static Element cib(Context context, CommandLine line) throws AdminException {
     Element cib =
         line.getArgList().isEmpty()
             ? CibSource.named(context, line)
             : CibSource.file(context.oneArgument(line, "CIB"));
     Optional<String> refusal = CibSource.refusal(cib);
     if (refusal.isPresent()) {
-      throw new ToolException(ExitCode.CONFIGURATION, refusal.get(), "See systole verify.");
+      throw new AdminException(Kind.CONFIGURATION, refusal.get(), "See systole verify.");
     }
     try {
       return Cib.of(cib).root();
     } catch (CibException e) {
-      throw new ToolException(ExitCode.DATA, String.valueOf(e.getMessage()), "See systole verify.");
+      throw new AdminException(Kind.DATA, String.valueOf(e.getMessage()), "See systole verify.");
     }
   }
 

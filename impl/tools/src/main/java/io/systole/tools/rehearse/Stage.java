@@ -1,6 +1,7 @@
 package io.systole.tools.rehearse;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.admin.access.CibFragments;
 import io.systole.cib.CibEdit;
 import io.systole.cib.upgrade.EffectiveCib;
 import io.systole.cib.values.Values;
@@ -11,7 +12,6 @@ import io.systole.scheduler.simulate.Playthrough;
 import io.systole.scheduler.simulate.Presence;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
-import io.systole.tools.cib.CibFragments;
 import io.systole.xml.Element;
 import java.util.HashMap;
 import java.util.List;

@@ -1,12 +1,12 @@
 package io.systole.tools.remote;
 
 import com.google.common.collect.ImmutableList;
-import io.systole.daemons.remote.RemoteAccounts;
+import io.systole.admin.AdminException;
+import io.systole.node.access.RemoteAccounts;
 import io.systole.tools.Command;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
 import io.systole.tools.SecretInput;
-import io.systole.tools.ToolException;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Options;
 
@@ -30,15 +30,15 @@ public final class AccountCommand implements Command {
   }
 
   @Override
-  public ExitCode run(Context context, CommandLine line) throws ToolException {
+  public ExitCode run(Context context, CommandLine line) throws AdminException {
     String user = context.oneArgument(line, "USER");
     if (user.isEmpty() || user.contains(":") || user.startsWith("#")) {
-      throw ToolException.usage(
+      throw AdminException.usage(
           "'" + user + "' can't be the name of an account", "Name one without ':' and '#'.");
     }
     String password = SecretInput.read("Password").lines().findFirst().orElse("");
     if (password.isEmpty()) {
-      throw ToolException.usage("the password is empty", "Give one.");
+      throw AdminException.usage("the password is empty", "Give one.");
     }
     context.terminal().line(RemoteAccounts.line(user, password));
     return ExitCode.OK;

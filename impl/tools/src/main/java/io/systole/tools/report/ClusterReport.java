@@ -5,11 +5,11 @@ import static com.google.common.base.Strings.lenientFormat;
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.primitives.Doubles;
+import io.systole.admin.AdminException;
 import io.systole.cib.resources.PosixPattern;
 import io.systole.kernel.NodeName;
 import io.systole.tools.Context;
 import io.systole.tools.LongOptions;
-import io.systole.tools.ToolException;
 import io.systole.tools.shell.NodeShell;
 import io.systole.tools.shell.Shell;
 import io.systole.xml.Element;
@@ -70,7 +70,7 @@ record ClusterReport(TimeSpan span, ImmutableSortedMap<String, Element> nodes) {
                 "max-size", "MB", "Leave the oldest lines out beyond this (default: 50)."));
   }
 
-  static ClusterReport collect(Context context, CommandLine line) throws ToolException {
+  static ClusterReport collect(Context context, CommandLine line) throws AdminException {
     TimeSpan span = TimeSpan.of(line, ZonedDateTime.now(ZoneId.systemDefault()));
     String self = context.configuration().node().value();
     List<String> names = line.hasOption("single-node") ? List.of(self) : names(context, line);
@@ -94,7 +94,7 @@ record ClusterReport(TimeSpan span, ImmutableSortedMap<String, Element> nodes) {
                         + " "
                         + span.arguments()
                         + hiding));
-      } catch (ToolException e) {
+      } catch (AdminException e) {
         String why = e.getMessage() + "; " + e.remedy();
         context.terminal().err().println("warning: nothing from " + name + ": " + why);
         nodes.put(name, Element.of("node-report").plus(NodeReport.file("all.missing", why + "\n")));
@@ -103,13 +103,13 @@ record ClusterReport(TimeSpan span, ImmutableSortedMap<String, Element> nodes) {
     return new ClusterReport(span, ImmutableSortedMap.copyOf(nodes));
   }
 
-  private static Predicate<String> matching(List<String> patterns) throws ToolException {
+  private static Predicate<String> matching(List<String> patterns) throws AdminException {
     Predicate<String> any = _ -> false;
     for (String text : patterns) {
       PosixPattern pattern =
           PosixPattern.compile(text)
               .orElseThrow(() ->
-                  ToolException.usage(
+                  AdminException.usage(
                       "--hide '" + text + "' can't be read",
                       "Give an extended regular expression."));
       any = any.or(name -> pattern.find(name).isPresent());
@@ -153,7 +153,7 @@ record ClusterReport(TimeSpan span, ImmutableSortedMap<String, Element> nodes) {
         .map(Element::text);
   }
 
-  private static List<String> names(Context context, CommandLine line) throws ToolException {
+  private static List<String> names(Context context, CommandLine line) throws AdminException {
     return line.hasOption("nodes")
         ? Splitter.onPattern("[ ,]")
             .omitEmptyStrings()
@@ -163,10 +163,10 @@ record ClusterReport(TimeSpan span, ImmutableSortedMap<String, Element> nodes) {
             .toList();
   }
 
-  private static long limit(CommandLine line) throws ToolException {
+  private static long limit(CommandLine line) throws AdminException {
     Double megabytes = Doubles.tryParse(line.getOptionValue("max-size", "" + DEFAULT_MEGABYTES));
     if (megabytes == null || megabytes.isNaN() || megabytes <= 0) {
-      throw ToolException.usage("--max-size is no size", "Give a number of megabytes.");
+      throw AdminException.usage("--max-size is no size", "Give a number of megabytes.");
     }
     return (long) (megabytes * 1e6);
   }

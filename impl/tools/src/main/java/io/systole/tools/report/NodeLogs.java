@@ -1,6 +1,6 @@
 package io.systole.tools.report;
 
-import io.systole.daemons.runtime.LogRotation;
+import io.systole.node.disk.LogFiles;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -33,7 +33,7 @@ final class NodeLogs {
   /** In the order of time, each with its stack. The oldest are left out beyond {@code most}. */
   static String read(Path folder, TimeSpan span, long most) throws IOException {
     NodeLogs logs = new NodeLogs(most);
-    for (Path file : LogRotation.files(folder)) {
+    for (Path file : LogFiles.files(folder)) {
       logs.read(file, TIME.format(span.from()), TIME.format(span.to()));
     }
     return (logs.cut ? "(older lines are left out)\n" : "") + String.join("", logs.entries);

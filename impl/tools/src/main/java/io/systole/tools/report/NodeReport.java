@@ -2,14 +2,14 @@ package io.systole.tools.report;
 
 import static com.google.common.base.Strings.lenientFormat;
 
+import io.systole.admin.AdminException;
+import io.systole.admin.AdminException.Kind;
+import io.systole.admin.Version;
+import io.systole.admin.access.ClusterClient;
 import io.systole.cluster.corosync.CorosyncConf;
-import io.systole.daemons.runtime.NodeConfiguration;
-import io.systole.daemons.runtime.Secrets;
-import io.systole.tools.ClusterClient;
+import io.systole.node.config.NodeConfiguration;
+import io.systole.node.secrets.Secrets;
 import io.systole.tools.Context;
-import io.systole.tools.ExitCode;
-import io.systole.tools.ToolException;
-import io.systole.tools.Version;
 import io.systole.tools.shell.NodeShell;
 import io.systole.tools.shell.Shell;
 import io.systole.xml.Element;
@@ -33,7 +33,7 @@ final class NodeReport {
 
   @FunctionalInterface
   private interface Source {
-    String read() throws ToolException, IOException;
+    String read() throws AdminException, IOException;
   }
 
   private NodeReport(Redaction redaction) {
@@ -42,7 +42,7 @@ final class NodeReport {
 
   /** Collects what can be had, also if the daemons are down, in about so many characters. */
   static Element collect(Context context, TimeSpan span, long most, Redaction redaction)
-      throws ToolException {
+      throws AdminException {
     NodeReport report = new NodeReport(redaction);
     NodeConfiguration node = context.configuration();
     ClusterClient cluster = context.cluster();
@@ -87,14 +87,14 @@ final class NodeReport {
     return Element.builder("file").attribute("name", name).text(text).build();
   }
 
-  private void learnSecrets(Path folder) throws ToolException {
+  private void learnSecrets(Path folder) throws AdminException {
     try (Stream<Path> all = Files.exists(folder) ? Files.walk(folder) : Stream.empty()) {
       for (Path file : all.filter(Files::isRegularFile).toList()) {
         redaction.learn(new String(Files.readAllBytes(file), StandardCharsets.UTF_8).strip());
       }
     } catch (IOException | UncheckedIOException e) {
-      throw new ToolException(
-          ExitCode.NOT_ALLOWED,
+      throw new AdminException(
+          Kind.NOT_ALLOWED,
           "the secrets can't be read, so they could not be hidden: " + e,
           "Run this as root.");
     }
@@ -103,7 +103,7 @@ final class NodeReport {
   private void add(String name, Source source) {
     try {
       files.put(name, source.read());
-    } catch (ToolException | IOException e) {
+    } catch (AdminException | IOException e) {
       files.put(name + ".missing", e.getMessage() + "\n");
     }
   }

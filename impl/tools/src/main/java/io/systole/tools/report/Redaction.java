@@ -1,7 +1,7 @@
 package io.systole.tools.report;
 
 import io.systole.cib.SecretNames;
-import io.systole.daemons.runtime.Secrets;
+import io.systole.node.secrets.Secrets;
 import io.systole.xml.Element;
 import java.util.Comparator;
 import java.util.Set;

@@ -1,12 +1,13 @@
 package io.systole.tools.report;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.admin.AdminException;
+import io.systole.admin.AdminException.Kind;
 import io.systole.posix.PrivateFiles;
 import io.systole.tools.Command;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
 import io.systole.tools.LongOptions;
-import io.systole.tools.ToolException;
 import io.systole.tools.pacemaker.PacemakerCommand;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
@@ -87,7 +88,7 @@ public final class ReportCommand implements Command, PacemakerCommand {
   }
 
   @Override
-  public ExitCode run(Context context, CommandLine line) throws ToolException {
+  public ExitCode run(Context context, CommandLine line) throws AdminException {
     context.requireOwnCluster();
     String name =
         line.getArgList().isEmpty()
@@ -107,8 +108,8 @@ public final class ReportCommand implements Command, PacemakerCommand {
         writeArchive(files(report), file);
       }
     } catch (IOException e) {
-      throw new ToolException(
-          ExitCode.CANNOT_CREATE,
+      throw new AdminException(
+          Kind.CANNOT_CREATE,
           "cannot write " + file + ": " + e,
           "Name a file that is not there yet.");
     }

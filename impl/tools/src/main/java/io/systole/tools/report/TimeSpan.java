@@ -1,9 +1,9 @@
 package io.systole.tools.report;
 
 import com.google.common.base.Ascii;
+import io.systole.admin.AdminException;
 import io.systole.cib.rules.Dates;
 import io.systole.cib.values.Values;
-import io.systole.tools.ToolException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -34,19 +34,19 @@ record TimeSpan(Instant from, Instant to) {
                 .get());
   }
 
-  static TimeSpan of(CommandLine line, ZonedDateTime now) throws ToolException {
+  static TimeSpan of(CommandLine line, ZonedDateTime now) throws AdminException {
     TimeSpan span =
         new TimeSpan(
             time(line.getOptionValue("from", "1h"), now),
             time(line.getOptionValue("to", "0s"), now));
     if (span.from.isAfter(span.to)) {
-      throw ToolException.usage("--from is after --to", "Exchange them.");
+      throw AdminException.usage("--from is after --to", "Exchange them.");
     }
     return span;
   }
 
   /** A time without an offset is local, as people read it from their clock. */
-  static Instant time(String text, ZonedDateTime now) throws ToolException {
+  static Instant time(String text, ZonedDateTime now) throws AdminException {
     Optional<Duration> ago =
         Values.strictDuration(text.replaceFirst("(?i) ago$", ""))
             .filter(time -> !time.isNegative() && time.toDays() < 36_500);
@@ -62,7 +62,7 @@ record TimeSpan(Instant from, Instant to) {
         Instant.ofEpochSecond(
             Dates.parse(whole)
                 .orElseThrow(() ->
-                    ToolException.usage(
+                    AdminException.usage(
                         "'" + text + "' is no time",
                         "Write it as 30min, 14:05 or 2026-12-24 14:05:00.")));
     return whole.matches(".*:.*[Z+-].*")

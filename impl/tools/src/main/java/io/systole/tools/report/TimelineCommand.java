@@ -1,10 +1,10 @@
 package io.systole.tools.report;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.admin.AdminException;
 import io.systole.tools.Command;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
-import io.systole.tools.ToolException;
 import org.apache.commons.cli.CommandLine;
 
 /** {@code systole timeline}. */
@@ -24,7 +24,7 @@ public final class TimelineCommand implements Command {
   }
 
   @Override
-  public ExitCode run(Context context, CommandLine line) throws ToolException {
+  public ExitCode run(Context context, CommandLine line) throws AdminException {
     context.noArguments(line);
     ClusterReport.collect(context, line).timeline().lines().forEach(context.terminal()::line);
     return ExitCode.OK;

@@ -3,6 +3,10 @@ package io.systole.tools.resource;
 import com.google.common.base.Ascii;
 import com.google.common.base.CharMatcher;
 import com.google.common.collect.ImmutableList;
+import io.systole.admin.AdminException;
+import io.systole.admin.AdminException.Kind;
+import io.systole.admin.agents.AgentCatalog;
+import io.systole.admin.agents.NewResource;
 import io.systole.agents.AgentMetadata;
 import io.systole.agents.ResourceClass;
 import io.systole.kernel.AgentName;
@@ -10,7 +14,6 @@ import io.systole.tools.Command;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
 import io.systole.tools.Terminal;
-import io.systole.tools.ToolException;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -40,10 +43,10 @@ public final class AgentCommands {
     }
 
     @Override
-    public ExitCode run(Context context, CommandLine line) throws ToolException {
+    public ExitCode run(Context context, CommandLine line) throws AdminException {
       String text =
           line.getArgList().isEmpty() ? "" : Ascii.toLowerCase(context.oneArgument(line, "TEXT"));
-      AgentCatalog catalog = new AgentCatalog(context);
+      AgentCatalog catalog = context.agentCatalog();
       Optional<ResourceClass> standard = ResourceClass.of(text);
       List<AgentName> agents = standard.isPresent() ? catalog.of(standard.get()) : catalog.all();
       List<String> names =
@@ -52,8 +55,8 @@ public final class AgentCommands {
               .filter(name -> Ascii.toLowerCase(name).contains(text))
               .toList();
       if (names.isEmpty()) {
-        throw new ToolException(
-            ExitCode.NO_SUCH,
+        throw new AdminException(
+            Kind.NO_SUCH,
             "no agent has '" + text + "' in its name",
             "The packages resource-agents and fence-agents have most agents.");
       }
@@ -76,8 +79,8 @@ public final class AgentCommands {
     }
 
     @Override
-    public ExitCode run(Context context, CommandLine line) throws ToolException {
-      AgentCatalog catalog = new AgentCatalog(context);
+    public ExitCode run(Context context, CommandLine line) throws AdminException {
+      AgentCatalog catalog = context.agentCatalog();
       AgentName agent = catalog.find(context.oneArgument(line, "AGENT"));
       AgentMetadata metadata = catalog.describe(agent);
       NewResource example = new NewResource("NAME", agent, metadata);

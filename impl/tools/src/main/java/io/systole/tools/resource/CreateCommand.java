@@ -2,14 +2,18 @@ package io.systole.tools.resource;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
+import io.systole.admin.AdminException;
+import io.systole.admin.AdminException.Kind;
+import io.systole.admin.access.CibAccess;
+import io.systole.admin.access.CibFragments;
+import io.systole.admin.actions.ChangeWarnings;
+import io.systole.admin.agents.AgentCatalog;
+import io.systole.admin.agents.NewResource;
 import io.systole.agents.AgentMetadata;
 import io.systole.kernel.AgentName;
 import io.systole.tools.Command;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
-import io.systole.tools.ToolException;
-import io.systole.tools.cib.CibAccess;
-import io.systole.tools.cib.CibFragments;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import java.util.HashSet;
@@ -60,12 +64,12 @@ final class CreateCommand implements Command {
   }
 
   @Override
-  public ExitCode run(Context context, CommandLine line) throws ToolException {
+  public ExitCode run(Context context, CommandLine line) throws AdminException {
     List<String> words = line.getArgList();
     if (words.size() < 2) {
-      throw ToolException.usage("NAME or AGENT is missing", "See: systole help resource create");
+      throw AdminException.usage("NAME or AGENT is missing", "See: systole help resource create");
     }
-    AgentCatalog catalog = new AgentCatalog(context);
+    AgentCatalog catalog = context.agentCatalog();
     AgentName agent = catalog.find(words.get(1));
     NewResource resource = new NewResource(words.getFirst(), agent, catalog.describe(agent));
     Map<String, String> parameters = pairs(words.subList(2, words.size()));
@@ -85,26 +89,26 @@ final class CreateCommand implements Command {
     return Option.builder().longOpt(name).desc(description);
   }
 
-  private static Map<String, String> pairs(List<String> words) throws ToolException {
+  private static Map<String, String> pairs(List<String> words) throws AdminException {
     Map<String, String> pairs = new LinkedHashMap<>();
     for (String word : words) {
       int sign = word.indexOf('=');
       if (sign <= 0) {
-        throw ToolException.usage("'" + word + "' is no setting", "Write it as NAME=VALUE.");
+        throw AdminException.usage("'" + word + "' is no setting", "Write it as NAME=VALUE.");
       }
       String name = word.substring(0, sign);
       if (pairs.put(name, word.substring(sign + 1)) != null) {
-        throw ToolException.usage("'" + name + "' is set twice", "Give one value.");
+        throw AdminException.usage("'" + name + "' is set twice", "Give one value.");
       }
     }
     return pairs;
   }
 
   private static void check(Context context, NewResource resource, Map<String, String> parameters)
-      throws ToolException {
+      throws AdminException {
     for (String name : parameters.keySet()) {
       if (!resource.knows(name)) {
-        throw context.noSuch(
+        throw AdminException.noSuch(
             "parameter",
             name,
             resource.metadata().parameters().stream().map(AgentMetadata.Parameter::name).toList());
@@ -112,7 +116,7 @@ final class CreateCommand implements Command {
     }
     for (String name : resource.required()) {
       if (!parameters.containsKey(name)) {
-        throw ToolException.usage(
+        throw AdminException.usage(
             "the parameter '" + name + "' is required",
             "See: systole agent show " + resource.agent());
       }
@@ -120,7 +124,8 @@ final class CreateCommand implements Command {
   }
 
   private static Element element(
-      NewResource resource, Map<String, String> parameters, CommandLine line) throws ToolException {
+      NewResource resource, Map<String, String> parameters, CommandLine line)
+      throws AdminException {
     Map<String, String> meta =
         pairs(line.hasOption("meta") ? List.of(line.getOptionValues("meta")) : List.of());
     boolean promotable = line.hasOption("promotable");
@@ -132,7 +137,7 @@ final class CreateCommand implements Command {
     }
     if (promotable) {
       if (!resource.metadata().hasAction("promote")) {
-        throw ToolException.usage(resource.agent() + " cannot promote", "Use --clone instead.");
+        throw AdminException.usage(resource.agent() + " cannot promote", "Use --clone instead.");
       }
       meta.put("promotable", "true");
       meta.putIfAbsent("notify", Boolean.toString(resource.metadata().hasAction("notify")));
@@ -143,12 +148,12 @@ final class CreateCommand implements Command {
   }
 
   private static void add(Context context, NewResource resource, Element element)
-      throws ToolException {
-    CibAccess access = CibAccess.of(context);
+      throws AdminException {
+    CibAccess access = context.cib();
     Element cib = access.query("");
     if (CibFragments.resource(cib, resource.id()).isPresent()) {
-      throw new ToolException(
-          ExitCode.EXISTS,
+      throw new AdminException(
+          Kind.EXISTS,
           "the resource '" + resource.id() + "' exists already",
           "Choose another name.");
     }

@@ -1,7 +1,7 @@
 package io.systole.tools.resource;
 
-import io.systole.tools.ToolException;
-import io.systole.tools.cib.CibAccess;
+import io.systole.admin.AdminException;
+import io.systole.admin.access.CibAccess;
 import io.systole.xml.Element;
 import java.util.Optional;
 
@@ -24,7 +24,7 @@ public record ManualConstraint(
   }
 
   /** Puts it in the place of one with its id. A move ends a ban on its node first. */
-  public void make(CibAccess access, Element cib) throws ToolException {
+  public void make(CibAccess access, Element cib) throws AdminException {
     String opposed = lasting(true, resource, node).id();
     if (!ban && isThere(cib, opposed)) {
       access.edit(removal(opposed));

@@ -1,6 +1,9 @@
 package io.systole.tools.resource;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.admin.AdminException;
+import io.systole.admin.access.CibAccess;
+import io.systole.admin.access.CibFragments;
 import io.systole.cib.upgrade.EffectiveCib;
 import io.systole.scheduler.Origin;
 import io.systole.scheduler.Plan;
@@ -8,9 +11,6 @@ import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.why.Why;
 import io.systole.tools.Context;
-import io.systole.tools.ToolException;
-import io.systole.tools.cib.CibAccess;
-import io.systole.tools.cib.CibFragments;
 import io.systole.xml.Element;
 import java.time.Instant;
 import java.util.stream.Stream;
@@ -21,19 +21,19 @@ public final class Placements {
   private Placements() {}
 
   /** Makes a resource prefer a node above all. */
-  public static void move(Context context, String resource, String node) throws ToolException {
+  public static void move(Context context, String resource, String node) throws AdminException {
     make(context, false, resource, node);
   }
 
   /** Keeps a resource away from a node. */
-  public static void ban(Context context, String resource, String node) throws ToolException {
+  public static void ban(Context context, String resource, String node) throws AdminException {
     make(context, true, resource, node);
   }
 
   /** Removes all constraints that were made so for a resource. */
-  public static void clear(Context context, String resource) throws ToolException {
+  public static void clear(Context context, String resource) throws AdminException {
 
-    CibAccess access = CibAccess.of(context);
+    CibAccess access = context.cib();
     Element cib = access.query("");
     ResourceCommands.resource(context, cib, resource);
     ImmutableList<Element> made =
@@ -58,12 +58,12 @@ public final class Placements {
   }
 
   private static void make(Context context, boolean ban, String resource, String node)
-      throws ToolException {
-    CibAccess access = CibAccess.of(context);
+      throws AdminException {
+    CibAccess access = context.cib();
     Element cib = access.query("");
     ResourceCommands.resource(context, cib, resource);
     ManualConstraint constraint =
-        ManualConstraint.lasting(ban, resource, CibFragments.knownNode(context, cib, node));
+        ManualConstraint.lasting(ban, resource, CibFragments.knownNode(cib, node));
     constraint.make(access, cib);
     context.terminal().line("made constraint " + constraint.id());
     Plan plan =

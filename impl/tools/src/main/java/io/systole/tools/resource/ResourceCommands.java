@@ -1,12 +1,12 @@
 package io.systole.tools.resource;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.admin.AdminException;
+import io.systole.admin.access.CibAccess;
+import io.systole.admin.access.CibFragments;
 import io.systole.tools.Command;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
-import io.systole.tools.ToolException;
-import io.systole.tools.cib.CibAccess;
-import io.systole.tools.cib.CibFragments;
 import io.systole.tools.pacemaker.ResourceCleanup;
 import io.systole.tools.status.ClusterStatus;
 import io.systole.tools.status.ClusterStatus.Resource;
@@ -36,10 +36,10 @@ public final class ResourceCommands {
   }
 
   /** Finds a resource of the CIB or says which there are. */
-  static Element resource(Context context, Element cib, String id) throws ToolException {
+  static Element resource(Context context, Element cib, String id) throws AdminException {
     Optional<Element> found = CibFragments.resource(cib, id);
     if (found.isEmpty()) {
-      throw context.noSuch("resource", id, CibFragments.resourceIds(cib));
+      throw AdminException.noSuch("resource", id, CibFragments.resourceIds(cib));
     }
     return found.get();
   }
@@ -57,9 +57,9 @@ public final class ResourceCommands {
     }
 
     @Override
-    public ExitCode run(Context context, CommandLine line) throws ToolException {
+    public ExitCode run(Context context, CommandLine line) throws AdminException {
       context.noArguments(line);
-      ClusterStatus status = ClusterStatus.of(CibAccess.of(context).query(""));
+      ClusterStatus status = ClusterStatus.of(context.cib().query(""));
       for (Resource top : status.resources()) {
         for (Resource primitive : top.primitives()) {
           context
@@ -92,9 +92,9 @@ public final class ResourceCommands {
     }
 
     @Override
-    public ExitCode run(Context context, CommandLine line) throws ToolException {
+    public ExitCode run(Context context, CommandLine line) throws AdminException {
       String id = context.oneArgument(line, "RESOURCE");
-      Element resource = resource(context, CibAccess.of(context).query(""), id);
+      Element resource = resource(context, context.cib().query(""), id);
       context.terminal().document(Xml.writeIndented(resource));
       return ExitCode.OK;
     }
@@ -114,9 +114,9 @@ public final class ResourceCommands {
     }
 
     @Override
-    public ExitCode run(Context context, CommandLine line) throws ToolException {
+    public ExitCode run(Context context, CommandLine line) throws AdminException {
       String id = context.oneArgument(line, "RESOURCE");
-      CibAccess access = CibAccess.of(context);
+      CibAccess access = context.cib();
       Element cib = access.query("");
       Element setting = CibFragments.metaAttribute(resource(context, cib, id), "target-role", role);
       access.modify("resources", CibFragments.around(cib, id, setting).orElseThrow());
@@ -144,7 +144,7 @@ public final class ResourceCommands {
     }
 
     @Override
-    public ExitCode run(Context context, CommandLine line) throws ToolException {
+    public ExitCode run(Context context, CommandLine line) throws AdminException {
       ImmutableList<String> words = context.arguments(line, "RESOURCE", "NODE");
       String id = words.get(0);
       String node = words.get(1);
@@ -170,7 +170,7 @@ public final class ResourceCommands {
     }
 
     @Override
-    public ExitCode run(Context context, CommandLine line) throws ToolException {
+    public ExitCode run(Context context, CommandLine line) throws AdminException {
       String id = context.oneArgument(line, "RESOURCE");
       Placements.clear(context, id);
       return ExitCode.OK;
@@ -192,14 +192,14 @@ public final class ResourceCommands {
     }
 
     @Override
-    public ExitCode run(Context context, CommandLine line) throws ToolException {
+    public ExitCode run(Context context, CommandLine line) throws AdminException {
       if (line.getArgList().isEmpty() || line.getArgList().size() > 2) {
-        throw ToolException.usage(
+        throw AdminException.usage(
             "'resource cleanup' takes RESOURCE and, if you like, NODE",
             "See: systole help resource cleanup");
       }
       String id = line.getArgList().getFirst();
-      resource(context, CibAccess.of(context).query(""), id);
+      resource(context, context.cib().query(""), id);
       int cleared =
           ResourceCleanup.run(context, id, line.getArgList().stream().skip(1).findFirst());
       if (cleared > 0) {

@@ -1,6 +1,8 @@
 package io.systole.tools.rules;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.admin.AdminException;
+import io.systole.admin.AdminException.Kind;
 import io.systole.cib.rules.Dates;
 import io.systole.cib.rules.Explanation;
 import io.systole.cib.rules.RuleInput;
@@ -13,7 +15,6 @@ import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Parameters;
 import io.systole.scheduler.state.Resource;
 import io.systole.tools.ExitCode;
-import io.systole.tools.ToolException;
 import io.systole.xml.Element;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -139,14 +140,14 @@ public final class RuleCheck {
   }
 
   /** A moment in seconds; now if {@code text} is null. */
-  public static long moment(@Nullable String text) throws ToolException {
+  public static long moment(@Nullable String text) throws AdminException {
     if (text == null) {
       return Instant.now().getEpochSecond();
     }
     OptionalLong moment = Dates.parse(text);
     if (moment.isEmpty()) {
-      throw new ToolException(
-          ExitCode.DATA, "'" + text + "' is no date", "Write it as in 2026-12-24T18:00:00Z.");
+      throw new AdminException(
+          Kind.DATA, "'" + text + "' is no date", "Write it as in 2026-12-24T18:00:00Z.");
     }
     return moment.getAsLong();
   }

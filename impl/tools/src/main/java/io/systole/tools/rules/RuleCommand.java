@@ -3,6 +3,7 @@ package io.systole.tools.rules;
 import static com.google.common.base.Strings.lenientFormat;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.admin.AdminException;
 import io.systole.cib.rules.RuleInput;
 import io.systole.cib.values.Values;
 import io.systole.scheduler.state.Node;
@@ -11,7 +12,6 @@ import io.systole.tools.Command;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
 import io.systole.tools.OutputFormat;
-import io.systole.tools.ToolException;
 import io.systole.tools.simulate.CibSource;
 import io.systole.xml.Element;
 import java.time.Duration;
@@ -57,7 +57,7 @@ public final class RuleCommand implements Command {
   }
 
   @Override
-  public ExitCode run(Context context, CommandLine line) throws ToolException {
+  public ExitCode run(Context context, CommandLine line) throws AdminException {
     RuleCheck check =
         new RuleCheck(
             CibSource.named(context, line), RuleCheck.moment(line.getOptionValue("date")));
@@ -98,7 +98,7 @@ public final class RuleCommand implements Command {
   }
 
   private static ImmutableList<Element> rules(Context context, List<String> ids, RuleCheck check)
-      throws ToolException {
+      throws AdminException {
     if (ids.isEmpty()) {
       return check.rules();
     }
@@ -106,36 +106,37 @@ public final class RuleCommand implements Command {
     for (String id : ids) {
       Optional<Element> rule = check.rule(id);
       rules.add(
-          rule.orElseThrow(
-              () -> context.noSuch("rule", id, check.rules().stream().map(Element::id).toList())));
+          rule.orElseThrow(() ->
+              AdminException.noSuch("rule", id, check.rules().stream().map(Element::id).toList())));
     }
     return rules.build();
   }
 
   private static RuleCheck.Asked asked(Context context, CommandLine line, RuleCheck check)
-      throws ToolException {
+      throws AdminException {
     String node = line.getOptionValue("node");
     String resource = line.getOptionValue("resource");
     Optional<Node> knownNode =
         Optional.ofNullable(node == null ? null : check.cluster().node(node));
     if (node != null && knownNode.isEmpty()) {
-      throw context.noSuch("node", node, check.cluster().nodes().stream().map(Node::name).toList());
+      throw AdminException.noSuch(
+          "node", node, check.cluster().nodes().stream().map(Node::name).toList());
     }
     Optional<Resource> knownResource =
         Optional.ofNullable(resource == null ? null : check.cluster().resource(resource));
     if (resource != null && knownResource.isEmpty()) {
-      throw context.noSuch(
+      throw AdminException.noSuch(
           "resource", resource, check.cluster().resources().stream().map(Resource::id).toList());
     }
     return new RuleCheck.Asked(knownNode, knownResource, operation(line));
   }
 
-  private static Optional<RuleInput.Operation> operation(CommandLine line) throws ToolException {
+  private static Optional<RuleInput.Operation> operation(CommandLine line) throws AdminException {
     String interval = line.getOptionValue("interval", "0");
     Duration read =
         Values.strictDuration(interval)
             .orElseThrow(() ->
-                ToolException.usage(
+                AdminException.usage(
                     "--interval '" + interval + "' is no time", "Write it as in 10s."));
     return Optional.ofNullable(line.getOptionValue("operation"))
         .map(name -> new RuleInput.Operation(name, read.toMillis()));

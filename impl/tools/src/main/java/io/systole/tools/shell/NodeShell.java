@@ -2,9 +2,9 @@ package io.systole.tools.shell;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.io.ByteSource;
+import io.systole.admin.AdminException;
+import io.systole.admin.AdminException.Kind;
 import io.systole.kernel.NodeName;
-import io.systole.tools.ExitCode;
-import io.systole.tools.ToolException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -38,17 +38,17 @@ public record NodeShell(String node, ImmutableList<String> launcher, Duration li
   }
 
   /** The shell of a node, as the node {@code self} reaches it. */
-  public static NodeShell of(String node, String self, Duration limit) throws ToolException {
+  public static NodeShell of(String node, String self, Duration limit) throws AdminException {
     return NodeName.same(node, self)
         ? new NodeShell(node, local(limit).launcher, limit)
         : over("ssh", node, limit);
   }
 
   /** The shell of another node, through a program that takes the arguments of ssh. */
-  public static NodeShell over(String ssh, String node, Duration limit) throws ToolException {
+  public static NodeShell over(String ssh, String node, Duration limit) throws AdminException {
     if (!NodeName.isValid(node) || !new NodeName(node).isHostName()) {
-      throw new ToolException(
-          ExitCode.DATA,
+      throw new AdminException(
+          Kind.DATA,
           "'" + node + "' can't be the name of a machine",
           "Run the command on that node.");
     }
@@ -60,7 +60,7 @@ public record NodeShell(String node, ImmutableList<String> launcher, Duration li
   }
 
   @Override
-  public Shell.Result run(String script, ByteSource input) throws ToolException {
+  public Shell.Result run(String script, ByteSource input) throws AdminException {
     String line = "PATH=$PATH:/usr/sbin:/sbin LC_ALL=C.UTF-8 exec sh -ec " + Shell.quoted(script);
     try {
       Process process =
@@ -72,18 +72,18 @@ public record NodeShell(String node, ImmutableList<String> launcher, Duration li
         process.destroyForcibly();
       }
     } catch (IOException | ExecutionException e) {
-      throw new ToolException(
-          ExitCode.UNAVAILABLE,
+      throw new AdminException(
+          Kind.UNAVAILABLE,
           node + " cannot be asked: " + e.getMessage(),
           "Other nodes need ssh without a password.");
     } catch (TimeoutException e) {
-      throw new ToolException(
-          ExitCode.TIMEOUT,
+      throw new AdminException(
+          Kind.TIMEOUT,
           node + " has not answered within " + limit.toSeconds() + " s",
           "Look at that node.");
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new ToolException(ExitCode.ERROR, "interrupted", "");
+      throw new AdminException(Kind.ERROR, "interrupted", "");
     }
   }
 

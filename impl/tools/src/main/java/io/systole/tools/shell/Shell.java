@@ -1,8 +1,8 @@
 package io.systole.tools.shell;
 
 import com.google.common.io.ByteSource;
-import io.systole.tools.ExitCode;
-import io.systole.tools.ToolException;
+import io.systole.admin.AdminException;
+import io.systole.admin.AdminException.Kind;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import io.systole.xml.XmlException;
@@ -16,41 +16,41 @@ public interface Shell {
   record Result(int status, String out, String err) {}
 
   /** Runs a script of {@code sh -e} with this standard input. */
-  Result run(String script, ByteSource input) throws ToolException;
+  Result run(String script, ByteSource input) throws AdminException;
 
   /** The output of a script; empty if it has failed. */
-  default Optional<String> ask(String script) throws ToolException {
+  default Optional<String> ask(String script) throws AdminException {
     Result result = run(script, ByteSource.empty());
     return result.status() == 0 ? Optional.of(result.out().strip()) : Optional.empty();
   }
 
   /** The output of a script that has to succeed. */
-  default String must(String script, ByteSource input) throws ToolException {
+  default String must(String script, ByteSource input) throws AdminException {
     Result result = run(script, input);
     if (result.status() != 0) {
-      throw new ToolException(
-          ExitCode.ERROR,
+      throw new AdminException(
+          Kind.ERROR,
           this + ": a command ended with status " + result.status(),
           (result.out() + result.err()).strip());
     }
     return result.out();
   }
 
-  default String must(String script) throws ToolException {
+  default String must(String script) throws AdminException {
     return must(script, ByteSource.empty());
   }
 
   /** The document that a script prints. */
-  default Element document(String script) throws ToolException {
+  default Element document(String script) throws AdminException {
     return document(script, ByteSource.empty());
   }
 
-  default Element document(String script, ByteSource input) throws ToolException {
+  default Element document(String script, ByteSource input) throws AdminException {
     try {
       return Xml.parse(must(script, input));
     } catch (XmlException e) {
-      throw new ToolException(
-          ExitCode.DATA,
+      throw new AdminException(
+          Kind.DATA,
           this + " has answered no XML: " + e.getMessage(),
           "Install this version of Systole there.");
     }

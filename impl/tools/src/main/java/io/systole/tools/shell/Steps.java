@@ -1,7 +1,7 @@
 package io.systole.tools.shell;
 
+import io.systole.admin.AdminException;
 import io.systole.tools.Terminal;
-import io.systole.tools.ToolException;
 import java.nio.file.Path;
 
 /**
@@ -18,7 +18,7 @@ public record Steps(Terminal terminal, Path lock) {
   }
 
   /** Runs a script that has to succeed. */
-  public void run(Shell node, String script) throws ToolException {
+  public void run(Shell node, String script) throws AdminException {
     String file = Shell.quoted(lock.toString());
     // Every user who can open the file can hold the lock. Earlier versions left it readable.
     String prepare = "(umask 077; : >>" + file + "); chmod 600 " + file + "; ";

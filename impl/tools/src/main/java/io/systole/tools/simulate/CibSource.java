@@ -2,15 +2,14 @@ package io.systole.tools.simulate;
 
 import static com.google.common.base.Strings.lenientFormat;
 
+import io.systole.admin.AdminException;
+import io.systole.admin.AdminException.Kind;
+import io.systole.admin.InputFiles;
 import io.systole.cib.Finding;
 import io.systole.cib.schema.CibSchemas;
 import io.systole.cib.schema.GrammarName;
 import io.systole.scheduler.Origin;
 import io.systole.tools.Context;
-import io.systole.tools.ExitCode;
-import io.systole.tools.InputFiles;
-import io.systole.tools.ToolException;
-import io.systole.tools.cib.CibAccess;
 import io.systole.xml.Element;
 import io.systole.xml.XmlException;
 import java.io.IOException;
@@ -24,7 +23,7 @@ public final class CibSource {
   private CibSource() {}
 
   /** The CIB that {@code -x}, {@code -p} or {@code -L} names; without any, the cluster's. */
-  static Element of(Context context, CommandLine line) throws ToolException {
+  static Element of(Context context, CommandLine line) throws AdminException {
     if (line.hasOption("xml-file")) {
       return file(line.getOptionValue("xml-file"));
     }
@@ -35,10 +34,10 @@ public final class CibSource {
    * Why a CIB is refused that is valid neither by its own schema nor by a later one: the scheduler
    * would pass over what it does not know, and its plan would mislead.
    */
-  public static Optional<String> refusal(Element document) throws ToolException {
+  public static Optional<String> refusal(Element document) throws AdminException {
     if (!document.is("cib")) {
-      throw new ToolException(
-          ExitCode.CONFIGURATION,
+      throw new AdminException(
+          Kind.CONFIGURATION,
           "<" + document.name() + "> is no CIB",
           "Give all that cibadmin --query prints.");
     }
@@ -74,27 +73,27 @@ public final class CibSource {
   }
 
   /** The CIB of the file that {@code --cib} names; without it, the cluster's. */
-  public static Element named(Context context, CommandLine line) throws ToolException {
+  public static Element named(Context context, CommandLine line) throws AdminException {
     return line.hasOption("cib") ? file(line.getOptionValue("cib")) : live(context);
   }
 
   /** The document in a file, or on standard input where the file is {@code -}. */
-  public static Element file(String file) throws ToolException {
+  public static Element file(String file) throws AdminException {
     String name = file.equals("-") ? "standard input" : "'" + file + "'";
     try {
       return InputFiles.document(file);
     } catch (XmlException e) {
-      throw new ToolException(
-          ExitCode.NO_INPUT, name + " is not well-formed: " + e.getMessage(), "Mend the document.");
+      throw new AdminException(
+          Kind.NO_INPUT, name + " is not well-formed: " + e.getMessage(), "Mend the document.");
     } catch (IOException e) {
-      throw new ToolException(
-          ExitCode.NO_INPUT,
+      throw new AdminException(
+          Kind.NO_INPUT,
           name + " cannot be read: " + InputFiles.reason(e),
           "Name a file, or - for input.");
     }
   }
 
-  private static Element live(Context context) throws ToolException {
-    return CibAccess.of(context).query("");
+  private static Element live(Context context) throws AdminException {
+    return context.cib().query("");
   }
 }

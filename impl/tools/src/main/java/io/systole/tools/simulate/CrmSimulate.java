@@ -1,10 +1,11 @@
 package io.systole.tools.simulate;
 
+import io.systole.admin.AdminException;
+import io.systole.admin.Version;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
 import io.systole.tools.Terminal;
 import io.systole.tools.ToolException;
-import io.systole.tools.Version;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
@@ -61,15 +62,15 @@ public final class CrmSimulate {
       return refuse("Unknown option " + e.getOption(), "", ExitCode.USAGE);
     } catch (ParseException e) {
       return refuse(String.valueOf(e.getMessage()), "", ExitCode.USAGE);
-    } catch (ToolException e) {
+    } catch (AdminException e) {
       return refuse(e);
     } catch (OutOfMemoryError e) {
       return refuse(ToolException.outOfMemory());
     }
   }
 
-  private ExitCode refuse(ToolException failure) {
-    return refuse(String.valueOf(failure.getMessage()), failure.remedy(), failure.code());
+  private ExitCode refuse(AdminException failure) {
+    return refuse(String.valueOf(failure.getMessage()), failure.remedy(), ExitCode.of(failure));
   }
 
   private ExitCode refuse(String problem, String remedy, ExitCode code) {

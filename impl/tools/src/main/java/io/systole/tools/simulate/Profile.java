@@ -1,11 +1,12 @@
 package io.systole.tools.simulate;
 
+import io.systole.admin.AdminException;
+import io.systole.admin.AdminException.Kind;
 import io.systole.cib.upgrade.EffectiveCib;
 import io.systole.scheduler.Origin;
 import io.systole.scheduler.Plan;
 import io.systole.tools.ExitCode;
 import io.systole.tools.Terminal;
-import io.systole.tools.ToolException;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import java.io.IOException;
@@ -23,7 +24,7 @@ final class Profile {
 
   private Profile() {}
 
-  static ExitCode run(CommandLine line, Terminal terminal, long clock) throws ToolException {
+  static ExitCode run(CommandLine line, Terminal terminal, long clock) throws AdminException {
     int repetitions = repetitions(line.getOptionValue("repeat", "1"));
     boolean xml = SimulateOptions.asXml(line);
     Element.Builder timings = Element.builder("timings");
@@ -48,7 +49,7 @@ final class Profile {
     return ExitCode.OK;
   }
 
-  private static int repetitions(String text) throws ToolException {
+  private static int repetitions(String text) throws AdminException {
     try {
       int number = Integer.parseInt(text);
       if (number > 0 && number <= MOST_REPETITIONS) {
@@ -60,18 +61,18 @@ final class Profile {
     throw badRepetitions(text);
   }
 
-  private static ToolException badRepetitions(String text) {
-    return ToolException.usage(
+  private static AdminException badRepetitions(String text) {
+    return AdminException.usage(
         "--repeat '" + text + "' is no number of repetitions",
         "Give a whole number from 1 to " + MOST_REPETITIONS + ".");
   }
 
-  private static List<Path> files(String folder) throws ToolException {
+  private static List<Path> files(String folder) throws AdminException {
     try (Stream<Path> all = Files.list(Path.of(folder))) {
       return all.filter(file -> file.toString().endsWith(".xml")).sorted().toList();
     } catch (IOException e) {
-      throw new ToolException(
-          ExitCode.NO_INPUT, "the folder '" + folder + "' cannot be read: " + e, "Name another.");
+      throw new AdminException(
+          Kind.NO_INPUT, "the folder '" + folder + "' cannot be read: " + e, "Name another.");
     }
   }
 }

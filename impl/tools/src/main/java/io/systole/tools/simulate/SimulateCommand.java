@@ -1,10 +1,10 @@
 package io.systole.tools.simulate;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.admin.AdminException;
 import io.systole.tools.Command;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
-import io.systole.tools.ToolException;
 import java.nio.file.Path;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Option;
@@ -41,7 +41,7 @@ public final class SimulateCommand implements Command {
   }
 
   @Override
-  public ExitCode run(Context context, CommandLine line) throws ToolException {
+  public ExitCode run(Context context, CommandLine line) throws AdminException {
     context.noArguments(line);
     String suite = line.getOptionValue("suite");
     if (suite == null) {
@@ -49,7 +49,7 @@ public final class SimulateCommand implements Command {
     }
     String out = line.getOptionValue("out");
     if (out == null) {
-      throw ToolException.usage("--out is missing", "Name the folder for the results.");
+      throw AdminException.usage("--out is missing", "Name the folder for the results.");
     }
     return SuiteRun.run(Path.of(suite), Path.of(out), context.terminal());
   }

@@ -2,6 +2,7 @@ package io.systole.tools.simulate;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
+import io.systole.admin.AdminException;
 import io.systole.cib.rules.Dates;
 import io.systole.scheduler.display.Section;
 import io.systole.scheduler.simulate.Injections;
@@ -11,7 +12,6 @@ import io.systole.scheduler.simulate.Presence;
 import io.systole.scheduler.simulate.Request;
 import io.systole.scheduler.simulate.SimulationException;
 import io.systole.tools.LongOptions;
-import io.systole.tools.ToolException;
 import java.util.OptionalLong;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Option;
@@ -92,7 +92,7 @@ final class SimulateOptions {
    *
    * @param words the command line as it was given
    */
-  static Request request(CommandLine line, String words, long clock) throws ToolException {
+  static Request request(CommandLine line, String words, long clock) throws AdminException {
     boolean execute = line.hasOption("simulate") || line.hasOption("in-place");
     boolean figures = line.hasOption("show-scores") || line.hasOption("show-utilization");
     boolean files = line.hasOption("save-graph") || line.hasOption("save-dotfile");
@@ -124,18 +124,18 @@ final class SimulateOptions {
     return extras.build();
   }
 
-  static boolean asXml(CommandLine line) throws ToolException {
+  static boolean asXml(CommandLine line) throws AdminException {
     String format = line.getOptionValue("output-as", "text");
     if (!format.equals("text") && !format.equals("xml")) {
-      throw ToolException.usage("--output-as '" + format + "' is no format", "Give text or xml.");
+      throw AdminException.usage("--output-as '" + format + "' is no format", "Give text or xml.");
     }
     return format.equals("xml");
   }
 
-  private static long time(String date) throws ToolException {
+  private static long time(String date) throws AdminException {
     OptionalLong time = Dates.parse(date);
     if (time.isEmpty()) {
-      throw ToolException.usage(
+      throw AdminException.usage(
           "--set-datetime '" + date + "' is no time", "Give one as in 2026-11-26T04:00:00Z.");
     }
     return time.getAsLong();
@@ -176,13 +176,13 @@ final class SimulateOptions {
     values(line, option).forEach(t -> into.add(new Modification.OfTicket(change, t)));
   }
 
-  private static ImmutableList<OperationSpec> failures(CommandLine line) throws ToolException {
+  private static ImmutableList<OperationSpec> failures(CommandLine line) throws AdminException {
     ImmutableList.Builder<OperationSpec> failures = ImmutableList.builder();
     for (String text : values(line, "op-fail")) {
       try {
         failures.add(OperationSpec.parse(text));
       } catch (SimulationException e) {
-        throw ToolException.usage("--op-fail " + e.getMessage(), e.remedy());
+        throw AdminException.usage("--op-fail " + e.getMessage(), e.remedy());
       }
     }
     return failures.build();

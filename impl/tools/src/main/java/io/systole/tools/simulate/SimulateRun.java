@@ -1,5 +1,8 @@
 package io.systole.tools.simulate;
 
+import io.systole.admin.AdminException;
+import io.systole.admin.AdminException.Kind;
+import io.systole.admin.access.CibAccess;
 import io.systole.posix.PrivateFiles;
 import io.systole.scheduler.Origin;
 import io.systole.scheduler.Plan;
@@ -7,8 +10,6 @@ import io.systole.scheduler.simulate.Request;
 import io.systole.scheduler.simulate.Simulation;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
-import io.systole.tools.ToolException;
-import io.systole.tools.cib.CibAccess;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import java.io.IOException;
@@ -35,14 +36,14 @@ final class SimulateRun {
    *
    * @param words the command line as it was given
    */
-  ExitCode run(String words) throws ToolException {
+  ExitCode run(String words) throws AdminException {
     long clock = System.currentTimeMillis() / 1000;
     if (line.hasOption("profile")) {
       return Profile.run(line, context.terminal(), clock);
     }
     Request request = SimulateOptions.request(line, words, clock);
     Element cib = CibSource.of(context, line);
-    if (CibSource.origin(line) == Origin.SAVED || CibAccess.isOfFile(context)) {
+    if (CibSource.origin(line) == Origin.SAVED || context.isOfFile()) {
       Optional<String> refusal = CibSource.refusal(cib);
       if (refusal.isPresent()) {
         context.terminal().err().println(refusal.get());
@@ -67,18 +68,16 @@ final class SimulateRun {
     return outcome.end() == Simulation.End.DONE ? ExitCode.OK : ExitCode.ERROR;
   }
 
-  private void saveOutput(@Nullable Element output) throws ToolException {
+  private void saveOutput(@Nullable Element output) throws AdminException {
     if (output == null) {
       return;
     }
     save("save-output", Xml.writeBare(output));
     if (line.hasOption("in-place") && line.hasOption("xml-file")) {
       save("xml-file", Xml.writeBare(output));
-    } else if (line.hasOption("in-place")
-        && !line.hasOption("xml-pipe")
-        && CibAccess.isOfFile(context)) {
+    } else if (line.hasOption("in-place") && !line.hasOption("xml-pipe") && context.isOfFile()) {
       // Never the running cluster, which would believe what was only simulated.
-      CibAccess access = CibAccess.of(context);
+      CibAccess access = context.cib();
       if (context.environment(CibAccess.USER_VARIABLE).isEmpty()) {
         access.overwrite(output);
       } else {
@@ -88,7 +87,7 @@ final class SimulateRun {
   }
 
   /** Writes in place: front ends hold the file open. */
-  private void save(String option, String text) throws ToolException {
+  private void save(String option, String text) throws AdminException {
     String name = line.getOptionValue(option);
     if (name == null) {
       return;
@@ -101,8 +100,8 @@ final class SimulateRun {
         PrivateFiles.write(file, text);
       }
     } catch (IOException e) {
-      throw new ToolException(
-          ExitCode.CANNOT_CREATE, "'" + name + "' cannot be written: " + e, "Name another file.");
+      throw new AdminException(
+          Kind.CANNOT_CREATE, "'" + name + "' cannot be written: " + e, "Name another file.");
     }
   }
 }

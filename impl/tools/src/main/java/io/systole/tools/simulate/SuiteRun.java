@@ -1,9 +1,10 @@
 package io.systole.tools.simulate;
 
+import io.systole.admin.AdminException;
+import io.systole.admin.AdminException.Kind;
 import io.systole.scheduler.simulate.Suite;
 import io.systole.tools.ExitCode;
 import io.systole.tools.Terminal;
-import io.systole.tools.ToolException;
 import io.systole.xml.XmlException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,10 +16,10 @@ final class SuiteRun {
 
   private SuiteRun() {}
 
-  static ExitCode run(Path suite, Path out, Terminal terminal) throws ToolException {
+  static ExitCode run(Path suite, Path out, Terminal terminal) throws AdminException {
     if (!Files.isRegularFile(suite.resolve("manifest.tsv"))) {
-      throw new ToolException(
-          ExitCode.NO_INPUT,
+      throw new AdminException(
+          Kind.NO_INPUT,
           "'" + suite + "' is no suite: it has no manifest.tsv",
           "Give the folder that holds manifest.tsv and xml/.");
     }
@@ -29,11 +30,11 @@ final class SuiteRun {
       terminal.line(
           String.format(Locale.ROOT, "%d cases in %.1f s, results in %s", cases, seconds, out));
     } catch (IOException e) {
-      throw new ToolException(
-          ExitCode.NO_INPUT, "the suite cannot be run: " + e, "See that the files are there.");
+      throw new AdminException(
+          Kind.NO_INPUT, "the suite cannot be run: " + e, "See that the files are there.");
     } catch (XmlException e) {
-      throw new ToolException(
-          ExitCode.DATA, "a case is not well-formed: " + e.getMessage(), "Mend the case.");
+      throw new AdminException(
+          Kind.DATA, "a case is not well-formed: " + e.getMessage(), "Mend the case.");
     }
     return ExitCode.OK;
   }

@@ -3,9 +3,9 @@ package io.systole.tools.status;
 import com.google.common.base.Strings;
 import com.google.common.collect.ImmutableList;
 import com.google.common.primitives.Longs;
-import io.systole.tools.ClusterClient;
+import io.systole.admin.AdminException;
+import io.systole.admin.access.ClusterClient;
 import io.systole.tools.Terminal;
-import io.systole.tools.ToolException;
 import io.systole.xml.Element;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -34,7 +34,7 @@ final class AlertResults {
               Comparator.comparing((Element result) -> result.attribute("alert", ""))
                   .thenComparing(result -> result.attribute("recipient", "")))
           .collect(ImmutableList.toImmutableList());
-    } catch (ToolException e) {
+    } catch (AdminException e) {
       // The rest of the status is known, and says whether the node takes part.
       return ImmutableList.of();
     }

@@ -1,11 +1,12 @@
 package io.systole.tools.status;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.admin.AdminException;
+import io.systole.admin.access.ClusterClient;
+import io.systole.admin.status.Services;
 import io.systole.daemons.controller.ControllerRole;
 import io.systole.kernel.PlainText;
 import io.systole.scheduler.state.Node;
-import io.systole.tools.ClusterClient;
-import io.systole.tools.ToolException;
 import io.systole.xml.Element;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,7 +25,7 @@ final class FailingFencings {
     }
     try {
       return lines(unclean, cluster.fenceHistory());
-    } catch (ToolException e) {
+    } catch (AdminException e) {
       return ImmutableList.of("", "The fencing history can't be read: " + e.getMessage());
     }
   }

@@ -3,8 +3,8 @@ package io.systole.tools.status;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.primitives.Longs;
-import io.systole.tools.ClusterClient;
-import io.systole.tools.ToolException;
+import io.systole.admin.AdminException;
+import io.systole.admin.access.ClusterClient;
 import java.util.Map;
 import java.util.Optional;
 
@@ -27,7 +27,7 @@ public record FenceDeviceTest(String device, Optional<When> success, Optional<Wh
   /** Notes what a node's test of a device has shown. */
   public static void note(
       ClusterClient cluster, String device, boolean answered, String node, long nowSeconds)
-      throws ToolException {
+      throws AdminException {
     cluster.setAttribute(node, (answered ? SUCCESS : FAILURE) + device, Long.toString(nowSeconds));
     if (answered) {
       cluster.clearAttribute(node, FAILURE + device);

@@ -1,15 +1,15 @@
 package io.systole.tools.status;
 
 import com.google.common.collect.ImmutableList;
-import io.systole.daemons.runtime.NodeConfiguration.EngineType;
-import io.systole.tools.ClusterClient;
+import io.systole.admin.AdminException;
+import io.systole.admin.AdminException.Kind;
+import io.systole.admin.access.ClusterClient;
+import io.systole.node.config.NodeConfiguration.EngineType;
 import io.systole.tools.Command;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
 import io.systole.tools.OutputFormat;
 import io.systole.tools.Terminal;
-import io.systole.tools.ToolException;
-import io.systole.tools.cib.CibAccess;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import java.time.ZoneId;
@@ -44,19 +44,19 @@ public final class StatusCommand implements Command {
   }
 
   @Override
-  public ExitCode run(Context context, CommandLine line) throws ToolException {
+  public ExitCode run(Context context, CommandLine line) throws AdminException {
     context.noArguments(line);
     boolean xml = OutputFormat.of(line) == OutputFormat.XML;
     if (line.hasOption("watch")) {
       if (xml) {
-        throw ToolException.usage("--watch shows text only", "Leave --output-as=xml out.");
+        throw AdminException.usage("--watch shows text only", "Leave --output-as=xml out.");
       }
       return watch(context);
     }
-    Element cib = CibAccess.of(context).query("");
+    Element cib = context.cib().query("");
     ClusterStatus status = ClusterStatus.of(cib);
     ImmutableList<Element> alerts =
-        CibAccess.redirection(context).isPresent()
+        context.redirection().isPresent()
             ? ImmutableList.of()
             : AlertResults.of(context.cluster(), cib);
     Terminal terminal = context.terminal();
@@ -64,7 +64,7 @@ public final class StatusCommand implements Command {
       terminal.document(Xml.writeIndented(StatusXml.of(status, alerts)));
     } else {
       new StatusText(terminal).lines(status).forEach(terminal::line);
-      if (CibAccess.redirection(context).isEmpty()) {
+      if (context.redirection().isEmpty()) {
         FailingFencings.of(context.cluster(), cib).forEach(terminal::line);
         WatchdogRefusals.lines(context.cluster(), cib).forEach(terminal::line);
       }
@@ -82,43 +82,43 @@ public final class StatusCommand implements Command {
       return context.configuration().engine().type() == EngineType.JGROUPS
           ? context.cluster().strangers()
           : ImmutableList.of();
-    } catch (ToolException e) {
+    } catch (AdminException e) {
       return ImmutableList.of();
     }
   }
 
   /** Shows the status at each change, until the process is stopped. */
-  private static ExitCode watch(Context context) throws ToolException {
+  private static ExitCode watch(Context context) throws AdminException {
     return watch(context, cib -> show(context.terminal(), cib));
   }
 
   /** Draws a CIB. */
   public interface Drawing {
-    void draw(Element cib) throws ToolException;
+    void draw(Element cib) throws AdminException;
   }
 
   /** Draws the CIB at each change, until the process is stopped. */
-  public static ExitCode watch(Context context, Drawing drawing) throws ToolException {
+  public static ExitCode watch(Context context, Drawing drawing) throws AdminException {
     CountDownLatch closed = new CountDownLatch(1);
-    AtomicReference<@Nullable ToolException> failure = new AtomicReference<>();
+    AtomicReference<@Nullable AdminException> failure = new AtomicReference<>();
     try (ClusterClient client = context.cluster()) {
       client.watchCib(
           cib -> {
             try {
               drawing.draw(cib);
-            } catch (ToolException e) {
+            } catch (AdminException e) {
               failure.set(e);
               closed.countDown();
             }
           },
           closed::countDown);
       closed.await();
-      ToolException failed = failure.get();
+      AdminException failed = failure.get();
       if (failed != null) {
         throw failed;
       }
-      throw new ToolException(
-          ExitCode.DISCONNECTED,
+      throw new AdminException(
+          Kind.DISCONNECTED,
           "the CIB manager of this node has gone",
           "See 'systole node list' on another node.");
     } catch (InterruptedException e) {

@@ -1,11 +1,12 @@
 package io.systole.tools.status;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.admin.AdminException;
+import io.systole.admin.access.ClusterClient;
+import io.systole.admin.status.Services;
 import io.systole.cib.options.WatchdogWait;
 import io.systole.kernel.PlainText;
 import io.systole.scheduler.state.ClusterState;
-import io.systole.tools.ClusterClient;
-import io.systole.tools.ToolException;
 import io.systole.xml.Element;
 
 /** The nodes that the cluster is configured to fence by their watchdogs, and cannot. */
@@ -20,7 +21,7 @@ public final class WatchdogRefusals {
 
   /** The fencer's {@code <watchdog-refusal>} elements. It is asked only if there can be any. */
   public static ImmutableList<Element> of(ClusterClient client, ClusterState cluster)
-      throws ToolException {
+      throws AdminException {
     return isReliedOn(cluster)
         ? client.fencer(Element.of("fence-devices")).children("watchdog-refusal")
         : ImmutableList.of();
@@ -37,7 +38,7 @@ public final class WatchdogRefusals {
                 refusal.attribute("targets", "") + ": " + refusal.attribute("reason", "")),
             "  " + PlainText.line(refusal.attribute("remedy", "")));
       }
-    } catch (ToolException e) {
+    } catch (AdminException e) {
       lines.add("", "The state of watchdog fencing can't be read: " + e.getMessage());
     }
     return lines.build();

@@ -1,11 +1,11 @@
 package io.systole.tools.takeover;
 
+import io.systole.admin.AdminException;
+import io.systole.admin.AdminException.Kind;
+import io.systole.admin.status.Services;
 import io.systole.cib.values.Values;
 import io.systole.posix.PrivateFiles;
-import io.systole.tools.ExitCode;
-import io.systole.tools.ToolException;
 import io.systole.tools.simulate.CibSource;
-import io.systole.tools.status.Services;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import java.io.IOException;
@@ -48,7 +48,7 @@ record Journal(Manager to, Journal.Step next, String id, boolean maintenance, El
     }
   }
 
-  static Optional<Journal> read() throws ToolException {
+  static Optional<Journal> read() throws AdminException {
     if (!Files.exists(FILE)) {
       return Optional.empty();
     }
@@ -62,8 +62,8 @@ record Journal(Manager to, Journal.Step next, String id, boolean maintenance, El
               Values.isTrue(stored.attribute("maintenance", "")),
               stored.child("cib").orElseThrow(IllegalArgumentException::new)));
     } catch (IllegalArgumentException e) {
-      throw new ToolException(
-          ExitCode.DATA,
+      throw new AdminException(
+          Kind.DATA,
           FILE + " is no journal of this version",
           "Finish with the version that began.");
     }
@@ -99,7 +99,7 @@ record Journal(Manager to, Journal.Step next, String id, boolean maintenance, El
     return new Journal(to.other(), first, id + "-back", maintenance, cib);
   }
 
-  void store() throws ToolException {
+  void store() throws AdminException {
     try {
       if (next == Journal.Step.DONE) {
         Files.deleteIfExists(FILE);
@@ -121,8 +121,8 @@ record Journal(Manager to, Journal.Step next, String id, boolean maintenance, El
                     .plus(cib)));
       }
     } catch (IOException e) {
-      throw new ToolException(
-          ExitCode.CANNOT_CREATE, "cannot write " + FILE + ": " + e, "Run this as root.");
+      throw new AdminException(
+          Kind.CANNOT_CREATE, "cannot write " + FILE + ": " + e, "Run this as root.");
     }
   }
 }

@@ -2,17 +2,17 @@ package io.systole.tools.takeover;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
+import io.systole.admin.AdminException;
 import io.systole.agents.AgentSettings;
 import io.systole.agents.CommandRunner;
-import io.systole.daemons.remote.RemoteTls;
-import io.systole.daemons.runtime.NodeConfiguration;
-import io.systole.daemons.runtime.Secrets;
 import io.systole.kernel.NodeName;
+import io.systole.node.access.RemoteTls;
+import io.systole.node.config.NodeConfiguration;
+import io.systole.node.secrets.Secrets;
 import io.systole.remote.Handshake;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
 import io.systole.tools.Context;
-import io.systole.tools.ToolException;
 import io.systole.tools.preflight.Sbd;
 import io.systole.tools.shell.NodeShell;
 import io.systole.xml.Element;
@@ -23,11 +23,11 @@ import java.util.TreeMap;
 record NodeTrial(Context context, ClusterState cluster, Node node) {
 
   /** Elements of the kinds of {@link TrialResult}. */
-  ImmutableList<Element> run() throws ToolException {
+  ImmutableList<Element> run() throws AdminException {
     NodeConfiguration own;
     try {
       own = context.configuration();
-    } catch (ToolException e) {
+    } catch (AdminException e) {
       return ImmutableList.of(TrialResult.OBSTACLE.saying(String.valueOf(e.getMessage())));
     }
     ImmutableList.Builder<Element> found = ImmutableList.builder();

@@ -1,9 +1,9 @@
 package io.systole.tools.takeover;
 
 import com.google.common.collect.ImmutableSet;
+import io.systole.admin.status.Services;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Resource;
-import io.systole.tools.status.Services;
 import io.systole.xml.Element;
 import java.util.Set;
 

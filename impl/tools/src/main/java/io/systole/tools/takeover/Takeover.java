@@ -6,16 +6,16 @@ import com.google.common.base.Ascii;
 import com.google.common.base.Stopwatch;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Maps;
+import io.systole.admin.AdminException;
+import io.systole.admin.AdminException.Kind;
+import io.systole.admin.status.Services;
 import io.systole.cib.options.ClusterOption;
 import io.systole.cib.values.Values;
 import io.systole.scheduler.state.Resource;
-import io.systole.tools.ExitCode;
 import io.systole.tools.Terminal;
-import io.systole.tools.ToolException;
 import io.systole.tools.shell.NodeShell;
 import io.systole.tools.shell.Shell;
 import io.systole.tools.shell.Steps;
-import io.systole.tools.status.Services;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import java.time.Duration;
@@ -56,7 +56,7 @@ record Takeover(Terminal terminal, Shell here, ImmutableList<NodeShell> nodes, b
   private static final Pattern OWN =
       Pattern.compile("shutdown|terminate|#feature-set|#health-systole.*");
 
-  void run(Journal begun) throws ToolException {
+  void run(Journal begun) throws AdminException {
     Journal journal = begun;
     for (journal.store(); journal.next() != Journal.Step.DONE; journal.store()) {
       terminal.line("step: " + Ascii.toLowerCase(journal.next().name()));
@@ -69,15 +69,15 @@ record Takeover(Terminal terminal, Shell here, ImmutableList<NodeShell> nodes, b
    * A node whose daemons restart can make a command of the manager fail. Since nothing is recovered
    * meanwhile, the step is then repeated when that node is back.
    */
-  void take(Journal journal) throws ToolException {
+  void take(Journal journal) throws AdminException {
     Stopwatch since = Stopwatch.createStarted();
     for (int attempt = 1; ; attempt++) {
       try {
         attempt(journal);
         return;
-      } catch (ToolException e) {
+      } catch (AdminException e) {
         boolean patient = attempt < ATTEMPTS && since.elapsed().compareTo(PATIENCE) < 0;
-        if (!patient || e.code() != ExitCode.ERROR || !journal.next().asksTheManager()) {
+        if (!patient || e.kind() != Kind.ERROR || !journal.next().asksTheManager()) {
           throw e;
         }
         terminal.line(String.valueOf(e.getMessage()));
@@ -88,7 +88,7 @@ record Takeover(Terminal terminal, Shell here, ImmutableList<NodeShell> nodes, b
     }
   }
 
-  private void attempt(Journal journal) throws ToolException {
+  private void attempt(Journal journal) throws AdminException {
     switch (journal.next()) {
       case FREEZE, REFREEZE -> maintain(true);
       case STOP -> onAll(Manager.STOP_BOTH);
@@ -105,21 +105,21 @@ record Takeover(Terminal terminal, Shell here, ImmutableList<NodeShell> nodes, b
     }
   }
 
-  private void awaitNodes() throws ToolException {
+  private void awaitNodes() throws AdminException {
     String _ = here.must("count=" + nodes.size() + "\n" + AWAIT_NODES);
   }
 
-  private void maintain(boolean on) throws ToolException {
+  private void maintain(boolean on) throws AdminException {
     String _ = here.must("crm_attribute --name maintenance-mode --update " + on + "; " + WAIT);
   }
 
   /** A manager stops what it still manages when it is stopped itself. */
-  private Element frozen() throws ToolException {
+  private Element frozen() throws AdminException {
     Element cib = here.document(QUERY);
     for (Resource resource : Services.present(cib).resources()) {
       if (resource.status().managed() && !resource.status().running().isEmpty()) {
-        throw new ToolException(
-            ExitCode.UNSAFE,
+        throw new AdminException(
+            Kind.UNSAFE,
             resource.id() + " is managed in spite of maintenance-mode",
             "Remove the setting or rule that overrides it.");
       }
@@ -127,20 +127,20 @@ record Takeover(Terminal terminal, Shell here, ImmutableList<NodeShell> nodes, b
     return cib;
   }
 
-  private void onAll(String script) throws ToolException {
+  private void onAll(String script) throws AdminException {
     for (NodeShell node : nodes) {
       new Steps(terminal).run(node, script);
     }
   }
 
   /** The configuration comes last, so that its first plan knows scores, counts and tickets. */
-  private void load(Journal journal) throws ToolException {
+  private void load(Journal journal) throws AdminException {
     String _ = here.must("sh -e", Shell.bytes(statusScript(journal.cib())));
     configure(configuration(journal));
   }
 
   /** Connects to the remote nodes, has them probed, and freezes the cluster again. */
-  private void connect(Journal journal) throws ToolException {
+  private void connect(Journal journal) throws AdminException {
     Element frozen = configuration(journal);
     configure(frozen);
     String _ = here.must(WAIT);
@@ -152,14 +152,14 @@ record Takeover(Terminal terminal, Shell here, ImmutableList<NodeShell> nodes, b
   }
 
   /** The frozen CIB as the new manager has to get it. */
-  private Element configuration(Journal journal) throws ToolException {
+  private Element configuration(Journal journal) throws AdminException {
     String version =
         Services.present(here.document(QUERY)).options().text(ClusterOption.DC_VERSION);
     return TakeoverChecks.withOptions(
         journal.to().reading(journal.cib()), pair -> translated(pair, version));
   }
 
-  private void configure(Element cib) throws ToolException {
+  private void configure(Element cib) throws AdminException {
     String _ =
         here.must(
             "cibadmin --replace --scope configuration --xml-pipe",
@@ -228,7 +228,7 @@ record Takeover(Terminal terminal, Shell here, ImmutableList<NodeShell> nodes, b
         .toList();
   }
 
-  private void compare(Journal journal) throws ToolException {
+  private void compare(Journal journal) throws AdminException {
     List<String> differences = differences(journal);
     if (!differences.isEmpty()) {
       // A node may have been away just then.
@@ -238,17 +238,17 @@ record Takeover(Terminal terminal, Shell here, ImmutableList<NodeShell> nodes, b
     refuse(differences, "the end of the maintenance");
   }
 
-  private void refuse(List<String> changes, String cause) throws ToolException {
+  private void refuse(List<String> changes, String cause) throws AdminException {
     changes.forEach(terminal::line);
     if (!changes.isEmpty() && !force) {
-      throw new ToolException(
-          ExitCode.UNSAFE,
+      throw new AdminException(
+          Kind.UNSAFE,
           cause + " would change something",
           "Remove the cause, or accept it with --force.");
     }
   }
 
-  private List<String> differences(Journal journal) throws ToolException {
+  private List<String> differences(Journal journal) throws AdminException {
     String _ = here.must(WAIT);
     return TakeoverChecks.differences(journal.cib(), here.document(QUERY));
   }

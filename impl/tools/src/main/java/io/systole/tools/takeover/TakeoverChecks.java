@@ -1,6 +1,7 @@
 package io.systole.tools.takeover;
 
 import com.google.common.collect.Sets;
+import io.systole.admin.status.Services;
 import io.systole.cib.Finding;
 import io.systole.cib.options.ClusterOption;
 import io.systole.cib.upgrade.EffectiveCib;
@@ -12,7 +13,6 @@ import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.state.Role;
-import io.systole.tools.status.Services;
 import io.systole.tools.verify.Verdict;
 import io.systole.xml.Element;
 import java.time.Instant;

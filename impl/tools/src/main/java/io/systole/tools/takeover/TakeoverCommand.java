@@ -2,19 +2,20 @@ package io.systole.tools.takeover;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
+import io.systole.admin.AdminException;
+import io.systole.admin.AdminException.Kind;
+import io.systole.admin.status.Services;
 import io.systole.cib.options.ClusterOption;
-import io.systole.daemons.runtime.Builds;
+import io.systole.node.Builds;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
 import io.systole.tools.Command;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
 import io.systole.tools.LongOptions;
-import io.systole.tools.ToolException;
 import io.systole.tools.shell.NodeShell;
 import io.systole.tools.shell.Shell;
 import io.systole.tools.simulate.CibSource;
-import io.systole.tools.status.Services;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import java.time.Instant;
@@ -58,21 +59,22 @@ public final class TakeoverCommand implements Command {
   }
 
   @Override
-  public ExitCode run(Context context, CommandLine line) throws ToolException {
+  public ExitCode run(Context context, CommandLine line) throws AdminException {
     context.noArguments(line);
     if (line.hasOption("try-agents")) {
       tryAgents(context, line.getOptionValue("try-agents"));
       return ExitCode.OK;
     }
     if (Stream.of("check", "go", "back").filter(line::hasOption).count() != 1) {
-      throw ToolException.usage("one of --check, --go and --back is needed", "Begin with --check.");
+      throw AdminException.usage(
+          "one of --check, --go and --back is needed", "Begin with --check.");
     }
     Manager to = line.hasOption("back") ? Manager.PACEMAKER : Manager.SYSTOLE;
     Shell here = NodeShell.local(NodeShell.LONG);
     Optional<Journal> begun = Journal.read();
     if (begun.isPresent() && line.hasOption("check")) {
-      throw new ToolException(
-          ExitCode.UNSAFE, "a takeover is not finished", "Finish it with --go or --back.");
+      throw new AdminException(
+          Kind.UNSAFE, "a takeover is not finished", "Finish it with --go or --back.");
     }
     if (begun.isPresent()
         || here.ask("systemctl is-active systole").isPresent() != (to == Manager.SYSTOLE)) {
@@ -91,11 +93,11 @@ public final class TakeoverCommand implements Command {
     return ExitCode.OK;
   }
 
-  private static void tryAgents(Context context, String name) throws ToolException {
+  private static void tryAgents(Context context, String name) throws AdminException {
     ClusterState cluster = Services.present(CibSource.file("-"));
     Node node = cluster.node(name);
     if (node == null) {
-      throw context.noSuch("node", name, cluster.nodes().stream().map(Node::name).toList());
+      throw AdminException.noSuch("node", name, cluster.nodes().stream().map(Node::name).toList());
     }
     List<Element> found = new NodeTrial(context, cluster, node).run();
     context.terminal().document(Xml.writeBare(Element.of("trial").withChildren(found)));
@@ -116,7 +118,7 @@ public final class TakeoverCommand implements Command {
   }
 
   /** Pacemaker cannot connect to {@code systoled remote}. */
-  private static List<String> ownRemoteNodes(Takeover takeover, Element cib) throws ToolException {
+  private static List<String> ownRemoteNodes(Takeover takeover, Element cib) throws AdminException {
     List<String> found = new ArrayList<>();
     for (Node node : Services.present(cib).nodes()) {
       if (!node.isMember() && !node.isReplica() && node.online()) {
@@ -135,10 +137,10 @@ public final class TakeoverCommand implements Command {
     return found;
   }
 
-  private static void finish(Takeover takeover, Journal journal) throws ToolException {
+  private static void finish(Takeover takeover, Journal journal) throws AdminException {
     try {
       takeover.run(journal);
-    } catch (ToolException e) {
+    } catch (AdminException e) {
       takeover
           .terminal()
           .err()
@@ -149,7 +151,7 @@ public final class TakeoverCommand implements Command {
     }
   }
 
-  private static ImmutableList<NodeShell> nodes(Shell here, Element cib) throws ToolException {
+  private static ImmutableList<NodeShell> nodes(Shell here, Element cib) throws AdminException {
     String self = here.must("uname -n").strip();
     ImmutableList.Builder<NodeShell> nodes = ImmutableList.builder();
     for (Node node : Services.present(cib).nodes()) {
@@ -160,7 +162,7 @@ public final class TakeoverCommand implements Command {
     return nodes.build();
   }
 
-  private static Journal checked(Takeover takeover, Element cib, Manager to) throws ToolException {
+  private static Journal checked(Takeover takeover, Element cib, Manager to) throws AdminException {
     List<String> obstacles = TakeoverChecks.obstacles(cib, to);
     obstacles.addAll(takeover.force() ? List.of() : TakeoverChecks.plan(to.reading(cib)));
     Set<Element> advice = new LinkedHashSet<>();
@@ -193,8 +195,8 @@ public final class TakeoverCommand implements Command {
     obstacles.forEach(obstacle -> takeover.terminal().line("problem: " + obstacle));
     advice.forEach(step -> takeover.terminal().line(step.attribute("text", "")));
     if (!obstacles.isEmpty()) {
-      throw new ToolException(
-          ExitCode.UNSAFE, "the cluster cannot be handed over now", "Nothing was changed.");
+      throw new AdminException(
+          Kind.UNSAFE, "the cluster cannot be handed over now", "Nothing was changed.");
     }
     return new Journal(
         to,
@@ -204,7 +206,7 @@ public final class TakeoverCommand implements Command {
         cib);
   }
 
-  private static Optional<String> obstacle(NodeShell node, Manager to) throws ToolException {
+  private static Optional<String> obstacle(NodeShell node, Manager to) throws AdminException {
     ImmutableMap<String, String> conditions =
         ImmutableMap.of(
             "true",

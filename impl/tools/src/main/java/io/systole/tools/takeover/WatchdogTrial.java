@@ -6,15 +6,15 @@ import static io.systole.tools.takeover.TrialResult.PROBLEM;
 import static io.systole.tools.takeover.TrialResult.WARNING;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.admin.AdminException;
 import io.systole.cib.options.ClusterOption;
 import io.systole.cib.options.WatchdogWait;
 import io.systole.cib.values.Values;
-import io.systole.daemons.runtime.DefaultConfiguration;
-import io.systole.daemons.runtime.NodeConfiguration;
+import io.systole.node.config.DefaultConfiguration;
+import io.systole.node.config.NodeConfiguration;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Parameters;
 import io.systole.scheduler.state.Resource;
-import io.systole.tools.ToolException;
 import io.systole.tools.preflight.Sbd;
 import io.systole.tools.shell.Shell;
 import io.systole.xml.Element;
@@ -32,7 +32,7 @@ record WatchdogTrial(Sbd sbd, NodeConfiguration node, ClusterState cluster) {
 
   private static final String OPTION = "stonith-watchdog-timeout";
 
-  ImmutableList<Element> run() throws ToolException {
+  ImmutableList<Element> run() throws AdminException {
     if (sbd.shell().ask("systemctl is-active sbd").isEmpty()) {
       return withoutSbd();
     }
@@ -87,7 +87,7 @@ record WatchdogTrial(Sbd sbd, NodeConfiguration node, ClusterState cluster) {
         .build();
   }
 
-  private ImmutableList<Element> withDisks() throws ToolException {
+  private ImmutableList<Element> withDisks() throws AdminException {
     ImmutableList.Builder<Element> found = ImmutableList.builder();
     if (option().isSet()) {
       found.add(

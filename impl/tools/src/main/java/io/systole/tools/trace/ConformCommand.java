@@ -1,6 +1,8 @@
 package io.systole.tools.trace;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.admin.AdminException;
+import io.systole.admin.AdminException.Kind;
 import io.systole.conformance.Protocol;
 import io.systole.conformance.SpecCheck;
 import io.systole.conformance.Specifications;
@@ -11,7 +13,6 @@ import io.systole.tools.Command;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
 import io.systole.tools.Terminal;
-import io.systole.tools.ToolException;
 import java.io.IOException;
 import java.util.List;
 import org.apache.commons.cli.CommandLine;
@@ -39,10 +40,10 @@ public final class ConformCommand implements Command {
   }
 
   @Override
-  public ExitCode run(Context context, CommandLine line) throws ToolException {
+  public ExitCode run(Context context, CommandLine line) throws AdminException {
     List<String> words = line.getArgList();
     if (words.size() < 2) {
-      throw ToolException.usage("PROTOCOL or PROGRAM is missing", "Name both.");
+      throw AdminException.usage("PROTOCOL or PROGRAM is missing", "Name both.");
     }
     Protocol protocol = ProtocolNames.read(words.getFirst());
     SpecCheck.Report report;
@@ -51,8 +52,8 @@ public final class ConformCommand implements Command {
     } catch (TlcException e) {
       throw ProtocolNames.unchecked(e);
     } catch (IOException e) {
-      throw new ToolException(
-          ExitCode.DATA,
+      throw new AdminException(
+          Kind.DATA,
           words.get(1) + ": " + e.getMessage(),
           "The program has to answer each line with one line of JSON, and flush it.");
     }

@@ -1,11 +1,12 @@
 package io.systole.tools.trace;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.admin.AdminException;
+import io.systole.admin.AdminException.Kind;
 import io.systole.posix.PrivateFiles;
 import io.systole.tools.Command;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
-import io.systole.tools.ToolException;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.apache.commons.cli.CommandLine;
@@ -45,19 +46,19 @@ public final class DiagramCommand implements Command {
   }
 
   @Override
-  public ExitCode run(Context context, CommandLine line) throws ToolException {
+  public ExitCode run(Context context, CommandLine line) throws AdminException {
     Selection selection = Selection.of(line);
     ImmutableList<TraceStep> chosen =
         Selection.steps(line.getArgList()).stream()
             .filter(selection::has)
             .collect(ImmutableList.toImmutableList());
     if (chosen.isEmpty()) {
-      throw new ToolException(
-          ExitCode.NO_SUCH, "no step is chosen", "See them with systole trace replay.");
+      throw new AdminException(
+          Kind.NO_SUCH, "no step is chosen", "See them with systole trace replay.");
     }
     if (chosen.size() > MOST_STEPS) {
-      throw new ToolException(
-          ExitCode.ERROR,
+      throw new AdminException(
+          Kind.ERROR,
           chosen.size() + " steps are more than the " + MOST_STEPS + " that can be drawn",
           "Choose with --node, --machine, --from and --to.");
     }
@@ -70,8 +71,8 @@ public final class DiagramCommand implements Command {
     try {
       PrivateFiles.write(Path.of(output), svg);
     } catch (IOException e) {
-      throw new ToolException(
-          ExitCode.CANNOT_CREATE, output + " can't be written: " + e, "Name another file.");
+      throw new AdminException(
+          Kind.CANNOT_CREATE, output + " can't be written: " + e, "Name another file.");
     }
     context.terminal().line(output + ": " + chosen.size() + " steps");
     return ExitCode.OK;

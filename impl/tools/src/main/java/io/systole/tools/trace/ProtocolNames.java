@@ -1,8 +1,8 @@
 package io.systole.tools.trace;
 
+import io.systole.admin.AdminException;
+import io.systole.admin.AdminException.Kind;
 import io.systole.conformance.Protocol;
-import io.systole.tools.ExitCode;
-import io.systole.tools.ToolException;
 
 /** Protocols on the command line. */
 final class ProtocolNames {
@@ -11,15 +11,15 @@ final class ProtocolNames {
 
   private ProtocolNames() {}
 
-  static Protocol read(String word) throws ToolException {
+  static Protocol read(String word) throws AdminException {
     return Protocol.named(word)
         .orElseThrow(
-            () -> ToolException.usage("there is no protocol '" + word + "'", "Name " + ALL + "."));
+            () -> AdminException.usage("there is no protocol '" + word + "'", "Name " + ALL + "."));
   }
 
-  static ToolException unchecked(Exception cause) {
-    return new ToolException(
-        ExitCode.ERROR,
+  static AdminException unchecked(Exception cause) {
+    return new AdminException(
+        Kind.ERROR,
         "the specifications can't be evaluated: " + cause.getMessage(),
         "See that the folder for temporary files can be written.");
   }

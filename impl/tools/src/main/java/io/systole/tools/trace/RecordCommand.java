@@ -1,13 +1,14 @@
 package io.systole.tools.trace;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.admin.AdminException;
+import io.systole.admin.AdminException.Kind;
 import io.systole.kernel.trace.TraceReader;
 import io.systole.kernel.trace.TraceReport;
 import io.systole.posix.PrivateFiles;
 import io.systole.tools.Command;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
-import io.systole.tools.ToolException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -57,10 +58,10 @@ public final class RecordCommand implements Command {
   }
 
   @Override
-  public ExitCode run(Context context, CommandLine line) throws ToolException {
+  public ExitCode run(Context context, CommandLine line) throws AdminException {
     String output = line.getOptionValue("output");
     if (output == null) {
-      throw ToolException.usage("--output is missing", "Name the file to write.");
+      throw AdminException.usage("--output is missing", "Name the file to write.");
     }
     List<String> folders =
         line.getArgList().isEmpty() ? ImmutableList.of(ownFolder(context)) : line.getArgList();
@@ -70,13 +71,13 @@ public final class RecordCommand implements Command {
     try {
       PrivateFiles.write(Path.of(output), String.join("\n", lines) + "\n");
     } catch (IOException e) {
-      throw new ToolException(
-          ExitCode.CANNOT_CREATE, output + " can't be written: " + e, "Name another file.");
+      throw new AdminException(
+          Kind.CANNOT_CREATE, output + " can't be written: " + e, "Name another file.");
     }
     context.terminal().line(output + ": " + report.steps() + " steps");
     if (!report.problems().isEmpty()) {
-      throw new ToolException(
-          ExitCode.DATA,
+      throw new AdminException(
+          Kind.DATA,
           "the trace is not a good one: " + report.problems().getFirst(),
           "Run systole trace validate " + output + " to see all that is wrong.");
     }
@@ -84,15 +85,15 @@ public final class RecordCommand implements Command {
   }
 
   /** What is found in the traces of all processes below a folder, as one. */
-  public static TraceReport soFar(Path folder) throws ToolException {
+  public static TraceReport soFar(Path folder) throws AdminException {
     return TraceReader.read(TraceFiles.of(ImmutableList.of(folder.toString())).soFar());
   }
 
-  private static String ownFolder(Context context) throws ToolException {
+  private static String ownFolder(Context context) throws AdminException {
     Optional<Path> folder = context.configuration().trace();
     if (folder.isEmpty()) {
-      throw new ToolException(
-          ExitCode.CONFIGURATION,
+      throw new AdminException(
+          Kind.CONFIGURATION,
           "this node does not trace",
           "Set trace=\"FOLDER\" on <systole> in its configuration and start the node again, or name"
               + " folders with traces.");
@@ -101,12 +102,12 @@ public final class RecordCommand implements Command {
   }
 
   /** The span that was asked for; nothing ends it early but the end of this program. */
-  private static void pause(Duration span) throws ToolException {
+  private static void pause(Duration span) throws AdminException {
     try {
       boolean _ = new CountDownLatch(1).await(span.toMillis(), TimeUnit.MILLISECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new ToolException(ExitCode.ERROR, "interrupted", "");
+      throw new AdminException(Kind.ERROR, "interrupted", "");
     }
   }
 }

@@ -1,6 +1,8 @@
 package io.systole.tools.trace;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.admin.AdminException;
+import io.systole.admin.AdminException.Kind;
 import io.systole.kernel.trace.Canonical;
 import io.systole.kernel.trace.Json;
 import io.systole.kernel.trace.StateChange;
@@ -8,7 +10,6 @@ import io.systole.tools.Command;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
 import io.systole.tools.Terminal;
-import io.systole.tools.ToolException;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.TreeMap;
@@ -52,7 +53,7 @@ public final class ReplayCommand implements Command {
   }
 
   @Override
-  public ExitCode run(Context context, CommandLine line) throws ToolException {
+  public ExitCode run(Context context, CommandLine line) throws AdminException {
     Selection selection = Selection.of(line);
     Terminal terminal = context.terminal();
     int longest = line.hasOption("whole") ? Integer.MAX_VALUE : LONGEST;
@@ -75,8 +76,8 @@ public final class ReplayCommand implements Command {
       }
     }
     if (shown == 0) {
-      throw new ToolException(
-          ExitCode.NO_SUCH, "no step is chosen", "Look at the trace without options first.");
+      throw new AdminException(
+          Kind.NO_SUCH, "no step is chosen", "Look at the trace without options first.");
     }
     return ExitCode.OK;
   }

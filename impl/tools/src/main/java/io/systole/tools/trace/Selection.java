@@ -1,10 +1,10 @@
 package io.systole.tools.trace;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.admin.AdminException;
+import io.systole.admin.AdminException.Kind;
 import io.systole.kernel.trace.TraceReader;
 import io.systole.kernel.trace.TraceReport;
-import io.systole.tools.ExitCode;
-import io.systole.tools.ToolException;
 import java.util.List;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Option;
@@ -25,7 +25,7 @@ record Selection(String node, String machine, long from, long to) {
     return Option.builder().longOpt(name).hasArg().argName(argument).desc(description).get();
   }
 
-  static Selection of(CommandLine line) throws ToolException {
+  static Selection of(CommandLine line) throws AdminException {
     return new Selection(
         line.getOptionValue("node", ""),
         line.getOptionValue("machine", ""),
@@ -33,7 +33,8 @@ record Selection(String node, String machine, long from, long to) {
         number(line, "to", Long.MAX_VALUE));
   }
 
-  private static long number(CommandLine line, String option, long otherwise) throws ToolException {
+  private static long number(CommandLine line, String option, long otherwise)
+      throws AdminException {
     String value = line.getOptionValue(option);
     if (value == null) {
       return otherwise;
@@ -41,7 +42,7 @@ record Selection(String node, String machine, long from, long to) {
     try {
       return Long.parseLong(value);
     } catch (NumberFormatException e) {
-      throw ToolException.usage(
+      throw AdminException.usage(
           "--" + option + " '" + value + "' is no number", "Give the number of a step.");
     }
   }
@@ -58,14 +59,14 @@ record Selection(String node, String machine, long from, long to) {
   /**
    * All steps of the traces that were named, in one order.
    *
-   * @throws ToolException if they are no good traces
+   * @throws AdminException if they are no good traces
    */
-  static ImmutableList<TraceStep> steps(List<String> names) throws ToolException {
+  static ImmutableList<TraceStep> steps(List<String> names) throws AdminException {
     ImmutableList<String> lines = TraceFiles.of(names).merged();
     TraceReport report = TraceReader.read(lines);
     if (!report.problems().isEmpty()) {
-      throw new ToolException(
-          ExitCode.DATA,
+      throw new AdminException(
+          Kind.DATA,
           "the trace is not a good one: " + report.problems().getFirst(),
           "Run systole trace validate to see all that is wrong.");
     }

@@ -1,10 +1,10 @@
 package io.systole.tools.trace;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.admin.AdminException;
+import io.systole.admin.AdminException.Kind;
 import io.systole.kernel.trace.JsonException;
 import io.systole.kernel.trace.TraceMerge;
-import io.systole.tools.ExitCode;
-import io.systole.tools.ToolException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.CharacterCodingException;
@@ -23,9 +23,9 @@ record TraceFiles(ImmutableList<Path> files) {
 
   private static final String SUFFIX = ".ndjson";
 
-  static TraceFiles of(List<String> names) throws ToolException {
+  static TraceFiles of(List<String> names) throws AdminException {
     if (names.isEmpty()) {
-      throw ToolException.usage(
+      throw AdminException.usage(
           "FILE is missing", "Name a trace, or a folder with the traces of one run.");
     }
     ImmutableList.Builder<Path> files = ImmutableList.builder();
@@ -40,15 +40,15 @@ record TraceFiles(ImmutableList<Path> files) {
     return new TraceFiles(files.build());
   }
 
-  private static ImmutableList<Path> within(Path folder) throws ToolException {
+  private static ImmutableList<Path> within(Path folder) throws AdminException {
     try (Stream<Path> all = Files.walk(folder)) {
       ImmutableList<Path> files =
           all.filter(file -> file.toString().endsWith(SUFFIX) && Files.isRegularFile(file))
               .sorted()
               .collect(ImmutableList.toImmutableList());
       if (files.isEmpty()) {
-        throw new ToolException(
-            ExitCode.NO_INPUT,
+        throw new AdminException(
+            Kind.NO_INPUT,
             folder + " has no file that ends in " + SUFFIX,
             "Nodes write traces where trace=\"FOLDER\" on <systole> says.");
       }
@@ -59,7 +59,7 @@ record TraceFiles(ImmutableList<Path> files) {
   }
 
   /** Each trace's lines. */
-  ImmutableList<ImmutableList<String>> read() throws ToolException {
+  ImmutableList<ImmutableList<String>> read() throws AdminException {
     ImmutableList.Builder<ImmutableList<String>> traces = ImmutableList.builder();
     for (Path file : files) {
       traces.add(lines(file));
@@ -67,24 +67,24 @@ record TraceFiles(ImmutableList<Path> files) {
     return traces.build();
   }
 
-  static ImmutableList<String> lines(Path file) throws ToolException {
+  static ImmutableList<String> lines(Path file) throws AdminException {
     try {
       return ImmutableList.copyOf(text(file).lines().toList());
     } catch (CharacterCodingException e) {
-      throw new ToolException(ExitCode.DATA, file + " is not UTF-8", "Name a trace.");
+      throw new AdminException(Kind.DATA, file + " is not UTF-8", "Name a trace.");
     } catch (IOException e) {
       throw unreadable(file, e);
     }
   }
 
   /** All traces as one. */
-  ImmutableList<String> merged() throws ToolException {
+  ImmutableList<String> merged() throws AdminException {
     ImmutableList<ImmutableList<String>> traces = read();
     return traces.size() == 1 ? traces.getFirst() : merge(traces);
   }
 
   /** All traces as one, without what a process that still runs has not written to its end. */
-  ImmutableList<String> soFar() throws ToolException {
+  ImmutableList<String> soFar() throws AdminException {
     List<ImmutableList<String>> traces = new ArrayList<>();
     for (Path file : files) {
       ImmutableList<String> whole = whole(file);
@@ -95,7 +95,7 @@ record TraceFiles(ImmutableList<Path> files) {
     return merge(traces);
   }
 
-  private static ImmutableList<String> whole(Path file) throws ToolException {
+  private static ImmutableList<String> whole(Path file) throws AdminException {
     try {
       String text = text(file);
       return text.substring(0, text.lastIndexOf('\n') + 1)
@@ -107,20 +107,20 @@ record TraceFiles(ImmutableList<Path> files) {
   }
 
   private static ImmutableList<String> merge(List<ImmutableList<String>> traces)
-      throws ToolException {
+      throws AdminException {
     try {
       return TraceMerge.merge(traces);
     } catch (JsonException e) {
-      throw new ToolException(
-          ExitCode.DATA,
+      throw new AdminException(
+          Kind.DATA,
           "a trace can't be read: " + e.getMessage(),
           "Have each file looked at alone by systole trace validate.");
     }
   }
 
-  private static ToolException unreadable(Path path, Exception reason) {
-    return new ToolException(
-        ExitCode.NO_INPUT, path + " can't be read: " + reason, "Name a trace that is there.");
+  private static AdminException unreadable(Path path, Exception reason) {
+    return new AdminException(
+        Kind.NO_INPUT, path + " can't be read: " + reason, "Name a trace that is there.");
   }
 
   /** Without the byte-order mark that some editors write. */

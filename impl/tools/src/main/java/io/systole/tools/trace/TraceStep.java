@@ -2,11 +2,11 @@ package io.systole.tools.trace;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
+import io.systole.admin.AdminException;
+import io.systole.admin.AdminException.Kind;
 import io.systole.kernel.trace.Canonical;
 import io.systole.kernel.trace.Json;
 import io.systole.kernel.trace.JsonException;
-import io.systole.tools.ExitCode;
-import io.systole.tools.ToolException;
 import java.util.List;
 import java.util.Optional;
 
@@ -49,7 +49,7 @@ record TraceStep(
   }
 
   /** The steps and faults of a trace whose form was found good. */
-  static ImmutableList<TraceStep> all(List<String> lines) throws ToolException {
+  static ImmutableList<TraceStep> all(List<String> lines) throws AdminException {
     ImmutableList.Builder<TraceStep> steps = ImmutableList.builder();
     for (String line : lines.subList(Math.min(1, lines.size()), lines.size())) {
       try {
@@ -57,8 +57,8 @@ record TraceStep(
           steps.add(of(members));
         }
       } catch (JsonException e) {
-        throw new ToolException(
-            ExitCode.DATA, "a line is not JSON: " + e.getMessage(), "Run systole trace validate.");
+        throw new AdminException(
+            Kind.DATA, "a line is not JSON: " + e.getMessage(), "Run systole trace validate.");
       }
     }
     return steps.build();

@@ -3,6 +3,8 @@ package io.systole.tools.trace;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableListMultimap;
 import com.google.common.collect.Iterables;
+import io.systole.admin.AdminException;
+import io.systole.admin.AdminException.Kind;
 import io.systole.conformance.Protocol;
 import io.systole.conformance.SpecCheck;
 import io.systole.conformance.Specifications;
@@ -17,7 +19,6 @@ import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
 import io.systole.tools.OutputFormat;
 import io.systole.tools.Terminal;
-import io.systole.tools.ToolException;
 import io.systole.xml.Element;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -97,7 +98,7 @@ public final class ValidateCommand implements Command {
   }
 
   @Override
-  public ExitCode run(Context context, CommandLine line) throws ToolException {
+  public ExitCode run(Context context, CommandLine line) throws AdminException {
     List<String> names = new ArrayList<>(line.getArgList());
     Set<Protocol> protocols = EnumSet.allOf(Protocol.class);
     String word = line.getOptionValue("spec");
@@ -124,7 +125,7 @@ public final class ValidateCommand implements Command {
   }
 
   private static ImmutableList<Verdict> judge(TraceFiles files, boolean together)
-      throws ToolException {
+      throws AdminException {
     List<ImmutableList<String>> traces = files.read();
     ImmutableList.Builder<Verdict> verdicts = ImmutableList.builder();
     boolean good = true;
@@ -144,7 +145,7 @@ public final class ValidateCommand implements Command {
   /** A trace whose form is wrong is not checked further. */
   private static ImmutableList<Verdict> specified(
       List<Verdict> verdicts, TraceFiles files, Set<Protocol> protocols, boolean together)
-      throws ToolException {
+      throws AdminException {
     List<Verdict> all = new ArrayList<>(verdicts);
     try (Specifications specifications = Specifications.open()) {
       Map<String, List<String>> traces = new LinkedHashMap<>();
@@ -174,8 +175,8 @@ public final class ValidateCommand implements Command {
     long checked =
         all.stream().flatMap(one -> one.spec().stream()).mapToLong(SpecCheck.Report::checked).sum();
     if (checked == 0 && all.stream().allMatch(Verdict::isGood)) {
-      throw new ToolException(
-          ExitCode.DATA,
+      throw new AdminException(
+          Kind.DATA,
           "no step is of a protocol that was asked for, so nothing was checked",
           "Name the traces of the controller, the CIB manager or the fencer.");
     }

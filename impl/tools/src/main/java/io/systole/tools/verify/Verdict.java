@@ -2,11 +2,11 @@ package io.systole.tools.verify;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
+import io.systole.admin.InputFiles;
 import io.systole.cib.Finding;
 import io.systole.cib.check.ConfigurationLinter;
 import io.systole.cib.schema.CibSchemas;
 import io.systole.cib.upgrade.EffectiveCib;
-import io.systole.tools.InputFiles;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import io.systole.xml.XmlException;

@@ -1,13 +1,13 @@
 package io.systole.tools.verify;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.admin.AdminException;
 import io.systole.cib.Finding;
 import io.systole.tools.Command;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
 import io.systole.tools.OutputFormat;
 import io.systole.tools.Terminal;
-import io.systole.tools.ToolException;
 import io.systole.xml.Element;
 import java.util.List;
 import org.apache.commons.cli.CommandLine;
@@ -41,10 +41,10 @@ public final class VerifyCommand implements Command {
   }
 
   @Override
-  public ExitCode run(Context context, CommandLine line) throws ToolException {
+  public ExitCode run(Context context, CommandLine line) throws AdminException {
     List<String> files = line.getArgList();
     if (files.isEmpty()) {
-      throw ToolException.usage("FILE is missing", "Name one or more files, or - for input.");
+      throw AdminException.usage("FILE is missing", "Name one or more files, or - for input.");
     }
     boolean schemaOnly = line.hasOption("schema-only");
     boolean failed = false;

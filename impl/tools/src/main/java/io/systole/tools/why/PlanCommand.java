@@ -1,6 +1,8 @@
 package io.systole.tools.why;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.admin.AdminException;
+import io.systole.admin.AdminException.Kind;
 import io.systole.cib.Cib;
 import io.systole.cib.CibEdit;
 import io.systole.cib.CibEditCodec;
@@ -13,7 +15,6 @@ import io.systole.scheduler.simulate.PlanDifference;
 import io.systole.tools.Command;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
-import io.systole.tools.ToolException;
 import io.systole.tools.cib.CibCommands;
 import io.systole.tools.simulate.CibSource;
 import io.systole.xml.Element;
@@ -53,7 +54,7 @@ public final class PlanCommand implements Command {
   }
 
   @Override
-  public ExitCode run(Context context, CommandLine line) throws ToolException {
+  public ExitCode run(Context context, CommandLine line) throws AdminException {
     context.noArguments(line);
     Element cib = CibSource.named(context, line);
     long now = Clocks.now(cib);
@@ -70,20 +71,20 @@ public final class PlanCommand implements Command {
     return ExitCode.OK;
   }
 
-  private static Element changed(Element cib, Element change, String file) throws ToolException {
+  private static Element changed(Element cib, Element change, String file) throws AdminException {
     try {
       EditResult result = CibEdits.apply(Cib.of(cib), edits(change));
       return switch (result) {
         case EditResult.Applied applied -> applied.cib().root();
         case EditResult.Refused refused ->
-            throw new ToolException(
-                ExitCode.DATA,
+            throw new AdminException(
+                Kind.DATA,
                 "the change in '" + file + "' would be refused: " + refused.reason(),
                 refused.remedy());
       };
     } catch (CibException e) {
-      throw new ToolException(
-          ExitCode.DATA, "'" + file + "' is no change: " + e.getMessage(), "Mend the document.");
+      throw new AdminException(
+          Kind.DATA, "'" + file + "' is no change: " + e.getMessage(), "Mend the document.");
     }
   }
 

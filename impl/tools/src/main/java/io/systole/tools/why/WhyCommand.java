@@ -1,6 +1,7 @@
 package io.systole.tools.why;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.admin.AdminException;
 import io.systole.cib.upgrade.EffectiveCib;
 import io.systole.scheduler.Plan;
 import io.systole.scheduler.state.Node;
@@ -10,7 +11,6 @@ import io.systole.scheduler.why.Why;
 import io.systole.tools.Command;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
-import io.systole.tools.ToolException;
 import io.systole.tools.simulate.CibSource;
 import io.systole.tools.status.ClusterStatus.Failure;
 import io.systole.xml.Element;
@@ -51,11 +51,11 @@ public final class WhyCommand implements Command {
   }
 
   @Override
-  public ExitCode run(Context context, CommandLine line) throws ToolException {
+  public ExitCode run(Context context, CommandLine line) throws AdminException {
     List<String> words = line.getArgList();
     boolean onNode = words.size() == 3 && words.get(1).equals("on");
     if (words.size() != 1 && !onNode) {
-      throw ToolException.usage(
+      throw AdminException.usage(
           words.isEmpty() ? "RESOURCE is missing" : "'" + String.join(" ", words) + "' is unclear",
           "Write: systole why RESOURCE, or: systole why RESOURCE on NODE");
     }
@@ -88,7 +88,7 @@ public final class WhyCommand implements Command {
 
   private static Explanation explain(
       Context context, Plan plan, String name, @Nullable Resource resource, @Nullable Node on)
-      throws ToolException {
+      throws AdminException {
     if (resource != null) {
       return Why.of(plan, resource, on);
     }
@@ -97,16 +97,16 @@ public final class WhyCommand implements Command {
       List<String> known = new ArrayList<>();
       plan.cluster().resources().forEach(r -> known.add(r.id()));
       plan.cluster().nodes().forEach(n -> known.add(n.name()));
-      throw context.noSuch("resource or node", name, known);
+      throw AdminException.noSuch("resource or node", name, known);
     }
     return Why.ofNode(plan, node);
   }
 
-  private static Node node(Context context, Plan plan, String name) throws ToolException {
+  private static Node node(Context context, Plan plan, String name) throws AdminException {
     Node node = plan.cluster().node(name);
     if (node == null) {
       List<String> known = plan.cluster().nodes().stream().map(Node::name).toList();
-      throw context.noSuch("node", name, known);
+      throw AdminException.noSuch("node", name, known);
     }
     return node;
   }

@@ -3,8 +3,8 @@ package io.systole.tools.cluster;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.systole.admin.AdminException;
 import io.systole.tools.ExitCode;
-import io.systole.tools.ToolException;
 import io.systole.tools.shell.NodeShell;
 import io.systole.tools.shell.Shell;
 import java.nio.file.Files;
@@ -30,7 +30,7 @@ final class NodePackageTest {
             Files.writeString(folder.resolve("x.rpm"), "x"))) {
       assertEquals(
           ExitCode.DATA,
-          assertThrows(ToolException.class, () -> NodePackage.read(other.toString())).code());
+          assertThrows(AdminException.class, () -> NodePackage.read(other.toString())).code());
     }
   }
 

@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.systole.admin.AdminException;
 import io.systole.cluster.corosync.CorosyncConf;
 import io.systole.kernel.NodeName;
 import io.systole.tools.ExitCode;
 import io.systole.tools.Invocation;
-import io.systole.tools.ToolException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 final class SetupTest {
 
-  private static Setup setup(String nodes) throws ToolException {
+  private static Setup setup(String nodes) throws AdminException {
     return new Setup("shop", new NodeName("a"), Setup.places(nodes), 1000);
   }
 
@@ -54,8 +54,8 @@ final class SetupTest {
 
   @Test
   void whatIsNoNodeIsRefused() {
-    assertThrows(ToolException.class, () -> Setup.places("a"));
-    assertThrows(ToolException.class, () -> Setup.places("a=1,a=2"));
-    assertThrows(ToolException.class, () -> Setup.places("a=1+2,b=3"));
+    assertThrows(AdminException.class, () -> Setup.places("a"));
+    assertThrows(AdminException.class, () -> Setup.places("a=1,a=2"));
+    assertThrows(AdminException.class, () -> Setup.places("a=1+2,b=3"));
   }
 }

@@ -3,10 +3,10 @@ package io.systole.tools.metrics;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.systole.admin.status.Services;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.tools.LoneNode;
 import io.systole.tools.SampleCluster;
-import io.systole.tools.status.Services;
 import io.systole.xml.XmlException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;

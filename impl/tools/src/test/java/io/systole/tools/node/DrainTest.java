@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
-import io.systole.daemons.runtime.NodeConfiguration;
+import io.systole.node.config.NodeConfiguration;
 import io.systole.tools.SampleCluster;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;

@@ -2,8 +2,8 @@ package io.systole.tools.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.systole.admin.status.Services;
 import io.systole.tools.OneNodeCib;
-import io.systole.tools.status.Services;
 import io.systole.xml.XmlException;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.systole.tools.ToolException;
+import io.systole.admin.AdminException;
 import io.systole.xml.Element;
 import java.io.ByteArrayInputStream;
 import java.util.List;
@@ -27,7 +27,7 @@ final class DlmFencingToolTest {
   @ParameterizedTest
   @ValueSource(strings = {"", "node=b", "node=2\nfail_time=soon"})
   void aRequestWithoutNumbersIsRefused(String input) {
-    assertThrows(ToolException.class, () -> request(input));
+    assertThrows(AdminException.class, () -> request(input));
   }
 
   @ParameterizedTest

@@ -3,7 +3,7 @@ package io.systole.tools.pacemaker;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.systole.daemons.remote.RemoteAccounts;
+import io.systole.node.access.RemoteAccounts;
 import io.systole.posix.PrivateFiles;
 import io.systole.tools.ExitCode;
 import io.systole.tools.LoneNode;

@@ -3,6 +3,8 @@ package io.systole.tools.preflight;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.systole.admin.AdminException;
+import io.systole.admin.status.Services;
 import io.systole.agents.AgentMetadata;
 import io.systole.cluster.corosync.CorosyncConf;
 import io.systole.scheduler.state.ClusterState;
@@ -10,9 +12,7 @@ import io.systole.tools.ExitCode;
 import io.systole.tools.Invocation;
 import io.systole.tools.LoneNode;
 import io.systole.tools.SampleCluster;
-import io.systole.tools.ToolException;
 import io.systole.tools.shell.Shell;
-import io.systole.tools.status.Services;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import java.io.IOException;
@@ -241,7 +241,7 @@ final class ChecksTest {
     new AgentChecks(
             agent -> {
               if (agent.toString().endsWith("Missing")) {
-                throw ToolException.usage("not installed", "");
+                throw AdminException.usage("not installed", "");
               }
               return metadata;
             },

@@ -6,11 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
+import io.systole.admin.status.Services;
 import io.systole.agents.AgentSettings;
-import io.systole.daemons.runtime.Secrets;
+import io.systole.node.secrets.Secrets;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.tools.SampleCluster;
-import io.systole.tools.status.Services;
 import io.systole.xml.Element;
 import java.io.IOException;
 import java.nio.file.Files;

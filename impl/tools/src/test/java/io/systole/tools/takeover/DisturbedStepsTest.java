@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.admin.AdminException;
 import io.systole.tools.ExitCode;
 import io.systole.tools.SampleCluster;
 import io.systole.tools.Terminal;
-import io.systole.tools.ToolException;
 import io.systole.tools.shell.Shell;
 import io.systole.xml.Xml;
 import java.io.ByteArrayOutputStream;
@@ -51,14 +51,14 @@ final class DisturbedStepsTest {
   @Test
   void aLastingFailureEndsTheTakeover() {
     failing.addAll(Collections.nCopies(10, "--replace"));
-    assertThrows(ToolException.class, () -> take(Journal.Step.LOAD));
+    assertThrows(AdminException.class, () -> take(Journal.Step.LOAD));
     assertEquals(4, count("--replace"));
   }
 
   @Test
   void nodesThatDoNotJoinAreAwaitedOnce() {
     failing.add(AWAIT);
-    assertThrows(ToolException.class, () -> take(Journal.Step.START));
+    assertThrows(AdminException.class, () -> take(Journal.Step.START));
     assertEquals(1, count(AWAIT));
   }
 
@@ -73,7 +73,7 @@ final class DisturbedStepsTest {
   @Test
   void aLastingDifferenceIsToldOnce() throws Exception {
     cibs.addAll(Collections.nCopies(10, Xml.write(SampleCluster.cib("start -> stop"))));
-    ToolException refusal = assertThrows(ToolException.class, () -> take(Journal.Step.COMPARE));
+    AdminException refusal = assertThrows(AdminException.class, () -> take(Journal.Step.COMPARE));
     assertEquals(ExitCode.UNSAFE, refusal.code());
     assertEquals(
         1, printed.toString(UTF_8).lines().filter("no longer found: web on a"::equals).count());

@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.systole.admin.status.Services;
 import io.systole.scheduler.state.Resource;
 import io.systole.tools.SampleCluster;
-import io.systole.tools.status.Services;
 import io.systole.tools.verify.Verdict;
 import io.systole.xml.Element;
 import java.util.List;

@@ -5,11 +5,11 @@ import static java.util.stream.Collectors.joining;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.systole.daemons.runtime.NodeConfiguration;
+import io.systole.admin.status.Services;
+import io.systole.node.config.NodeConfiguration;
 import io.systole.tools.SampleCluster;
 import io.systole.tools.preflight.Sbd;
 import io.systole.tools.shell.Shell;
-import io.systole.tools.status.Services;
 import io.systole.xml.Element;
 import java.nio.file.Files;
 import java.nio.file.Path;

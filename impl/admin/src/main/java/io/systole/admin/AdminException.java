@@ -1,0 +1,89 @@
+package io.systole.admin;
+
+import java.util.Collection;
+
+/** A question or action has failed. It has a kind, a problem (its message) and a remedy. */
+public class AdminException extends Exception {
+
+  private static final long serialVersionUID = 1L;
+
+  /** Each kind has an exit status of the same name. */
+  public enum Kind {
+    /** It failed for a reason that no other kind names. */
+    ERROR,
+    /** A value is wrong. */
+    INVALID_PARAMETER,
+    /** The caller lacks the right. */
+    NOT_ALLOWED,
+    /** An agent or a program is missing. */
+    NOT_INSTALLED,
+    /** The request is incomplete or contradicts itself. */
+    USAGE,
+    /** An input has the wrong form. */
+    DATA,
+    /** An input cannot be read. */
+    NO_INPUT,
+    /** The cluster or a daemon does not run. */
+    UNAVAILABLE,
+    /** Systole has a defect. */
+    SOFTWARE,
+    /** A file cannot be written. */
+    CANNOT_CREATE,
+    /** A configuration is invalid, or would become so. */
+    CONFIGURATION,
+    /** A daemon ended before it answered. */
+    DISCONNECTED,
+    /** The configuration has changed meanwhile. */
+    OLD,
+    /** The named thing does not exist. */
+    NO_SUCH,
+    /** The cluster has no quorum. */
+    NO_QUORUM,
+    /** It could do harm, and was not forced. */
+    UNSAFE,
+    /** The name is in use. */
+    EXISTS,
+    /** The name matches several things. */
+    MULTIPLE,
+    /** It took too long. */
+    TIMEOUT
+  }
+
+  private final Kind kind;
+  private final String problem;
+  private final String remedy;
+
+  /**
+   * @param problem names the thing and the value
+   * @param remedy a sentence for the administrator, or the empty string
+   */
+  public AdminException(Kind kind, String problem, String remedy) {
+    super(problem);
+    this.kind = kind;
+    this.problem = problem;
+    this.remedy = remedy;
+  }
+
+  public static AdminException usage(String problem, String remedy) {
+    return new AdminException(Kind.USAGE, problem, remedy);
+  }
+
+  /** Nothing has that name. The remedy suggests similar names. */
+  public static AdminException noSuch(String what, String name, Collection<String> known) {
+    return new AdminException(
+        Kind.NO_SUCH, "there is no " + what + " '" + name + "'", Suggestions.sentence(name, known));
+  }
+
+  public Kind kind() {
+    return kind;
+  }
+
+  @Override
+  public String getMessage() {
+    return problem;
+  }
+
+  public String remedy() {
+    return remedy;
+  }
+}

@@ -1,0 +1,61 @@
+package io.systole.admin;
+
+import io.systole.xml.Element;
+import io.systole.xml.Xml;
+import io.systole.xml.XmlException;
+import io.systole.xml.XmlLimits;
+import java.io.BufferedInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PushbackInputStream;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.HexFormat;
+import java.util.Objects;
+import java.util.zip.GZIPInputStream;
+import org.apache.commons.compress.compressors.bzip2.BZip2CompressorInputStream;
+
+/** Files that commands read. A packed one is recognized by its content, whatever its name is. */
+public final class InputFiles {
+
+  private InputFiles() {}
+
+  /** Opens a file, or standard input where the name is {@code -}. */
+  public static InputStream open(String name) throws IOException {
+    InputStream in = name.equals("-") ? System.in : Files.newInputStream(Path.of(name));
+    try {
+      return unpacked(new PushbackInputStream(in, 3));
+    } catch (IOException e) {
+      in.close();
+      throw e;
+    }
+  }
+
+  /** Reads the document in a file, or on standard input where the name is {@code -}. */
+  public static Element document(String name) throws IOException, XmlException {
+    try (InputStream in = open(name)) {
+      return Xml.parse(in, XmlLimits.FILE);
+    }
+  }
+
+  /** Why a file can't be used, for people. */
+  public static String reason(IOException failure) {
+    return switch (failure) {
+      case NoSuchFileException _ -> "there is no such file";
+      case AccessDeniedException _ -> "permission denied";
+      default -> Objects.requireNonNullElse(failure.getMessage(), "it ends too early");
+    };
+  }
+
+  private static InputStream unpacked(PushbackInputStream in) throws IOException {
+    byte[] first = in.readNBytes(3);
+    in.unread(first);
+    return switch (HexFormat.of().formatHex(first)) {
+      case "1f8b08" -> new GZIPInputStream(in);
+      case "425a68" -> new BZip2CompressorInputStream(new BufferedInputStream(in), true);
+      default -> in;
+    };
+  }
+}

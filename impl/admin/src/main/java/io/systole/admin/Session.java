@@ -1,0 +1,164 @@
+package io.systole.admin;
+
+import io.systole.admin.AdminException.Kind;
+import io.systole.admin.access.CibAccess;
+import io.systole.admin.access.ClusterClient;
+import io.systole.admin.access.FileCib;
+import io.systole.admin.access.LiveCib;
+import io.systole.admin.access.PipedCib;
+import io.systole.admin.access.RemoteCib;
+import io.systole.admin.access.ShadowCopy;
+import io.systole.admin.actions.ChangeAdvice;
+import io.systole.admin.agents.AgentCatalog;
+import io.systole.agents.AgentSettings;
+import io.systole.node.AgentEnvironment;
+import io.systole.node.config.ConfigurationException;
+import io.systole.node.config.DefaultConfiguration;
+import io.systole.node.config.NodeConfiguration;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * One caller's access to a node and its cluster. Each question and action receives one. Connections
+ * are made at their first use, and end with the session.
+ */
+public class Session implements AutoCloseable {
+
+  private final Path file;
+  private final Caller caller;
+  private final List<ClusterClient> clients = new ArrayList<>();
+  private Optional<Duration> changeTimeout = Optional.empty();
+
+  /**
+   * @param file the node's configuration
+   */
+  public Session(Path file, Caller caller) {
+    this.file = file;
+    this.caller = caller;
+  }
+
+  public Caller caller() {
+    return caller;
+  }
+
+  /** The value of a variable of the caller's environment; empty if it is not set. */
+  public String environment(String variable) {
+    return caller.environment().apply(variable);
+  }
+
+  /** The CIB that the environment names: a shadow copy, a file, a server, or the cluster's. */
+  public CibAccess cib() throws AdminException {
+    Optional<ShadowCopy> shadow = shadow();
+    return shadow.isPresent()
+        ? new FileCib(shadow.get().file(), environment(CibAccess.USER_VARIABLE))
+        : originalCib();
+  }
+
+  /** As {@link #cib}, but the original of a shadow copy. */
+  public CibAccess originalCib() throws AdminException {
+    String named = environment(CibAccess.FILE_VARIABLE);
+    if (named.equals("-")) {
+      return new PipedCib();
+    }
+    if (named.isEmpty() && !environment(CibAccess.PORT_VARIABLE).isEmpty()) {
+      return new RemoteCib(caller.environment());
+    }
+    String user = environment(CibAccess.USER_VARIABLE);
+    return named.isEmpty()
+        ? new LiveCib(daemons(), user, new ChangeAdvice(caller, agentCatalog()))
+        : new FileCib(Path.of(named), user);
+  }
+
+  /** The shadow copy that the environment names. */
+  public Optional<ShadowCopy> shadow() throws AdminException {
+    return ShadowCopy.active(caller.environment());
+  }
+
+  /** Whether the environment names a shadow copy or a file, and not the cluster. */
+  public boolean isOfFile() throws AdminException {
+    return shadow().isPresent() || !environment(CibAccess.FILE_VARIABLE).isEmpty();
+  }
+
+  /** The variable that names another CIB than that of this node's cluster, if one is set. */
+  public Optional<String> redirection() {
+    return Stream.of(ShadowCopy.NAME_VARIABLE, CibAccess.FILE_VARIABLE, CibAccess.PORT_VARIABLE)
+        .filter(variable -> !environment(variable).isEmpty())
+        .findFirst();
+  }
+
+  public AgentCatalog agentCatalog() {
+    return new AgentCatalog(this::agents);
+  }
+
+  /** The configuration of the node that this session is about. */
+  public NodeConfiguration configuration() throws AdminException {
+    try {
+      return NodeConfiguration.read(file);
+    } catch (ConfigurationException e) {
+      throw new AdminException(
+          Kind.CONFIGURATION,
+          Objects.requireNonNullElse(e.getMessage(), "the configuration is wrong"),
+          "Name the file with --config or the variable SYSTOLE_CONFIG.");
+    }
+  }
+
+  /** Where agents are: as the node is configured, or in the usual places if this is no node. */
+  public AgentSettings agents() throws AdminException {
+    return Files.exists(file) || DefaultConfiguration.standsInFor(file)
+        ? AgentEnvironment.settings(configuration(), Optional.of(Image.home()))
+        : AgentSettings.standard(Image.home().resolve("agents"));
+  }
+
+  /** Fails if the environment names a shadow copy, a file or a server in place of the cluster. */
+  public void requireOwnCluster() throws AdminException {
+    Optional<String> variable = redirection();
+    if (variable.isPresent()) {
+      throw AdminException.usage(
+          "this needs the daemons of a node, but "
+              + variable.get()
+              + (isOfFile() ? " names a copy of the CIB" : " names a server"),
+          "Nothing was changed. Run it on a node, without " + variable.get() + ".");
+    }
+  }
+
+  /** This node's daemons, unless the environment names another CIB than theirs. */
+  public ClusterClient cluster() throws AdminException {
+    requireOwnCluster();
+    return daemons();
+  }
+
+  /**
+   * This node's daemons, also while a copy of the CIB is in use. It is for the original of a shadow
+   * copy and for questions about membership, which front ends ask meanwhile.
+   */
+  public ClusterClient daemons() throws AdminException {
+    if (!environment(CibAccess.PORT_VARIABLE).isEmpty()) {
+      requireOwnCluster();
+    }
+    ClusterClient client = new ClusterClient(configuration().run(), caller.command());
+    client.holdChanges(changeTimeout, caller.notices());
+    clients.add(client);
+    return client;
+  }
+
+  /** Sets how long changes wait for a fencing. */
+  public void changeTimeout(Duration timeout) {
+    changeTimeout = Optional.of(timeout);
+  }
+
+  /**
+   * Ends the connections. Otherwise the JVM would wait a third of a second for their threads when
+   * it exits.
+   */
+  @Override
+  public void close() {
+    clients.forEach(ClusterClient::close);
+    clients.clear();
+  }
+}

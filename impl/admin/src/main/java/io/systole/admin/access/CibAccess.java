@@ -1,0 +1,62 @@
+package io.systole.admin.access;
+
+import io.systole.admin.AdminException;
+import io.systole.xml.Element;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Optional;
+
+/** The CIB that a command of Pacemaker works on: the cluster's, or one in a file. */
+public interface CibAccess {
+
+  /** Names a file to work on instead of the cluster's CIB, as in all of Pacemaker's commands. */
+  String FILE_VARIABLE = "CIB_file";
+
+  /** Names the user whose rights count. Only who has all rights may name another. */
+  String USER_VARIABLE = "CIB_user";
+
+  /** Makes commands work on the cluster of another machine. */
+  String PORT_VARIABLE = "CIB_port";
+
+  /** Answers {@code <query>}. */
+  Element query(Element query) throws AdminException;
+
+  /** Makes {@code <change>} and tells the version that results. */
+  Element change(Element change) throws AdminException;
+
+  /** Merges a fragment into a section. It may be applied twice, so it must count nothing up. */
+  default void modify(String section, Element fragment) throws AdminException {
+    edit(Element.of("modify", "section", section, "create", "true").plus(fragment));
+  }
+
+  /** Gives a node an attribute that it loses when it leaves, or takes it away. */
+  default void setTransient(String node, String name, Optional<String> value)
+      throws AdminException {
+    edit(CibFragments.transientAttribute(query(""), node, name, value));
+  }
+
+  /** Makes a file hold exactly this CIB, with its status and version. */
+  default void overwrite(Element cib) throws AdminException {
+    throw AdminException.usage("only a CIB in a file can be overwritten", "Set CIB_file.");
+  }
+
+  /** Whether a cluster acts on the changes. */
+  default boolean isLive() {
+    return this instanceof LiveCib || this instanceof RemoteCib;
+  }
+
+  /** Makes edits, all or none. */
+  default void edit(Element... edits) throws AdminException {
+    Element _ = change(Element.of("change").withChildren(Arrays.asList(edits)));
+  }
+
+  /** The CIB, or a section of it where {@code section} is not empty. */
+  default Element query(String section) throws AdminException {
+    return query(Element.of("query", "section", section));
+  }
+
+  /** The CIB in a file, or on standard input where the file is {@code -}. */
+  static CibAccess ofFile(String file) {
+    return new FileCib(Path.of(file), "");
+  }
+}

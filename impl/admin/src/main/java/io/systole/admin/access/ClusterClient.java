@@ -1,0 +1,425 @@
+package io.systole.admin.access;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
+import io.systole.admin.AdminException;
+import io.systole.admin.AdminException.Kind;
+import io.systole.admin.Caller;
+import io.systole.admin.Version;
+import io.systole.ipc.ClientListener;
+import io.systole.ipc.ClientOptions;
+import io.systole.ipc.IpcClient;
+import io.systole.ipc.IpcException;
+import io.systole.protocol.attributes.Publication;
+import io.systole.xml.Element;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/** What a tool asks of the daemons of one node. Connections are made when they are needed. */
+public final class ClusterClient implements AutoCloseable {
+
+  /** No agent takes longer; its own timeout ends it before. */
+  private static final Duration LONGEST_AGENT = Duration.ofDays(1);
+
+  /** How long a change waits for the nodes to agree on one CIB. */
+  private static final Duration AGREEMENT = Duration.ofSeconds(30);
+
+  /** How long a change waits for a fencing, unless the command says otherwise. */
+  private static final Duration FENCING = Duration.ofSeconds(45);
+
+  /** The variable that asks for compressed messages. */
+  private static final String COMPRESS = "SYSTOLE_COMPRESS";
+
+  private static final String NOT_SYNCHRONISED = "not-synchronised";
+  private static final String AWAITS_FENCING = "awaits-fencing";
+  private static final String UNKNOWN_OUTCOME = "unknown-outcome";
+
+  private final Path run;
+  private final String command;
+  private final TreeMap<String, IpcClient> clients = new TreeMap<>();
+  private Duration hold = FENCING;
+  private Consumer<String> notices = _ -> {};
+
+  /**
+   * @param run the folder in which the daemons' sockets lie
+   */
+  public ClusterClient(Path run) {
+    this(run, "tool");
+  }
+
+  /** A client that the daemons know by the name of its command. */
+  public ClusterClient(Path run, String command) {
+    this.run = run;
+    this.command = command;
+  }
+
+  /** Sets how long a change waits for a fencing, and who receives the reason meanwhile. */
+  public void holdChanges(Optional<Duration> timeout, Consumer<String> receiver) {
+    hold = timeout.orElse(FENCING);
+    notices = receiver;
+  }
+
+  /** The CIB, or a section of it where {@code section} is not empty. */
+  public Element query(String section) throws AdminException {
+    Element.Builder query = Element.builder("query");
+    if (!section.isEmpty()) {
+      query.attribute("section", section);
+    }
+    return request("cib", query.build());
+  }
+
+  /** Answers {@code <query>}. */
+  public Element query(Element query) throws AdminException {
+    return request("cib", query);
+  }
+
+  /**
+   * Makes a change and tells what came of it. While the nodes are agreeing on one CIB, as they do
+   * for a moment after each change of membership, it waits. It also waits for a fencing that has to
+   * come first.
+   */
+  public Element change(Element change) throws AdminException {
+    try {
+      return send(change, ImmutableSet.of(NOT_SYNCHRONISED));
+    } catch (IpcException e) {
+      if (!code(e).equals(UNKNOWN_OUTCOME)) {
+        throw failed("cib", e);
+      }
+      Element outcome = outcome(e);
+      return outcome.is("changed") ? outcome : change(change, ImmutableSet.of(NOT_SYNCHRONISED));
+    }
+  }
+
+  /** Whether the next term has the last change. Older versions do not know the question. */
+  private Element outcome(IpcException doubt) throws AdminException {
+    try {
+      return send(Element.of("change-outcome"), ImmutableSet.of(NOT_SYNCHRONISED));
+    } catch (IpcException e) {
+      doubt.addSuppressed(e);
+      throw failed("cib", doubt);
+    }
+  }
+
+  private Element change(Element change, ImmutableSet<String> passing) throws AdminException {
+    try {
+      return send(change, passing);
+    } catch (IpcException e) {
+      throw failed("cib", e);
+    }
+  }
+
+  private static String code(IpcException e) {
+    return e.kind() == IpcException.Kind.FAILED ? e.error().code() : "";
+  }
+
+  /** After an error with one of the {@code passing} codes, the request is sent again. */
+  private Element send(Element request, ImmutableSet<String> passing)
+      throws AdminException, IpcException {
+    long deadline = System.nanoTime() + AGREEMENT.toNanos();
+    boolean held = false;
+    while (true) {
+      try {
+        return client("cib").request(request);
+      } catch (IpcException e) {
+        String code = code(e);
+        boolean fencing = code.equals(AWAITS_FENCING);
+        if (fencing && !held) {
+          held = true;
+          deadline = System.nanoTime() + hold.toNanos();
+          notices.accept("Waiting up to " + hold.toSeconds() + " s: " + e.error().reason() + ".");
+        }
+        if (!(fencing || passing.contains(code))
+            || deadline - System.nanoTime() < 0
+            || !await(fencing ? ClusterClient::leads : ClusterClient::isSynchronised, deadline)) {
+          throw e;
+        }
+      }
+    }
+  }
+
+  /** Waits for a state of the CIB manager; false if the deadline came first. */
+  private boolean await(Predicate<Element> wanted, long deadline) throws AdminException {
+    CountDownLatch agreed = new CountDownLatch(1);
+    try (ClusterClient watching = new ClusterClient(run)) {
+      watching.subscribe(
+          "cib",
+          event -> {
+            if (wanted.test(event)) {
+              agreed.countDown();
+            }
+          },
+          agreed::countDown);
+      // It may have come to be while the subscription was made.
+      if (wanted.test(watching.request("cib", Element.of("state")))) {
+        return true;
+      }
+      return agreed.await(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return false;
+    }
+  }
+
+  /** Whether the last round has begun a term. */
+  private static boolean leads(Element state) {
+    return isSynchronised(state)
+        && state.attribute("term").equals(state.attribute("seen"))
+        && state.attribute("coordinator").equals(state.attribute("seen-coordinator"));
+  }
+
+  private static boolean isSynchronised(Element state) {
+    return state.is("cib-state") && state.attribute("synchronised", "").equals("true");
+  }
+
+  /**
+   * Merges a fragment into a section, and again if a change of membership has left open whether
+   * that was done. So the fragment sets values and counts nothing up.
+   */
+  public Element modify(String section, Element fragment) throws AdminException {
+    return change(
+        Element.of("change")
+            .plus(Element.of("modify", "section", section, "create", "true").plus(fragment)),
+        ImmutableSet.of(NOT_SYNCHRONISED, UNKNOWN_OUTCOME));
+  }
+
+  /** The whole CIB at each change, the present one first, until this client is closed. */
+  public void watchCib(Consumer<Element> watcher, Runnable closed) throws AdminException {
+    subscribe(
+        "cib",
+        event -> {
+          if (event.is("cib-changed")) {
+            event.child("cib").ifPresent(watcher);
+          }
+        },
+        closed);
+  }
+
+  /** The result of each fencing operation that ends, until this client is closed. */
+  public void watchFencing(Consumer<Element> watcher) throws AdminException {
+    subscribe(
+        "fencer",
+        event -> {
+          if (event.is("fenced")) {
+            watcher.accept(event);
+          }
+        },
+        () -> {});
+  }
+
+  /**
+   * Has a node fenced. After a success it waits until the other nodes have heard of it, which is
+   * when they have noticed the loss of the node.
+   */
+  public Element fenceKnownToAll(Element request) throws AdminException {
+    BlockingQueue<String> known = new LinkedBlockingQueue<>();
+    try (ClusterClient watching = new ClusterClient(run, command)) {
+      watching.subscribe("fencer", event -> known.add(event.id()), () -> known.add(""));
+      Element fenced = fencer(request);
+      if (fenced.attribute("status", "").equals("ok")) {
+        awaitId(known, fenced.id());
+      }
+      return fenced;
+    }
+  }
+
+  /** A success stands, also if the fencer ends or the others do not hear of it in time. */
+  private static void awaitId(BlockingQueue<String> known, String wanted) {
+    long deadline = System.nanoTime() + AGREEMENT.toNanos();
+    try {
+      String id;
+      do {
+        id = known.poll(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
+      } while (id != null && !id.isEmpty() && !id.equals(wanted));
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /**
+   * Sends a request to the fencer and waits as long as its agents take. The fencer ends each
+   * operation by the timeouts of the devices, which only it knows.
+   */
+  public Element fencer(Element request) throws AdminException {
+    try {
+      return client("fencer").request(request, LONGEST_AGENT);
+    } catch (IpcException e) {
+      throw failed("fencer", e);
+    }
+  }
+
+  /** What the scheduler would have done now, with this CIB. */
+  public Element schedule(Element cib) throws AdminException {
+    String now = Long.toString(Instant.now().getEpochSecond());
+    return request("scheduler", Element.of("schedule", "now", now).plus(cib));
+  }
+
+  /** What the fencer remembers. */
+  public Element fenceHistory() throws AdminException {
+    return request("fencer", Element.of("fence-history"));
+  }
+
+  /** The transient attributes of all nodes. */
+  public Element attributes() throws AdminException {
+    return request("attributes", Element.of("attributes"));
+  }
+
+  /** Gives a node attribute a value until the node leaves. */
+  public void setAttribute(String node, String name, String value) throws AdminException {
+    setAttribute(node, name, value, Publication.UNSAID);
+  }
+
+  /** The same, with when it goes into the CIB. */
+  public void setAttribute(String node, String name, String value, Publication publication)
+      throws AdminException {
+    Element update = Element.of("update", "node", node, "name", name, "value", value);
+    request("attributes", publication.write(update.toBuilder()).build());
+  }
+
+  /** Takes a node attribute away. */
+  public void clearAttribute(String node, String name) throws AdminException {
+    request("attributes", Element.of("update", "node", node, "name", name));
+  }
+
+  /** Who coordinates, in which epoch, and how far each node has joined. */
+  public Element controllerState() throws AdminException {
+    return request("controller", Element.of("controller-state"));
+  }
+
+  /** Nodes that wanted to take part lately and are no members; only root may ask. */
+  public ImmutableList<String> strangers() throws AdminException {
+    return request("messaging", Element.of("messaging-state")).children("stranger").stream()
+        .map(stranger -> stranger.attribute("name", ""))
+        .collect(ImmutableList.toImmutableList());
+  }
+
+  /** How the last calls of the node's alert agents ended. */
+  public Element alertResults() throws AdminException {
+    return request("controller", Element.of("alert-results"));
+  }
+
+  /** Has the node call the agents of an alert, and waits until they have ended. */
+  public Element testAlert(String alert) throws AdminException {
+    try {
+      return client("controller").request(Element.of("alert-test", "alert", alert), LONGEST_AGENT);
+    } catch (IpcException e) {
+      throw failed("controller", e);
+    }
+  }
+
+  /** The processes of the node. */
+  public Element supervisorState() throws AdminException {
+    return request("supervisor", Element.of("supervisor-state"));
+  }
+
+  /** The supervisor's own process. */
+  public long supervisorPid() throws AdminException {
+    return Long.parseLong(request("supervisor", Element.of("ping")).attribute("pid", "0"));
+  }
+
+  /** Asks the node to stop in order. Returns as soon as the supervisor has heard. */
+  public void stopNode() throws AdminException {
+    request("supervisor", Element.of("stop"));
+  }
+
+  @Override
+  public void close() {
+    ImmutableList<IpcClient> open;
+    synchronized (this) {
+      open = ImmutableList.copyOf(clients.values());
+      clients.clear();
+    }
+    open.forEach(IpcClient::close);
+  }
+
+  private Element request(String role, Element request) throws AdminException {
+    try {
+      return client(role).request(request);
+    } catch (IpcException e) {
+      throw failed(role, e);
+    }
+  }
+
+  private synchronized IpcClient client(String role) throws IpcException {
+    IpcClient client = clients.get(role);
+    if (client == null) {
+      client = IpcClient.connect(options(role), ClientListener.NONE);
+      clients.put(role, client);
+    }
+    return client;
+  }
+
+  /** A subscription has a connection of its own, so that no answer waits behind its events. */
+  private void subscribe(String role, Consumer<Element> watcher, Runnable closed)
+      throws AdminException {
+    try {
+      IpcClient client =
+          IpcClient.connect(
+              options(role),
+              new ClientListener() {
+                @Override
+                public void event(Element body) {
+                  watcher.accept(body);
+                }
+
+                @Override
+                public void closed(IpcException reason) {
+                  closed.run();
+                }
+              });
+      synchronized (this) {
+        clients.put(role + " subscription", client);
+      }
+      Element first = client.request(Element.of("subscribe"));
+      if (first.is("cib")) {
+        watcher.accept(Element.of("cib-changed").plus(first));
+      }
+    } catch (IpcException e) {
+      throw failed(role, e);
+    }
+  }
+
+  private ClientOptions options(String role) {
+    ClientOptions plain = ClientOptions.of(run.resolve(role + ".sock"), command, Version.build());
+    // On one machine it costs more than it saves, but the socket may be forwarded to another.
+    return Caller.ofProcess(COMPRESS).equals("yes") ? plain.withCompression() : plain;
+  }
+
+  private AdminException failed(String role, IpcException e) {
+    return switch (e.kind()) {
+      case ABSENT ->
+          new AdminException(
+              Kind.UNAVAILABLE,
+              "the "
+                  + role
+                  + " of this node does not run: nobody listens at "
+                  + run.resolve(role + ".sock"),
+              "Start the node with 'systole node start', or name another with --config.");
+      case TIMED_OUT ->
+          new AdminException(
+              Kind.TIMEOUT, "the " + role + ": " + e.error().reason(), e.error().remedy());
+      case CLOSED ->
+          new AdminException(
+              Kind.DISCONNECTED, "the " + role + ": " + e.error().reason(), e.error().remedy());
+      case FAILED ->
+          new AdminException(code(e.error().code()), e.error().reason(), e.error().remedy());
+      case REFUSED, BUSY, MALFORMED, UNUSABLE ->
+          new AdminException(Kind.UNAVAILABLE, e.error().reason(), e.error().remedy());
+    };
+  }
+
+  private static Kind code(String error) {
+    if (error.equals("no-quorum") || error.equals(AWAITS_FENCING)) {
+      return Kind.NO_QUORUM;
+    }
+    return error.startsWith("no-such-") ? Kind.NO_SUCH : CibCodes.kind(error);
+  }
+}

@@ -1,0 +1,64 @@
+package io.systole.admin.access;
+
+import io.systole.admin.AdminException;
+import io.systole.admin.actions.ChangeAdvice;
+import io.systole.admin.actions.MaintenanceEnd;
+import io.systole.xml.Element;
+import java.util.Optional;
+
+/**
+ * The CIB of the running cluster.
+ *
+ * @param user whose rights count unless a request names one; empty for those of this process
+ */
+public record LiveCib(ClusterClient cluster, String user, ChangeAdvice advice) implements CibAccess {
+
+  @Override
+  public Element query(Element query) throws AdminException {
+    return cluster.query(byUser(query));
+  }
+
+  @Override
+  public Element change(Element change) throws AdminException {
+    if (change.has("dry-run") || !advice.concerns(change)) {
+      return cluster.change(byUser(change));
+    }
+    Element before = query("");
+    Element changed = cluster.change(byUser(change));
+    advice.changed(before, query(""));
+    return changed;
+  }
+
+  @Override
+  public void modify(String section, Element fragment) throws AdminException {
+    if (!user.isEmpty()) {
+      CibAccess.super.modify(section, fragment);
+    } else if (MaintenanceEnd.isPossible(fragment)) {
+      Element before = query("");
+      Element _ = cluster.modify(section, fragment);
+      advice.modified(before, query(""));
+    } else {
+      Element _ = cluster.modify(section, fragment);
+    }
+  }
+
+  @Override
+  public void setTransient(String node, String name, Optional<String> value) throws AdminException {
+    if (!user.isEmpty()) {
+      // The attribute manager knows only the user of this process.
+      Element edit =
+          CibFragments.transientAttribute(
+              cluster.query(""), node, name, value.or(() -> Optional.of("")));
+      Element _ = change(Element.of("change", "dry-run", "true").plus(edit));
+    }
+    if (value.isPresent()) {
+      cluster.setAttribute(node, name, value.get());
+    } else {
+      cluster.clearAttribute(node, name);
+    }
+  }
+
+  private Element byUser(Element request) {
+    return user.isEmpty() || request.has("user") ? request : request.with("user", user);
+  }
+}

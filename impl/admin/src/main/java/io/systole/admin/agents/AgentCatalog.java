@@ -1,0 +1,106 @@
+package io.systole.admin.agents;
+
+import com.google.common.base.Ascii;
+import com.google.common.base.Joiner;
+import com.google.common.base.Splitter;
+import io.systole.admin.AdminException;
+import io.systole.admin.AdminException.Kind;
+import io.systole.agents.AgentException;
+import io.systole.agents.AgentMetadata;
+import io.systole.agents.AgentRunner;
+import io.systole.agents.AgentSettings;
+import io.systole.agents.InstalledAgents;
+import io.systole.agents.ResourceClass;
+import io.systole.kernel.AgentName;
+import io.systole.xml.Element;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The agents of this machine, by the names that people type. */
+public final class AgentCatalog {
+
+  /** Reads the node's settings, which only some questions need. */
+  @FunctionalInterface
+  public interface Settings {
+    AgentSettings read() throws AdminException;
+  }
+
+  private final Settings settings;
+
+  public AgentCatalog(Settings settings) {
+    this.settings = settings;
+  }
+
+  /** Reads {@code CLASS[:PROVIDER]:TYPE}. The name of a unit may have colons of its own. */
+  public static AgentName parse(String text) throws AdminException {
+    int count = text.startsWith("ocf:") ? 3 : 2;
+    List<String> parts = Splitter.on(':').omitEmptyStrings().limit(count).splitToList(text);
+    if (parts.size() < count) {
+      throw AdminException.usage(
+          "'" + text + "' is not a valid agent specification",
+          "Write it as ocf:heartbeat:IPaddr2 or systemd:nginx.");
+    }
+    return new AgentName(parts.getFirst(), count == 3 ? parts.get(1) : "", parts.getLast());
+  }
+
+  /** The agent of a {@code <primitive>}. */
+  public static AgentName nameOf(Element primitive) {
+    return new AgentName(
+        primitive.attribute("class", ""),
+        primitive.attribute("provider", ""),
+        primitive.attribute("type", ""));
+  }
+
+  /** Resource agents and fence agents. */
+  public List<AgentName> all() throws AdminException {
+    return Stream.concat(of(ResourceClass.OCF).stream(), of(ResourceClass.STONITH).stream())
+        .toList();
+  }
+
+  public List<AgentName> of(ResourceClass standard) throws AdminException {
+    InstalledAgents installed = new InstalledAgents(settings.read());
+    Collection<String> providers =
+        standard == ResourceClass.OCF ? installed.providers("") : List.of("");
+    List<AgentName> found = new ArrayList<>();
+    try {
+      for (String provider : providers) {
+        installed
+            .types(standard, provider)
+            .forEach(type -> found.add(new AgentName(standard.toString(), provider, type)));
+      }
+    } catch (AgentException e) {
+      throw new AdminException(Kind.UNAVAILABLE, String.valueOf(e.getMessage()), "");
+    }
+    return found;
+  }
+
+  /** The agent of a full name, or the only one of a type in any case. */
+  public AgentName find(String text) throws AdminException {
+    if (text.contains(":")) {
+      return parse(text);
+    }
+    List<AgentName> all = all();
+    List<AgentName> found =
+        all.stream().filter(agent -> Ascii.equalsIgnoreCase(agent.type(), text)).toList();
+    if (found.isEmpty()) {
+      throw AdminException.noSuch("agent", text, all.stream().map(AgentName::type).toList());
+    }
+    if (found.size() > 1) {
+      throw AdminException.usage(
+          "several agents are named '" + text + "'",
+          "Name one of " + Joiner.on(", ").join(found) + ".");
+    }
+    return found.getFirst();
+  }
+
+  public AgentMetadata describe(AgentName agent) throws AdminException {
+    try {
+      return new AgentRunner(settings.read()).metadata(agent);
+    } catch (AgentException e) {
+      throw new AdminException(
+          Kind.NO_SUCH, String.valueOf(e.getMessage()), "See: systole agent list");
+    }
+  }
+}

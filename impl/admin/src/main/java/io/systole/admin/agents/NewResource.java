@@ -1,0 +1,98 @@
+package io.systole.admin.agents;
+
+import com.google.common.collect.ImmutableSet;
+import io.systole.admin.access.CibFragments;
+import io.systole.agents.AgentMetadata;
+import io.systole.kernel.AgentName;
+import io.systole.xml.Element;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** A resource as its agent advises it. */
+public record NewResource(String id, AgentName agent, AgentMetadata metadata) {
+  private static final ImmutableSet<String> TIMED =
+      ImmutableSet.of("start", "stop", "promote", "demote", "notify", "migrate_to", "migrate_from");
+  private static final String INTERVAL = "60s";
+
+  /**
+   * The parameters without which the agent cannot work. Of a fence agent none are known: it
+   * requires those that the fencer sets, and both the old and the new name of others.
+   */
+  public List<String> required() {
+    return metadata.parameters().stream()
+        .filter(parameter -> parameter.required() && !agent.isFenceDevice())
+        .filter(parameter -> parameter.defaultValue().orElse("").isEmpty())
+        .map(AgentMetadata.Parameter::name)
+        .toList();
+  }
+
+  /** Whether the agent or the cluster reads a parameter of this name. */
+  public boolean knows(String name) {
+    return metadata.hasParameter(name)
+        || (agent.isFenceDevice() ? name.startsWith("pcmk_") : name.startsWith("trace_"));
+  }
+
+  /** Its element, with a monitor and with the timeouts of the agent's metadata. */
+  public Element primitive(Map<String, String> parameters, Map<String, String> meta, boolean promotable) {
+    Element primitive =
+        Element.builder("primitive")
+            .attribute("id", id)
+            .attribute("class", agent.standard())
+            .attribute("provider", Optional.of(agent.provider()).filter(name -> !name.isEmpty()))
+            .attribute("type", agent.type())
+            .build();
+    return withSet(withSet(primitive, "instance_attributes", parameters), "meta_attributes", meta)
+        .plus(operations(promotable));
+  }
+
+  public static Element withSet(Element owner, String kind, Map<String, String> values) {
+    String id = owner.id() + "-" + kind;
+    Element.Builder set = Element.builder(kind).attribute("id", id);
+    values.forEach((name, value) ->
+        set.child(
+            Element.of(
+                "nvpair", "id", CibFragments.pairId(id, name), "name", name, "value", value)));
+    return values.isEmpty() ? owner : owner.plus(set.build());
+  }
+
+  private Element operations(boolean promotable) {
+    Element.Builder operations = Element.builder("operations");
+    String interval =
+        advice("monitor", AgentMetadata.Action::interval)
+            .filter(text -> !text.matches("0+s?"))
+            .orElse(INTERVAL);
+    operations.child(operation("monitor", interval));
+    if (promotable) {
+      // The monitors of two roles are told apart by their intervals.
+      String other = interval.matches("9s?") ? "8s" : "9s";
+      operations.child(
+          operation("monitor", other)
+              .with("id", id + "-monitor-promoted")
+              .with("role", "Promoted"));
+    }
+    TIMED.stream()
+        .map(name -> operation(name, "0s"))
+        .filter(op -> op.has("timeout"))
+        .forEach(operations::child);
+    return operations.build();
+  }
+
+  private Element operation(String name, String interval) {
+    return Element.builder("op")
+        .attribute("id", id + "-" + name)
+        .attribute("name", name)
+        .attribute("interval", interval)
+        .attribute("timeout", advice(name, AgentMetadata.Action::timeout))
+        .build();
+  }
+
+  private Optional<String> advice(String name, Function<AgentMetadata.Action, String> part) {
+    return metadata.actions().stream()
+        .filter(action -> action.name().equals(name))
+        .map(part)
+        .filter(text -> !text.isEmpty())
+        .findFirst();
+  }
+}

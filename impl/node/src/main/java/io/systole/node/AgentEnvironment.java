@@ -1,0 +1,70 @@
+package io.systole.node;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSortedMap;
+import io.systole.agents.AgentSettings;
+import io.systole.agents.CommandRunner;
+import io.systole.node.config.NodeConfiguration;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** The folders and variables of the agents of a node. */
+public final class AgentEnvironment {
+
+  /** The folder of the image in a package. */
+  public static final Path INSTALLED = Path.of("/usr/lib/systole");
+
+  private AgentEnvironment() {}
+
+  /** The folder in which agents keep the state of resources. A machine loses it with its power. */
+  public static Path memory(NodeConfiguration configuration) {
+    return configuration.run().resolve("agents");
+  }
+
+  /**
+   * The settings for agents of any kind.
+   *
+   * @param running the folder of the image that runs, if there is one
+   */
+  public static AgentSettings settings(NodeConfiguration configuration, Optional<Path> running) {
+    NodeConfiguration.Agents configured = configuration.agents();
+    Path image = running.orElse(INSTALLED);
+    Map<String, String> environment = new TreeMap<>();
+    String commands = image.resolve("bin").toString();
+    // Agents call Pacemaker's commands, by their name or in HA_SBIN_DIR. They find those of the
+    // running image, which ask the node that the agent belongs to.
+    environment.put("PATH", commands + ":" + CommandRunner.PATH);
+    environment.put("HA_SBIN_DIR", new SystemCommands(configuration, image).folder().toString());
+    environment.put(
+        "PCMK_watchdog", Boolean.toString(configuration.supervision().watchdog().isPresent()));
+    if (configuration.engine().type() == NodeConfiguration.EngineType.COROSYNC) {
+      // Agents that read these call Corosync's commands.
+      Stream.of("HA_cluster_type", "HA_quorum_type", "PCMK_cluster_type", "PCMK_quorum_type")
+          .forEach(name -> environment.put(name, "corosync"));
+    }
+    environment.put("SYSTOLE_CONFIG", configuration.file().toString());
+    environment.put("SYSTOLE_RUN", configuration.run().toString());
+    environment.put("JAVA_HOME", System.getProperty("java.home"));
+    environment.put("SYSTOLE_NODE", configuration.node().value());
+    environment.put("SYSTOLE_HOME", image.toString());
+    environment.put(
+        "SYSTOLE_JAVA", Path.of(System.getProperty("java.home"), "bin/java").toString());
+    if (!configuration.isOnlyNode()) {
+      // Several nodes share a machine: they must not take each other's resources for their own.
+      environment.put("HA_RSCTMP", memory(configuration).toString());
+      environment.put("HA_VARRUN", memory(configuration).toString());
+    }
+    environment.putAll(configured.variables());
+    return new AgentSettings(
+        image.resolve("agents"),
+        configured.ocf().isEmpty() ? ImmutableList.of(AgentSettings.OCF_ROOT) : configured.ocf(),
+        configured.fence().isEmpty()
+            ? ImmutableList.of(AgentSettings.FENCE_FOLDER)
+            : configured.fence(),
+        ImmutableSortedMap.copyOf(environment),
+        configured.services());
+  }
+}

@@ -1,0 +1,185 @@
+package io.systole.node.access;
+
+import java.net.Inet6Address;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Semaphore;
+import java.util.function.LongSupplier;
+
+/**
+ * Which connections may try to log in, and when. Who does not know a password must not keep out
+ * those who do: this machine, addresses from which somebody has logged in, and all others have
+ * places of their own, and each wrong password makes its address wait longer.
+ */
+public final class LoginRules {
+
+  /** Most connections that have logged in. */
+  public static final int MAX_SESSIONS = 64;
+
+  /** Most connections of one origin that have not logged in yet. */
+  public static final int MAX_LOGINS = 16;
+
+  /** Most addresses of which anything is remembered. */
+  public static final int MAX_ADDRESSES = 10_000;
+
+  public static final Duration FIRST_DELAY = Duration.ofMillis(250);
+
+  /** Shorter than a login may take, so that a right password always comes to its turn. */
+  static final Duration LONGEST_DELAY = Duration.ofSeconds(4);
+
+  /** After so long without a wrong password an address is as it was at first. */
+  public static final Duration FORGOTTEN = Duration.ofMinutes(10);
+
+  private static final int IPV6_NETWORK_BYTES = 8;
+
+  private final LongSupplier nanoClock;
+  private final Map<InetAddress, Address> addresses = new LinkedHashMap<>(16, 0.75f, true);
+  private final Map<Origin, Integer> logins = new LinkedHashMap<>();
+  private int sessions;
+
+  /** Where a connection comes from. */
+  public enum Origin {
+    /** This machine. */
+    LOCAL,
+    /** An address from which somebody has logged in. */
+    KNOWN,
+    OTHER
+  }
+
+  /** What is remembered of an address. */
+  private static final class Address {
+    final Semaphore turn = new Semaphore(1, true);
+    int connections;
+    int failures;
+    long lastFailure;
+    boolean known;
+  }
+
+  /**
+   * @param nanoClock a clock that only goes forward
+   */
+  public LoginRules(LongSupplier nanoClock) {
+    this.nanoClock = nanoClock;
+  }
+
+  /** A place for a new connection, if one is free for where it comes from. */
+  public synchronized Optional<Place> connected(InetAddress from) {
+    InetAddress network = network(from);
+    Address address = addresses.computeIfAbsent(network, _ -> new Address());
+    Origin origin =
+        from.isLoopbackAddress() ? Origin.LOCAL : address.known ? Origin.KNOWN : Origin.OTHER;
+    int others = logins.getOrDefault(origin, 0);
+    if (others >= MAX_LOGINS) {
+      return Optional.empty();
+    }
+    logins.put(origin, others + 1);
+    address.connections++;
+    forgetOldest();
+    return Optional.of(new Place(address, origin));
+  }
+
+  private void forgetOldest() {
+    Iterator<Address> eldest = addresses.values().iterator();
+    while (addresses.size() > MAX_ADDRESSES && eldest.hasNext()) {
+      if (eldest.next().connections == 0) {
+        eldest.remove();
+      }
+    }
+  }
+
+  /** A machine may have any address of its network in IPv6. */
+  public static InetAddress network(InetAddress from) {
+    if (!(from instanceof Inet6Address) || from.isLoopbackAddress()) {
+      return from;
+    }
+    byte[] bytes = from.getAddress();
+    Arrays.fill(bytes, IPV6_NETWORK_BYTES, bytes.length, (byte) 0);
+    try {
+      return InetAddress.getByAddress(bytes);
+    } catch (UnknownHostException e) {
+      throw new IllegalStateException("the length of an address did not change", e);
+    }
+  }
+
+  /** The place of one connection, until it is closed. */
+  public final class Place implements AutoCloseable {
+
+    private final Address address;
+    private final Origin origin;
+    private boolean loggedIn;
+    private boolean closed;
+
+    private Place(Address address, Origin origin) {
+      this.address = address;
+      this.origin = origin;
+    }
+
+    public Origin origin() {
+      return origin;
+    }
+
+    /** One password of an address is checked at a time, in the order in which they came. */
+    public Semaphore turn() {
+      return address.turn;
+    }
+
+    /** How long the next password of this address has to wait. */
+    public Duration delay() {
+      synchronized (LoginRules.this) {
+        long passed = nanoClock.getAsLong() - address.lastFailure;
+        if (address.failures == 0 || passed >= FORGOTTEN.toNanos()) {
+          address.failures = 0;
+          return Duration.ZERO;
+        }
+        int doublings = Math.min(address.failures - 1, 10);
+        long delay = Math.min(FIRST_DELAY.toNanos() << doublings, LONGEST_DELAY.toNanos());
+        return Duration.ofNanos(Math.max(0, delay - passed));
+      }
+    }
+
+    /** The password was wrong. */
+    public void failed() {
+      synchronized (LoginRules.this) {
+        address.failures++;
+        address.lastFailure = nanoClock.getAsLong();
+      }
+    }
+
+    /** The password was right; tells whether there is room for one more session. */
+    public boolean succeeded() {
+      synchronized (LoginRules.this) {
+        address.failures = 0;
+        address.known = true;
+        if (closed || loggedIn || sessions >= MAX_SESSIONS) {
+          return loggedIn;
+        }
+        loggedIn = true;
+        sessions++;
+        logins.merge(origin, -1, Integer::sum);
+        return true;
+      }
+    }
+
+    @Override
+    public void close() {
+      synchronized (LoginRules.this) {
+        if (closed) {
+          return;
+        }
+        closed = true;
+        address.connections--;
+        if (loggedIn) {
+          sessions--;
+        } else {
+          logins.merge(origin, -1, Integer::sum);
+        }
+      }
+    }
+  }
+}

@@ -1,0 +1,125 @@
+package io.systole.node.access;
+
+import com.google.common.base.Splitter;
+import com.google.common.cache.Cache;
+import com.google.common.cache.CacheBuilder;
+import com.google.common.hash.HashCode;
+import com.google.common.hash.HashFunction;
+import com.google.common.hash.Hashing;
+import com.google.common.primitives.Ints;
+import io.systole.posix.PrivateFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.MessageDigest;
+import java.security.SecureRandom;
+import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
+import javax.crypto.SecretKeyFactory;
+import javax.crypto.spec.PBEKeySpec;
+
+/**
+ * Who may log in from other machines: a file of lines {@code USER:ITERATIONS:SALT:HASH}, the last
+ * two in base64, by PBKDF2 with HMAC-SHA-256. It is read at each login, so that a change counts at
+ * once. What a user may do then, the ACLs of the CIB say.
+ */
+public final class RemoteAccounts {
+
+  /** Of new accounts; a line says how many its own hash has. */
+  private static final int ITERATIONS = 600_000;
+
+  private static final int MOST_ITERATIONS = 10_000_000;
+  private static final int BYTES = 32;
+
+  /** What is compared with where there is no account at all. */
+  private static final String NOBODY = "nobody:" + ITERATIONS + ":AAAA:AAAA";
+
+  private static final int MAX_REMEMBERED = 1024;
+
+  private final Path file;
+
+  /**
+   * Lines with passwords that have matched, under a key that only this object has. Clients such as
+   * etcdctl log in for each call, and allow two seconds for it.
+   */
+  private final Cache<HashCode, Boolean> matched =
+      CacheBuilder.newBuilder().maximumSize(MAX_REMEMBERED).build();
+
+  private final HashFunction keyed = Hashing.hmacSha256(random());
+
+  public RemoteAccounts(Path file) {
+    this.file = file;
+  }
+
+  /** The line of the file that admits {@code user} with {@code password}. */
+  public static String line(String user, String password) {
+    byte[] salt = random();
+    Base64.Encoder base64 = Base64.getEncoder();
+    return String.join(
+        ":",
+        user,
+        Integer.toString(ITERATIONS),
+        base64.encodeToString(salt),
+        base64.encodeToString(hash(password, ITERATIONS, salt)));
+  }
+
+  /**
+   * Whether there is such a user with such a password.
+   *
+   * @throws IOException if the file can't be read, or if everyone can read or change it
+   */
+  public boolean admits(String user, String password) throws IOException {
+    Optional<String> exposure = PrivateFiles.exposure(file);
+    if (exposure.isPresent()) {
+      throw new IOException("nobody may log in, since " + exposure.get());
+    }
+    List<String> lines =
+        Files.readAllLines(file).stream()
+            .filter(line -> !line.startsWith("#") && line.contains(":"))
+            .toList();
+    Optional<String> found = lines.stream().filter(line -> line.startsWith(user + ":")).findFirst();
+    // Where there is no such user, another account is compared, so that it takes the same time.
+    String compared = found.orElse(lines.isEmpty() ? NOBODY : lines.getFirst());
+    HashCode attempt = keyed.hashUnencodedChars(user + "\n" + compared + "\n" + password);
+    boolean admitted =
+        matched.getIfPresent(attempt) != null
+            || (matches(compared, password) && found.isPresent() && !user.isEmpty());
+    if (admitted) {
+      matched.put(attempt, true);
+    }
+    return admitted;
+  }
+
+  private static byte[] random() {
+    byte[] bytes = new byte[BYTES];
+    new SecureRandom().nextBytes(bytes);
+    return bytes;
+  }
+
+  private static boolean matches(String line, String password) throws IOException {
+    List<String> parts = Splitter.on(':').splitToList(line);
+    Integer iterations = parts.size() == 4 ? Ints.tryParse(parts.get(1)) : null;
+    if (iterations == null || iterations < 1 || iterations > MOST_ITERATIONS) {
+      throw new IOException("the account of " + parts.getFirst() + " is no USER:NUMBER:SALT:HASH");
+    }
+    try {
+      byte[] salt = Base64.getDecoder().decode(parts.get(2));
+      byte[] wanted = Base64.getDecoder().decode(parts.get(3));
+      return MessageDigest.isEqual(wanted, hash(password, iterations, salt));
+    } catch (IllegalArgumentException e) {
+      throw new IOException("the account of " + parts.getFirst() + " is no base64", e);
+    }
+  }
+
+  private static byte[] hash(String password, int iterations, byte[] salt) {
+    try {
+      return SecretKeyFactory.getInstance("PBKDF2WithHmacSHA256")
+          .generateSecret(new PBEKeySpec(password.toCharArray(), salt, iterations, BYTES * 8))
+          .getEncoded();
+    } catch (GeneralSecurityException e) {
+      throw new IllegalStateException("every Java has PBKDF2", e);
+    }
+  }
+}

@@ -1,0 +1,72 @@
+package io.systole.node.access;
+
+import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.ImmutableSortedSet;
+import io.systole.cib.Cib;
+import io.systole.cib.CibSection;
+import io.systole.cib.acl.CibUser;
+import io.systole.ipc.IpcError;
+import io.systole.ipc.IpcException;
+import io.systole.posix.Memberships;
+import io.systole.posix.Memberships.Groups;
+
+/** Which groups a user is in, as this machine knows it. */
+public final class SystemGroups {
+
+  private SystemGroups() {}
+
+  /**
+   * A user with his groups. Waits if the system has to be asked.
+   *
+   * @throws IpcException if the lists are about groups, and the system can't tell who is in them
+   */
+  public static CibUser user(String name, Cib cib) throws IpcException {
+    return user(name, "", cib, Memberships.system().of(name));
+  }
+
+  /**
+   * A user with his groups, for lists that apply.
+   *
+   * @param effective a group that he is known to be in; empty if none is known
+   * @throws IpcException if the lists are about groups, and it is not known who is in them: to pass
+   *     over what is denied to a group would show what is hidden
+   */
+  public static CibUser user(String name, String effective, Cib cib, Groups groups) throws IpcException {
+    if (groups instanceof Groups.Unknown unknown && !named(cib).isEmpty()) {
+      throw new IpcException(
+          IpcException.Kind.REFUSED,
+          new IpcError(
+              "groups-unknown",
+              "the access control lists are about groups, and it is not known which the user '"
+                  + name
+                  + "' is in: "
+                  + unknown.reason(),
+              "see that 'id " + name + "' works on this node, and try again"));
+    }
+    return user(name, effective, groups);
+  }
+
+  /** A user with as many of his groups as are known. */
+  public static CibUser user(String name, String effective, Groups groups) {
+    ImmutableSortedSet.Builder<String> all = ImmutableSortedSet.naturalOrder();
+    if (groups instanceof Groups.Known known) {
+      all.addAll(known.names());
+    }
+    if (!effective.isEmpty()) {
+      all.add(effective);
+    }
+    return new CibUser(name, all.build());
+  }
+
+  /** A user with no other groups than the lists name, for messages to other nodes. */
+  public static CibUser withinLists(CibUser user, Cib cib) {
+    ImmutableSet<String> named = named(cib);
+    return CibUser.of(user.name(), user.groups().stream().filter(named::contains).toList());
+  }
+
+  private static ImmutableSet<String> named(Cib cib) {
+    return cib.section(CibSection.ACLS).children("acl_group").stream()
+        .map(group -> group.attribute("name", group.id()))
+        .collect(ImmutableSet.toImmutableSet());
+  }
+}

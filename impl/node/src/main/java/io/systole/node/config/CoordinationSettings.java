@@ -1,0 +1,54 @@
+package io.systole.node.config;
+
+import com.google.common.collect.ImmutableSortedMap;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * The element {@code <coordination>} of {@code systole.xml}.
+ *
+ * @param port of the etcd interface; 0 if there is none
+ * @param accounts the file of passwords; with it every client has to log in
+ * @param prefixes by user: how the keys begin that he may use
+ */
+public record CoordinationSettings(
+    String address,
+    int port,
+    long maxBytes,
+    Optional<NodeConfiguration.Certificates> certificates,
+    Optional<Path> accounts,
+    ImmutableSortedMap<String, String> prefixes) {
+  private static final int DEFAULT_MEBIBYTES = 16;
+  private static final int MAX_MEBIBYTES = 32;
+
+  static Optional<CoordinationSettings> read(ConfigurationElement root)
+      throws ConfigurationException {
+    Optional<ConfigurationElement> found = root.child("coordination");
+    if (found.isEmpty()) {
+      return Optional.empty();
+    }
+    ConfigurationElement given = found.get();
+    given.allowAttributes("address", "port", "mebibytes", "accounts", "certificate", "key", "ca");
+    given.allowChildren("user");
+    int size = given.number("mebibytes", DEFAULT_MEBIBYTES);
+    if (size < 1 || size > MAX_MEBIBYTES) {
+      throw given.wrong("mebibytes", "1 to " + MAX_MEBIBYTES);
+    }
+    Map<String, String> prefixes = new TreeMap<>();
+    for (ConfigurationElement user : given.children("user")) {
+      user.allowAttributes("name", "prefix");
+      user.allowChildren();
+      prefixes.put(user.needed("name"), user.element().attribute("prefix", ""));
+    }
+    return Optional.of(
+        new CoordinationSettings(
+            given.element().attribute("address", "127.0.0.1"),
+            given.has("port") ? ConfigurationReader.port(given, 0) : 0,
+            (long) size << 20,
+            ConfigurationReader.certificates(given),
+            given.path("accounts"),
+            ImmutableSortedMap.copyOf(prefixes)));
+  }
+}

@@ -1,0 +1,102 @@
+package io.systole.node.config;
+
+import com.google.common.base.Splitter;
+import com.google.common.collect.ImmutableList;
+import io.systole.cluster.corosync.CorosyncConf;
+import io.systole.kernel.NodeName;
+import io.systole.xml.Element;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.NetworkInterface;
+import java.net.UnknownHostException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** The configuration of a node that has only a {@code corosync.conf}, as front ends write it. */
+public final class DefaultConfiguration {
+
+  /** Where an installed node has its configuration, if it has one. */
+  public static final Path FILE = Path.of("/etc/systole/systole.xml");
+
+  private static final Path HOST_NAME = Path.of("/proc/sys/kernel/hostname");
+
+  private DefaultConfiguration() {}
+
+  /** The usual configuration of a node on Corosync. */
+  public static Element of(String cluster, String node) {
+    return Element.of("systole", "cluster", cluster, "node", node, "group", "haclient")
+        .plus(Element.of("engine", "type", "corosync"))
+        .plus(Element.of("agents", "ocf", "/usr/lib/ocf", "fence", "/usr/sbin"));
+  }
+
+  /** Whether this machine is a node although it lacks the file. */
+  public static boolean standsInFor(Path file) {
+    try {
+      return inPlaceOf(file).isPresent();
+    } catch (ConfigurationException noNode) {
+      return false;
+    }
+  }
+
+  /** What stands in for a file that does not exist; empty if nothing does. */
+  static Optional<Element> inPlaceOf(Path file) throws ConfigurationException {
+    if (!file.equals(FILE) || !Files.exists(CorosyncConf.DEFAULT)) {
+      return Optional.empty();
+    }
+    try {
+      CorosyncConf conf = CorosyncConf.read(CorosyncConf.DEFAULT);
+      return conf.isExample()
+          ? Optional.empty()
+          : Optional.of(from(conf, Files.readString(HOST_NAME).strip()));
+    } catch (CorosyncConf.MalformedException | IOException e) {
+      throw new ConfigurationException(FILE, 0, "there is no such file, and " + e.getMessage());
+    }
+  }
+
+  /** Finds this node as Corosync does: by its whole name, its short name, or an address. */
+  static Element from(CorosyncConf conf, String host)
+      throws CorosyncConf.MalformedException, ConfigurationException {
+    ImmutableList<Predicate<CorosyncConf.Node>> signs =
+        ImmutableList.of(
+            node -> NodeName.same(node.name().orElse(""), host),
+            node -> NodeName.same(shortened(node.name().orElse("")), shortened(host)),
+            node -> node.addresses().stream().anyMatch(DefaultConfiguration::isLocal));
+    for (Predicate<CorosyncConf.Node> sign : signs) {
+      List<String> names =
+          conf.nodes().stream().filter(sign).flatMap(node -> node.name().stream()).toList();
+      if (names.size() == 1) {
+        return of(conf.value("totem", "cluster_name").orElse("cluster"), names.getFirst());
+      }
+    }
+    throw new ConfigurationException(
+        FILE,
+        0,
+        "there is no such file, and corosync.conf has no single node with a 'name' that is "
+            + host
+            + " or has an address of this machine; correct it, or write this file"
+            + " (see systole.xml.example beside it)");
+  }
+
+  private static String shortened(String name) {
+    return Splitter.on('.').split(name).iterator().next();
+  }
+
+  private static boolean isLocal(String address) {
+    try {
+      for (InetAddress found : InetAddress.getAllByName(address)) {
+        if (NetworkInterface.getByInetAddress(found) != null) {
+          return true;
+        }
+      }
+      return false;
+    } catch (UnknownHostException unknown) {
+      return false;
+    } catch (IOException e) {
+      throw new UncheckedIOException("the addresses of this machine can't be listed", e);
+    }
+  }
+}

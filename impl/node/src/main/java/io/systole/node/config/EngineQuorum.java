@@ -1,0 +1,75 @@
+package io.systole.node.config;
+
+import com.google.common.base.Ascii;
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.ImmutableSortedMap;
+import com.google.common.primitives.Ints;
+import io.systole.cluster.corosync.CorosyncConf;
+import io.systole.cluster.jgroups.JGroupsOptions;
+import io.systole.protocol.watchdog.EngineTimes;
+import io.systole.protocol.watchdog.Voting;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.Optional;
+
+/** How an engine counts votes, and how long it takes to do so after a node is lost. */
+public record EngineQuorum(Voting voting, EngineTimes times) {
+
+  /** The embedded engine verifies a suspicion before it changes the view. */
+  private static final Duration DETECTION = JGroupsOptions.DEFAULT_SILENCE.plusSeconds(1);
+
+  private static final int DEFAULT_SYNC_MILLIS = 30_000;
+
+  /** The node that orders the messages delivers its own until it notices that it is alone. */
+  public static EngineQuorum embedded(int nodes, int expectedVotes, boolean twoNode) {
+    return new EngineQuorum(
+        new Voting(
+            ImmutableList.copyOf(Collections.nCopies(nodes, 1)),
+            Optional.of(expectedVotes),
+            twoNode ? ImmutableSet.of(Voting.Option.TWO_NODE) : ImmutableSet.of(),
+            Optional.empty()),
+        new EngineTimes(DETECTION, DETECTION));
+  }
+
+  /** Corosync delivers nothing without the token, so only a quorum device causes a lag. */
+  public static EngineQuorum of(CorosyncConf conf) throws CorosyncConf.MalformedException {
+    ImmutableSortedMap<String, String> values = conf.values();
+    ImmutableList<Integer> votes =
+        conf.nodes().stream()
+            .map(node -> number(values, "nodelist.node" + node.id() + ".quorum_votes").orElse(1))
+            .collect(ImmutableList.toImmutableList());
+    ImmutableSet<Voting.Option> options =
+        Arrays.stream(Voting.Option.values())
+            .filter(option ->
+                number(values, "quorum." + Ascii.toLowerCase(option.name())).orElse(0) > 0)
+            .collect(ImmutableSet.toImmutableSet());
+    Optional<Voting.QuorumDevice> device = device(values, votes.size());
+    Duration lag = device.map(Voting.QuorumDevice::delay).orElse(Duration.ZERO);
+    return new EngineQuorum(
+        new Voting(
+            votes,
+            number(values, "quorum.expected_votes").filter(expected -> expected > 0),
+            options,
+            device),
+        new EngineTimes(
+            lag.plusMillis(conf.tokenMillis()).plusMillis(conf.consensusMillis()), lag));
+  }
+
+  private static Optional<Voting.QuorumDevice> device(
+      ImmutableSortedMap<String, String> values, int nodes) {
+    if (!values.containsKey("quorum.device.model")) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new Voting.QuorumDevice(
+            number(values, "quorum.device.votes").orElse(nodes - 1),
+            Duration.ofMillis(
+                number(values, "quorum.device.sync_timeout").orElse(DEFAULT_SYNC_MILLIS))));
+  }
+
+  private static Optional<Integer> number(ImmutableSortedMap<String, String> values, String key) {
+    return Optional.ofNullable(values.get(key)).map(Ints::tryParse);
+  }
+}

@@ -1,0 +1,26 @@
+package io.systole.node.config;
+
+import java.nio.file.Path;
+import java.util.Optional;
+
+/**
+ * The element {@code <remote-nodes>} of {@code systole.xml}.
+ *
+ * @param keyFile counts where there are no certificates
+ */
+public record RemoteNodeTrust(Path keyFile, Optional<NodeConfiguration.Certificates> certificates) {
+  static final RemoteNodeTrust DEFAULT =
+      new RemoteNodeTrust(Path.of("/etc/pacemaker/authkey"), Optional.empty());
+
+  static RemoteNodeTrust read(ConfigurationElement root) throws ConfigurationException {
+    Optional<ConfigurationElement> found = root.child("remote-nodes");
+    if (found.isEmpty()) {
+      return DEFAULT;
+    }
+    ConfigurationElement given = found.get();
+    given.allowAttributes("key-file", "certificate", "key", "ca");
+    given.allowChildren();
+    return new RemoteNodeTrust(
+        given.path("key-file").orElse(DEFAULT.keyFile), ConfigurationReader.certificates(given));
+  }
+}

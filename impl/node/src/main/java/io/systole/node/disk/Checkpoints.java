@@ -1,0 +1,165 @@
+package io.systole.node.disk;
+
+import com.google.common.collect.ImmutableList;
+import io.systole.cib.Cib;
+import io.systole.cib.CibVersion;
+import io.systole.posix.PrivateFiles;
+import io.systole.xml.Digest;
+import io.systole.xml.Xml;
+import io.systole.xml.XmlLimits;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileTime;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Copies of the configuration where Pacemaker's front ends look for them: {@code cib.xml}, and
+ * those before it as {@code cib-N.raw}. Front ends also replace and delete {@code cib.xml}. To tell
+ * that, a record lists the digests that the file may have; it is true at each moment of a write.
+ */
+public final class Checkpoints {
+  /** Where Pacemaker keeps its CIB. */
+  public static final Path FOLDER = Path.of("/var/lib/pacemaker/cib");
+
+  /** How many earlier copies are kept. */
+  public static final int KEPT = 100;
+
+  /** In place of a digest if there is no file. */
+  private static final String NONE = "none";
+
+  private final Path folder;
+  private final Path record;
+  private Optional<Written> written = Optional.empty();
+
+  /** What has become of {@code cib.xml}. */
+  public enum Finding {
+    /** Nothing is written without the folder. */
+    NO_FOLDER,
+    /** The file is Pacemaker's own, and is left alone. */
+    SIGNED,
+    /** There is a file, but no record of one. */
+    UNRECORDED,
+    UNCHANGED,
+    REPLACED,
+    DELETED
+  }
+
+  private record Written(CibVersion version, Optional<FileTime> modified) {}
+
+  public Checkpoints(Path folder, Path record) {
+    this.folder = folder;
+    this.record = record;
+  }
+
+  public Path file() {
+    return folder.resolve("cib.xml");
+  }
+
+  public boolean hasRecord() {
+    return Files.exists(record);
+  }
+
+  public Finding look() throws IOException {
+    if (!Files.isDirectory(folder, LinkOption.NOFOLLOW_LINKS)) {
+      return Finding.NO_FOLDER;
+    }
+    if (Files.exists(folder.resolve("cib.xml.sig"))) {
+      return Finding.SIGNED;
+    }
+    String present = digest();
+    if (!hasRecord()) {
+      return present.equals(NONE) ? Finding.UNCHANGED : Finding.UNRECORDED;
+    }
+    if (Files.readAllLines(record, StandardCharsets.ISO_8859_1).contains(present)) {
+      return Finding.UNCHANGED;
+    }
+    return present.equals(NONE) ? Finding.DELETED : Finding.REPLACED;
+  }
+
+  /** Records the file as it is now, or that there is none. */
+  public void accept() throws IOException {
+    record(ImmutableList.of(digest()));
+  }
+
+  /** Makes {@code cib.xml} a copy of this CIB, and returns what had become of the one before. */
+  public Finding write(Cib cib) throws IOException {
+    if (written.equals(Optional.of(new Written(cib.version(), modified())))) {
+      return Finding.UNCHANGED;
+    }
+    Finding found = look();
+    if (found == Finding.NO_FOLDER || found == Finding.SIGNED) {
+      // Whoever makes the folder again has deleted nothing.
+      Files.deleteIfExists(record);
+      return found;
+    }
+    byte[] copy = Xml.writeIndented(cib.root()).getBytes(StandardCharsets.UTF_8);
+    String before = digest();
+    String after = Digest.of(copy).toString();
+    if (!before.equals(after)) {
+      record(ImmutableList.of(before, after));
+      replace(copy);
+    }
+    record(ImmutableList.of(after));
+    written = Optional.of(new Written(cib.version(), modified()));
+    return found;
+  }
+
+  private void replace(byte[] copy) throws IOException {
+    Path fresh = folder.resolve(".cib.new");
+    // The folder may be another user's, so nothing is written through a link in it.
+    Files.deleteIfExists(fresh);
+    try (OutputStream out =
+        PrivateFiles.stream(
+            fresh,
+            StandardOpenOption.CREATE_NEW,
+            StandardOpenOption.WRITE,
+            StandardOpenOption.DSYNC)) {
+      out.write(copy);
+    }
+    if (Files.isRegularFile(file(), LinkOption.NOFOLLOW_LINKS)) {
+      long number = last() + 1;
+      Files.createLink(numbered(number), file());
+      Files.deleteIfExists(numbered(number - KEPT));
+    }
+    PrivateFiles.rename(fresh, file());
+  }
+
+  private void record(ImmutableList<String> digests) throws IOException {
+    PrivateFiles.replace(record, String.join("\n", digests) + "\n");
+  }
+
+  private String digest() throws IOException {
+    if (!Files.isRegularFile(file())) {
+      return NONE;
+    }
+    try (InputStream in = Files.newInputStream(file())) {
+      return Digest.of(in.readNBytes(XmlLimits.MESSAGE.maxBytes())).toString();
+    }
+  }
+
+  private Optional<FileTime> modified() throws IOException {
+    return Files.exists(file()) ? Optional.of(Files.getLastModifiedTime(file())) : Optional.empty();
+  }
+
+  private long last() throws IOException {
+    try (Stream<Path> files = Files.list(folder)) {
+      return files
+          .map(file -> String.valueOf(file.getFileName()))
+          .filter(name -> name.matches("cib-\\d{1,18}\\.raw"))
+          .mapToLong(name -> Long.parseLong(name.replaceAll("\\D", "")))
+          .max()
+          .orElse(0);
+    }
+  }
+
+  private Path numbered(long number) {
+    return folder.resolve("cib-" + number + ".raw");
+  }
+}

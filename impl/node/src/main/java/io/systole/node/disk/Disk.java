@@ -1,0 +1,53 @@
+package io.systole.node.disk;
+
+import io.systole.cib.store.FileLayer;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.Path;
+
+/** The files of a node. What is made here can be read by its owner alone. */
+public interface Disk {
+
+  /** Opens a folder, and makes it if it is not there. */
+  FileLayer folder(Path folder) throws IOException;
+
+  boolean exists(Path path);
+
+  /** Whether two paths lead to one folder. False if that can't be found out. */
+  default boolean isSame(Path one, Path other) {
+    return one.equals(other);
+  }
+
+  /** Opens a file in a folder that exists, and makes the file if it is not there. */
+  OpenFile open(Path file) throws IOException;
+
+  /**
+   * Does work on a disk that may hang, for a caller that must go on.
+   *
+   * @throws IOException also if the work does not end in time. It may still be done later
+   */
+  default <T> T inTime(Work<T> work) throws IOException {
+    return work.run();
+  }
+
+  /** Reads or writes files. */
+  @FunctionalInterface
+  interface Work<T> {
+    T run() throws IOException;
+  }
+
+  /** A file that stays the same when it is renamed. */
+  interface OpenFile extends Closeable {
+
+    /** What was appended outlives the process, but not a loss of power. */
+    void append(byte[] bytes) throws IOException;
+
+    long size() throws IOException;
+
+    /** Needs no room on the disk. */
+    void empty() throws IOException;
+
+    /** Locks the file until it is closed. Returns false if another holder has it. */
+    boolean tryLock() throws IOException;
+  }
+}

@@ -1,0 +1,111 @@
+package io.systole.node.disk;
+
+import io.systole.cib.store.DiskFiles;
+import io.systole.cib.store.FileLayer;
+import io.systole.posix.PrivateFiles;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/** The file system of this machine. */
+public final class LocalDisk implements Disk {
+
+  /** The limit of {@link #inTime}. */
+  public static final Duration PATIENCE = Duration.ofSeconds(5);
+
+  private volatile Optional<FutureTask<?>> overdue = Optional.empty();
+
+  /** Fails at once while earlier work is overdue, so a disk that hangs collects no threads. */
+  @Override
+  public <T> T inTime(Work<T> work) throws IOException {
+    if (overdue.filter(earlier -> !earlier.isDone()).isPresent()) {
+      throw new IOException("the disk still does not respond");
+    }
+    FutureTask<T> task = new FutureTask<>(work::run);
+    Thread.ofPlatform().daemon().name("disk").start(task);
+    try {
+      return task.get(PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
+    } catch (TimeoutException e) {
+      overdue = Optional.of(task);
+      throw new IOException("the disk does not respond within " + PATIENCE.toSeconds() + " s", e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IOException("the wait for the disk was interrupted", e);
+    } catch (ExecutionException e) {
+      if (e.getCause() instanceof IOException failure) {
+        throw failure;
+      }
+      throw new IllegalStateException("work on the disk has failed", e);
+    }
+  }
+
+  @Override
+  public FileLayer folder(Path folder) throws IOException {
+    return DiskFiles.in(folder);
+  }
+
+  @Override
+  public boolean exists(Path path) {
+    return Files.exists(path);
+  }
+
+  @Override
+  public boolean isSame(Path one, Path other) {
+    try {
+      return one.equals(other) || inTime(() -> Files.isSameFile(one, other));
+    } catch (IOException missingOrHanging) {
+      return false;
+    }
+  }
+
+  @Override
+  public OpenFile open(Path file) throws IOException {
+    return new Channel(
+        PrivateFiles.open(file, StandardOpenOption.CREATE, StandardOpenOption.APPEND));
+  }
+
+  private record Channel(FileChannel channel) implements OpenFile {
+
+    @Override
+    public void append(byte[] bytes) throws IOException {
+      ByteBuffer rest = ByteBuffer.wrap(bytes);
+      while (rest.hasRemaining()) {
+        int _ = channel.write(rest);
+      }
+    }
+
+    @Override
+    public long size() throws IOException {
+      return channel.size();
+    }
+
+    @Override
+    public void empty() throws IOException {
+      channel.truncate(0);
+    }
+
+    @Override
+    public boolean tryLock() throws IOException {
+      try {
+        return channel.tryLock() != null;
+      } catch (OverlappingFileLockException heldInThisProcess) {
+        return false;
+      }
+    }
+
+    @Override
+    public void close() throws IOException {
+      channel.close();
+    }
+  }
+}

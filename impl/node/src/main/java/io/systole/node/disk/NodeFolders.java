@@ -1,0 +1,119 @@
+package io.systole.node.disk;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
+import io.systole.node.config.NodeConfiguration;
+import io.systole.posix.PrivateFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.function.Predicate;
+import java.util.logging.Logger;
+import java.util.stream.Stream;
+
+/**
+ * Corrects who may use what a node has stored: an earlier version let everybody read most of it.
+ */
+public final class NodeFolders {
+
+  public static final String TRACE_SUFFIX = ".ndjson";
+
+  /** What the daemons keep in the state folder. */
+  private static final ImmutableSet<String> OURS =
+      ImmutableSet.of("cib", "cib-history", "executor", "secrets");
+
+  /** Not for us, but in the root of each file system. */
+  private static final String LOST_AND_FOUND = "lost+found";
+
+  /** The bit of a folder, such as {@code /tmp}, that many users share on purpose. */
+  private static final int STICKY = 01000;
+
+  private NodeFolders() {}
+
+  /**
+   * Corrects what is there. What can't be corrected is a warning, and the node starts all the same.
+   */
+  public static void correct(NodeConfiguration configuration, Logger log) {
+    try {
+      for (String failure : new LocalDisk().inTime(() -> corrected(configuration))) {
+        log.warning("others may read or change " + failure + "; correct its owner and mode");
+      }
+    } catch (IOException e) {
+      log.warning("the modes of this node's files can't be checked: " + e);
+    }
+  }
+
+  /**
+   * Makes a folder for sockets or for what agents keep. Everybody may pass it, since what is in it
+   * has modes of its own, and only the daemons' user may put something there.
+   */
+  public static void makePassable(Path folder) throws IOException {
+    if (!Files.isDirectory(folder)) {
+      Files.createDirectories(folder);
+      Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxr-xr-x"));
+    }
+  }
+
+  private static ImmutableList<String> corrected(NodeConfiguration configuration)
+      throws IOException {
+    ImmutableList.Builder<String> failures = ImmutableList.builder();
+    failures.addAll(correct(configuration.state(), NodeFolders::isState, NodeFolders::isPlain));
+    if (configuration.trace().isPresent()) {
+      failures.addAll(correct(configuration.trace().get(), NodeFolders::isTrace, _ -> false));
+    }
+    Path run = configuration.run();
+    if (Files.isDirectory(run) && !isShared(run)) {
+      try {
+        PrivateFiles.protect(run.toRealPath());
+      } catch (IOException e) {
+        failures.add(run + ": " + e);
+      }
+    }
+    return failures.build();
+  }
+
+  /**
+   * Corrects a folder. If it has something of other programs, only what is ours: a mistake in the
+   * configuration must not close the rest.
+   *
+   * @param neutral what may be there besides
+   */
+  private static ImmutableList<String> correct(
+      Path folder, Predicate<Path> ours, Predicate<Path> neutral) throws IOException {
+    if (!Files.isDirectory(folder)) {
+      return ImmutableList.of();
+    }
+    ImmutableList<Path> all;
+    try (Stream<Path> files = Files.list(folder)) {
+      all = files.collect(ImmutableList.toImmutableList());
+    }
+    if (!isShared(folder) && all.stream().allMatch(ours.or(neutral))) {
+      return PrivateFiles.correct(folder.toRealPath());
+    }
+    ImmutableList.Builder<String> failures = ImmutableList.builder();
+    for (Path file : all) {
+      if (ours.test(file)) {
+        failures.addAll(PrivateFiles.correct(file));
+      }
+    }
+    return failures.build();
+  }
+
+  private static boolean isState(Path file) {
+    return OURS.contains(file.getFileName().toString());
+  }
+
+  private static boolean isTrace(Path file) {
+    return file.toString().endsWith(TRACE_SUFFIX);
+  }
+
+  private static boolean isPlain(Path file) {
+    return Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS) || file.endsWith(LOST_AND_FOUND);
+  }
+
+  private static boolean isShared(Path folder) throws IOException {
+    return ((int) Files.getAttribute(folder, "unix:mode") & STICKY) != 0;
+  }
+}

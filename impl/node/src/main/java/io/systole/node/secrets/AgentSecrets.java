@@ -1,0 +1,76 @@
+package io.systole.node.secrets;
+
+import com.google.common.collect.ImmutableList;
+import io.systole.agents.AgentResult;
+import io.systole.agents.Output;
+import io.systole.cib.SecretNames;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** Removes the secrets that an agent was given from the text that it has printed. */
+public final class AgentSecrets {
+
+  /** A shorter value is hidden only as a whole word, or no text would stay readable. */
+  private static final int SHORTEST_PART = 4;
+
+  private final ImmutableList<String> values;
+
+  private AgentSecrets(ImmutableList<String> values) {
+    this.values = values;
+  }
+
+  /**
+   * The values that {@code cibsecret} keeps, and those of parameters with a secret's name.
+   *
+   * @param configured the parameters as the CIB has them
+   * @param given the parameters as the agent receives them
+   */
+  public static AgentSecrets of(Map<String, String> configured, Map<String, String> given) {
+    return new AgentSecrets(
+        given.entrySet().stream()
+            .filter(parameter ->
+                SecretNames.isSecret(parameter.getKey())
+                    || Secrets.ELSEWHERE.equals(configured.get(parameter.getKey())))
+            .flatMap(parameter -> parameter.getValue().lines().map(String::strip))
+            .filter(value -> !value.isEmpty() && !value.equals(Secrets.ELSEWHERE))
+            .sorted(Comparator.comparingInt(String::length).reversed())
+            .collect(ImmutableList.toImmutableList()));
+  }
+
+  /** The result without secrets in its reason and its standard error. */
+  public AgentResult hiddenIn(AgentResult result) {
+    if (values.isEmpty()) {
+      return result;
+    }
+    return new AgentResult(
+        result.status(),
+        result.exitCode(),
+        hiddenIn(result.reason()),
+        result.output(),
+        hiddenIn(result.errors()),
+        result.took());
+  }
+
+  private Output hiddenIn(Output output) {
+    // Output that was cut may begin with the end of a secret.
+    String hidden = hiddenIn(output.text());
+    int from = output.dropped() > 0 ? Math.min(hidden.length(), values.getFirst().length()) : 0;
+    return new Output(hidden.substring(from), output.dropped() + from);
+  }
+
+  private String hiddenIn(String text) {
+    if (text.isEmpty()) {
+      return text;
+    }
+    String any =
+        values.stream()
+            .map(value ->
+                value.length() < SHORTEST_PART
+                    ? "(?<!\\w)" + Pattern.quote(value) + "(?!\\w)"
+                    : Pattern.quote(value))
+            .collect(Collectors.joining("|"));
+    return Pattern.compile(any).matcher(text).replaceAll(SecretNames.HIDDEN);
+  }
+}

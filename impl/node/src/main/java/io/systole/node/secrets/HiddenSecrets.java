@@ -1,0 +1,98 @@
+package io.systole.node.secrets;
+
+import com.google.common.collect.ImmutableSortedMap;
+import io.systole.cib.CibEdit;
+import io.systole.cib.PatchChange;
+import io.systole.cib.SecretNames;
+import io.systole.xml.Element;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Puts {@link SecretNames#HIDDEN} in the place of secrets before a value is shown to people. A
+ * secret is an attribute or parameter with such a name, or the value of an {@code <nvpair>} with
+ * such a name. Where a change leaves the name of an {@code <nvpair>} out, its value counts as one.
+ */
+public final class HiddenSecrets {
+
+  private static final String NAME = "name";
+  private static final String VALUE = "value";
+  private static final String PAIR = "nvpair";
+
+  private HiddenSecrets() {}
+
+  /** The same value without the secrets that it holds itself. What is in it is given here later. */
+  public static Object in(Object value) {
+    return switch (value) {
+      case Element element -> element(element, false);
+      case PatchChange.Modify modify -> modify(modify);
+      case CibEdit.At at when SecretNames.isSecret(at.path()) ->
+          new CibEdit.At(at.path(), at.way(), at.element().map(e -> element(e, true)), at.all());
+      case Map<?, ?> map -> map(map);
+      default -> value;
+    };
+  }
+
+  private static Map<?, ?> map(Map<?, ?> map) {
+    if (map.keySet().stream().noneMatch(HiddenSecrets::isSecret)) {
+      return map;
+    }
+    Map<Object, Object> shown = new LinkedHashMap<>();
+    map.forEach((key, value) -> shown.put(key, isSecret(key) ? SecretNames.HIDDEN : value));
+    return shown;
+  }
+
+  private static boolean isSecret(Object key) {
+    return key instanceof String name && SecretNames.isSecret(name);
+  }
+
+  private static PatchChange.Modify modify(PatchChange.Modify modify) {
+    boolean secret = isSecretChange(modify.path().toString(), modify.result());
+    if (!secret || !modify.attributes().containsKey(VALUE)) {
+      return modify;
+    }
+    Map<String, Optional<String>> shown = new LinkedHashMap<>(modify.attributes());
+    shown.put(VALUE, Optional.of(SecretNames.HIDDEN));
+    return new PatchChange.Modify(modify.path(), ImmutableSortedMap.copyOf(shown), modify.result());
+  }
+
+  private static boolean isSecretPair(Element element) {
+    return element
+        .attribute(NAME)
+        .map(SecretNames::isSecret)
+        .orElse(element.is(PAIR) && element.has(VALUE));
+  }
+
+  /**
+   * @param secret whether the values in it are secrets, as something around it says
+   */
+  private static Element element(Element element, boolean secret) {
+    boolean here = secret || isSecretPair(element) || isSecretChange(element);
+    Element shown = element;
+    for (Map.Entry<String, String> attribute : element.attributes().entrySet()) {
+      String name = attribute.getKey();
+      if (SecretNames.isSecret(name) || (here && name.equals(VALUE))) {
+        shown = shown.with(name, SecretNames.HIDDEN);
+      }
+    }
+    boolean below = secret || isSecretChange(element);
+    return shown.withChildren(
+        element.children().stream().map(child -> element(child, below)).toList());
+  }
+
+  private static boolean isSecretChange(Element element) {
+    return element.is("change")
+        && isSecretChange(
+            element.attribute("path", ""),
+            element.child("change-result").flatMap(all -> all.children().stream().findFirst()));
+  }
+
+  /** Only the path, or what the element is afterwards, says whose value changes. */
+  private static boolean isSecretChange(String path, Optional<Element> result) {
+    return SecretNames.isSecret(path)
+        || result
+            .map(HiddenSecrets::isSecretPair)
+            .orElse(path.substring(path.lastIndexOf('/') + 1).startsWith(PAIR));
+  }
+}

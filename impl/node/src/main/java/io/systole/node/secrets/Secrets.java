@@ -1,0 +1,253 @@
+package io.systole.node.secrets;
+
+import com.google.common.collect.ImmutableSetMultimap;
+import com.google.common.collect.ImmutableSortedMap;
+import io.systole.node.config.NodeConfiguration;
+import io.systole.node.disk.RememberedFiles;
+import io.systole.posix.PrivateFiles;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileVisitOption;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Values of parameters that are not for the CIB, which everybody may read who may read the CIB. The
+ * CIB says {@link #ELSEWHERE} in their place, and each node has them in files of its own: {@code
+ * secrets/RESOURCE/PARAMETER}, with {@code PARAMETER.sign} beside it, the MD5 digest of the value
+ * in hexadecimal, as Pacemaker has them.
+ *
+ * <p>Source: cibsecret(8) of Pacemaker.
+ */
+public final class Secrets {
+
+  /** The value in the CIB of a parameter whose value is elsewhere. */
+  public static final String ELSEWHERE = "lrm://";
+
+  private static final String SIGN = ".sign";
+
+  /** Names are parts of paths. */
+  private static final String NAME = "[A-Za-z0-9_][A-Za-z0-9_.:-]*";
+
+  private final Path folder;
+  private final Reader reader;
+
+  /** Returns the text of a file, or nothing if there is no such file. */
+  @FunctionalInterface
+  public interface Reader {
+    Optional<String> content(Path file) throws IOException;
+  }
+
+  /** Something that a secret is not: there, whole, or nameable. */
+  public static final class SecretException extends Exception {
+
+    private static final long serialVersionUID = 1L;
+
+    SecretException(String message) {
+      super(message);
+    }
+  }
+
+  private Secrets(NodeConfiguration configuration, Reader reader) {
+    this(configuration.state().resolve("secrets"), reader);
+  }
+
+  private Secrets(Path folder, Reader reader) {
+    this.folder = folder;
+    this.reader = reader;
+  }
+
+  /** Those in a folder, such as Pacemaker's. */
+  public static Secrets in(Path folder) {
+    return new Secrets(folder, Secrets::content);
+  }
+
+  /** Those of a node. */
+  public static Secrets of(NodeConfiguration configuration) {
+    return new Secrets(configuration, Secrets::content);
+  }
+
+  /** The same for a daemon, which must monitor, stop and fence also when the disk has failed. */
+  public static Secrets remembered(NodeConfiguration configuration) {
+    return new Secrets(configuration, new RememberedFiles(Secrets::content));
+  }
+
+  /** Where they are. */
+  public Path folder() {
+    return folder;
+  }
+
+  /** The parameters with the values in place of what says that they are elsewhere. */
+  public ImmutableSortedMap<String, String> reveal(
+      String resource, ImmutableSortedMap<String, String> parameters) throws SecretException {
+    if (!parameters.containsValue(ELSEWHERE)) {
+      return parameters;
+    }
+    ImmutableSortedMap.Builder<String, String> revealed = ImmutableSortedMap.naturalOrder();
+    for (Map.Entry<String, String> parameter : parameters.entrySet()) {
+      String value =
+          parameter.getValue().equals(ELSEWHERE)
+              ? checked(resource, parameter.getKey())
+              : parameter.getValue();
+      revealed.put(parameter.getKey(), value);
+    }
+    return revealed.buildOrThrow();
+  }
+
+  /** The value, whether its digest is right or not; empty if there is none. */
+  public Optional<String> get(String resource, String parameter) throws SecretException {
+    return read(resource, parameter).map(Stored::value);
+  }
+
+  /** The value, if it is the one that was set. */
+  public String checked(String resource, String parameter) throws SecretException {
+    String subject = "parameter " + parameter + " of " + resource + " is a secret ";
+    Stored stored =
+        read(resource, parameter)
+            .orElseThrow(() -> new SecretException(subject + "that this node does not have"));
+    if (!stored.intact()) {
+      throw new SecretException(subject + "whose file is damaged");
+    }
+    return stored.value();
+  }
+
+  private record Stored(String value, boolean intact) {}
+
+  /** Reads in the order that finds the value's digest at every moment of a {@link #set}. */
+  private Optional<Stored> read(String resource, String parameter) throws SecretException {
+    try {
+      Optional<String> before = reader.content(sign(resource, parameter));
+      Optional<String> stored = reader.content(file(resource, parameter));
+      Optional<String> next = reader.content(nextSign(resource, parameter));
+      List<String> digests =
+          Stream.of(before, next, reader.content(sign(resource, parameter)))
+              .flatMap(Optional::stream)
+              .map(String::strip)
+              .toList();
+      // Pacemaker ends the file with a line feed that is no part of the value or its digest.
+      return stored.map(text ->
+          Stream.of(text, text.replaceFirst("\\n\\z", ""))
+              .filter(value -> digests.contains(digest(value)))
+              .map(value -> new Stored(value, true))
+              .findFirst()
+              .orElse(new Stored(text, false)));
+    } catch (IOException e) {
+      throw unreadable(resource, parameter, e);
+    }
+  }
+
+  private static Optional<String> content(Path file) throws IOException {
+    try {
+      return Optional.of(Files.readString(file));
+    } catch (NoSuchFileException e) {
+      return Optional.empty();
+    }
+  }
+
+  /** The names of the secrets that this node has, as parameters by resource. */
+  public ImmutableSetMultimap<String, String> names() throws SecretException {
+    if (!Files.isDirectory(folder)) {
+      return ImmutableSetMultimap.of();
+    }
+    try (Stream<Path> files = Files.walk(folder, 2, FileVisitOption.FOLLOW_LINKS)) {
+      return files
+          .map(folder::relativize)
+          .filter(path -> path.getNameCount() == 2 && !path.toString().endsWith(SIGN))
+          .filter(path -> path.toString().matches(NAME + "/" + NAME))
+          .sorted()
+          .collect(
+              ImmutableSetMultimap.toImmutableSetMultimap(
+                  path -> path.getName(0).toString(), path -> path.getName(1).toString()));
+    } catch (IOException | UncheckedIOException e) {
+      throw new SecretException("the secrets in " + folder + " are out of reach: " + e);
+    }
+  }
+
+  /**
+   * Keeps a value on the disk, readable by this user alone. The new digest waits under another name
+   * until the value is replaced, so neither a reader nor a crash finds a value without its digest.
+   */
+  public void set(String resource, String parameter, String value) throws SecretException {
+    try {
+      Path next = nextSign(resource, parameter);
+      PrivateFiles.durableFolder(ofResource(resource));
+      PrivateFiles.replace(next, digest(value));
+      PrivateFiles.replace(file(resource, parameter), value);
+      PrivateFiles.rename(next, sign(resource, parameter));
+    } catch (IOException e) {
+      throw unreadable(resource, parameter, e);
+    }
+  }
+
+  /** Removes a value; it is no error if there is none. */
+  public void delete(String resource, String parameter) throws SecretException {
+    try {
+      Files.deleteIfExists(file(resource, parameter));
+      Files.deleteIfExists(sign(resource, parameter));
+      Files.deleteIfExists(nextSign(resource, parameter));
+      Path directory = ofResource(resource);
+      if (Files.isDirectory(directory) && isEmpty(directory)) {
+        Files.delete(directory);
+      }
+    } catch (IOException e) {
+      throw unreadable(resource, parameter, e);
+    }
+  }
+
+  private static boolean isEmpty(Path directory) throws IOException {
+    try (Stream<Path> files = Files.list(directory)) {
+      return files.findAny().isEmpty();
+    }
+  }
+
+  private Path ofResource(String resource) throws SecretException {
+    return folder.resolve(checkedName(resource));
+  }
+
+  private Path file(String resource, String parameter) throws SecretException {
+    return ofResource(resource).resolve(checkedName(parameter));
+  }
+
+  /** The name of a resource or parameter, if a file can have it. */
+  public static String checkedName(String name) throws SecretException {
+    if (!name.matches(NAME)) {
+      throw new SecretException("'" + name + "' can't be the name of a secret's file");
+    }
+    return name;
+  }
+
+  private Path sign(String resource, String parameter) throws SecretException {
+    return file(resource, parameter).resolveSibling(parameter + SIGN);
+  }
+
+  private Path nextSign(String resource, String parameter) throws SecretException {
+    return file(resource, parameter).resolveSibling("." + parameter + SIGN);
+  }
+
+  private static SecretException unreadable(String resource, String parameter, IOException e) {
+    SecretException told =
+        new SecretException(
+            "the secret " + parameter + " of " + resource + " is out of reach: " + e);
+    told.initCause(e);
+    return told;
+  }
+
+  /** The content of the file beside a value. */
+  public static String digest(String value) {
+    try {
+      MessageDigest md5 = MessageDigest.getInstance("MD5");
+      return HexFormat.of().formatHex(md5.digest(value.getBytes(StandardCharsets.UTF_8)));
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException("every Java has MD5", e);
+    }
+  }
+}
