@@ -31,10 +31,10 @@
     <module>impl/coordination</module>
     <module>impl/client</module>
     <module>impl/node</module>
-    <module>impl/admin</module>
     <module>impl/daemons</module>
     <module>impl/simulation</module>
     <module>impl/conformance</module>
+    <module>impl/admin</module>
     <module>impl/tools</module>
     <module>impl/demo</module>
     <module>impl/dist</module>

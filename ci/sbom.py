@@ -22,7 +22,7 @@ from pathlib import Path
 TOP = Path(__file__).resolve().parent.parent
 OURS = "io.systole"
 # Unpacked in the image, since processes could not load it from the jar.
-NATIVE = "lib/posix/jni"
+NATIVE = "lib/late/jni"
 
 
 @dataclass(frozen=True)

@@ -32,7 +32,7 @@ class SbomTest(unittest.TestCase):
             self.image / "lib/one-1.0.jar",
             {"META-INF/maven/org.example/one/pom.properties": properties},
         )
-        jar(self.image / "lib/posix/two-2.0-data.jar", {"a": "b"})
+        jar(self.image / "lib/late/two-2.0-data.jar", {"a": "b"})
         jar(self.repository / "org/example/more/two/2.0/two-2.0-data.jar", {"a": "b"})
         jar(self.image / "lib/systole-xml-0.1.jar", {"ours": ""})
         (self.image / "licences").mkdir()
@@ -56,7 +56,7 @@ class SbomTest(unittest.TestCase):
             [
                 "pkg:maven/org.example/one@1.0  MIT License  lib/one-1.0.jar",
                 "pkg:maven/org.example.more/two@2.0?classifier=data  MIT License"
-                "  lib/posix/two-2.0-data.jar",
+                "  lib/late/two-2.0-data.jar",
             ],
         )
 

@@ -66,7 +66,7 @@
     </dependencySet>
     <dependencySet>
       <!-- In a folder of its own, since the launchers put it at the end of the class path: a JVM opens each jar before the one that it needs. -->
-      <outputDirectory>lib/posix</outputDirectory>
+      <outputDirectory>lib/late</outputDirectory>
       <useProjectArtifact>false</useProjectArtifact>
       <fileMode>0644</fileMode>
       <includes>
@@ -86,7 +86,7 @@
     </dependencySet>
     <dependencySet>
       <!-- Unpacked: from the jar it would be copied to a temporary file by each process, which needs a /tmp that allows programs. -->
-      <outputDirectory>lib/posix</outputDirectory>
+      <outputDirectory>lib/late</outputDirectory>
       <useProjectArtifact>false</useProjectArtifact>
       <fileMode>0644</fileMode>
       <includes>

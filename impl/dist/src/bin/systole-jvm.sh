@@ -46,7 +46,7 @@ set_class_path() {
   early_jars=
   common_jars=
   last_jars=
-  for jar in "$systole_home"/lib/*.jar "$systole_home"/lib/posix/*.jar; do
+  for jar in "$systole_home"/lib/*.jar "$systole_home"/lib/late/*.jar; do
     case ${jar##*/} in
       systole-daemons-* | systole-tools-*) first_jars=$first_jars:$jar ;;
       systole-cluster-* | guava-*) early_jars=:$jar$early_jars ;;
@@ -73,7 +73,7 @@ prepare_java() {
   [ ! -r "$systole_home/build-id" ] || read -r build <"$systole_home/build-id" || true # the line has no end
   # With the classes that zstd-jni has for Java 22 and later, its first use takes four times as long.
   common_options="-Djdk.util.jar.version=21 -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData --enable-native-access=ALL-UNNAMED
-    --sun-misc-unsafe-memory-access=allow -Dsystole.home=$systole_home -Djffi.boot.library.path=$systole_home/lib/posix/jni"
+    --sun-misc-unsafe-memory-access=allow -Dsystole.home=$systole_home -Djffi.boot.library.path=$systole_home/lib/late/jni"
   # Unless it is named, the first socket has every jar searched for another provider.
   common_options="$common_options -Djava.nio.channels.spi.SelectorProvider=sun.nio.ch.EPollSelectorProvider"
 }

@@ -10,8 +10,8 @@ import java.util.Random;
 /** Damages documents: here and there a little, or as whole with the oldest tricks. */
 final class Mutator {
 
-  private static final int MOST_DAMAGES = 8;
-  private static final int MOST_REPEATS = 3_000;
+  private static final int MAX_DAMAGES = 8;
+  private static final int MAX_REPEATS = 3_000;
 
   private static final ImmutableList<String> TOKENS =
       ImmutableList.of(
@@ -92,7 +92,7 @@ final class Mutator {
 
   private byte[] here(byte[] original) {
     byte[] bytes = original;
-    for (int i = 1 + random.nextInt(MOST_DAMAGES); i > 0; i--) {
+    for (int i = 1 + random.nextInt(MAX_DAMAGES); i > 0; i--) {
       bytes = once(bytes);
     }
     return bytes;
@@ -121,7 +121,7 @@ final class Mutator {
   }
 
   private byte[] around(byte[] inner, String before, String after) {
-    int times = random.nextInt(MOST_REPEATS);
+    int times = random.nextInt(MAX_REPEATS);
     return Bytes.concat(
         before.repeat(times).getBytes(StandardCharsets.UTF_8),
         inner,
@@ -129,13 +129,13 @@ final class Mutator {
   }
 
   private byte[] wide() {
-    int times = random.nextInt(MOST_REPEATS);
+    int times = random.nextInt(MAX_REPEATS);
     return ("<a>" + "<b c='1'/>".repeat(times) + "</a>").getBytes(StandardCharsets.UTF_8);
   }
 
   private byte[] manyAttributes() {
     StringBuilder element = new StringBuilder("<a");
-    for (int i = random.nextInt(MOST_REPEATS); i > 0; i--) {
+    for (int i = random.nextInt(MAX_REPEATS); i > 0; i--) {
       element.append(" b").append(i).append("='").append(i).append('\'');
     }
     return element.append("/>").toString().getBytes(StandardCharsets.UTF_8);

@@ -13,7 +13,6 @@ import io.systole.demo.local.LocalLayout;
 import io.systole.demo.local.LocalLayout.LocalNode;
 import io.systole.demo.local.Placement;
 import io.systole.demo.local.StatusWatch;
-import io.systole.tools.ExitCode;
 import io.systole.tools.status.ClusterStatus;
 import io.systole.xml.Element;
 import java.io.IOException;
@@ -189,7 +188,7 @@ final class RealCluster implements AutoCloseable {
       try (ClusterClient client = client(node)) {
         return client.supervisorState();
       } catch (AdminException e) {
-        if (e.code() != ExitCode.TIMEOUT || System.nanoTime() > deadline) {
+        if (e.kind() != AdminException.Kind.TIMEOUT || System.nanoTime() > deadline) {
           throw e;
         }
       }

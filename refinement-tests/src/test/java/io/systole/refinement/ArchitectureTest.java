@@ -45,11 +45,12 @@ class ArchitectureTest {
           "agents",
           "remote",
           "coordination",
-          "client");
+          "client",
+          "node");
 
   /** The table of ARCHITECTURE.md; a module's package, and what it knows beside itself. */
   private static final ImmutableList<String> BELOW_TOOLS =
-      below("conformance", below("daemons", BELOW_DAEMONS));
+      below("admin", below("conformance", below("daemons", BELOW_DAEMONS)));
 
   private static final ImmutableMap<String, ImmutableList<String>> KNOWN =
       ImmutableMap.<String, ImmutableList<String>>builder()
@@ -65,6 +66,32 @@ class ArchitectureTest {
           .put("remote", ImmutableList.of("kernel", "xml"))
           .put("coordination", ImmutableList.of("kernel", "posix"))
           .put("client", ImmutableList.of("xml", "ipc"))
+          .put(
+              "node",
+              ImmutableList.of(
+                  "kernel",
+                  "posix",
+                  "xml",
+                  "cib",
+                  "protocol",
+                  "cluster",
+                  "ipc",
+                  "agents",
+                  "remote"))
+          .put(
+              "admin",
+              ImmutableList.of(
+                  "kernel",
+                  "posix",
+                  "xml",
+                  "cib",
+                  "scheduler",
+                  "protocol",
+                  "cluster",
+                  "ipc",
+                  "agents",
+                  "remote",
+                  "node"))
           .put("daemons", BELOW_DAEMONS)
           .put("simulation", below("daemons", BELOW_DAEMONS))
           .put("conformance", ImmutableList.of("kernel", "xml", "cib", "protocol", "cluster"))

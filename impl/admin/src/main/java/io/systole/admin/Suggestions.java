@@ -7,13 +7,13 @@ import java.util.Collection;
 /** Says what somebody may have meant. */
 public final class Suggestions {
 
-  private static final int MOST = 3;
+  private static final int MAX_COUNT = 3;
 
   private Suggestions() {}
 
   /** A sentence that names near words, or else all of them. */
   public static String sentence(String word, Collection<String> known) {
-    ImmutableList<String> near = SpellingSuggestions.nearest(word, known, MOST);
+    ImmutableList<String> near = SpellingSuggestions.nearest(word, known, MAX_COUNT);
     if (!near.isEmpty()) {
       return "Did you mean " + String.join(" or ", near) + "?";
     }

@@ -11,7 +11,7 @@ import java.util.function.Supplier;
 final class RecentLaunches {
 
   /** On a node with more monitors the code is compiled soon, and then takes little time. */
-  static final int MOST = 128;
+  static final int MAX_COUNT = 128;
 
   private final LinkedHashMap<String, Recent> byMark = new LinkedHashMap<>();
 
@@ -28,7 +28,7 @@ final class RecentLaunches {
       recent = new Recent(call, program, make.get());
     }
     byMark.putLast(call.mark(), recent);
-    if (byMark.size() > MOST) {
+    if (byMark.size() > MAX_COUNT) {
       var _ = byMark.pollFirstEntry();
     }
     return recent.launch();

@@ -40,7 +40,7 @@ class RecentLaunchesTest {
   void theLeastRecentIsForgotten() {
     CommandRunner.Launch repeated = of("monitor", "repeated", "old", "/a");
     CommandRunner.Launch once = of("monitor", "once", "old", "/a");
-    for (int i = 1; i < RecentLaunches.MOST; i++) {
+    for (int i = 1; i < RecentLaunches.MAX_COUNT; i++) {
       assertSame(repeated, of("monitor", "repeated", "old", "/a"));
       var _ = of("monitor", "probe" + i, "old", "/a");
     }

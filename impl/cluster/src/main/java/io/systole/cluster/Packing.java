@@ -20,7 +20,7 @@ public final class Packing {
   private static final int LEVEL = 3;
 
   /** At most 8 MB have to be remembered to unpack a message. */
-  private static final int MOST_WINDOW_LOG = 23;
+  private static final int MAX_WINDOW_LOG = 23;
 
   private static final byte[] MAGIC = {0x28, (byte) 0xB5, 0x2F, (byte) 0xFD};
 
@@ -52,7 +52,7 @@ public final class Packing {
     }
     try (InputStream plain =
         new ZstdInputStreamNoFinalizer(new ByteArrayInputStream(bytes))
-            .setLongMax(MOST_WINDOW_LOG)) {
+            .setLongMax(MAX_WINDOW_LOG)) {
       byte[] message = plain.readNBytes(most + 1);
       if (message.length > most) {
         throw new IOException(

@@ -19,13 +19,13 @@ import org.junit.jupiter.api.Test;
 /** What goes between nodes is packed where it is long, and unpacked within bounds. */
 final class PackingTest {
 
-  private static final int MOST = 1_000_000;
+  private static final int MAX_COUNT = 1_000_000;
 
   @Property(tries = 200)
   void whatIsPackedIsUnpacked(@ForAll @IntRange(max = 20_000) int length, @ForAll long seed)
       throws IOException {
     byte[] message = text(length, seed);
-    assertArrayEquals(message, Packing.unpack(Packing.pack(message), MOST));
+    assertArrayEquals(message, Packing.unpack(Packing.pack(message), MAX_COUNT));
   }
 
   @Test
@@ -44,7 +44,7 @@ final class PackingTest {
   void aBombIsCutOff() {
     byte[] bomb = Zstd.compress(new byte[50_000_000]);
     assertTrue(bomb.length < 10_000);
-    assertThrows(IOException.class, () -> Packing.unpack(bomb, MOST));
+    assertThrows(IOException.class, () -> Packing.unpack(bomb, MAX_COUNT));
   }
 
   @Property(tries = 1000)
@@ -56,7 +56,7 @@ final class PackingTest {
       bytes[random.nextInt(bytes.length)] = (byte) random.nextInt();
     }
     try {
-      assertTrue(Packing.unpack(bytes, MOST).length <= MOST);
+      assertTrue(Packing.unpack(bytes, MAX_COUNT).length <= MAX_COUNT);
     } catch (IOException e) {
       assertFalse(String.valueOf(e.getMessage()).isEmpty());
     }

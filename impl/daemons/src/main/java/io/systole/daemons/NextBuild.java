@@ -1,7 +1,7 @@
 package io.systole.daemons;
 
 import com.google.common.collect.ImmutableList;
-import io.systole.posix.Succession;
+import io.systole.posix.ProcessReplacement;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -17,7 +17,7 @@ final class NextBuild {
   private static final Logger LOG = Logger.getLogger("io.systole.systoled");
 
   private final Supplier<ImmutableList<String>> command;
-  private Optional<Succession> succession = Optional.empty();
+  private Optional<ProcessReplacement> succession = Optional.empty();
 
   /**
    * Knows how to start the next build.
@@ -31,7 +31,7 @@ final class NextBuild {
   /** Loads what is needed as long as the files of this build are there. */
   synchronized void prepare() {
     if (succession.isEmpty()) {
-      succession = Optional.of(new Succession(command.get()));
+      succession = Optional.of(new ProcessReplacement(command.get()));
     }
   }
 

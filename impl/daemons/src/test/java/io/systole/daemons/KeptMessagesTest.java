@@ -8,7 +8,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import io.systole.cib.schema.Grammar;
-import io.systole.cib.schema.WordGrammars;
+import io.systole.cib.schema.MessageGrammars;
 import io.systole.daemons.attributes.AttributesRole;
 import io.systole.daemons.cib.CibRole;
 import io.systole.daemons.executor.ExecutorRole;
@@ -72,7 +72,9 @@ final class KeptMessagesTest {
   @MethodSource("files")
   void theGrammarOfTodayAllowsThem(Path file) throws Exception {
     Grammar grammar =
-        WordGrammars.shared().ofRole(role(file).equals(WORDS) ? "cib" : role(file)).orElseThrow();
+        MessageGrammars.shared()
+            .ofRole(role(file).equals(WORDS) ? "cib" : role(file))
+            .orElseThrow();
     ImmutableList<Element> messages = messages(file);
     assertFalse(messages.isEmpty());
     for (Element message : messages) {
@@ -97,7 +99,7 @@ final class KeptMessagesTest {
   @Test
   void everyRoleIsWrittenDownAndKept() {
     for (String role : RoleRegistry.systole().roles().keySet()) {
-      assertTrue(WordGrammars.shared().knowsRole(role), role);
+      assertTrue(MessageGrammars.shared().knowsRole(role), role);
       assertTrue(Files.exists(KEPT.resolve("1").resolve(role + ".xml")), role);
     }
   }

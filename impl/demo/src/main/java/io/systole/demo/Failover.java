@@ -14,7 +14,7 @@ import io.systole.kernel.trace.TraceProblem;
 import io.systole.kernel.trace.TraceReport;
 import io.systole.tools.Terminal;
 import io.systole.tools.status.ClusterStatus;
-import io.systole.tools.status.StatusText;
+import io.systole.tools.status.SummaryText;
 import io.systole.tools.trace.RecordCommand;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -197,7 +197,7 @@ final class Failover {
     terminal.line("");
     chronicle
         .latest()
-        .ifPresent(status -> new StatusText(terminal).lines(status).forEach(terminal::line));
+        .ifPresent(status -> new SummaryText(terminal).lines(status).forEach(terminal::line));
     terminal.line("");
   }
 

@@ -7,7 +7,7 @@ import io.systole.demo.local.LocalCluster;
 import io.systole.demo.local.LocalLayout.LocalNode;
 import io.systole.tools.Terminal;
 import io.systole.tools.status.ClusterStatus;
-import io.systole.tools.status.StatusText;
+import io.systole.tools.status.SummaryText;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
@@ -67,7 +67,7 @@ final class LiveView {
       return;
     }
     terminal.clear();
-    new StatusText(terminal).lines(status).forEach(terminal::line);
+    new SummaryText(terminal).lines(status).forEach(terminal::line);
     terminal.line("");
     hints.forEach(terminal::line);
     terminal.out().flush();

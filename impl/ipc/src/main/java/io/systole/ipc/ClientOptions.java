@@ -31,10 +31,6 @@ public record ClientOptions(
     return new ClientOptions(socket, role, build, timeout, requestTimeout, compressed);
   }
 
-  public ClientOptions withRequestTimeout(Duration timeout) {
-    return new ClientOptions(socket, role, build, connectTimeout, timeout, compressed);
-  }
-
   /** The same with compression. */
   public ClientOptions withCompression() {
     return new ClientOptions(socket, role, build, connectTimeout, requestTimeout, true);

@@ -72,11 +72,6 @@ public final class IpcServer implements AutoCloseable {
     return file.path();
   }
 
-  /** How many clients are connected, those included that have not said hello. */
-  public int connectionCount() {
-    return connections.size();
-  }
-
   /**
    * Stops listening, removes the socket, lets the clients read what was sent, and ends their
    * connections. Returns when all of that is done, or after two seconds.

@@ -36,7 +36,7 @@ public final class Zstandard {
   private static final int SMALL_BYTES = 64 << 10;
 
   /** At most 8 MB have to be remembered to unpack a frame. */
-  private static final int MOST_WINDOW_LOG = 23;
+  private static final int MAX_WINDOW_LOG = 23;
 
   /** Loaded for the first compressed message, and not in processes that speak plainly. */
   private static final Supplier<Zstandard> SHARED = Suppliers.memoize(Zstandard::load);
@@ -111,7 +111,7 @@ public final class Zstandard {
   private InputStream stream(byte[] packed) throws IOException {
     return new ZstdInputStreamNoFinalizer(new ByteArrayInputStream(packed))
         .setDict(unpacking)
-        .setLongMax(MOST_WINDOW_LOG);
+        .setLongMax(MAX_WINDOW_LOG);
   }
 
   private static boolean isFrame(byte[] packed) {

@@ -28,7 +28,7 @@ public final class Accounts {
   private static final int USUAL_GROUPS = 64;
 
   /** {@code NGROUPS_MAX} of Linux. */
-  private static final int MOST_GROUPS = 65_536;
+  private static final int MAX_GROUPS = 65_536;
 
   private Accounts() {}
 
@@ -108,10 +108,10 @@ public final class Accounts {
     int[] numbers = new int[USUAL_GROUPS];
     while (Memberships.LIBRARY.getgrouplist(user.name(), (int) user.group(), numbers, count) < 0) {
       // It says how many there are, which may have changed by the next call.
-      if (count.intValue() <= numbers.length || count.intValue() > MOST_GROUPS) {
+      if (count.intValue() <= numbers.length || count.intValue() > MAX_GROUPS) {
         throw new PosixException(
             "the groups of user '" + user.name() + "' can't be listed",
-            "see that 'id " + user.name() + "' works and lists at most " + MOST_GROUPS);
+            "see that 'id " + user.name() + "' works and lists at most " + MAX_GROUPS);
       }
       numbers = new int[count.intValue()];
     }

@@ -32,7 +32,7 @@ public final class Memberships {
   private static final int MANY = 1000;
 
   /** Most look-ups that wait for one that hangs. */
-  private static final int MOST_WAITING = 100;
+  private static final int MAX_WAITING = 100;
 
   private static final long OLD_NANOS = Duration.ofMinutes(1).toNanos();
 
@@ -46,7 +46,7 @@ public final class Memberships {
           1,
           0,
           TimeUnit.SECONDS,
-          new ArrayBlockingQueue<>(MOST_WAITING),
+          new ArrayBlockingQueue<>(MAX_WAITING),
           Thread.ofPlatform().daemon().name("memberships").factory());
 
   /** The groups of a user, if they are known. */
@@ -116,7 +116,7 @@ public final class Memberships {
     try {
       return thread.submit(() -> lookUp(user)).get(patience.toNanos(), TimeUnit.NANOSECONDS);
     } catch (RejectedExecutionException e) {
-      return new Groups.Unknown(MOST_WAITING + " look-ups wait already; see that 'id' works");
+      return new Groups.Unknown(MAX_WAITING + " look-ups wait already; see that 'id' works");
     } catch (TimeoutException e) {
       return new Groups.Unknown(
           "the system did not say within " + patience.toSeconds() + " s; see that 'id' works");

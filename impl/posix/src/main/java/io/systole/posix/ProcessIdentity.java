@@ -22,7 +22,7 @@ public record ProcessIdentity(long pid, long startTicks, String boot) {
 
   private static final Path PROC = Path.of("/proc");
   private static final Path BOOT = PROC.resolve("sys/kernel/random/boot_id");
-  private static final int MOST_BYTES = 4096;
+  private static final int MAX_BYTES = 4096;
   private static final Splitter FIELDS = Splitter.on(' ');
 
   /** {@code starttime} is field 22 of proc_pid_stat(5). Field 3 is the first after the name. */
@@ -79,7 +79,7 @@ public record ProcessIdentity(long pid, long startTicks, String boot) {
    */
   private static String read(Path file) throws IOException {
     try (InputStream in = Files.newInputStream(file)) {
-      return new String(in.readNBytes(MOST_BYTES), StandardCharsets.ISO_8859_1);
+      return new String(in.readNBytes(MAX_BYTES), StandardCharsets.ISO_8859_1);
     }
   }
 }

@@ -40,7 +40,7 @@ final class Administrator {
   Administrator(Simulation run) {
     this.run = run;
     this.world = run.cluster().world();
-    this.draws = run.cluster().draws(Concern.CLIENTS);
+    this.draws = run.cluster().draws(RandomStream.CLIENTS);
   }
 
   void work() {

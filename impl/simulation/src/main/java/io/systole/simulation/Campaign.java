@@ -18,7 +18,7 @@ public final class Campaign {
   private static final Duration STORM = Duration.ofMinutes(4);
 
   /** One long run can find several defects, but a defect that every schedule meets ends it. */
-  private static final int MOST_BROKEN = 10;
+  private static final int MAX_BROKEN = 10;
 
   /** Their number shares no factor with 10, so each theme meets each size and both parities. */
   private static final ImmutableList<Theme> THEMES =
@@ -69,7 +69,7 @@ public final class Campaign {
   }
 
   private synchronized OptionalLong nextSeed() {
-    return faults < wanted && broken < MOST_BROKEN
+    return faults < wanted && broken < MAX_BROKEN
         ? OptionalLong.of(firstSeed + begun++)
         : OptionalLong.empty();
   }

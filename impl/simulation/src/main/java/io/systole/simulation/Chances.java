@@ -8,7 +8,7 @@ import java.util.Objects;
 /** All that is left to chance in a run. */
 final class Chances {
 
-  private final Map<Concern, Draws> draws = new EnumMap<>(Concern.class);
+  private final Map<RandomStream, Draws> draws = new EnumMap<>(RandomStream.class);
   private final Duration longestSync;
 
   /**
@@ -17,18 +17,18 @@ final class Chances {
   Chances(long seed, Duration longestSync) {
     Draws all = new Draws(seed);
     int number = 0;
-    for (Concern concern : Concern.values()) {
+    for (RandomStream concern : RandomStream.values()) {
       draws.put(concern, all.fork(++number));
     }
     this.longestSync = longestSync;
   }
 
-  Draws of(Concern concern) {
+  Draws of(RandomStream concern) {
     return Objects.requireNonNull(draws.get(concern));
   }
 
   /** How long a write takes until it is on the disk. */
   Duration syncTime() {
-    return of(Concern.DISKS).between(Duration.ofMillis(1), longestSync);
+    return of(RandomStream.DISKS).between(Duration.ofMillis(1), longestSync);
   }
 }

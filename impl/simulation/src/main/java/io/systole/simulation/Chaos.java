@@ -73,11 +73,11 @@ final class Chaos {
   }
 
   /** From now on faults happen. */
-  void begin(Iterable<Strike> strikes) {
+  void begin(Iterable<ScheduledFault> strikes) {
     cluster
         .conditions()
         .failures(options.agentFailuresPerMille(), options.switchFailuresPerMille());
-    for (Strike strike : strikes) {
+    for (ScheduledFault strike : strikes) {
       later(
           strike.at(),
           () -> {
@@ -107,7 +107,7 @@ final class Chaos {
     cluster.remotes().values().stream().filter(node -> !node.isUp()).forEach(power::restoreSoon);
   }
 
-  private void strike(Strike strike, Draws own) {
+  private void strike(ScheduledFault strike, Draws own) {
     FaultKind kind = strike.kind();
     SimNode node = nodes.values().asList().get(strike.victim() % nodes.size());
     List<RemoteNode> remotes = List.copyOf(cluster.remotes().values());

@@ -28,7 +28,7 @@ record Cluster(
   private static final long EPOCH_MILLIS = 1_767_225_600_000L;
 
   /** The draws of a concern. */
-  Draws draws(Concern concern) {
+  Draws draws(RandomStream concern) {
     return chances.of(concern);
   }
 

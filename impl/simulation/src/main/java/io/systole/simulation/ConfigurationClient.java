@@ -38,7 +38,7 @@ final class ConfigurationClient {
   /** Changes the configuration by way of this node. */
   void change(SimNode by) {
     String id = MARKER + ++changes;
-    boolean option = cluster.draws(Concern.CLIENTS).chance(500);
+    boolean option = cluster.draws(RandomStream.CLIENTS).chance(500);
     var _ =
         send(by, option ? option(id, Integer.toString(changes)) : preference(id))
             .thenAccept(answer -> acknowledged(by, id, answer));
@@ -71,7 +71,7 @@ final class ConfigurationClient {
 
   /** A resource is wanted on a node more than it was wanted anywhere before, and so it moves. */
   private CibEdit preference(String id) {
-    Draws draws = cluster.draws(Concern.CLIENTS);
+    Draws draws = cluster.draws(RandomStream.CLIENTS);
     ImmutableList<String> resources =
         cluster.world().runOnce().stream()
             .filter(resource -> !resource.equals(SimulatedCib.PRIMARY))

@@ -39,7 +39,7 @@ final class Daemon implements RoleContext, Platform {
   private final Identity identity;
   private final io.systole.daemons.runtime.Role program;
   private final InProcessEngine process;
-  private final Turns turns;
+  private final SimulatedLoop turns;
   private final EventLoop loop;
   private final Logger log;
   private final Observer observer;
@@ -57,7 +57,7 @@ final class Daemon implements RoleContext, Platform {
     this.identity = identity;
     this.program = program;
     this.process = cluster.network().engine(node.name(), kind.word());
-    this.turns = new Turns(process, node.disk());
+    this.turns = new SimulatedLoop(process, node.disk());
     this.loop = new EventLoop(kind.word(), turns, this::fatal);
     this.log = cluster.story().log(node.nameOf(kind));
     this.observer = new Observer(node, kind, turns);
@@ -204,7 +204,7 @@ final class Daemon implements RoleContext, Platform {
 
   @Override
   public long draw(long bound) {
-    return cluster.draws(Concern.DAEMONS).below(Ints.saturatedCast(bound));
+    return cluster.draws(RandomStream.DAEMONS).below(Ints.saturatedCast(bound));
   }
 
   @Override
@@ -229,18 +229,20 @@ final class Daemon implements RoleContext, Platform {
 
   @Override
   public void aside(String name, Runnable work) {
-    process.after(cluster.draws(Concern.DAEMONS).between(AT_ONCE, Duration.ofMillis(2)), work);
+    process.after(cluster.draws(RandomStream.DAEMONS).between(AT_ONCE, Duration.ofMillis(2)), work);
   }
 
   @Override
   public Worker worker(String name) {
-    Draws draws = cluster.draws(Concern.DAEMONS);
+    Draws draws = cluster.draws(RandomStream.DAEMONS);
     return switch (name) {
       case "cib-store", "cib-history", "votes" ->
-          new Lane(process, node::syncTime, () -> node.health().suffers(Sickness.DISK_HANGS));
+          new SimulatedWorker(
+              process, node::syncTime, () -> node.health().suffers(Sickness.DISK_HANGS));
       case "scheduler-worker" ->
-          new Lane(process, () -> draws.between(Duration.ofMillis(5), Duration.ofMillis(200)));
-      default -> new Lane(process, () -> AT_ONCE);
+          new SimulatedWorker(
+              process, () -> draws.between(Duration.ofMillis(5), Duration.ofMillis(200)));
+      default -> new SimulatedWorker(process, () -> AT_ONCE);
     };
   }
 

@@ -61,7 +61,7 @@ final class InstantRestarts implements NodeManager {
   }
 
   private void startLater(Role role) {
-    Draws draws = node.cluster().draws(Concern.DAEMONS);
+    Draws draws = node.cluster().draws(RandomStream.DAEMONS);
     process().after(draws.between(Duration.ofMillis(20), LONGEST_START), () -> start(role));
   }
 

@@ -28,16 +28,16 @@ final class Observer implements Trace {
   private final Cluster cluster;
   private final Promises promises;
   private final String name;
-  private final ShellDuties duties;
+  private final ShellContract duties;
   private Optional<Object> state = Optional.empty();
   private long steps;
 
-  Observer(SimNode node, Role role, Turns turns) {
+  Observer(SimNode node, Role role, SimulatedLoop turns) {
     this.node = node;
     this.cluster = node.cluster();
     this.promises = cluster.promises();
     this.name = node.nameOf(role);
-    this.duties = new ShellDuties(node.disk(), turns, cluster.network().time());
+    this.duties = new ShellContract(node.disk(), turns, cluster.network().time());
     if (role == Role.FENCER) {
       promises.fencerStarted(name);
       promises.beganAnew(name);

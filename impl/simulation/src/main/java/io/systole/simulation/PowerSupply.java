@@ -120,7 +120,7 @@ final class PowerSupply {
   }
 
   private void later(int leastSeconds, int mostSeconds, Runnable action) {
-    Duration span = cluster.draws(Concern.POWER).seconds(leastSeconds, mostSeconds);
+    Duration span = cluster.draws(RandomStream.POWER).seconds(leastSeconds, mostSeconds);
     cluster.network().time().after(span, action);
   }
 }

@@ -46,16 +46,17 @@ final class Promises {
   /** Whether promise 3 still holds: it rests on disks that keep what they have synced. */
   private boolean disksAreHonest = true;
 
-  private Consumer<Happening> listener = _ -> {};
+  private Consumer<ClusterStep> listener = _ -> {};
 
-  void listen(Consumer<Happening> newListener) {
+  void listen(Consumer<ClusterStep> newListener) {
     listener = newListener;
   }
 
   /** Reports a step of the cluster, before it is checked here. */
-  void happened(Happening happening) {
+  void happened(ClusterStep happening) {
     boolean aboutChanges =
-        happening.kind() == Happening.Kind.TERM || happening.kind() == Happening.Kind.ACKNOWLEDGE;
+        happening.kind() == ClusterStep.Kind.TERM
+            || happening.kind() == ClusterStep.Kind.ACKNOWLEDGE;
     if (disksAreHonest || !aboutChanges) {
       listener.accept(happening);
     }
@@ -116,7 +117,7 @@ final class Promises {
       return;
     }
     ImmutableSet<String> present = markers(cib);
-    happened(new Happening(Happening.Kind.TERM, "", "", Optional.of(epoch), present));
+    happened(new ClusterStep(ClusterStep.Kind.TERM, "", "", Optional.of(epoch), present));
     begun.put(epoch, present);
     acknowledged
         .headMap(epoch)
@@ -125,7 +126,7 @@ final class Promises {
 
   /** A client was told that its change is done. */
   void changeAcknowledged(String change, Epoch epoch) {
-    happened(Happening.of(Happening.Kind.ACKNOWLEDGE, "", change).in(epoch));
+    happened(ClusterStep.of(ClusterStep.Kind.ACKNOWLEDGE, "", change).in(epoch));
     acknowledged.computeIfAbsent(epoch, e -> new TreeSet<>()).add(change);
     begun
         .tailMap(epoch)
@@ -178,13 +179,13 @@ final class Promises {
 
   /** A process heard of an epoch, by whatever way. */
   void epochHeard(String process, Epoch epoch) {
-    happened(Happening.of(Happening.Kind.HEAR, process, "").in(epoch));
+    happened(ClusterStep.of(ClusterStep.Kind.HEAR, process, "").in(epoch));
     highestHeard.merge(process, epoch, (a, b) -> a.compareTo(b) >= 0 ? a : b);
   }
 
   /** A process obeyed an order. */
   void orderObeyed(String process, Epoch epoch, String order) {
-    happened(Happening.of(Happening.Kind.OBEY, process, "").in(epoch));
+    happened(ClusterStep.of(ClusterStep.Kind.OBEY, process, "").in(epoch));
     Epoch highest = highestHeard.get(process);
     Epoch before = heardInFormerLife.get(process);
     boolean replaced =
@@ -207,7 +208,7 @@ final class Promises {
 
   /** A node has booted: what its daemons had heard is gone with the life before. */
   void forgot(String process) {
-    happened(Happening.of(Happening.Kind.FORGET, process, ""));
+    happened(ClusterStep.of(ClusterStep.Kind.FORGET, process, ""));
     highestHeard.remove(process);
     heardInFormerLife.remove(process);
   }
@@ -218,7 +219,7 @@ final class Promises {
    * by a later coordinator is still not to be obeyed.
    */
   void beganAnew(String process) {
-    happened(Happening.of(Happening.Kind.FORGET, process, ""));
+    happened(ClusterStep.of(ClusterStep.Kind.FORGET, process, ""));
     Epoch highest = highestHeard.remove(process);
     if (highest != null) {
       heardInFormerLife.merge(process, highest, (a, b) -> a.compareTo(b) >= 0 ? a : b);
@@ -254,7 +255,7 @@ final class Promises {
     if (!conclusion.status().isDecided()) {
       return;
     }
-    happened(Happening.of(Happening.Kind.TELL, record.id(), conclusion.status().name()));
+    happened(ClusterStep.of(ClusterStep.Kind.TELL, record.id(), conclusion.status().name()));
     Conclusion known = concluded.putIfAbsent(record.id(), conclusion);
     if (known != null && known.status() != conclusion.status()) {
       broken(

@@ -32,7 +32,7 @@ final class ResourceActions {
 
   /** A resource is held from the beginning of its start, and the promoted role likewise. */
   Run begin(AgentCall call) {
-    Draws draws = cluster.draws(Concern.AGENTS);
+    Draws draws = cluster.draws(RandomStream.AGENTS);
     boolean fails = draws.chance(cluster.conditions().agentFailuresPerMille());
     boolean hangs =
         (fails && draws.chance(300))
@@ -58,7 +58,7 @@ final class ResourceActions {
   private OcfExitCode end(AgentCall call, boolean works) {
     String resource = call.resource();
     String promoted = World.promoted(resource);
-    Draws draws = cluster.draws(Concern.AGENTS);
+    Draws draws = cluster.draws(RandomStream.AGENTS);
     switch (call.action()) {
       case "start" -> world.runs(node, resource, works || draws.chance(500));
       case "promote" -> world.runs(node, promoted, works);

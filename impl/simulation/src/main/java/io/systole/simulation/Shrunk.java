@@ -12,7 +12,8 @@ import java.util.stream.Collectors;
  * @param left what is enough to break the same promise
  * @param broken by what is left, with the story of it
  */
-public record Shrunk(ImmutableList<Strike> all, ImmutableList<Strike> left, BrokenPromise broken) {
+public record Shrunk(
+    ImmutableList<ScheduledFault> all, ImmutableList<ScheduledFault> left, BrokenPromise broken) {
 
   /** How many runs are made for it at most. */
   private static final int ATTEMPTS = 300;
@@ -23,13 +24,13 @@ public record Shrunk(ImmutableList<Strike> all, ImmutableList<Strike> left, Brok
    * @param broken by the whole schedule
    */
   public static Shrunk of(SimulationOptions options, BrokenPromise broken) {
-    ImmutableList<Strike> all =
+    ImmutableList<ScheduledFault> all =
         new Simulation(options)
             .strikes().stream()
                 .filter(strike -> !options.spared().contains(strike.number()))
                 .collect(ImmutableList.toImmutableList());
-    ImmutableList<Strike> left =
-        new Shrinker<Strike>(
+    ImmutableList<ScheduledFault> left =
+        new Shrinker<ScheduledFault>(
                 some ->
                     breaks(options, some).filter(b -> b.promise() == broken.promise()).isPresent(),
                 ATTEMPTS)
@@ -38,15 +39,16 @@ public record Shrunk(ImmutableList<Strike> all, ImmutableList<Strike> left, Brok
   }
 
   /** What a schedule breaks if nothing strikes but these. */
-  static Optional<BrokenPromise> breaks(SimulationOptions options, ImmutableList<Strike> strikes) {
+  static Optional<BrokenPromise> breaks(
+      SimulationOptions options, ImmutableList<ScheduledFault> strikes) {
     ImmutableSortedSet<Integer> kept =
         strikes.stream()
-            .map(Strike::number)
+            .map(ScheduledFault::number)
             .collect(ImmutableSortedSet.toImmutableSortedSet(Integer::compareTo));
     ImmutableSortedSet<Integer> spared =
         new Simulation(options)
             .strikes().stream()
-                .map(Strike::number)
+                .map(ScheduledFault::number)
                 .filter(number -> !kept.contains(number))
                 .collect(ImmutableSortedSet.toImmutableSortedSet(Integer::compareTo));
     try {

@@ -39,7 +39,7 @@ final class SickNode {
   SickNode(Simulation run) {
     this.run = run;
     this.cluster = run.cluster();
-    Draws draws = cluster.draws(Concern.SICKNESS);
+    Draws draws = cluster.draws(RandomStream.SICKNESS);
     this.node = run.nodes().values().asList().get(draws.below(run.nodes().size()));
     List<Sickness> kinds =
         KINDS.stream()
@@ -101,7 +101,7 @@ final class SickNode {
    * they take a change. At the end the node is repaired.
    */
   void outlast() {
-    Rest rest = new Rest(cluster, healthy);
+    Convergence rest = new Convergence(cluster, healthy);
     await(rest, SimulationOptions.TIME_TO_CONVERGE);
     if (kind == Sickness.DEVICES_SILENT && node.isUp()) {
       run.chaos().crash(node);
@@ -121,7 +121,7 @@ final class SickNode {
     }
     node.health().cure();
     run.chaos().end();
-    if (cluster.draws(Concern.SICKNESS).chance(SERVING_PER_MILLE)) {
+    if (cluster.draws(RandomStream.SICKNESS).chance(SERVING_PER_MILLE)) {
       awaitServiceByRepairedNode();
     }
   }
@@ -161,7 +161,7 @@ final class SickNode {
     return !places.isEmpty() && Collections.disjoint(places, healthy.keySet());
   }
 
-  private void await(Rest rest, Duration longest) {
+  private void await(Convergence rest, Duration longest) {
     run.await(
         Promise.OTHERS_RECOVER,
         kind == Sickness.AGENTS_HANG ? TIME_BESIDE_HANGING_AGENTS : longest,

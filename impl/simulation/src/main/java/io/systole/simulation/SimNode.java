@@ -70,7 +70,7 @@ final class SimNode implements Machine {
     this.cluster = cluster;
     this.name = name;
     this.power = power;
-    this.disk = new SimulatedDisk(RUN, cluster.draws(Concern.DISKS), health);
+    this.disk = new SimulatedDisk(RUN, cluster.draws(RandomStream.DISKS), health);
     this.configuration = configuration(name, cluster.network().names().asList(), cluster.theme());
     this.watchdog =
         configuration
@@ -223,7 +223,7 @@ final class SimNode implements Machine {
   }
 
   private Duration delay(Duration most) {
-    return most.isZero() ? most : cluster.draws(Concern.DAEMONS).between(Duration.ZERO, most);
+    return most.isZero() ? most : cluster.draws(RandomStream.DAEMONS).between(Duration.ZERO, most);
   }
 
   /** Greater at each call. */

@@ -37,7 +37,7 @@ final class SimulatedAgents implements Agents {
     this.node = node;
     this.cluster = node.cluster();
     this.observer = observer;
-    this.draws = cluster.draws(Concern.AGENTS);
+    this.draws = cluster.draws(RandomStream.AGENTS);
   }
 
   @Override

@@ -28,8 +28,8 @@ final class SimulatedSocket implements Conversation, Peer {
   private final ClientListener listener;
   private final Daemon server;
   private final long number;
-  private final Lane toServer;
-  private final Lane toClient;
+  private final SimulatedWorker toServer;
+  private final SimulatedWorker toClient;
   private final List<Request> unanswered = new ArrayList<>();
 
   /** The last event of each key. An older one that still waits is dropped. */
@@ -45,8 +45,8 @@ final class SimulatedSocket implements Conversation, Peer {
     this.listener = listener;
     this.server = server;
     this.number = node.nextNumber();
-    this.toServer = new Lane(server.process(), node::socketTime);
-    this.toClient = new Lane(client, node::socketTime);
+    this.toServer = new SimulatedWorker(server.process(), node::socketTime);
+    this.toClient = new SimulatedWorker(client, node::socketTime);
   }
 
   @Override

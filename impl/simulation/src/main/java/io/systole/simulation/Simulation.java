@@ -26,11 +26,11 @@ public final class Simulation {
 
   private final SimulationOptions options;
   private final Cluster cluster;
-  private final ImmutableList<Strike> strikes;
+  private final ImmutableList<ScheduledFault> strikes;
   private final PowerSupply power;
   private final Chaos chaos;
   private final ImmutableSortedMap<NodeName, SimNode> nodes;
-  private final Rest rest;
+  private final Convergence rest;
 
   public Simulation(SimulationOptions options) {
     this.options = options;
@@ -59,12 +59,12 @@ public final class Simulation {
             options.theme(),
             new TreeMap<>());
     network.observe(fault -> story.told(fault.kind() + " " + fault.what()));
-    Draws draws = cluster.draws(Concern.CHAOS);
-    this.strikes = Strike.drawn(draws, options.faults(), options.stormy());
+    Draws draws = cluster.draws(RandomStream.CHAOS);
+    this.strikes = ScheduledFault.drawn(draws, options.faults(), options.stormy());
     this.power = new PowerSupply(cluster);
     this.chaos = new Chaos(cluster, options.faults(), draws, power);
     this.nodes = nodes(names);
-    this.rest = new Rest(cluster, nodes);
+    this.rest = new Convergence(cluster, nodes);
     chaos.nodesAre(nodes);
     for (NodeName name : SimulatedCib.remoteNodes(options.theme())) {
       cluster.remotes().put(name, new RemoteNode(cluster, name));
@@ -129,7 +129,7 @@ public final class Simulation {
   }
 
   /** Has each step of the whole cluster reported, just before it takes effect. */
-  public void listen(Consumer<Happening> listener) {
+  public void listen(Consumer<ClusterStep> listener) {
     cluster.promises().listen(listener);
   }
 
@@ -143,7 +143,7 @@ public final class Simulation {
     for (Machine machine : machines()) {
       time()
           .after(
-              cluster.draws(Concern.POWER).between(Duration.ZERO, Duration.ofSeconds(2)),
+              cluster.draws(RandomStream.POWER).between(Duration.ZERO, Duration.ofSeconds(2)),
               () -> power.powerOn(machine));
     }
   }
@@ -210,14 +210,14 @@ public final class Simulation {
 
   private String numbers() {
     return strikes.stream()
-        .map(Strike::number)
+        .map(ScheduledFault::number)
         .filter(number -> !options.spared().contains(number))
         .map(String::valueOf)
         .collect(Collectors.joining(","));
   }
 
   /** All that is to strike in the storm, also what is spared. */
-  ImmutableList<Strike> strikes() {
+  ImmutableList<ScheduledFault> strikes() {
     return strikes;
   }
 

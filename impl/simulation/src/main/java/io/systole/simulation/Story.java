@@ -25,7 +25,7 @@ final class Story {
   private static final int LONGEST_LINE = 400;
 
   /** Far more events than the busiest second of a storm among five nodes has. */
-  private static final int MOST_PER_SECOND = 50_000;
+  private static final int MAX_PER_SECOND = 50_000;
 
   private static final Formatter WORDING = new SimpleFormatter();
 
@@ -117,7 +117,7 @@ final class Story {
     if (line.at().toSeconds() != second) {
       second = line.at().toSeconds();
       countAtSecond = count;
-    } else if (count - countAtSecond == MOST_PER_SECOND) {
+    } else if (count - countAtSecond == MAX_PER_SECOND) {
       throw new BrokenPromise(Promise.NOTHING_CRASHES, "a daemon spins: " + line.text());
     }
   }

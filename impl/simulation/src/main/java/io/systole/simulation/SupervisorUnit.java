@@ -27,7 +27,7 @@ final class SupervisorUnit implements NodeManager, SupervisorRole.Owner {
   /** Three boots of four have a shared process, as installed nodes do. */
   SupervisorUnit(SimNode node) {
     this.node = node;
-    this.draws = node.cluster().draws(Concern.DAEMONS);
+    this.draws = node.cluster().draws(RandomStream.DAEMONS);
     this.layout =
         new ProcessLayout(
             Role.SUPERVISED.stream().map(Role::word).collect(ImmutableList.toImmutableList()),

@@ -141,7 +141,7 @@ class ClusterSimulationTest {
     return options.sparing(
         new Simulation(options)
             .strikes().stream()
-                .map(Strike::number)
+                .map(ScheduledFault::number)
                 .filter(number -> !kept.contains(number))
                 .toList());
   }

@@ -51,7 +51,10 @@ class FaultEffectTest {
             Trace.NONE);
     List<Integer> ofKind =
         new Simulation(options)
-            .strikes().stream().filter(one -> one.kind() == kind).map(Strike::number).toList();
+            .strikes().stream()
+                .filter(one -> one.kind() == kind)
+                .map(ScheduledFault::number)
+                .toList();
     return !steps(options).equals(steps(options.sparing(ofKind)));
   }
 

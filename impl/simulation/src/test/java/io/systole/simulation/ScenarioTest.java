@@ -141,7 +141,7 @@ class ScenarioTest {
         .filter(name ->
             run.node(name.value())
                 .state(Role.CONTROLLER, ControllerState.class)
-                .filter(c -> c.coordination().isPresent())
+                .filter(c -> c.dc().isPresent())
                 .isPresent())
         .findFirst()
         .orElseThrow(() -> new AssertionError("there is no DC"));

@@ -142,8 +142,7 @@ class SickDiskTest {
   }
 
   private static Optional<DcState> coordination(SimNode node) {
-    return node.state(Role.CONTROLLER, ControllerState.class)
-        .flatMap(ControllerState::coordination);
+    return node.state(Role.CONTROLLER, ControllerState.class).flatMap(ControllerState::dc);
   }
 
   private static NodeName dc(Simulation run) {

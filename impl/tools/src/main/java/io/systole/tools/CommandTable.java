@@ -43,7 +43,7 @@ import java.util.function.Supplier;
 final class CommandTable {
 
   /** Longest name of a command, in words. */
-  private static final int MOST_WORDS = 2;
+  private static final int MAX_WORDS = 2;
 
   private final ImmutableSortedMap<String, Command> own;
   private final Supplier<ImmutableSortedMap<String, Command>> all;
@@ -120,7 +120,7 @@ final class CommandTable {
 
   private static Optional<Match> match(
       ImmutableSortedMap<String, Command> commands, List<String> args) {
-    for (int words = Math.min(MOST_WORDS, args.size()); words > 0; words--) {
+    for (int words = Math.min(MAX_WORDS, args.size()); words > 0; words--) {
       Command command = commands.get(String.join(" ", args.subList(0, words)));
       if (command != null) {
         return Optional.of(new Match(command, args.subList(words, args.size())));

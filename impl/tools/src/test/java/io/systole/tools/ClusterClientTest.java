@@ -81,7 +81,7 @@ final class ClusterClientTest {
     client.holdChanges(Optional.of(Duration.ofMillis(50)), _ -> {});
     AdminException failure =
         assertThrows(AdminException.class, () -> client.change(Element.of("change")));
-    assertEquals(ExitCode.NO_QUORUM, failure.code());
+    assertEquals(ExitCode.NO_QUORUM, ExitCode.of(failure));
     assertEquals(1, changes.get());
   }
 

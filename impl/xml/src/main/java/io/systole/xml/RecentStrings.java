@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 final class RecentStrings {
 
   private static final int LEAST_PLACES = 1 << 6;
-  private static final int MOST_PLACES = 1 << 16;
+  private static final int MAX_PLACES = 1 << 16;
 
   /** Longer values are rarely met twice, so they are not worth the look-up. */
   private static final int LONGEST = 64;
@@ -30,7 +30,7 @@ final class RecentStrings {
     }
     String cleaned = XmlText.cleaned(value);
     places[place] = cleaned;
-    if (known == null && ++taken > places.length / 2 && places.length < MOST_PLACES) {
+    if (known == null && ++taken > places.length / 2 && places.length < MAX_PLACES) {
       grow();
     }
     return cleaned;

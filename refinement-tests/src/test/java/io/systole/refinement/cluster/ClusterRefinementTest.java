@@ -12,9 +12,9 @@ import io.systole.refinement.manifest.Manifest;
 import io.systole.refinement.spec.Sampling;
 import io.systole.refinement.spec.Specs;
 import io.systole.simulation.BrokenPromise;
+import io.systole.simulation.ClusterStep;
 import io.systole.simulation.FaultKind;
 import io.systole.simulation.FaultOptions;
-import io.systole.simulation.Happening;
 import io.systole.simulation.Sabotage;
 import io.systole.simulation.Simulation;
 import io.systole.simulation.SimulationOptions;
@@ -31,11 +31,11 @@ class ClusterRefinementTest {
   private static final int SEEDS = Integer.getInteger("systole.cluster.seeds", 40);
 
   /** A step of the cluster, and what the nodes really held before it. */
-  private record Observed(Happening happening, ImmutableList<List<String>> holdings) {}
+  private record Observed(ClusterStep happening, ImmutableList<List<String>> holdings) {}
 
   @Test
   void everyStepOfASimulatedClusterIsAStepOfTheSpecification() throws TlcException {
-    EnumSet<Happening.Kind> kinds = EnumSet.noneOf(Happening.Kind.class);
+    EnumSet<ClusterStep.Kind> kinds = EnumSet.noneOf(ClusterStep.Kind.class);
     try (TlcSpec.Evaluator spec = spec()) {
       int done = 0;
       for (int seed : Sampling.rotated(SEEDS)) {
@@ -51,7 +51,7 @@ class ClusterRefinementTest {
       }
       Sampling.report(done, SEEDS, "simulated clusters of ClusterRefinementTest");
     }
-    assertEquals(EnumSet.allOf(Happening.Kind.class), kinds);
+    assertEquals(EnumSet.allOf(ClusterStep.Kind.class), kinds);
   }
 
   @Test
@@ -100,7 +100,7 @@ class ClusterRefinementTest {
     return "Taken";
   }
 
-  private static Tla event(Happening happening) {
+  private static Tla event(ClusterStep happening) {
     return Tla.record(
         "type", Tla.of(happening.kind().name()),
         "who", Tla.of(happening.who().replace(' ', '_')),

@@ -110,7 +110,7 @@ final class ControllerDecisions implements Trace {
           case ControllerEvent.ExecuteRefused over -> over(over.key());
           case ControllerEvent.OperationCancelled over -> over(over.key());
           case ControllerEvent.ResourceForgotten over -> over(over.key());
-          case ControllerEvent.CibChanged changed when pre.coordination().isPresent() -> {
+          case ControllerEvent.CibChanged changed when pre.dc().isPresent() -> {
             Set<Tla.Function> known = results(pre.daemons().cib()).collect(Collectors.toSet());
             yield record(
                 "type", Tla.of("ResultsSeen"),
@@ -129,7 +129,7 @@ final class ControllerDecisions implements Trace {
   /** Those of the members; none while the counts are not known. */
   private static Tla failures(ControllerState dc) {
     Set<NodeName> members =
-        dc.daemons().attributes().isEmpty() ? Set.of() : dc.coordination().orElseThrow().members();
+        dc.daemons().attributes().isEmpty() ? Set.of() : dc.dc().orElseThrow().members();
     return Tla.set(
         members.stream()
             .flatMap(node -> dc.daemons().cib().nodeState(node).stream())
@@ -249,7 +249,7 @@ final class ControllerDecisions implements Trace {
   }
 
   private static boolean isSettled(ControllerState state) {
-    return state.coordination().filter(dc -> dc.stage() != DcState.Stage.SETTLING).isPresent();
+    return state.dc().filter(dc -> dc.stage() != DcState.Stage.SETTLING).isPresent();
   }
 
   private static Tla key(TransitionKey key) {

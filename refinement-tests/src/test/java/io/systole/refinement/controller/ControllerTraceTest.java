@@ -23,7 +23,7 @@ class ControllerTraceTest {
   private static final int SEEDS = Integer.getInteger("systole.controller.seeds", 40);
 
   /** Some decisions are rare. Further runs are made until each has come up, but no more than so. */
-  private static final int MOST_SEEDS = SEEDS + 200;
+  private static final int MAX_SEEDS = SEEDS + 200;
 
   /** These runs have rare decisions and come first. The output names the runs that add one. */
   private static final List<Integer> RARE_SEEDS = List.of(38, 63);
@@ -50,7 +50,7 @@ class ControllerTraceTest {
           Math.min(
               order.size(),
               RARE_SEEDS.size() + Sampling.atLeast(SEEDS, "systole.controller.seeds"));
-      IntStream.range(SEEDS, MOST_SEEDS).forEach(order::add);
+      IntStream.range(SEEDS, MAX_SEEDS).forEach(order::add);
       int done = 0;
       for (int seed : order) {
         List<String> before = missing(kinds);

@@ -56,7 +56,7 @@ class ExampleTracesTest {
 
   private static final Path SUITE = Path.of("..", "traces", "suite");
   private static final boolean WRITE = Boolean.getBoolean("systole.traces.write");
-  private static final int MOST_STEPS = 200;
+  private static final int MAX_STEPS = 200;
 
   /** The simulated run has crashes, fencings, killed daemons and changes of the configuration. */
   private static final SimulationOptions RUN =
@@ -177,7 +177,7 @@ class ExampleTracesTest {
       List<Trace.TracedStep> good =
           own.stream()
               .filter(step -> protocol == Protocol.ELECTION || step.node().equals(busy))
-              .limit(protocol == Protocol.TRANSITION ? MOST_STEPS / 10 : MOST_STEPS)
+              .limit(protocol == Protocol.TRANSITION ? MAX_STEPS / 10 : MAX_STEPS)
               .toList();
       Path folder = Files.createDirectories(SUITE.resolve(protocol.word()));
       Files.write(folder.resolve("good.ndjson"), text(good, SingleSteps.of(protocol, guards)));

@@ -11,7 +11,8 @@ import java.util.Optional;
  *
  * @param user whose rights count unless a request names one; empty for those of this process
  */
-public record LiveCib(ClusterClient cluster, String user, ChangeAdvice advice) implements CibAccess {
+public record LiveCib(ClusterClient cluster, String user, ChangeAdvice advice)
+    implements CibAccess {
 
   @Override
   public Element query(Element query) throws AdminException {

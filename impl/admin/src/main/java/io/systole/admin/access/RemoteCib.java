@@ -125,7 +125,13 @@ public record RemoteCib(UnaryOperator<String> environment) implements CibAccess 
     if (!result.equals("0")) {
       Kind code = FAILURES.getOrDefault(result, Kind.ERROR);
       throw new AdminException(
-          code, "the server refuses: " + REASONS.getOrDefault(code, "Error occurred") + " (" + result + ")", "See its log.");
+          code,
+          "the server refuses: "
+              + REASONS.getOrDefault(code, "Error occurred")
+              + " ("
+              + result
+              + ")",
+          "See its log.");
     }
     return reply;
   }

@@ -69,7 +69,8 @@ public record ShadowCopy(String name, Path file) {
   /** The CIB in it. */
   public Element read() throws AdminException {
     if (!exists()) {
-      throw new AdminException(Kind.NO_SUCH,
+      throw new AdminException(
+          Kind.NO_SUCH,
           "Could not access shadow instance '" + name + "': No such file or directory",
           "Make it with crm_shadow --create, or unset CIB_shadow.");
     }

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  */
 public final class MaintenanceEnd {
 
-  private static final int MOST_LINES = 20;
+  private static final int MAX_LINES = 20;
 
   private MaintenanceEnd() {}
 
@@ -52,12 +52,12 @@ public final class MaintenanceEnd {
       return steps;
     }
     Stream<String> more =
-        steps.size() > MOST_LINES
-            ? Stream.of("and " + (steps.size() - MOST_LINES) + " more")
+        steps.size() > MAX_LINES
+            ? Stream.of("and " + (steps.size() - MAX_LINES) + " more")
             : Stream.empty();
     return Stream.concat(
             Stream.of("warning: resources are managed again, and the cluster will now do this:"),
-            Stream.concat(steps.stream().limit(MOST_LINES), more).map(step -> "  " + step))
+            Stream.concat(steps.stream().limit(MAX_LINES), more).map(step -> "  " + step))
         .toList();
   }
 

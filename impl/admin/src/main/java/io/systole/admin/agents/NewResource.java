@@ -35,7 +35,8 @@ public record NewResource(String id, AgentName agent, AgentMetadata metadata) {
   }
 
   /** Its element, with a monitor and with the timeouts of the agent's metadata. */
-  public Element primitive(Map<String, String> parameters, Map<String, String> meta, boolean promotable) {
+  public Element primitive(
+      Map<String, String> parameters, Map<String, String> meta, boolean promotable) {
     Element primitive =
         Element.builder("primitive")
             .attribute("id", id)

@@ -45,7 +45,7 @@ public final class Identities {
 
   private static final String ID = "id";
   private static final String STAND_IN = "id-ref";
-  private static final int MOST_GUESSES = 20;
+  private static final int MAX_GUESSES = 20;
 
   private final Map<String, Element> named = new LinkedHashMap<>();
   private final List<Finding> findings = new ArrayList<>();
@@ -133,7 +133,7 @@ public final class Identities {
     }
     Optional<String> near =
         // Near ids take time to find, and nobody reads a long list of guesses.
-        findings.size() < MOST_GUESSES
+        findings.size() < MAX_GUESSES
             ? SpellingSuggestions.suggest(id, named.keySet())
             : Optional.empty();
     findings.add(

@@ -19,9 +19,9 @@ import java.util.OptionalLong;
 public final class Values {
 
   /** More digits are not read, so that no number overflows. */
-  private static final int MOST_DIGITS = 18;
+  private static final int MAX_DIGITS = 18;
 
-  private static final int MOST_SPAN_DIGITS = 15;
+  private static final int MAX_SPAN_DIGITS = 15;
 
   private Values() {}
 
@@ -82,7 +82,7 @@ public final class Values {
   /** The whole number at the start of the text. */
   public static OptionalLong leadingNumber(String text) {
     int start = afterSpace(text, 0);
-    int end = afterNumber(text, start, MOST_DIGITS);
+    int end = afterNumber(text, start, MAX_DIGITS);
     return end < 0 ? OptionalLong.empty() : OptionalLong.of(Long.parseLong(text, start, end, 10));
   }
 
@@ -140,7 +140,7 @@ public final class Values {
   /** A span of time in microseconds, as near as a long comes. */
   private static OptionalLong micros(String text) {
     int start = afterSpace(text, 0);
-    int end = afterNumber(text, start, MOST_SPAN_DIGITS);
+    int end = afterNumber(text, start, MAX_SPAN_DIGITS);
     if (end >= 0) {
       int unit = afterSpace(text, afterFraction(text, end));
       int unitEnd = unit;

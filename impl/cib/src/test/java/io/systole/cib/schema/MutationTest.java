@@ -40,15 +40,15 @@ final class MutationTest {
   @Test
   void damagesAreJudgedAsTheFieldJudgesThem(@TempDir Path folder)
       throws IOException, InterruptedException, XmlException {
-    if (!FieldVerdicts.areThere()) {
+    if (!PacemakerVerdicts.areThere()) {
       System.err.println("xmllint or Pacemaker's schemas are missing, so nothing is compared");
     }
-    assumeTrue(FieldVerdicts.areThere(), "xmllint or Pacemaker's schemas are missing");
+    assumeTrue(PacemakerVerdicts.areThere(), "xmllint or Pacemaker's schemas are missing");
     List<Element> documents = documents();
     Random random = new Random(SEED);
     Damage damage = new Damage(random, documents);
     List<GrammarName> names = new ArrayList<>(List.of(GrammarName.values()));
-    names.removeIf(name -> !FieldVerdicts.knows(name));
+    names.removeIf(name -> !PacemakerVerdicts.knows(name));
     Map<GrammarName, Map<String, String>> asked = new EnumMap<>(GrammarName.class);
     Map<GrammarName, Set<String>> ours = new EnumMap<>(GrammarName.class);
     for (int i = 0; i < COUNT; i++) {
@@ -68,7 +68,8 @@ final class MutationTest {
       Set<String> mine = ours.getOrDefault(entry.getKey(), Set.of());
       Set<String> theirs =
           new HashSet<>(
-              FieldVerdicts.valid(entry.getKey(), folder, List.copyOf(entry.getValue().keySet())));
+              PacemakerVerdicts.valid(
+                  entry.getKey(), folder, List.copyOf(entry.getValue().keySet())));
       valid += theirs.size();
       entry
           .getValue()

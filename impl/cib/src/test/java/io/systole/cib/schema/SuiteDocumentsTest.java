@@ -18,12 +18,12 @@ final class SuiteDocumentsTest {
 
   @Test
   void everyCibOfTheSchedulerSuiteIsValid() throws IOException, XmlException {
-    assertEquals("", String.join("\n", faults(FieldData.scheduler().resolve("xml"))));
+    assertEquals("", String.join("\n", faults(PacemakerData.scheduler().resolve("xml"))));
   }
 
   @Test
   void everyCibOfTheUpgradeCasesIsValidBeforeAndAfter() throws IOException, XmlException {
-    Path cases = FieldData.upgrades();
+    Path cases = PacemakerData.upgrades();
     List<String> faults = new ArrayList<>();
     for (String step : List.of("2.10-to-3.0", "3.10-to-4.0")) {
       faults.addAll(faults(cases.resolve(step).resolve("xml")));
@@ -36,7 +36,7 @@ final class SuiteDocumentsTest {
     List<String> faults = new ArrayList<>();
     try (Stream<Path> files = Files.list(folder)) {
       for (Path file : files.sorted().toList()) {
-        ImmutableList<Finding> found = CibSchemas.shared().judge(FieldData.read(file));
+        ImmutableList<Finding> found = CibSchemas.shared().judge(PacemakerData.read(file));
         found.stream()
             .filter(Finding::isError)
             .limit(3)

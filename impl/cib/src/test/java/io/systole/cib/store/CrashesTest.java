@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 final class CrashesTest {
 
   private static final int CRASHES = 40;
-  private static final int MOST_STEPS_TO_CRASH = 25;
+  private static final int MAX_STEPS_TO_CRASH = 25;
 
   /** A disk, what is on it, and what has been told about it. */
   private static final class Life {
@@ -46,7 +46,7 @@ final class CrashesTest {
      * survived.
      */
     void untilCrash() {
-      files.crashAfter(random.nextInt(MOST_STEPS_TO_CRASH));
+      files.crashAfter(random.nextInt(MAX_STEPS_TO_CRASH));
       try {
         CibStore store = new CibStore(files);
         check(assertInstanceOf(LoadResult.Loaded.class, store.load()));

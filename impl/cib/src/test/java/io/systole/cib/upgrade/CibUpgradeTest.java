@@ -8,8 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.cib.schema.CibSchemas;
-import io.systole.cib.schema.FieldData;
 import io.systole.cib.schema.GrammarName;
+import io.systole.cib.schema.PacemakerData;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import io.systole.xml.XmlException;
@@ -102,15 +102,15 @@ final class CibUpgradeTest {
   @ParameterizedTest
   @ValueSource(strings = {"2.10-to-3.0", "3.10-to-4.0"})
   void theFieldsCasesUpgradeToTheExpectedMeaning(String step) throws IOException, XmlException {
-    Path cases = FieldData.upgrades().resolve(step);
+    Path cases = PacemakerData.upgrades().resolve(step);
     List<String> faults = new ArrayList<>();
     int count = 0;
     try (Stream<Path> files = Files.list(cases.resolve("xml"))) {
       for (Path file : files.sorted().toList()) {
         count++;
-        Element input = FieldData.read(file);
+        Element input = PacemakerData.read(file);
         Element expected =
-            FieldData.read(cases.resolve("expected").resolve(file.getFileName().toString()));
+            PacemakerData.read(cases.resolve("expected").resolve(file.getFileName().toString()));
         GrammarName to = CibSchemas.nameOf(expected).orElseThrow();
         try {
           Element result = CibUpgrade.shared().upgradeTo(input, to).result();

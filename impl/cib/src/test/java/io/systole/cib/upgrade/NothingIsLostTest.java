@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import io.systole.cib.schema.CibSchemas;
-import io.systole.cib.schema.FieldData;
 import io.systole.cib.schema.GrammarName;
+import io.systole.cib.schema.PacemakerData;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import io.systole.xml.XmlException;
@@ -308,9 +308,9 @@ final class NothingIsLostTest {
     List<String> faults = new ArrayList<>();
     for (Path folder :
         List.of(
-            FieldData.scheduler().resolve("xml"),
-            FieldData.upgrades().resolve("2.10-to-3.0/xml"),
-            FieldData.upgrades().resolve("3.10-to-4.0/xml"))) {
+            PacemakerData.scheduler().resolve("xml"),
+            PacemakerData.upgrades().resolve("2.10-to-3.0/xml"),
+            PacemakerData.upgrades().resolve("3.10-to-4.0/xml"))) {
       try (Stream<Path> files = Files.list(folder)) {
         for (Path file : files.sorted().toList()) {
           judge(file, faults);
@@ -323,7 +323,7 @@ final class NothingIsLostTest {
   private static void judge(Path file, List<String> faults) throws IOException, XmlException {
     Upgraded upgraded;
     try {
-      upgraded = CibUpgrade.shared().upgrade(FieldData.read(file));
+      upgraded = CibUpgrade.shared().upgrade(PacemakerData.read(file));
     } catch (UpgradeRefused e) {
       faults.add(file.getFileName() + ": " + e.getMessage());
       return;

@@ -26,7 +26,7 @@ final class Keys implements EncryptionLayer.Listener {
   /** How long a stranger is told of after its last message. */
   private static final long STRANGER_NANOS = TimeUnit.SECONDS.toNanos(60);
 
-  private static final int MOST_STRANGERS = 16;
+  private static final int MAX_STRANGERS = 16;
 
   private final JGroupsOptions options;
   private final Map<String, Long> strangers = new ConcurrentHashMap<>();
@@ -86,7 +86,7 @@ final class Keys implements EncryptionLayer.Listener {
     }
     long now = System.nanoTime();
     strangers.values().removeIf(last -> now - last >= STRANGER_NANOS);
-    if (strangers.size() < MOST_STRANGERS) {
+    if (strangers.size() < MAX_STRANGERS) {
       strangers.put(name.get().value(), now);
     }
     report(

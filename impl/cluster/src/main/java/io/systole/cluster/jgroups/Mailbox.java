@@ -16,11 +16,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class Mailbox {
 
-  private static final int MOST_MESSAGES = 10_000;
+  private static final int MAX_MESSAGES = 10_000;
 
   private final BlockingQueue<Runnable> letters = new LinkedBlockingQueue<>();
   private final Deque<Runnable> own = new ArrayDeque<>();
-  private final Semaphore room = new Semaphore(MOST_MESSAGES);
+  private final Semaphore room = new Semaphore(MAX_MESSAGES);
   private volatile @Nullable Thread reader;
 
   /** The thread that calls {@link #next}. */
@@ -52,7 +52,7 @@ final class Mailbox {
 
   /** Lets everybody in who waits, since nothing is read any more. */
   void open() {
-    room.release(MOST_MESSAGES);
+    room.release(MAX_MESSAGES);
   }
 
   /** The next thing to do, or null if there is none within {@code wait}. */

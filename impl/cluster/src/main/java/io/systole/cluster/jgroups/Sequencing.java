@@ -32,7 +32,7 @@ final class Sequencing {
    * How many messages may be ahead of their view. Only announcements can be, one a node and those
    * that were repeated, since a view is complete only once this node has announced itself.
    */
-  private static final int MOST_EARLY = 4096;
+  private static final int MAX_EARLY = 4096;
 
   private final Address self;
   private final Sink sink;
@@ -119,7 +119,7 @@ final class Sequencing {
     if (here != null && here.view().id().equals(view)) {
       inView(here, from, envelope);
     } else if (here == null || view.number() > here.view().id().number()) {
-      if (early.size() < MOST_EARLY) {
+      if (early.size() < MAX_EARLY) {
         early.add(new Early(from, envelope));
       } else {
         LOG.warning("node " + envelope.sender() + " is too far ahead; a message is dropped");

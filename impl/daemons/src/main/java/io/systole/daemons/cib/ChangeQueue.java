@@ -5,7 +5,7 @@ import io.systole.cib.Cib;
 import io.systole.cib.CibChange;
 import io.systole.cib.EditFault;
 import io.systole.cib.EditResult;
-import io.systole.cib.Room;
+import io.systole.cib.SizeBudget;
 import io.systole.cib.acl.CibUser;
 import io.systole.cib.schema.SchemaGuard;
 import io.systole.ipc.IpcLimits;
@@ -157,7 +157,7 @@ final class ChangeQueue {
   static EditResult judged(Cib before, EditResult.Applied result) {
     Element configuration = result.cib().configuration();
     // Who has a larger one already may still make it smaller.
-    if (!new Room(LARGEST).take(configuration)
+    if (!new SizeBudget(LARGEST).take(configuration)
         && configuration.descendants().count() >= before.configuration().descendants().count()) {
       return new EditResult.Refused(
           EditFault.INVALID,

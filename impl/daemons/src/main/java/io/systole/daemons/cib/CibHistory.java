@@ -45,7 +45,7 @@ import java.util.zip.GZIPOutputStream;
 final class CibHistory implements AutoCloseable {
 
   /** How many are kept. */
-  static final int MOST = 50;
+  static final int MAX_COUNT = 50;
 
   private static final String SUFFIX = ".xml.gz";
   private static final int LONGEST_LINE = 1 << 14;
@@ -172,8 +172,8 @@ final class CibHistory implements AutoCloseable {
             ++last, who, node, Instant.ofEpochMilli(context.platform().nowMillis()), diff, made);
     Kept kept = new Kept(entry);
     entries.addLast(kept);
-    long tooOld = last - MOST;
-    if (entries.size() > MOST) {
+    long tooOld = last - MAX_COUNT;
+    if (entries.size() > MAX_COUNT) {
       entries.removeFirst();
     }
     try {
@@ -230,7 +230,7 @@ final class CibHistory implements AutoCloseable {
               .filter(Objects::nonNull)
               .sorted()
               .toList();
-      for (long number : numbers.subList(Math.max(0, numbers.size() - MOST), numbers.size())) {
+      for (long number : numbers.subList(Math.max(0, numbers.size() - MAX_COUNT), numbers.size())) {
         entries.add(new Kept(number));
         last = number;
       }

@@ -5,7 +5,7 @@ import com.google.common.collect.ImmutableSortedMap;
 import io.systole.agents.AgentResult;
 import io.systole.agents.AgentRun;
 import io.systole.cib.alerts.AlertCall;
-import io.systole.daemons.runtime.AgentLog;
+import io.systole.daemons.log.AgentLog;
 import io.systole.node.secrets.AgentSecrets;
 import io.systole.xml.Element;
 import java.time.Duration;

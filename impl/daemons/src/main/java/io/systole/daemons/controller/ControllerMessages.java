@@ -34,7 +34,7 @@ final class ControllerMessages {
             .attribute("quorate", Boolean.toString(view.filter(View::quorate).isPresent()))
             .attribute("election", word(state.election().phase()))
             .attribute("phase", word(state.join().phase()))
-            .attribute("stage", state.coordination().map(c -> word(c.stage())));
+            .attribute("stage", state.dc().map(c -> word(c.stage())));
     EpochCodec.write(state.seen(), "epoch", "coordinator", told);
     view.ifPresent(known -> known.nodes().forEach(node -> told.child(node(state, known, node))));
     transition(state).ifPresent(told::child);
@@ -76,7 +76,7 @@ final class ControllerMessages {
                 .attribute("failed", run.count(ActionStatus.FAILED))
                 .attribute("ending", run.end().map(ControllerMessages::word))
                 .attribute("reason", run.reason())
-                .attribute("wanted", state.coordination().map(DcState::wanted).orElse(""))
+                .attribute("wanted", state.dc().map(DcState::wanted).orElse(""))
                 .build());
   }
 

@@ -17,7 +17,7 @@ public final class CoordinationRole implements Role {
   private Optional<Parts> parts = Optional.empty();
 
   private record Parts(
-      StoreGroup group, LocalRequests requests, FencingNews news, Optional<EtcdPort> port) {}
+      StoreGroup group, LocalRequests requests, FencingSubscriber news, Optional<EtcdPort> port) {}
 
   @Override
   public String name() {
@@ -43,7 +43,8 @@ public final class CoordinationRole implements Role {
             : Optional.of(new EtcdPort(context, settings, calls));
     parts =
         Optional.of(
-            new Parts(group, new LocalRequests(calls), new FencingNews(context, server), port));
+            new Parts(
+                group, new LocalRequests(calls), new FencingSubscriber(context, server), port));
     group.join();
     port.ifPresent(EtcdPort::open);
     var _ = context.loop().every(StoreServer.TICK, "leases", server::tick);

@@ -3,7 +3,7 @@ package io.systole.daemons.executor;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedSet;
 import io.systole.agents.AgentResult;
-import io.systole.daemons.runtime.AgentLog;
+import io.systole.daemons.log.AgentLog;
 import io.systole.daemons.runtime.KeyedTimers;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.ipc.IpcRequest;

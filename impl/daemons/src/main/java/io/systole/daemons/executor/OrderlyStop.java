@@ -1,7 +1,7 @@
 package io.systole.daemons.executor;
 
+import io.systole.daemons.runtime.BootId;
 import io.systole.daemons.runtime.RoleException;
-import io.systole.daemons.runtime.RunMark;
 import io.systole.node.AgentEnvironment;
 import io.systole.node.config.NodeConfiguration;
 import io.systole.node.disk.Disk;
@@ -19,7 +19,7 @@ public final class OrderlyStop {
   /** Empties the journal, after the executor has ended. The cluster then probes all resources. */
   public static void forgetResources(NodeConfiguration configuration, Logger log) {
     if (hasFolder(configuration, log)) {
-      String runId = RunMark.of(AgentEnvironment.memory(configuration), log);
+      String runId = BootId.of(AgentEnvironment.memory(configuration), log);
       forgetResources(new LocalDisk(), configuration, runId, log);
     }
   }

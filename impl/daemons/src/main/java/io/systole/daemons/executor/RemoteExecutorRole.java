@@ -1,8 +1,8 @@
 package io.systole.daemons.executor;
 
+import io.systole.daemons.log.LogRotation;
 import io.systole.daemons.remote.PendingHandshakes;
 import io.systole.daemons.runtime.EventLoop;
-import io.systole.daemons.runtime.LogRotation;
 import io.systole.daemons.runtime.NodeAgents;
 import io.systole.daemons.runtime.Role;
 import io.systole.daemons.runtime.RoleContext;

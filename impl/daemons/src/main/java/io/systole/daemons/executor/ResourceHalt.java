@@ -7,9 +7,9 @@ import io.systole.agents.AgentRunner;
 import io.systole.agents.Command;
 import io.systole.agents.CommandRunner;
 import io.systole.agents.ProcessGroups;
-import io.systole.daemons.runtime.AgentLog;
+import io.systole.daemons.log.AgentLog;
+import io.systole.daemons.runtime.BootId;
 import io.systole.daemons.runtime.RoleException;
-import io.systole.daemons.runtime.RunMark;
 import io.systole.kernel.Epoch;
 import io.systole.node.AgentEnvironment;
 import io.systole.node.Builds;
@@ -73,7 +73,7 @@ public final class ResourceHalt {
         ExecutorStore.ofNode(
             new LocalDisk(),
             configuration,
-            RunMark.of(AgentEnvironment.memory(configuration), log),
+            BootId.of(AgentEnvironment.memory(configuration), log),
             log)) {
       ExecutorState known =
           store.recall(ExecutorState.initial(new Epoch(0, configuration.node()), 1));

@@ -17,7 +17,7 @@ import java.util.TreeSet;
 final class ClearedHistory {
 
   /** Operations beyond the length of the history are in no history any more. */
-  private static final int MOST = FencingHistory.MAX_RECORDS;
+  private static final int MAX_COUNT = FencingHistory.MAX_RECORDS;
 
   private final TreeSet<OperationId> cleared = new TreeSet<>();
 
@@ -42,7 +42,7 @@ final class ClearedHistory {
 
   void add(Collection<OperationId> operations) {
     cleared.addAll(operations);
-    while (cleared.size() > MOST) {
+    while (cleared.size() > MAX_COUNT) {
       cleared.pollFirst();
     }
   }

@@ -16,7 +16,7 @@ import io.systole.agents.FenceTarget;
 import io.systole.agents.FenceTargetList;
 import io.systole.agents.OcfExitCode;
 import io.systole.agents.OperationStatus;
-import io.systole.daemons.runtime.AgentLog;
+import io.systole.daemons.log.AgentLog;
 import io.systole.daemons.runtime.Agents;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.kernel.NodeName;

@@ -2,10 +2,10 @@ package io.systole.daemons.fencer;
 
 import com.google.common.base.Ascii;
 import io.systole.cluster.EngineListener;
+import io.systole.daemons.runtime.BootId;
 import io.systole.daemons.runtime.KeyedTimers;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.daemons.runtime.RoleException;
-import io.systole.daemons.runtime.RunMark;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.Step;
 import io.systole.kernel.View;
@@ -70,7 +70,7 @@ final class FencerWatchdog implements EngineListener {
     this.limits = new KeyedTimers<>(context.loop());
     Optional<String> boot =
         isConfigured()
-            ? Optional.of(context.platform().runId()).filter(RunMark::isKept)
+            ? Optional.of(context.platform().runId()).filter(BootId::isKept)
             : Optional.empty();
     this.resetMark =
         boot.map(known ->

@@ -38,16 +38,16 @@ public final class MessagingClient implements ClusterEngine {
   private static final Duration RETRY = Duration.ofMillis(50);
 
   /** How much may wait for the listeners. */
-  private static final int MOST_NEWS = 4096;
+  private static final int MAX_NEWS = 4096;
 
   /** How many messages may be on their way to the messaging role; others wait to be taken. */
-  private static final int MOST_SENDS = 512;
+  private static final int MAX_SENDS = 512;
 
   private final NodeName self;
   private final ConcurrentSkipListMap<String, Membership> memberships =
       new ConcurrentSkipListMap<>();
-  private final BlockingQueue<Runnable> news = new LinkedBlockingQueue<>(MOST_NEWS);
-  private final Semaphore sends = new Semaphore(MOST_SENDS);
+  private final BlockingQueue<Runnable> news = new LinkedBlockingQueue<>(MAX_NEWS);
+  private final Semaphore sends = new Semaphore(MAX_SENDS);
   private final AtomicLong stays = new AtomicLong();
   private final Thread teller;
   private volatile Optional<IpcClient> ipc = Optional.empty();

@@ -1,7 +1,7 @@
 package io.systole.daemons.remote;
 
 import com.google.common.util.concurrent.Uninterruptibles;
-import io.systole.daemons.runtime.RequestGate;
+import io.systole.daemons.access.RequestGate;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.ipc.ClientListener;
 import io.systole.ipc.ClientOptions;

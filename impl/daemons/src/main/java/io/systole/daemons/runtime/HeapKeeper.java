@@ -21,7 +21,7 @@ public final class HeapKeeper {
   }
 
   private void lookAtNextBeat() {
-    Beat.next(
+    HousekeepingThread.next(
         LoopWatchdog.LIMIT,
         () -> {
           look();

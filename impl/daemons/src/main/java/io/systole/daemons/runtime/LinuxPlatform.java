@@ -34,7 +34,7 @@ public record LinuxPlatform(RoleContext context) implements Platform {
 
   @Override
   public String runId() {
-    return RunMark.of(NodeAgents.memory(context), context.log());
+    return BootId.of(NodeAgents.memory(context), context.log());
   }
 
   @Override

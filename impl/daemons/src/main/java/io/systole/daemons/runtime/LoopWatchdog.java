@@ -38,7 +38,7 @@ public final class LoopWatchdog implements AutoCloseable {
   }
 
   private void lookAtNextBeat() {
-    Beat.next(Duration.ofNanos(limitNanos), this::look);
+    HousekeepingThread.next(Duration.ofNanos(limitNanos), this::look);
   }
 
   private void look() {
@@ -49,7 +49,7 @@ public final class LoopWatchdog implements AutoCloseable {
     if (busy != null && busy.sinceNanos() != reported) {
       long taken = System.nanoTime() - busy.sinceNanos();
       if (taken < limitNanos) {
-        Beat.in(Duration.ofNanos(limitNanos - taken), this::look);
+        HousekeepingThread.in(Duration.ofNanos(limitNanos - taken), this::look);
         return;
       }
       reported = busy.sinceNanos();

@@ -8,7 +8,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import io.systole.cib.Finding;
 import io.systole.cib.schema.Grammar;
-import io.systole.cib.schema.WordGrammars;
+import io.systole.cib.schema.MessageGrammars;
 import io.systole.ipc.IpcError;
 import io.systole.ipc.MessageCheck;
 import io.systole.ipc.Peer;
@@ -47,7 +47,7 @@ public final class MessageGrammar implements MessageCheck {
   private MessageGrammar(RoleContext context) {
     this.role = context.role();
     this.build = context.build();
-    this.grammar = Suppliers.memoize(() -> WordGrammars.shared().ofRole(context.role()));
+    this.grammar = Suppliers.memoize(() -> MessageGrammars.shared().ofRole(context.role()));
     this.strict = isStrict();
     this.log = context.log();
   }

@@ -26,9 +26,4 @@ public final class Subscribers {
   public void publish(Element event) {
     peers.values().forEach(peer -> peer.event(event));
   }
-
-  /** Tells all, unless something newer of this key comes first; see {@link Peer#latest}. */
-  public void publishLatest(String key, Element event) {
-    peers.values().forEach(peer -> peer.latest(key, event));
-  }
 }

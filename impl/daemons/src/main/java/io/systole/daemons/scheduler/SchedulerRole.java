@@ -9,6 +9,7 @@ import io.systole.cib.PatchCodec;
 import io.systole.cib.check.ConfigurationLinter;
 import io.systole.cib.upgrade.EffectiveCib;
 import io.systole.cib.values.Values;
+import io.systole.daemons.commands.CommandHost;
 import io.systole.daemons.runtime.Platform;
 import io.systole.daemons.runtime.Role;
 import io.systole.daemons.runtime.RoleContext;

@@ -1,7 +1,7 @@
 package io.systole.daemons.supervisor;
 
 import io.systole.daemons.health.NodeHealth;
-import io.systole.daemons.runtime.LogRotation;
+import io.systole.daemons.log.LogRotation;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.daemons.runtime.RoleException;
 import io.systole.ipc.IpcServer;

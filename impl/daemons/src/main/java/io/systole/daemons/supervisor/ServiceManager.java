@@ -38,7 +38,7 @@ final class ServiceManager {
   private static final int MSG_NOSIGNAL = 0x4000;
 
   /** {@code sun_path} of {@code struct sockaddr_un}, after the family's two bytes. */
-  private static final int MOST_PATH = 108;
+  private static final int MAX_PATH = 108;
 
   private static final Library LIBC = Library.standard();
 
@@ -75,7 +75,7 @@ final class ServiceManager {
       return Optional.empty();
     }
     byte[] path = name.getBytes(StandardCharsets.UTF_8);
-    if ((path[0] != '/' && path[0] != '@') || path.length > MOST_PATH) {
+    if ((path[0] != '/' && path[0] != '@') || path.length > MAX_PATH) {
       throw new IOException(
           VARIABLE + " is '" + name + "', which is no path of a socket; let systemd set it");
     }

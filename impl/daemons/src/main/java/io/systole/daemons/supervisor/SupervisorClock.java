@@ -15,7 +15,7 @@ final class SupervisorClock {
   static long untilNextLook(SupervisorState state) {
     SupervisorLimits limits = state.limits();
     long calm = state.phase() == NodePhase.UP ? SupervisorLimits.LONGEST_CALM : 0;
-    for (Watched role : state.roles()) {
+    for (SupervisedRole role : state.roles()) {
       long untilAsked = role.heard() + limits.peace() - state.awake();
       calm = Math.min(calm, role.phase() == RolePhase.RUNNING ? untilAsked : 0);
     }
@@ -25,7 +25,7 @@ final class SupervisorClock {
   static Step<SupervisorState, SupervisorEffect> ticked(SupervisorState before) {
     SupervisorState state = before;
     ImmutableList.Builder<SupervisorEffect> effects = ImmutableList.builder();
-    for (Watched role : before.roles()) {
+    for (SupervisedRole role : before.roles()) {
       Step<SupervisorState, SupervisorEffect> step = ticked(state, role);
       state = step.state();
       effects.addAll(step.effects());
@@ -42,7 +42,7 @@ final class SupervisorClock {
   }
 
   private static Step<SupervisorState, SupervisorEffect> ticked(
-      SupervisorState state, Watched role) {
+      SupervisorState state, SupervisedRole role) {
     SupervisorLimits limits = state.limits();
     return switch (role.phase()) {
       case STARTING ->
@@ -54,14 +54,14 @@ final class SupervisorClock {
           isOver(state, role.since(), limits.stopTimeout()) ? stuck(state, role) : Step.to(state);
       case FINISHING ->
           isOver(state, role.since(), limits.stopTimeout())
-              ? SupervisorCourse.terminate(state, role)
+              ? NodeLifecycle.terminate(state, role)
               : Step.to(state);
       case STUCK ->
           isOver(state, role.since(), SupervisorLimits.DUMP) ? kill(state, role) : Step.to(state);
       case RESTING -> isOver(state, role.since(), 0) ? seek(state, role) : Step.to(state);
       case KILLED ->
           isOver(state, role.since(), SupervisorLimits.KILL)
-              ? SupervisorCourse.unkillable(state, role)
+              ? NodeLifecycle.unkillable(state, role)
               : Step.to(state);
       case DOWN, SOUGHT, LAUNCHING -> Step.to(state);
     };
@@ -69,12 +69,12 @@ final class SupervisorClock {
 
   /** The time in which a role was not asked does not count against it. */
   private static Step<SupervisorState, SupervisorEffect> running(
-      SupervisorState state, Watched role) {
+      SupervisorState state, SupervisedRole role) {
     long due = role.heard() + state.limits().peace();
     if (isOver(state, due, state.limits().pingTimeout())) {
-      Watched failing = role.forgiven();
+      SupervisedRole failing = role.forgiven();
       return failing.hung() >= SupervisorLimits.MINUTE && isWanted(state)
-          ? SupervisorCourse.giveUp(state, role, role.name() + " is stuck again and again")
+          ? NodeLifecycle.giveUp(state, role, role.name() + " is stuck again and again")
           : stuck(state, failing.hungUntil(state.awake()));
     }
     return isOver(state, due, 0) ? ping(state, role) : Step.to(state);
@@ -88,12 +88,13 @@ final class SupervisorClock {
     return state.awake() - since >= limit;
   }
 
-  private static Step<SupervisorState, SupervisorEffect> ping(SupervisorState state, Watched role) {
+  private static Step<SupervisorState, SupervisorEffect> ping(
+      SupervisorState state, SupervisedRole role) {
     return Step.to(state, new SupervisorEffect.Ping(role.name()));
   }
 
   private static Step<SupervisorState, SupervisorEffect> stuck(
-      SupervisorState state, Watched role) {
+      SupervisorState state, SupervisedRole role) {
     long silent = state.awake() - Math.max(role.heard(), role.since());
     return Step.to(
         state.with(role.in(RolePhase.STUCK, state.awake())),
@@ -107,13 +108,15 @@ final class SupervisorClock {
         new SupervisorEffect.DumpStacks(role.name(), role.pid()));
   }
 
-  private static Step<SupervisorState, SupervisorEffect> kill(SupervisorState state, Watched role) {
+  private static Step<SupervisorState, SupervisorEffect> kill(
+      SupervisorState state, SupervisedRole role) {
     return Step.to(
         state.with(role.in(RolePhase.KILLED, state.awake())),
         new SupervisorEffect.Kill(role.name(), role.pid()));
   }
 
-  private static Step<SupervisorState, SupervisorEffect> seek(SupervisorState state, Watched role) {
+  private static Step<SupervisorState, SupervisorEffect> seek(
+      SupervisorState state, SupervisedRole role) {
     return Step.to(
         state.with(role.without(RolePhase.SOUGHT, state.awake())),
         new SupervisorEffect.Find(role.name()));

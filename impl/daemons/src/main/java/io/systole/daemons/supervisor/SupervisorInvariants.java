@@ -48,7 +48,7 @@ public final class SupervisorInvariants {
       return true;
     }
     boolean stopping = false;
-    for (Watched role : state.roles()) {
+    for (SupervisedRole role : state.roles()) {
       if (stopping && role.phase() != RolePhase.DOWN) {
         return false;
       }
@@ -60,7 +60,7 @@ public final class SupervisorInvariants {
 
   private static boolean endedIsEmpty(SupervisorState state) {
     return state.phase() != NodePhase.ENDED
-        || state.roles().stream().allMatch(role -> SupervisorCourse.isDone(state, role));
+        || state.roles().stream().allMatch(role -> NodeLifecycle.isDone(state, role));
   }
 
   private static boolean endingHasReason(SupervisorState state) {

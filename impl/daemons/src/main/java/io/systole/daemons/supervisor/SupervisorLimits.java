@@ -86,7 +86,7 @@ public record SupervisorLimits(
   }
 
   /** Why the node gives up after this failure, if it does. */
-  Optional<String> excess(int restartsInMinute, Watched failed) {
+  Optional<String> excess(int restartsInMinute, SupervisedRole failed) {
     if (restartsInMinute > restartsPerMinute) {
       return Optional.of(
           restartsInMinute

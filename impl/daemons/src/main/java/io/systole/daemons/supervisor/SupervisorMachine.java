@@ -14,8 +14,8 @@ import java.util.function.BiFunction;
  * pauses if it ends again soon. One that does not answer is killed first. When roles fail too
  * often, when one can't work as it is configured, or when their program was replaced, all of them
  * end: a node with half of its roles, or with roles of two builds, is worse than one that its peers
- * see as lost. {@link SupervisorCourse#renew} says what becomes of the resources while the roles
- * are replaced.
+ * see as lost. {@link NodeLifecycle#renew} says what becomes of the resources while the roles are
+ * replaced.
  *
  * <p>A node that the cluster counts as fenced ends at once: its roles are killed without being
  * asked first, and whoever carries out {@link SupervisorEffect.End} with {@link Ending#FENCED} ends
@@ -45,7 +45,7 @@ public final class SupervisorMachine
         switch (e) {
           case SupervisorEvent.Began _ -> Step.to(state);
           case SupervisorEvent.GaveUpBefore earlier ->
-              of(state, CONTROLLER, (s, r) -> SupervisorCourse.returnLater(s, r, earlier.ago()));
+              of(state, CONTROLLER, (s, r) -> NodeLifecycle.returnLater(s, r, earlier.ago()));
           case SupervisorEvent.Found found -> of(state, found.role(), (s, r) -> found(s, r, found));
           case SupervisorEvent.Missed missed -> of(state, missed.role(), SupervisorMachine::missed);
           case SupervisorEvent.Launched launched ->
@@ -74,7 +74,7 @@ public final class SupervisorMachine
     }
     // A request that has just failed would fail again. It is repeated with the next event.
     boolean leaveFailed = e instanceof SupervisorEvent.LeaveEnded ended && !ended.left();
-    return leaveFailed ? step : SupervisorCourse.proceed(step);
+    return leaveFailed ? step : NodeLifecycle.proceed(step);
   }
 
   /** The supervisor's waking time goes on by what it can have been awake for. */
@@ -90,15 +90,15 @@ public final class SupervisorMachine
   private static Step<SupervisorState, SupervisorEffect> of(
       SupervisorState state,
       String role,
-      BiFunction<SupervisorState, Watched, Step<SupervisorState, SupervisorEffect>> step) {
-    Optional<Watched> watched = state.role(role);
+      BiFunction<SupervisorState, SupervisedRole, Step<SupervisorState, SupervisorEffect>> step) {
+    Optional<SupervisedRole> watched = state.role(role);
     return watched.isPresent()
         ? step.apply(state, watched.get())
         : Step.refuse(state, SupervisorRefusal.UNKNOWN_ROLE);
   }
 
   private static Step<SupervisorState, SupervisorEffect> found(
-      SupervisorState state, Watched role, SupervisorEvent.Found found) {
+      SupervisorState state, SupervisedRole role, SupervisorEvent.Found found) {
     if (role.phase() != RolePhase.SOUGHT) {
       return Step.refuse(state, SupervisorRefusal.OUT_OF_PHASE);
     }
@@ -109,7 +109,7 @@ public final class SupervisorMachine
   }
 
   private static Step<SupervisorState, SupervisorEffect> missed(
-      SupervisorState state, Watched role) {
+      SupervisorState state, SupervisedRole role) {
     if (role.phase() != RolePhase.SOUGHT) {
       return Step.refuse(state, SupervisorRefusal.OUT_OF_PHASE);
     }
@@ -124,7 +124,7 @@ public final class SupervisorMachine
   }
 
   private static Step<SupervisorState, SupervisorEffect> launched(
-      SupervisorState state, Watched role, SupervisorEvent.Launched launched) {
+      SupervisorState state, SupervisedRole role, SupervisorEvent.Launched launched) {
     if (role.phase() != RolePhase.LAUNCHING) {
       return Step.refuse(state, SupervisorRefusal.OUT_OF_PHASE);
     }
@@ -134,16 +134,16 @@ public final class SupervisorMachine
   }
 
   private static Step<SupervisorState, SupervisorEffect> launchFailed(
-      SupervisorState state, Watched role, SupervisorEvent.LaunchFailed failed) {
+      SupervisorState state, SupervisedRole role, SupervisorEvent.LaunchFailed failed) {
     if (role.phase() != RolePhase.LAUNCHING) {
       return Step.refuse(state, SupervisorRefusal.OUT_OF_PHASE);
     }
     SupervisorEffect report = alarm(role.name() + " can't be started: " + failed.reason());
-    return SupervisorCourse.lost(state, role, true, report);
+    return NodeLifecycle.lost(state, role, true, report);
   }
 
   private static Step<SupervisorState, SupervisorEffect> ponged(
-      SupervisorState state, Watched role, SupervisorEvent.Ponged ponged) {
+      SupervisorState state, SupervisedRole role, SupervisorEvent.Ponged ponged) {
     if (ponged.pid() != role.pid()) {
       return Step.refuse(state, SupervisorRefusal.OTHER_PROCESS);
     }
@@ -156,7 +156,7 @@ public final class SupervisorMachine
             .with(state.watchdog().answered(role.name(), state.clock()));
     boolean mixed = !role.name().equals(MESSAGING) && !ponged.build().equals(state.build());
     if (state.phase() == NodePhase.UP && mixed) {
-      return SupervisorCourse.renew(
+      return NodeLifecycle.renew(
           heard,
           alarm(
               role.name()
@@ -172,7 +172,7 @@ public final class SupervisorMachine
   }
 
   private static Step<SupervisorState, SupervisorEffect> exited(
-      SupervisorState before, Watched role, SupervisorEvent.Exited exited) {
+      SupervisorState before, SupervisedRole role, SupervisorEvent.Exited exited) {
     if (!role.phase().hasProcess() || exited.pid() != role.pid()) {
       return Step.refuse(before, SupervisorRefusal.OTHER_PROCESS);
     }
@@ -183,13 +183,13 @@ public final class SupervisorMachine
           Step.to(state.with(role.without(RolePhase.DOWN, state.awake())), report(what));
       case UP, LEAVING -> {
         if (exited.end().misconfigured()) {
-          yield SupervisorCourse.misconfigured(state, role, what);
+          yield NodeLifecycle.misconfigured(state, role, what);
         }
         boolean ranLong =
             role.phase() == RolePhase.RUNNING
                 && state.awake() - role.since() >= SupervisorLimits.MINUTE;
         yield exited.installed().equals(state.build())
-            ? SupervisorCourse.lost(WatchdogRules.crashed(state, role), role, !ranLong, alarm(what))
+            ? NodeLifecycle.lost(WatchdogRules.crashed(state, role), role, !ranLong, alarm(what))
             : replaced(state, role, what);
       }
     };
@@ -197,7 +197,7 @@ public final class SupervisorMachine
 
   /** A role has ended whose program is not there any more: its successor would be another. */
   private static Step<SupervisorState, SupervisorEffect> replaced(
-      SupervisorState state, Watched role, String what) {
+      SupervisorState state, SupervisedRole role, String what) {
     SupervisorState without = state.with(role.without(RolePhase.DOWN, state.awake()));
     SupervisorEffect alarm =
         alarm(
@@ -211,12 +211,12 @@ public final class SupervisorMachine
     return state.phase() == NodePhase.LEAVING || role.name().equals(EXECUTOR)
         ? Step.to(
             without.ending(NodePhase.STOPPING, state.ending().orElse(Ending.NEW_BUILD), 0), alarm)
-        : SupervisorCourse.renew(without, alarm);
+        : NodeLifecycle.renew(without, alarm);
   }
 
   private static Step<SupervisorState, SupervisorEffect> stopAsked(
       SupervisorState state, SupervisorEvent.StopAsked asked) {
-    if (state.phase() == NodePhase.STOPPING && SupervisorCourse.isRenewing(state)) {
+    if (state.phase() == NodePhase.STOPPING && NodeLifecycle.isRenewing(state)) {
       return Step.to(
           state.ending(NodePhase.STOPPING, Ending.STOP, 0),
           alarm("the node stops while its roles are replaced; its resources are not stopped"));
@@ -228,7 +228,7 @@ public final class SupervisorMachine
       case UP, LEAVING -> {
         SupervisorEffect report = report("the node stops");
         yield asked.leaveFirst()
-            ? SupervisorCourse.leave(state, Ending.STOP, report)
+            ? NodeLifecycle.leave(state, Ending.STOP, report)
             : Step.to(state.ending(NodePhase.STOPPING, Ending.STOP, 0), report);
       }
       case STOPPING, ABANDONED, ENDED -> Step.refuse(state, SupervisorRefusal.OUT_OF_PHASE);
@@ -250,12 +250,12 @@ public final class SupervisorMachine
   }
 
   private static Step<SupervisorState, SupervisorEffect> finished(
-      SupervisorState state, Watched role, SupervisorEvent.Finished finished) {
+      SupervisorState state, SupervisedRole role, SupervisorEvent.Finished finished) {
     if (finished.pid() != role.pid()) {
       return Step.refuse(state, SupervisorRefusal.OTHER_PROCESS);
     }
     return role.phase() == RolePhase.FINISHING
-        ? SupervisorCourse.terminate(state, role)
+        ? NodeLifecycle.terminate(state, role)
         : Step.refuse(state, SupervisorRefusal.OUT_OF_PHASE);
   }
 

@@ -18,7 +18,7 @@ final class SupervisorReport {
             .attribute("build", state.build())
             .attribute("installed", state.installed());
     for (String name : layout.roles()) {
-      Watched role = state.role(layout.processOf(name)).orElseThrow();
+      SupervisedRole role = state.role(layout.processOf(name)).orElseThrow();
       report.child(
           Element.builder("role")
               .attribute("name", name)
@@ -42,7 +42,7 @@ final class SupervisorReport {
         + "; "
         + (troubles.isEmpty() ? "all daemons answer" : troubles)
         + "; restarts: "
-        + state.roles().stream().mapToInt(Watched::restarts).sum();
+        + state.roles().stream().mapToInt(SupervisedRole::restarts).sum();
   }
 
   private static String word(Enum<?> phase) {

@@ -45,7 +45,7 @@ public final class SupervisorRole implements Role {
       RoleContext context,
       NodeHost host,
       Runner<SupervisorState, SupervisorEvent, SupervisorEffect> runner,
-      Looks looks) {}
+      SupervisionTimer looks) {}
 
   /** Whoever runs a supervisor. */
   public interface Owner {
@@ -84,7 +84,7 @@ public final class SupervisorRole implements Role {
                     new SupervisorMachine(),
                     SupervisorState.initial(limits, context.build(), layout.processes()),
                     SupervisorInvariants.ALL)),
-            new Looks(context.loop(), this::ticked));
+            new SupervisionTimer(context.loop(), this::ticked));
     watchdog = host().watchdog(this::watchdogFailed);
     Optional<Long> gaveUp = mark().flatMap(GiveUpMark::take);
     gaveUp.ifPresent(ago -> step(new SupervisorEvent.GaveUpBefore(ago, now()), "mark"));

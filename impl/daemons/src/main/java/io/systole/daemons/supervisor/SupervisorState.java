@@ -26,7 +26,7 @@ public record SupervisorState(
     String build,
     String installed,
     NodePhase phase,
-    ImmutableList<Watched> roles,
+    ImmutableList<SupervisedRole> roles,
     ImmutableList<Long> restarts,
     long clock,
     long awake,
@@ -38,8 +38,8 @@ public record SupervisorState(
   /** Before the beginning. */
   public static SupervisorState initial(
       SupervisorLimits limits, String build, Iterable<String> roleNames) {
-    ImmutableList.Builder<Watched> roles = ImmutableList.builder();
-    roleNames.forEach(name -> roles.add(Watched.down(name)));
+    ImmutableList.Builder<SupervisedRole> roles = ImmutableList.builder();
+    roleNames.forEach(name -> roles.add(SupervisedRole.down(name)));
     return new SupervisorState(
         limits,
         build,
@@ -55,18 +55,18 @@ public record SupervisorState(
         NodeWatchdog.closed(limits.watchdogTimeout()));
   }
 
-  public Optional<Watched> role(String name) {
+  public Optional<SupervisedRole> role(String name) {
     return Iterables.tryFind(roles, role -> role.name().equals(name)).toJavaUtil();
   }
 
   /** With one role replaced by its successor of the same name. */
-  SupervisorState with(Watched changed) {
+  SupervisorState with(SupervisedRole changed) {
     return withRoles(
         ImmutableList.copyOf(
             Lists.transform(roles, role -> role.name().equals(changed.name()) ? changed : role)));
   }
 
-  SupervisorState withRoles(ImmutableList<Watched> newRoles) {
+  SupervisorState withRoles(ImmutableList<SupervisedRole> newRoles) {
     return new SupervisorState(
         limits,
         build,

@@ -68,7 +68,7 @@ final class WatchdogRules {
   }
 
   /** A role has crashed. An executor may have started a resource since its last answer. */
-  static SupervisorState crashed(SupervisorState state, Watched role) {
+  static SupervisorState crashed(SupervisorState state, SupervisedRole role) {
     return role.name().equals(SupervisorMachine.EXECUTOR) && takesOrders(state)
         ? state.with(state.watchdog().inDoubt())
         : state;

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.systole.agents.AgentResult;
 import io.systole.agents.OperationStatus;
 import io.systole.agents.Output;
+import io.systole.daemons.log.AgentLog;
 import io.systole.node.secrets.AgentSecrets;
 import io.systole.node.secrets.Secrets;
 import java.time.Duration;

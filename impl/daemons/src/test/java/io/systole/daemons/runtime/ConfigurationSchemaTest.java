@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.common.collect.ImmutableList;
 import io.systole.cib.Finding;
 import io.systole.cib.schema.Grammar;
-import io.systole.cib.schema.WordGrammars;
+import io.systole.cib.schema.MessageGrammars;
 import io.systole.node.config.ConfigurationException;
 import io.systole.node.config.NodeConfiguration;
 import io.systole.xml.Element;
@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class ConfigurationSchemaTest {
 
   private static final Path SCHEMAS = Path.of("../../schemas");
-  private static final Grammar GRAMMAR = WordGrammars.shared().ofNode();
+  private static final Grammar GRAMMAR = MessageGrammars.shared().ofNode();
   private static final int VARIANTS = 1_000;
 
   /** What the schema can't say: whether elements, and files, fit together. */

@@ -146,7 +146,7 @@ public final class ManualNode implements RoleContext, Platform {
 
   @Override
   public String runId() {
-    return RunMark.of(NodeAgents.memory(this), log);
+    return BootId.of(NodeAgents.memory(this), log);
   }
 
   @Override

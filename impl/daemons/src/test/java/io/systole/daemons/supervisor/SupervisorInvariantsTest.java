@@ -19,8 +19,9 @@ class SupervisorInvariantsTest {
           List.of("cib", "controller"));
   private static final SupervisorState STOPPING = UP.ending(NodePhase.STOPPING, Ending.STOP, 0);
   private static final SupervisorState ENDED = STOPPING.withPhase(NodePhase.ENDED);
-  private static final Watched CIB = Watched.down("cib").starting(10, 0);
-  private static final Watched CONTROLLER = Watched.down("controller").starting(11, 0);
+  private static final SupervisedRole CIB = SupervisedRole.down("cib").starting(10, 0);
+  private static final SupervisedRole CONTROLLER =
+      SupervisedRole.down("controller").starting(11, 0);
 
   static Stream<Arguments> broken() {
     NodeWatchdog.Device armed = NodeWatchdog.Device.ARMED;

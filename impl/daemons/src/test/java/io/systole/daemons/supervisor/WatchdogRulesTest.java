@@ -176,7 +176,7 @@ class WatchdogRulesTest {
   }
 
   private void exit(String role, String installed) {
-    Watched watched = state.role(role).orElseThrow();
+    SupervisedRole watched = state.role(role).orElseThrow();
     if (watched.phase() == RolePhase.SOUGHT) {
       step(new SupervisorEvent.Missed(role, now));
     } else if (watched.phase().hasProcess()) {
@@ -205,8 +205,7 @@ class WatchdogRulesTest {
         case SupervisorEffect.ArmWatchdog _ -> done.add("open");
         case SupervisorEffect.FeedWatchdog _ -> done.add("feed");
         case SupervisorEffect.DisarmWatchdog _ -> done.add("disarm");
-        case SupervisorEffect.AskLeave _ when SupervisorCourse.isRenewing(state) ->
-            done.add("leave");
+        case SupervisorEffect.AskLeave _ when NodeLifecycle.isRenewing(state) -> done.add("leave");
         case SupervisorEffect.End(Ending why) -> done.add(why.name());
         case SupervisorEffect.Report report -> reports.add(report);
         default -> {}

@@ -19,7 +19,7 @@ public final class PowerSwitch {
   static final String MARK = "SYSTOLE_DEMO_BOOT";
 
   /** Nodes may be powered on while others are killed, but not for ever. */
-  private static final int MOST_ROUNDS = 100;
+  private static final int MAX_ROUNDS = 100;
 
   private final ProcessGroups groups = new ProcessGroups();
   private final String cluster;
@@ -46,7 +46,7 @@ public final class PowerSwitch {
   /** Kills whatever is left of the whole cluster. */
   public int offAll() throws IOException {
     int killed = 0;
-    for (int round = 0; round < MOST_ROUNDS; round++) {
+    for (int round = 0; round < MAX_ROUNDS; round++) {
       ImmutableSet<String> boots = boots(cluster + "/");
       if (boots.isEmpty()) {
         return killed;

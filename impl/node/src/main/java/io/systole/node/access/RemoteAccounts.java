@@ -30,7 +30,7 @@ public final class RemoteAccounts {
   /** Of new accounts; a line says how many its own hash has. */
   private static final int ITERATIONS = 600_000;
 
-  private static final int MOST_ITERATIONS = 10_000_000;
+  private static final int MAX_ITERATIONS = 10_000_000;
   private static final int BYTES = 32;
 
   /** What is compared with where there is no account at all. */
@@ -101,7 +101,7 @@ public final class RemoteAccounts {
   private static boolean matches(String line, String password) throws IOException {
     List<String> parts = Splitter.on(':').splitToList(line);
     Integer iterations = parts.size() == 4 ? Ints.tryParse(parts.get(1)) : null;
-    if (iterations == null || iterations < 1 || iterations > MOST_ITERATIONS) {
+    if (iterations == null || iterations < 1 || iterations > MAX_ITERATIONS) {
       throw new IOException("the account of " + parts.getFirst() + " is no USER:NUMBER:SALT:HASH");
     }
     try {

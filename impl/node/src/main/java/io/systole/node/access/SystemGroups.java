@@ -31,7 +31,8 @@ public final class SystemGroups {
    * @throws IpcException if the lists are about groups, and it is not known who is in them: to pass
    *     over what is denied to a group would show what is hidden
    */
-  public static CibUser user(String name, String effective, Cib cib, Groups groups) throws IpcException {
+  public static CibUser user(String name, String effective, Cib cib, Groups groups)
+      throws IpcException {
     if (groups instanceof Groups.Unknown unknown && !named(cib).isEmpty()) {
       throw new IpcException(
           IpcException.Kind.REFUSED,

@@ -6,7 +6,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
 import io.systole.agents.ServiceSettings;
 import io.systole.cib.Finding;
-import io.systole.cib.schema.WordGrammars;
+import io.systole.cib.schema.MessageGrammars;
 import io.systole.cluster.corosync.CorosyncConf;
 import io.systole.kernel.NodeName;
 import io.systole.node.config.NodeConfiguration.Agents;
@@ -36,7 +36,7 @@ final class ConfigurationReader {
   private static final int MAX_PORT = 65_535;
 
   /** Most faults that are told besides the first one. */
-  private static final int MOST_OTHERS = 5;
+  private static final int MAX_OTHERS = 5;
 
   private final Path file;
 
@@ -58,9 +58,9 @@ final class ConfigurationReader {
     if (!root.is("systole")) {
       return ImmutableList.of();
     }
-    return WordGrammars.shared().ofNode().judge(root).stream()
+    return MessageGrammars.shared().ofNode().judge(root).stream()
         .filter(fault -> fault.line() != line)
-        .limit(MOST_OTHERS)
+        .limit(MAX_OTHERS)
         .map(ConfigurationReader::words)
         .collect(ImmutableList.toImmutableList());
   }

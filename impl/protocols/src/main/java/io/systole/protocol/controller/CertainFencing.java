@@ -29,7 +29,7 @@ final class CertainFencing {
       return Optional.empty();
     }
     return lostNode(daemons.cib(), view.get())
-        .filter(node -> wasMember(state, node, round) && !state.presence().isFenced(node))
+        .filter(node -> wasMember(state, node, round) && !state.nodes().isFenced(node))
         .flatMap(node -> request(daemons, node, round));
   }
 
@@ -46,7 +46,7 @@ final class CertainFencing {
   }
 
   private static boolean wasMember(ControllerState state, NodeName node, Epoch round) {
-    return state.presence().lastMember().getOrDefault(node, -1L) == round.number() - 1;
+    return state.nodes().lastMember().getOrDefault(node, -1L) == round.number() - 1;
   }
 
   static Optional<NodeName> lostNode(Cib cib, View view) {

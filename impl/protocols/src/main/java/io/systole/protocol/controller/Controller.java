@@ -113,7 +113,7 @@ public final class Controller
   private static void viewChanged(StepContext step, View view) {
     DcLifecycle.stop(step);
     step.set(step.state().withHealth(step.state().health().withGroups(true)));
-    step.set(step.state().withLeadership(step.state().standing().seeing(view.quorate())));
+    step.set(step.state().withLeadership(step.state().leadership().seeing(view.quorate())));
     if (step.state().join().view().filter(old -> old.quorate() != view.quorate()).isPresent()) {
       step.set(step.state().withDaemons(step.state().daemons().pushingAnew()));
     }
@@ -132,7 +132,7 @@ public final class Controller
           VoteHandover.received(step, sender, Optional.of(moved.report()));
       case ControllerMessage.OperationOrdered order ->
           MemberOperations.ordered(step, sender, order);
-      case ControllerMessage.OrderEnded ended -> ResultReader.orderEnded(step, ended);
+      case ControllerMessage.OrderEnded ended -> ActionResults.orderEnded(step, ended);
       case ControllerMessage.ShutdownOrdered order -> NodeShutdown.ordered(step, sender, order);
     }
   }
@@ -243,7 +243,7 @@ public final class Controller
         step.state()
             .withDaemons(step.state().daemons().holding(changed.cib(), changed.nowSeconds())));
     CleanedFailures.cibChanged(step, before, changed.cib());
-    ResultReader.cibChanged(step, before, changed.cib());
+    ActionResults.cibChanged(step, before, changed.cib());
   }
 
   private static void attributeChanged(StepContext step, ControllerEvent.AttributeChanged changed) {
@@ -304,14 +304,14 @@ public final class Controller
     if (offer.isEmpty() || view.isEmpty()) {
       return;
     }
-    NodeTracker presence = step.state().presence();
+    NodeTracker presence = step.state().nodes();
     Iterator<NodeName> members = view.get().members().iterator();
     boolean known =
         members.hasNext()
             && presence.lastMember().getOrDefault(members.next(), 0L) >= offer.get().number();
     if (!known) {
       RestlessNodes.present(step, view.get().members());
-      presence = step.state().presence();
+      presence = step.state().nodes();
       step.set(
           step.state().withNodes(presence.members(offer.get().number(), view.get().members())));
     }

@@ -25,9 +25,7 @@ public final class ControllerInvariants {
         invariant("Transition", s -> TransitionInvariants.ALL.broken(s.transition()).isEmpty()),
         invariant("OneEpoch", s -> s.election().seen().equals(s.join().seen())),
         invariant("CoordinatesItsCompleteRound", ofDc((s, dc) -> coordinatesRound(s, dc))),
-        invariant(
-            "OnlyCoordinatorRuns",
-            s -> s.transition().run().isEmpty() || s.coordination().isPresent()),
+        invariant("OnlyCoordinatorRuns", s -> s.transition().run().isEmpty() || s.dc().isPresent()),
         invariant(
             "RunningMeansTransition",
             ofDc((s, dc) ->
@@ -45,7 +43,7 @@ public final class ControllerInvariants {
   }
 
   private static Predicate<ControllerState> ofDc(OfDc condition) {
-    return state -> state.coordination().stream().allMatch(dc -> condition.holds(state, dc));
+    return state -> state.dc().stream().allMatch(dc -> condition.holds(state, dc));
   }
 
   private static boolean coordinatesRound(ControllerState state, DcState dc) {

@@ -13,9 +13,9 @@ import java.util.Optional;
  * @param daemons of this node
  * @param orders that this node was given
  * @param proposals that are on their way into the CIB
- * @param presence of the other nodes, as remembered
- * @param standing of this node among the others, as remembered
- * @param coordination if this node is the DC of a complete round
+ * @param nodes of the other nodes, as remembered
+ * @param leadership of this node among the others, as remembered
+ * @param dc if this node is the DC of a complete round
  * @param earlyFencing what this node has requested before its round was complete
  * @param health the faults of this node
  */
@@ -26,9 +26,9 @@ public record ControllerState(
     LocalDaemons daemons,
     MemberOrders orders,
     ProposalQueue proposals,
-    NodeTracker presence,
-    LeadershipHistory standing,
-    Optional<DcState> coordination,
+    NodeTracker nodes,
+    LeadershipHistory leadership,
+    Optional<DcState> dc,
     EarlyFencing earlyFencing,
     OwnHealth health) {
 
@@ -70,9 +70,9 @@ public record ControllerState(
         daemons,
         orders,
         proposals,
-        presence,
-        standing,
-        coordination,
+        nodes,
+        leadership,
+        dc,
         earlyFencing,
         health);
   }
@@ -85,9 +85,9 @@ public record ControllerState(
         daemons,
         orders,
         proposals,
-        presence,
-        standing,
-        coordination,
+        nodes,
+        leadership,
+        dc,
         earlyFencing,
         health);
   }
@@ -100,9 +100,9 @@ public record ControllerState(
         daemons,
         orders,
         proposals,
-        presence,
-        standing,
-        coordination,
+        nodes,
+        leadership,
+        dc,
         earlyFencing,
         health);
   }
@@ -115,9 +115,9 @@ public record ControllerState(
         next,
         orders,
         proposals,
-        presence,
-        standing,
-        coordination,
+        nodes,
+        leadership,
+        dc,
         earlyFencing,
         health);
   }
@@ -130,9 +130,9 @@ public record ControllerState(
         daemons,
         next,
         proposals,
-        presence,
-        standing,
-        coordination,
+        nodes,
+        leadership,
+        dc,
         earlyFencing,
         health);
   }
@@ -145,9 +145,9 @@ public record ControllerState(
         daemons,
         orders,
         next,
-        presence,
-        standing,
-        coordination,
+        nodes,
+        leadership,
+        dc,
         earlyFencing,
         health);
   }
@@ -161,8 +161,8 @@ public record ControllerState(
         orders,
         proposals,
         next,
-        standing,
-        coordination,
+        leadership,
+        dc,
         earlyFencing,
         health);
   }
@@ -175,9 +175,9 @@ public record ControllerState(
         daemons,
         orders,
         proposals,
-        presence,
+        nodes,
         next,
-        coordination,
+        dc,
         earlyFencing,
         health);
   }
@@ -190,8 +190,8 @@ public record ControllerState(
         daemons,
         orders,
         proposals,
-        presence,
-        standing,
+        nodes,
+        leadership,
         Optional.of(next),
         earlyFencing,
         health);
@@ -206,8 +206,8 @@ public record ControllerState(
         daemons,
         orders,
         proposals,
-        presence,
-        standing,
+        nodes,
+        leadership,
         Optional.empty(),
         earlyFencing,
         health);
@@ -221,9 +221,9 @@ public record ControllerState(
         daemons,
         orders,
         proposals,
-        presence,
-        standing,
-        coordination,
+        nodes,
+        leadership,
+        dc,
         next,
         health);
   }
@@ -236,9 +236,9 @@ public record ControllerState(
         daemons,
         orders,
         proposals,
-        presence,
-        standing,
-        coordination,
+        nodes,
+        leadership,
+        dc,
         earlyFencing,
         next);
   }

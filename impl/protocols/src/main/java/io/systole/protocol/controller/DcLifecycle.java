@@ -63,7 +63,7 @@ final class DcLifecycle {
 
   /** This node decides nothing any more, at once. */
   static void stop(StepContext step) {
-    if (step.state().coordination().isEmpty()) {
+    if (step.state().dc().isEmpty()) {
       return;
     }
     step.set(step.state().withoutDc());
@@ -79,7 +79,7 @@ final class DcLifecycle {
   static void begin(StepContext step, JoinEffect.CompleteJoin complete) {
     View view = step.state().join().view().orElseThrow();
     MissingControllers.roundCompleted(step, view);
-    ImmutableSortedSet<NodeName> returning = step.state().presence().awaited();
+    ImmutableSortedSet<NodeName> returning = step.state().nodes().awaited();
     boolean held = !returning.isEmpty() && !anyToFence(step, view);
     if (held) {
       step.startTimer(Timer.Kind.RETURN_HOLD);
@@ -87,7 +87,7 @@ final class DcLifecycle {
     step.set(
         step.state()
             .withDc(DcState.begin(complete.epoch(), complete.confirmed(), view.quorate(), held)));
-    step.state().coordination().ifPresent(dc -> RestlessNodes.holdBack(step, dc));
+    step.state().dc().ifPresent(dc -> RestlessNodes.holdBack(step, dc));
     if (LeadershipRules.mayLead(step)) {
       CibProposer.want(step, Purpose.CONFIGURATION, newNodes(step, complete.confirmed()));
     }
@@ -100,7 +100,7 @@ final class DcLifecycle {
         .map(NodeState::new)
         .filter(NodeState::isExpectedUp)
         .flatMap(state -> state.name().stream())
-        .anyMatch(node -> !view.nodes().contains(node) && !step.state().presence().isFenced(node));
+        .anyMatch(node -> !view.nodes().contains(node) && !step.state().nodes().isFenced(node));
   }
 
   /**
@@ -160,7 +160,7 @@ final class DcLifecycle {
           .ifPresent(node -> gone(step, view, state, node, edits));
     }
     // A node that was never seen has no state. Without one it would be fenced again.
-    NodeTracker presence = step.state().presence();
+    NodeTracker presence = step.state().nodes();
     for (NodeName node : presence.fencings().keySet()) {
       if (presence.isFenced(node)
           && !view.members().contains(node)
@@ -180,13 +180,13 @@ final class DcLifecycle {
       NodeName node,
       ImmutableList.Builder<CibEdit> edits) {
     Cib cib = step.state().daemons().cib();
-    if (step.state().presence().isFenced(node)) {
+    if (step.state().nodes().isFenced(node)) {
       edits.addAll(NodeStates.fenced(state.id(), node));
       step.emit(new ControllerEffect.PurgeAttributes(node));
       return;
     }
     boolean unreachable = !view.nodes().contains(node) || NodeStates.isExpectedDown(cib, node);
-    if (!unreachable && !step.state().presence().givenUp().contains(node)) {
+    if (!unreachable && !step.state().nodes().givenUp().contains(node)) {
       return;
     }
     edits.add(
@@ -215,9 +215,7 @@ final class DcLifecycle {
   /** The members' states are in the CIB. */
   static void settled(StepContext step) {
     Optional<DcState> dc =
-        step.state()
-            .coordination()
-            .filter(coordination -> coordination.stage() == DcState.Stage.SETTLING);
+        step.state().dc().filter(coordination -> coordination.stage() == DcState.Stage.SETTLING);
     if (dc.isPresent()) {
       step.set(step.state().withDc(dc.get().at(DcState.Stage.IDLE)));
       FailureCounter.catchUp(step);
@@ -226,7 +224,7 @@ final class DcLifecycle {
 
   /** Controllers that are being restarted have had their time before scheduling. */
   static void released(StepContext step) {
-    Optional<DcState> dc = step.state().coordination().filter(DcState::held);
+    Optional<DcState> dc = step.state().dc().filter(DcState::held);
     if (dc.isEmpty()) {
       step.refuse(ControllerRefusal.TIMER_OVER);
       return;

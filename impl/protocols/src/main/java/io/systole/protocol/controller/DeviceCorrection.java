@@ -27,13 +27,13 @@ final class DeviceCorrection {
   static void held(StepContext step, Optional<Cib> held) {
     Element before = devices(step);
     step.set(step.state().withDaemons(step.state().daemons().withHeld(held)));
-    if (held.isEmpty() || devices(step).equals(before) || step.state().coordination().isEmpty()) {
+    if (held.isEmpty() || devices(step).equals(before) || step.state().dc().isEmpty()) {
       return;
     }
     FenceDeviceConfig.push(step);
     View view = step.state().join().view().orElseThrow();
     for (NodeName node : Sets.difference(step.constants().nodes().keySet(), view.nodes())) {
-      if (view.quorate() && !step.state().presence().isFenced(node)) {
+      if (view.quorate() && !step.state().nodes().isFenced(node)) {
         fenceAgain(step, node);
       }
     }
@@ -41,7 +41,7 @@ final class DeviceCorrection {
 
   /** The scheduler plans no fencing without any device, so then the DC requests it. */
   private static void fenceAgain(StepContext step, NodeName node) {
-    step.set(step.state().withNodes(step.state().presence().withoutFailures(node)));
+    step.set(step.state().withNodes(step.state().nodes().withoutFailures(node)));
     LocalDaemons daemons = step.state().daemons();
     if (!FenceDevices.all(daemons.cib().root()).isEmpty() || !daemons.has(Service.FENCER)) {
       SchedulerRequests.want(

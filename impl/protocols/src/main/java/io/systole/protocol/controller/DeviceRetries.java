@@ -84,7 +84,7 @@ final class DeviceRetries {
 
   /** The entries of a device on all members; none if this node is not the DC. */
   private static ImmutableList<SeenResult> results(StepContext step, String device) {
-    return step.state().coordination().stream()
+    return step.state().dc().stream()
         .flatMap(dc -> dc.members().stream())
         .flatMap(node -> SeenResult.of(node, step.state().daemons().cib().nodeState(node)).stream())
         .filter(result -> result.resource().equals(device))

@@ -52,7 +52,7 @@ final class FailureCounter {
 
   /** Counts failures of the time without a DC, which no DC has counted: they are newer. */
   static void catchUp(StepContext step) {
-    Optional<DcState> dc = step.state().coordination();
+    Optional<DcState> dc = step.state().dc();
     if (dc.isEmpty() || step.state().daemons().attributes().isEmpty()) {
       return;
     }
@@ -76,7 +76,7 @@ final class FailureCounter {
    * once more.
    */
   static void cleared(StepContext step, NodeName node, String attribute) {
-    if (step.state().coordination().isEmpty() || FailCountKey.ofCount(attribute).isEmpty()) {
+    if (step.state().dc().isEmpty() || FailCountKey.ofCount(attribute).isEmpty()) {
       return;
     }
     for (SeenResult result : SeenResult.of(node, step.state().daemons().cib().nodeState(node))) {

@@ -33,7 +33,7 @@ final class FencingEffectHandler {
 
   /** The graph wants {@code target} fenced. */
   static void fence(StepContext step, GraphAction action, NodeName target) {
-    Optional<DcState> dc = step.state().coordination();
+    Optional<DcState> dc = step.state().dc();
     if (dc.isEmpty()) {
       return;
     }
@@ -68,7 +68,7 @@ final class FencingEffectHandler {
 
   /** Repeats requests of the transition that the fencer has lost or declined. */
   static void askAgain(StepContext step, Predicate<NodeName> targets) {
-    Optional<DcState> dc = step.state().coordination();
+    Optional<DcState> dc = step.state().dc();
     Optional<TransitionRun> run = step.state().transition().run();
     if (dc.isEmpty() || run.isEmpty()) {
       return;
@@ -112,7 +112,7 @@ final class FencingEffectHandler {
     NodeName target = ended.target();
     long asOf = ended.epoch().number();
     boolean down = ended.succeeded() && !ended.action().equals(ON);
-    if (down && !step.state().presence().counts(target, asOf)) {
+    if (down && !step.state().nodes().counts(target, asOf)) {
       step.refuse(ControllerRefusal.STALE_FENCING);
       return;
     }
@@ -125,11 +125,11 @@ final class FencingEffectHandler {
         OwnFencing.failed(step);
       }
     }
-    Optional<DcState> dc = step.state().coordination().filter(c -> c.epoch().equals(ended.epoch()));
+    Optional<DcState> dc = step.state().dc().filter(c -> c.epoch().equals(ended.epoch()));
     Optional<Integer> action = dc.map(DcState::fencing).map(all -> all.get(target));
     if (ended.succeeded() && !down && action.isPresent()) {
       unfenced(step, target, action.get(), ended.nowSeconds());
-      dc = step.state().coordination();
+      dc = step.state().dc();
     }
     if (dc.isPresent() && action.isPresent()) {
       step.set(step.state().withDc(dc.get().notFencing(target)));
@@ -142,7 +142,7 @@ final class FencingEffectHandler {
   }
 
   private static boolean isDown(StepContext step, NodeName node) {
-    return step.state().coordination().filter(dc -> dc.fenced().contains(node)).isPresent();
+    return step.state().dc().filter(dc -> dc.fenced().contains(node)).isPresent();
   }
 
   /**
@@ -168,8 +168,7 @@ final class FencingEffectHandler {
   static void heard(StepContext step, ControllerEvent.FencingHeard heard) {
     NodeName target = heard.target();
     boolean down = isDown(heard);
-    Optional<Integer> action =
-        step.state().coordination().map(DcState::fencing).map(all -> all.get(target));
+    Optional<Integer> action = step.state().dc().map(DcState::fencing).map(all -> all.get(target));
     boolean requested = action.isPresent() || EarlyFencing.isRequested(step, target);
     // A late second report must not mark a remote node that is connected again.
     boolean awaited =
@@ -180,16 +179,14 @@ final class FencingEffectHandler {
       return;
     }
     Optional<Long> asOf = asOf(step, heard);
-    if (asOf.isEmpty() || !step.state().presence().counts(target, asOf.get())) {
+    if (asOf.isEmpty() || !step.state().nodes().counts(target, asOf.get())) {
       step.refuse(ControllerRefusal.STALE_FENCING);
       return;
     }
     succeeded(step, target, asOf.get());
     if (action.isPresent()) {
       // What the DC itself has asked for may go on for long, and is not needed any more.
-      step.state()
-          .coordination()
-          .ifPresent(dc -> step.set(step.state().withDc(dc.notFencing(target))));
+      step.state().dc().ifPresent(dc -> step.set(step.state().withDc(dc.notFencing(target))));
       step.stepTransition(
           new TransitionEvent.ActionEnded(step.state().transition().number(), action.get(), true));
     } else {
@@ -207,7 +204,7 @@ final class FencingEffectHandler {
     }
     return isReachable(step, heard.target())
         ? Optional.empty()
-        : step.state().coordination().map(dc -> dc.epoch().number());
+        : step.state().dc().map(dc -> dc.epoch().number());
   }
 
   private static boolean isReachable(StepContext step, NodeName node) {
@@ -223,9 +220,9 @@ final class FencingEffectHandler {
       RemoteFencing.succeeded(step, node, asOf);
       return;
     }
-    step.set(step.state().withNodes(step.state().presence().fenced(node, asOf)));
+    step.set(step.state().withNodes(step.state().nodes().fenced(node, asOf)));
     MissingControllers.fenced(step, node);
-    Optional<DcState> dc = step.state().coordination();
+    Optional<DcState> dc = step.state().dc();
     if (dc.isPresent()) {
       step.set(step.state().withDc(dc.get().down(node)));
       Cib cib = step.state().daemons().cib();
@@ -238,8 +235,8 @@ final class FencingEffectHandler {
   }
 
   private static void failed(StepContext step, NodeName node) {
-    step.set(step.state().withNodes(step.state().presence().fencingFailed(node)));
-    step.state().coordination().ifPresent(dc -> step.set(step.state().withDc(dc.failedToFence())));
+    step.set(step.state().withNodes(step.state().nodes().fencingFailed(node)));
+    step.state().dc().ifPresent(dc -> step.set(step.state().withDc(dc.failedToFence())));
   }
 
   /**
@@ -248,10 +245,10 @@ final class FencingEffectHandler {
    * succeeds.
    */
   static boolean waitAfterFailure(StepContext step) {
-    if (step.state().coordination().filter(DcState::fencingFailed).isEmpty()) {
+    if (step.state().dc().filter(DcState::fencingFailed).isEmpty()) {
       return false;
     }
-    int failures = step.state().presence().fencingFailures().values().stream().reduce(1, Math::max);
+    int failures = step.state().nodes().fencingFailures().values().stream().reduce(1, Math::max);
     Duration pause = TimerDurations.afterFencing(failures, step.state().daemons().options());
     step.emit(new ControllerEffect.StartTimer(Timer.of(Timer.Kind.FENCING_RETRY), pause));
     return true;

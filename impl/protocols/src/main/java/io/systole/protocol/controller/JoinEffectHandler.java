@@ -39,7 +39,8 @@ final class JoinEffectHandler {
     }
     step.startTimer(Timer.Kind.SYNCHRONISATION);
     Mandate mandate = LeadershipRules.mandate(step);
-    step.set(step.state().withLeadership(step.state().standing().ordered(wanted.epoch(), mandate)));
+    step.set(
+        step.state().withLeadership(step.state().leadership().ordered(wanted.epoch(), mandate)));
     step.emit(
         new ControllerEffect.SynchroniseCib(
             wanted.epoch(), wanted.source(), wanted.replicas(), mandate));

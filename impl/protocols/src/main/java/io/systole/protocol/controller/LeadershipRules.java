@@ -75,7 +75,7 @@ public final class LeadershipRules {
   private static Optional<Mandate> ofQuorate(StepContext step, View view, Set<NodeName> present) {
     ControllerState state = step.state();
     VoteRules rules = VoteHandover.rules(step);
-    VoteLedger ledger = state.standing().ledger();
+    VoteLedger ledger = state.leadership().ledger();
     boolean two = rules.all().size() == 2;
     if (VoteHandover.counts(step, present)) {
       Optional<Keepers> keepers =
@@ -92,9 +92,9 @@ public final class LeadershipRules {
     boolean alone =
         rules.leadsByFencing(ledger.intended(), step.self())
             && mayLeadAlone(
-                state.standing(),
+                state.leadership(),
                 Sets.difference(rules.all(), view.nodes()).stream()
-                    .allMatch(state.presence()::isFenced),
+                    .allMatch(state.nodes()::isFenced),
                 state.join().held().map(HeldCib::replicas));
     return Optional.of(Mandate.OF_QUORUM).filter(_ -> alone);
   }
@@ -105,14 +105,12 @@ public final class LeadershipRules {
    * <p>Spec: {@code Handover!Mandate}.
    */
   private static boolean isSurvivor(StepContext step, View view) {
-    LeadershipHistory standing = step.state().standing();
+    LeadershipHistory standing = step.state().leadership();
     VoteRules rules = VoteHandover.rules(step);
     Set<NodeName> absent = Sets.difference(rules.all(), view.members());
     return rules.leadsByFencing(standing.ledger().intended(), step.self())
         && mayLeadAlone(
-            standing,
-            absent.stream().anyMatch(step.state().presence()::isFenced),
-            Optional.empty());
+            standing, absent.stream().anyMatch(step.state().nodes()::isFenced), Optional.empty());
   }
 
   /**
@@ -151,8 +149,8 @@ public final class LeadershipRules {
    * The replica may run without its controller, so only a round that fails shows that it is gone.
    */
   private static boolean hasGivenUp(NodeName node, ControllerState state) {
-    Optional<ViewId> failedIn = state.standing().failedIn();
-    return (state.presence().givenUp().contains(node) || state.presence().isFenced(node))
+    Optional<ViewId> failedIn = state.leadership().failedIn();
+    return (state.nodes().givenUp().contains(node) || state.nodes().isFenced(node))
         && NodeStates.isExpectedUp(state.daemons().cib(), node)
         && failedIn.isPresent()
         && failedIn.equals(state.join().held().map(HeldCib::replicas));
@@ -161,7 +159,7 @@ public final class LeadershipRules {
   /** A synchronisation of this DC has failed. */
   static void failed(StepContext step) {
     Optional<ViewId> replicas = step.state().join().held().map(HeldCib::replicas);
-    step.set(step.state().withLeadership(step.state().standing().failingIn(replicas)));
+    step.set(step.state().withLeadership(step.state().leadership().failingIn(replicas)));
   }
 
   private static boolean isMajority(ImmutableSortedSet<NodeName> all, View view) {
@@ -179,7 +177,7 @@ public final class LeadershipRules {
       boolean all =
           ack.to().containsAll(step.constants().nodes().keySet())
               && !VoteHandover.beganNoTerm(step, ack, keepers);
-      step.set(step.state().withLeadership(step.state().standing().acknowledged(all)));
+      step.set(step.state().withLeadership(step.state().leadership().acknowledged(all)));
       VoteHandover.acknowledged(step, ack, keepers, all);
     }
   }
@@ -191,7 +189,7 @@ public final class LeadershipRules {
   static void told(StepContext step, ControllerEvent.CibStateChanged told) {
     if (told.synchronised() && told.held().summary().term().equals(told.seen())) {
       step.set(
-          step.state().withLeadership(step.state().standing().leadingIn(told.held().replicas())));
+          step.state().withLeadership(step.state().leadership().leadingIn(told.held().replicas())));
     }
   }
 
@@ -201,9 +199,9 @@ public final class LeadershipRules {
   static void beginAnew(StepContext step) {
     Optional<Epoch> round =
         step.state()
-            .coordination()
+            .dc()
             .map(DcState::epoch)
-            .filter(epoch -> step.state().standing().forPart().equals(Optional.of(epoch)));
+            .filter(epoch -> step.state().leadership().forPart().equals(Optional.of(epoch)));
     if (round.isPresent() && mayLead(step)) {
       step.stepJoin(new JoinEvent.RoundWanted(round.get()));
     }
@@ -225,7 +223,7 @@ public final class LeadershipRules {
   private static Optional<Epoch> lackingDisks(StepContext step, JoinStage stage) {
     JoinState join = step.state().join();
     return join.round()
-        .filter(round -> round.stage() == stage && step.state().standing().forPart().isEmpty())
+        .filter(round -> round.stage() == stage && step.state().leadership().forPart().isEmpty())
         .filter(_ ->
             !SickNodes.withoutDisk(step, join.view().orElseThrow()).isEmpty() && !mayLead(step))
         .map(JoinRound::epoch);

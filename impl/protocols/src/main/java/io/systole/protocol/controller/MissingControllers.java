@@ -40,7 +40,7 @@ final class MissingControllers {
   /** A node was fenced, so that nobody waits for its controller any more. */
   static void fenced(StepContext step, NodeName node) {
     keepOnly(step, other -> !other.equals(node));
-    Optional<DcState> held = step.state().coordination().filter(DcState::held);
+    Optional<DcState> held = step.state().dc().filter(DcState::held);
     if (held.isPresent() && presence(step).awaited().isEmpty()) {
       step.cancel(Timer.Kind.RETURN_HOLD);
       step.set(step.state().withDc(held.get().released()));
@@ -49,13 +49,13 @@ final class MissingControllers {
 
   /** A node's controller did not come back in time: the node has to be fenced. */
   static void giveUp(StepContext step, NodeName node) {
-    NodeTracker presence = step.state().presence();
+    NodeTracker presence = step.state().nodes();
     if (!presence.awaited().contains(node)) {
       step.refuse(ControllerRefusal.TIMER_OVER);
       return;
     }
     step.set(step.state().withNodes(presence.givingUp(node)));
-    if (step.state().coordination().isPresent()) {
+    if (step.state().dc().isPresent()) {
       String id = NodeIds.of(step, node);
       CibProposer.want(
           step,
@@ -101,7 +101,7 @@ final class MissingControllers {
   }
 
   private static NodeTracker presence(StepContext step) {
-    return step.state().presence();
+    return step.state().nodes();
   }
 
   private static void put(StepContext step, NodeTracker presence) {

@@ -42,7 +42,7 @@ public record NodeList(ImmutableSortedMap<NodeName, String> nodes, boolean minor
       return;
     }
     NodeList next = new NodeList(ImmutableSortedMap.copyOfSorted(nodes), listed.minorityQuorum);
-    step.set(step.state().withLeadership(step.state().standing().listing(next)));
+    step.set(step.state().withLeadership(step.state().leadership().listing(next)));
     VoteHandover.enter(step);
     // The present round has counted the votes of other nodes.
     step.state()

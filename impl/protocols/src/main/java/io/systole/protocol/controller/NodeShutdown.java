@@ -101,7 +101,7 @@ final class NodeShutdown {
    */
   private static boolean waitsForItsTurn(StepContext step, NodeName node) {
     ImmutableSortedSet<NodeName> members =
-        step.state().coordination().map(DcState::members).orElse(ImmutableSortedSet.of());
+        step.state().dc().map(DcState::members).orElse(ImmutableSortedSet.of());
     return step.constants().handsOver()
         && members.stream().anyMatch(member -> !isAnnounced(step, member))
         && members.stream().anyMatch(member -> !member.equals(node) && isLetGo(step, member));

@@ -20,7 +20,7 @@ final class Obstacles {
   /** The obstacle of a round of {@code present} that {@link LeadershipRules} does not let lead. */
   static Obstacle of(StepContext step, View view, Set<NodeName> present) {
     VoteRules rules = VoteHandover.rules(step);
-    Votes votes = step.state().standing().ledger().intended();
+    Votes votes = step.state().leadership().ledger().intended();
     NodeName holder = votes.holder(step.self(), rules.all());
     Set<NodeName> absent = Sets.difference(rules.all(), present);
     if (absent.contains(holder)) {
@@ -63,7 +63,7 @@ final class Obstacles {
   }
 
   private static Obstacle ofTwo(StepContext step, NodeName other) {
-    if (!step.state().standing().inStep()) {
+    if (!step.state().leadership().inStep()) {
       return new Obstacle(
           REFUSED
               + "yet: "

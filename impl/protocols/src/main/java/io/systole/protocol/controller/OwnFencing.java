@@ -39,7 +39,7 @@ final class OwnFencing {
    * on its end, so it brings that about by itself.
    */
   static void failed(StepContext step) {
-    if (step.state().coordination().filter(dc -> !dc.quorate()).isPresent()) {
+    if (step.state().dc().filter(dc -> !dc.quorate()).isPresent()) {
       stopAtOnce(step, "quorum is lost, and no fence device could fence this node");
     }
   }
@@ -49,7 +49,7 @@ final class OwnFencing {
    * restarted by a fence device may hear of the success only when it is back.
    */
   private static boolean isOfThisRun(ControllerState state, Optional<Epoch> asOf) {
-    long since = state.presence().since();
+    long since = state.nodes().since();
     if (since == 0) {
       // A new controller has been in no epoch yet. What runs here was started by an earlier one.
       return state.orders().holding();

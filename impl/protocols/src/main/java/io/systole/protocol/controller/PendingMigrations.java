@@ -38,15 +38,13 @@ final class PendingMigrations {
   static boolean hasEnded(StepContext step, SeenResult result) {
     return result.name().equals("migrate_to")
         && !result.isPending()
-        && result.key().filter(key -> ResultReader.isAwaited(step, key)).isEmpty();
+        && result.key().filter(key -> ActionResults.isAwaited(step, key)).isEmpty();
   }
 
   /** The entry of an overdue order could stay pending. A new round asks the executor. */
   static void overdue(StepContext step, GraphAction action) {
     if (action.operation().equals("migrate_to")) {
-      step.state()
-          .coordination()
-          .ifPresent(dc -> step.stepJoin(new JoinEvent.RoundWanted(dc.epoch())));
+      step.state().dc().ifPresent(dc -> step.stepJoin(new JoinEvent.RoundWanted(dc.epoch())));
     }
   }
 

@@ -35,13 +35,13 @@ final class RemoteFencing {
    * A remote node runs nothing any more. Only the DC that was in office at the request records it.
    */
   static void succeeded(StepContext step, NodeName node, long asOf) {
-    if (step.state().coordination().filter(dc -> dc.epoch().number() == asOf).isPresent()) {
+    if (step.state().dc().filter(dc -> dc.epoch().number() == asOf).isPresent()) {
       String time = Long.toString(Math.max(1, step.state().daemons().cibAtSeconds()));
       Element state =
           RemoteNodeWriter.state(step, node).with("in_ccm", "false").with("node_fenced", time);
       CibProposer.want(
           step, ProposalQueue.Purpose.UPKEEP, ImmutableList.of(RemoteNodeWriter.modify(state)));
-      step.set(step.state().withNodes(step.state().presence().withoutFailures(node)));
+      step.set(step.state().withNodes(step.state().nodes().withoutFailures(node)));
       forget(step, node);
     }
   }

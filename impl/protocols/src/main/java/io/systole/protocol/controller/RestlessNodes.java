@@ -36,7 +36,7 @@ final class RestlessNodes {
    * held back: who has been released stays so.
    */
   static void present(StepContext step, Set<NodeName> members) {
-    NodeTracker presence = step.state().presence();
+    NodeTracker presence = step.state().nodes();
     ImmutableSortedMap<NodeName, Integer> still = recent(step);
     for (NodeName member : members) {
       still = presence.isFenced(member) ? still : SortedCollections.without(still, member);
@@ -74,10 +74,10 @@ final class RestlessNodes {
   }
 
   private static ImmutableSortedMap<NodeName, Integer> recent(StepContext step) {
-    return step.state().presence().recent();
+    return step.state().nodes().recent();
   }
 
   private static void change(StepContext step, ImmutableSortedMap<NodeName, Integer> recent) {
-    step.set(step.state().withNodes(step.state().presence().fencedLately(recent)));
+    step.set(step.state().withNodes(step.state().nodes().fencedLately(recent)));
   }
 }

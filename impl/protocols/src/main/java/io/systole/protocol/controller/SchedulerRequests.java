@@ -27,7 +27,7 @@ final class SchedulerRequests {
 
   /** Something has changed that the running transition did not bring about. */
   static void want(StepContext step, String reason) {
-    Optional<DcState> dc = step.state().coordination();
+    Optional<DcState> dc = step.state().dc();
     if (dc.isEmpty()) {
       return;
     }
@@ -42,7 +42,7 @@ final class SchedulerRequests {
    * own CIB: else it would decide on a picture that it knows to be old.
    */
   static void askIfWanted(StepContext step) {
-    Optional<DcState> dc = step.state().coordination();
+    Optional<DcState> dc = step.state().dc();
     if (dc.isEmpty() || dc.get().wanted().isEmpty() || !canAsk(step, dc.get())) {
       return;
     }
@@ -80,7 +80,7 @@ final class SchedulerRequests {
         cib.root()
             .with("have-quorum", dc.quorate() ? "1" : "0")
             .with("dc-uuid", NodeIds.of(step, step.self()));
-    boolean lost = !dc.quorate() && step.state().standing().quorateOnce();
+    boolean lost = !dc.quorate() && step.state().leadership().quorateOnce();
     return lost ? root.with("no-quorum-panic", "1") : root.without("no-quorum-panic");
   }
 
@@ -136,7 +136,7 @@ final class SchedulerRequests {
   /** The scheduler is gone, and with it the answer. */
   static void lost(StepContext step) {
     step.state()
-        .coordination()
+        .dc()
         .filter(dc -> dc.stage() == Stage.ASKED)
         .ifPresent(dc ->
             step.set(
@@ -149,14 +149,12 @@ final class SchedulerRequests {
   }
 
   private static Optional<DcState> asked(StepContext step, long number) {
-    return step.state()
-        .coordination()
-        .filter(dc -> dc.stage() == Stage.ASKED && dc.asked() == number);
+    return step.state().dc().filter(dc -> dc.stage() == Stage.ASKED && dc.asked() == number);
   }
 
   /** A transition is over: what comes next depends on how. */
   static void ended(StepContext step, TransitionEffect.EndTransition end) {
-    Optional<DcState> dc = step.state().coordination();
+    Optional<DcState> dc = step.state().dc();
     if (dc.isEmpty()) {
       return;
     }
@@ -186,13 +184,13 @@ final class SchedulerRequests {
 
   /** As {@link #want}, but the running transition is finished first. */
   static void wantAfterwards(StepContext step, String reason) {
-    step.state().coordination().ifPresent(dc -> step.set(step.state().withDc(dc.wanting(reason))));
+    step.state().dc().ifPresent(dc -> step.set(step.state().withDc(dc.wanting(reason))));
   }
 
   /** It is time to ask again though nothing has happened. What is under way is finished first. */
   static void recheckDue(StepContext step) {
     String reason = "it is time to look again";
-    if (step.state().coordination().filter(dc -> dc.stage() == Stage.RUNNING).isPresent()) {
+    if (step.state().dc().filter(dc -> dc.stage() == Stage.RUNNING).isPresent()) {
       wantAfterwards(step, reason);
     } else {
       due(step, reason);
@@ -201,7 +199,7 @@ final class SchedulerRequests {
 
   /** A timer says that it is time to ask again. */
   static void due(StepContext step, String reason) {
-    Optional<DcState> dc = step.state().coordination();
+    Optional<DcState> dc = step.state().dc();
     if (dc.isEmpty()) {
       step.refuse(ControllerRefusal.TIMER_OVER);
       return;

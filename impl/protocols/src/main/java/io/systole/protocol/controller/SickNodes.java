@@ -61,8 +61,7 @@ final class SickNodes {
   /** As the DC, names the fault of each node that takes no orders. It stays until a join. */
   static void record(StepContext step) {
     ControllerState state = step.state();
-    Optional<DcState> dc =
-        state.coordination().filter(c -> c.stage() != DcState.Stage.SETTLING && !c.held());
+    Optional<DcState> dc = state.dc().filter(c -> c.stage() != DcState.Stage.SETTLING && !c.held());
     if (dc.isEmpty() || state.proposals().owesOfDc() || !SchedulerRequests.isSeen(state)) {
       return;
     }
@@ -87,7 +86,7 @@ final class SickNodes {
 
   /** A node's own report is more exact than anything that the DC can see. */
   private static String fault(StepContext step, View view, NodeName node, String written) {
-    NodeTracker presence = step.state().presence();
+    NodeTracker presence = step.state().nodes();
     Optional<String> own = reported(step, node, DAEMON_FAULT);
     if (own.isPresent() || !written.isEmpty() || presence.isFenced(node)) {
       return own.orElse(written);

@@ -51,7 +51,7 @@ final class StepContext {
   }
 
   ControllerConstants constants() {
-    return state.standing().listed().map(constants::with).orElse(constants);
+    return state.leadership().listed().map(constants::with).orElse(constants);
   }
 
   NodeName self() {

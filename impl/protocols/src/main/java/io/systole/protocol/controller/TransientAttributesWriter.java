@@ -44,9 +44,7 @@ final class TransientAttributesWriter {
     }
     all.put(node, ImmutableSortedMap.copyOf(ofNode));
     told(step, ImmutableSortedMap.copyOf(all));
-    step.state()
-        .coordination()
-        .ifPresent(dc -> step.set(step.state().withDc(dc.notOwing(node, name))));
+    step.state().dc().ifPresent(dc -> step.set(step.state().withDc(dc.notOwing(node, name))));
   }
 
   /**
@@ -54,7 +52,7 @@ final class TransientAttributesWriter {
    * if the attribute manager does not report it.
    */
   static void setBeforePlanning(StepContext step, NodeName node, String name, String value) {
-    Optional<DcState> dc = step.state().coordination();
+    Optional<DcState> dc = step.state().dc();
     if (dc.isPresent()) {
       step.emit(new ControllerEffect.UpdateAttribute(node, name, Optional.of(value)));
       step.set(step.state().withDc(dc.get().owing(node, name)));
@@ -66,7 +64,7 @@ final class TransientAttributesWriter {
    * Proposes what is missing or too much in the CIB, once all earlier changes can be seen there.
    */
   static void keep(StepContext step) {
-    Optional<DcState> dc = step.state().coordination();
+    Optional<DcState> dc = step.state().dc();
     LocalDaemons daemons = step.state().daemons();
     if (dc.isEmpty()
         || daemons.attributes().isEmpty()

@@ -62,7 +62,7 @@ final class TransitionEffectHandler {
   }
 
   private static void order(StepContext step, long transition, GraphAction action, NodeName node) {
-    Optional<DcState> coordination = step.state().coordination();
+    Optional<DcState> coordination = step.state().dc();
     if (coordination.isEmpty()
         || !coordination.get().members().contains(node)
         || UnseenStarts.forbid(step, action)

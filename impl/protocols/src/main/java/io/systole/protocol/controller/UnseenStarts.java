@@ -27,7 +27,7 @@ final class UnseenStarts {
 
   /** Whether the scheduler trusts the history of a node that cannot report. */
   static boolean arePossible(StepContext step) {
-    return step.state().presence().awaited().stream()
+    return step.state().nodes().awaited().stream()
         .flatMap(node -> step.state().daemons().cib().nodeState(node).stream())
         .anyMatch(state -> new NodeState(state).hasController());
   }
@@ -45,7 +45,7 @@ final class UnseenStarts {
     TransitionKey key =
         new TransitionKey(action.id(), transition, action.targetRc(), step.constants().uuid());
     Optional<Element> primitive = activated(action);
-    if (primitive.isEmpty() || action.node().isEmpty() || !ResultReader.isAwaited(step, key)) {
+    if (primitive.isEmpty() || action.node().isEmpty() || !ActionResults.isAwaited(step, key)) {
       return;
     }
     NodeName node = action.node().get();

@@ -36,7 +36,7 @@ final class VoteHandover {
     Optional<Keepers> keepers =
         message instanceof JoinMessage.JoinAck ack
                 && ledger(step).reports().keySet().containsAll(ack.to())
-            ? step.state().standing().keepers()
+            ? step.state().leadership().keepers()
             : Optional.empty();
     return new ControllerMessage.JoinSaid(
         message, reports ? Optional.of(ledger(step).report()) : Optional.empty(), keepers);
@@ -211,10 +211,10 @@ final class VoteHandover {
   }
 
   private static VoteLedger ledger(StepContext step) {
-    return step.state().standing().ledger();
+    return step.state().leadership().ledger();
   }
 
   private static void put(StepContext step, VoteLedger ledger) {
-    step.set(step.state().withLeadership(step.state().standing().with(ledger)));
+    step.set(step.state().withLeadership(step.state().leadership().with(ledger)));
   }
 }

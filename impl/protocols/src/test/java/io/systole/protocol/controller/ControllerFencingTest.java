@@ -96,7 +96,7 @@ class ControllerFencingTest {
                     ImmutableSortedSet.of(node(1), node(3)),
                     2,
                     true)));
-    assertTrue(cluster.at(1).state().coordination().isEmpty());
+    assertTrue(cluster.at(1).state().dc().isEmpty());
     cluster
         .at(1)
         .happen(new ControllerEvent.FenceEnded(new Epoch(1, node(1)), node(2), "off", true, ""));
@@ -151,7 +151,7 @@ class ControllerFencingTest {
         .happen(new ControllerEvent.FenceEnded(new Epoch(1, node(1)), node(2), "off", true, ""));
     cluster.story.clear();
     cluster.killController(2);
-    assertFalse(cluster.dc().state().coordination().orElseThrow().held());
+    assertFalse(cluster.dc().state().dc().orElseThrow().held());
     assertFalse(cluster.story.contains("n1 has n2 fenced: off"), cluster.story::toString);
     assertTrue(runsOn(cluster.cib.root(), 3), cluster.story::toString);
   }
@@ -160,7 +160,7 @@ class ControllerFencingTest {
   void aFencingEndsTheWaitForAController() {
     TestCluster cluster = running();
     cluster.killController(2);
-    assertTrue(cluster.dc().state().coordination().orElseThrow().held());
+    assertTrue(cluster.dc().state().dc().orElseThrow().held());
     cluster.happen(
         1,
         new ControllerEvent.FencingHeard(
@@ -195,7 +195,7 @@ class ControllerFencingTest {
         .happen(
             new ControllerEvent.ViewChanged(
                 new View(new ViewId(50, node(1)), rest, rest, 2, true)));
-    assertTrue(cluster.at(1).state().coordination().isEmpty());
+    assertTrue(cluster.at(1).state().dc().isEmpty());
     CibEdit unseen = new CibEdit.Delete("status", Element.of("node_state", "id", "2"));
     cluster.changeCib(
         ((EditResult.Applied) CibEdits.apply(cluster.cib, ImmutableList.of(unseen))).cib());
@@ -213,7 +213,7 @@ class ControllerFencingTest {
     TestCluster cluster = running();
     NodeName spare = new NodeName("spare");
     cluster.happen(1, new ControllerEvent.FencingHeard(spare, "off", true, Optional.empty()));
-    assertTrue(cluster.at(1).state().presence().isFenced(spare));
+    assertTrue(cluster.at(1).state().nodes().isFenced(spare));
     cluster.formView();
     cluster.run();
     assertEquals(Optional.empty(), cluster.cib.nodeState(spare));

@@ -67,7 +67,7 @@ class ControllerTest {
             .orElseThrow()
             .id());
     assertEquals("member", state(cluster.cib.root(), 3, "join"));
-    assertEquals(DcState.Stage.IDLE, cluster.dc().state().coordination().orElseThrow().stage());
+    assertEquals(DcState.Stage.IDLE, cluster.dc().state().dc().orElseThrow().stage());
     assertTrue(cluster.at(1).timers.containsKey(Timer.of(Timer.Kind.RECHECK)));
   }
 
@@ -138,7 +138,7 @@ class ControllerTest {
   void aControllerThatIsRestartedIsWaitedForAndNotFenced() {
     TestCluster cluster = running();
     cluster.killController(2);
-    assertTrue(cluster.dc().state().coordination().orElseThrow().held());
+    assertTrue(cluster.dc().state().dc().orElseThrow().held());
     cluster.story.clear();
     cluster.restartController(2, 2);
     assertFalse(String.join("\n", cluster.story).contains("fenced"));
@@ -178,7 +178,7 @@ class ControllerTest {
     assertTrue(cluster.at(1).state().transition().run().isPresent());
     cluster.at(1).happen(new ControllerEvent.EpochSeen(new Epoch(7, new NodeName("n9"))));
     assertTrue(cluster.at(1).state().transition().run().isEmpty());
-    assertTrue(cluster.at(1).state().coordination().isEmpty());
+    assertTrue(cluster.at(1).state().dc().isEmpty());
     cluster.run();
     assertEquals(new Epoch(8, node(1)), cluster.dc().state().seen());
   }
@@ -407,13 +407,13 @@ class ControllerTest {
   void theLastNodeAsksForNoTermWhileOnlyTheEnginesOfTheOthersRun() {
     TestCluster cluster = running();
     for (int node = 3; node > 1; node--) {
-      assertEquals(Optional.empty(), cluster.at(1).state().standing().forPart());
+      assertEquals(Optional.empty(), cluster.at(1).state().leadership().forPart());
       change(
           cluster,
           "status",
           Element.of("node_state", "id", Integer.toString(node), "expected", "down"));
       cluster.killController(node);
     }
-    assertTrue(cluster.at(1).state().standing().forPart().isPresent());
+    assertTrue(cluster.at(1).state().leadership().forPart().isPresent());
   }
 }

@@ -17,7 +17,7 @@ class NodeListTest {
           new NodeList(ImmutableSortedMap.of(node(1), "1", node(4), "2"), false));
 
   private static String counted(TestCluster cluster) {
-    return cluster.at(1).state().standing().listed().orElseThrow().nodes().toString();
+    return cluster.at(1).state().leadership().listed().orElseThrow().nodes().toString();
   }
 
   @Test

@@ -41,7 +41,7 @@ class RemoteFencingTest {
   @Test
   void aSuccessMarksTheNodeAndVoidsAllThatIsKnownOfIt() throws Exception {
     StepContext step = dc(remote("", ""));
-    step.set(step.state().withNodes(step.state().presence().fencingFailed(REMOTE)));
+    step.set(step.state().withNodes(step.state().nodes().fencingFailed(REMOTE)));
 
     RemoteFencing.succeeded(step, REMOTE, EPOCH.number());
 
@@ -49,7 +49,7 @@ class RemoteFencingTest {
         List.of(modified("in_ccm='false' node_fenced='77'"), HistoryEdits.dropAll("r")),
         step.state().proposals().waiting().stream().flatMap(b -> b.edits().stream()).toList());
     assertEquals(List.of(new ControllerEffect.PurgeAttributes(REMOTE)), step.end().effects());
-    assertEquals(Map.of(), step.state().presence().fencingFailures());
+    assertEquals(Map.of(), step.state().nodes().fencingFailures());
   }
 
   @Test
@@ -77,8 +77,7 @@ class RemoteFencingTest {
     StepContext step =
         dc(host(connection(monitor)) + remote("connection_host='" + holder + "'", ""));
 
-    assertEquals(
-        empty, RemoteFencing.isEmpty(step, step.state().coordination().orElseThrow(), REMOTE));
+    assertEquals(empty, RemoteFencing.isEmpty(step, step.state().dc().orElseThrow(), REMOTE));
   }
 
   @ParameterizedTest

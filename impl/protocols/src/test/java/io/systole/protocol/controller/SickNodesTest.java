@@ -75,7 +75,7 @@ class SickNodesTest {
 
     cluster.withoutExecutor.clear();
     cluster.happen(1, new ControllerEvent.Connected(Service.EXECUTOR));
-    assertEquals(3, cluster.dc().state().coordination().orElseThrow().members().size());
+    assertEquals(3, cluster.dc().state().dc().orElseThrow().members().size());
     assertEquals("", fault(1));
     assertFalse(cluster.story.toString().contains("fenced"));
   }
@@ -167,7 +167,7 @@ class SickNodesTest {
     cluster.replicasAnswer = true;
     cluster.formView();
     assertFalse(cluster.mandate.leads());
-    assertFalse(cluster.at(2).state().standing().inStep());
+    assertFalse(cluster.at(2).state().leadership().inStep());
   }
 
   @Test

@@ -25,7 +25,7 @@ class StaleResultsTest {
         new ControllerEvent.Executed(
             old, 0, TestResults.result(TestCluster.node(2), operation, old, 0)));
 
-    assertTrue(cluster.at(1).state().coordination().orElseThrow().wanted().contains("not awaited"));
+    assertTrue(cluster.at(1).state().dc().orElseThrow().wanted().contains("not awaited"));
   }
 
   @Test

@@ -286,7 +286,7 @@ final class TestCluster {
 
   Node dc() {
     return nodes.values().stream()
-        .filter(node -> node.state().coordination().isPresent())
+        .filter(node -> node.state().dc().isPresent())
         .reduce((one, other) -> {
           throw new IllegalStateException("two DCs: " + one.name + " and " + other.name);
         })

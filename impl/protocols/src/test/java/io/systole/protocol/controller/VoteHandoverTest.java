@@ -212,6 +212,7 @@ class VoteHandoverTest {
     cluster.votes.put(node(1), Optional.of(Votes.NONE.moved(node(1), node(3))));
     start(1, 2);
     assertEquals(
-        new Votes.Entry(2, node(1)), cluster.at(2).state().standing().ledger().known().of(node(1)));
+        new Votes.Entry(2, node(1)),
+        cluster.at(2).state().leadership().ledger().known().of(node(1)));
   }
 }

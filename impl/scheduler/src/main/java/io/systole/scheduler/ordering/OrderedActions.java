@@ -12,8 +12,8 @@ import java.util.Map;
 /** The actions with what is needed, possible and in which order. The fifth phase's value. */
 public final class OrderedActions {
 
-  /** A chain takes a further pass for each clone in it that has {@link VainStarts}. */
-  private static final int MOST_PASSES = 5;
+  /** A chain takes a further pass for each clone in it that has {@link BlockedCloneStarts}. */
+  private static final int MAX_PASSES = 5;
 
   private final ActionGraph graph;
   private final ImmutableMap<Action, Map<String, String>> told;
@@ -25,7 +25,7 @@ public final class OrderedActions {
 
   /** Resources to which nothing happens may have no links. */
   public static OrderedActions of(Actions actions) {
-    return of(actions, Calm.ordersThatMatter(actions));
+    return of(actions, UnchangedResources.ordersThatMatter(actions));
   }
 
   /** The same actions and flags, with the links that have no effect, too. */
@@ -36,8 +36,8 @@ public final class OrderedActions {
   private static OrderedActions of(Actions actions, List<Order> asked) {
     List<Order> orders = asked;
     ActionGraph graph = propagate(actions, orders);
-    for (int pass = 1; pass < MOST_PASSES; pass++) {
-      VainStarts vain = new VainStarts(graph);
+    for (int pass = 1; pass < MAX_PASSES; pass++) {
+      BlockedCloneStarts vain = new BlockedCloneStarts(graph);
       if (!vain.restartBy(orders)) {
         break;
       }

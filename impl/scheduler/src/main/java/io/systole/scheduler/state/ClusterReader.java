@@ -193,9 +193,4 @@ final class ClusterReader {
           new ClusterState.FailedOperation(resource, node, HistoryEntry.of(entry.xml())));
     }
   }
-
-  /** Sets what a resource shall become, whatever was wanted before. */
-  static void setNextRole(Resource resource, Role role) {
-    resource.status.nextRole = role;
-  }
 }

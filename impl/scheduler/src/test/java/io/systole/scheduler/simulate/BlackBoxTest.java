@@ -29,7 +29,7 @@ class BlackBoxTest {
   private static final int CLUSTERS = Integer.getInteger("systole.blackbox", 40);
 
   /** A case may differ if the tool's version decides otherwise than the suite has it; few may. */
-  private static final int MOST_DIFFERENT_PERCENT = 5;
+  private static final int MAX_DIFFERENT_PERCENT = 5;
 
   @TempDir Path folder;
 
@@ -88,6 +88,6 @@ class BlackBoxTest {
     System.out.println(
         compared + " simulations compared, " + different.size() + " differ: " + different);
     assertEquals(
-        true, different.size() * 100 <= compared * MOST_DIFFERENT_PERCENT, different::toString);
+        true, different.size() * 100 <= compared * MAX_DIFFERENT_PERCENT, different::toString);
   }
 }

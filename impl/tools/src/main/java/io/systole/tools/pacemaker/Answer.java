@@ -13,24 +13,24 @@ import java.util.List;
 import org.apache.commons.cli.CommandLine;
 
 /** What a command answers, as lines for a person or as elements for a program. */
-final class Answer {
+public final class Answer {
 
   private final Context context;
   private final boolean xml;
   private final List<Element> elements = new ArrayList<>();
   private final List<String> warnings = new ArrayList<>();
 
-  Answer(Context context, CommandLine line) throws AdminException {
+  public Answer(Context context, CommandLine line) throws AdminException {
     this.context = context;
     this.xml = OutputFormat.of(line) == OutputFormat.XML;
   }
 
-  boolean isXml() {
+  public boolean isXml() {
     return xml;
   }
 
   /** Adds a part, which is the same in both forms. */
-  void add(String line, Element element) {
+  public void add(String line, Element element) {
     if (xml) {
       elements.add(element);
     } else {
@@ -39,7 +39,7 @@ final class Answer {
   }
 
   /** Adds a part that has several lines, or none. */
-  void add(Bullets text, List<Element> parts) {
+  public void add(Bullets text, List<Element> parts) {
     if (xml) {
       elements.addAll(parts);
     } else {
@@ -48,19 +48,19 @@ final class Answer {
   }
 
   /** Adds what only a program receives. */
-  void add(Element element) {
+  public void add(Element element) {
     elements.add(element);
   }
 
   /** Adds what only a person receives. */
-  void note(String line) {
+  public void note(String line) {
     if (!xml) {
       context.terminal().line(line);
     }
   }
 
   /** Adds a problem that does not make the command fail. */
-  void warn(String problem) {
+  public void warn(String problem) {
     if (xml) {
       warnings.add(problem);
     } else {
@@ -69,11 +69,11 @@ final class Answer {
   }
 
   /** Adds a document, which a program receives as text in an element of this name. */
-  void addDocument(String name, Element document) {
+  public void addDocument(String name, Element document) {
     addDocument(name, Xml.writeBare(document));
   }
 
-  void addDocument(String name, String text) {
+  public void addDocument(String name, String text) {
     if (xml) {
       elements.add(Element.builder(name).text(text).build());
     } else {
@@ -81,7 +81,7 @@ final class Answer {
     }
   }
 
-  ExitCode end(ExitCode code) {
+  public ExitCode end(ExitCode code) {
     if (!warnings.isEmpty()) {
       PacemakerResults.printFailure(context, elements, code, warnings.toArray(String[]::new));
     } else if (xml) {
@@ -91,7 +91,7 @@ final class Answer {
   }
 
   /** Ends a command that has failed after parts of its answer, in words that need no remedy. */
-  ExitCode fail(ExitCode code, String why) throws AdminException {
+  public ExitCode fail(ExitCode code, String why) throws AdminException {
     if (!xml) {
       throw new ToolException(code, why, "");
     }

@@ -3,7 +3,7 @@ package io.systole.tools.pacemaker;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
-import io.systole.daemons.scheduler.HostedCommands;
+import io.systole.daemons.commands.HostedCommands;
 import io.systole.tools.ExitCode;
 import io.systole.tools.Terminal;
 import java.io.PrintStream;

@@ -14,16 +14,16 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 
 /** Documents that a command is given. */
-final class Documents {
+public final class Documents {
 
   private Documents() {}
 
   /** Reads a file, or standard input where {@code file} is {@code -}. */
-  static Element read(String file) throws AdminException {
+  public static Element read(String file) throws AdminException {
     return read(file, false);
   }
 
-  static Element readCommented(String file) throws AdminException {
+  public static Element readCommented(String file) throws AdminException {
     return read(file, true);
   }
 
@@ -41,11 +41,11 @@ final class Documents {
   }
 
   /** Reads what stands on the command line. */
-  static Element parse(String text) throws AdminException {
+  public static Element parse(String text) throws AdminException {
     return withoutComments(parseCommented(text));
   }
 
-  static Element parseCommented(String text) throws AdminException {
+  public static Element parseCommented(String text) throws AdminException {
     try {
       return Xml.parseCommented(
           new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)), XmlLimits.FILE);
@@ -54,7 +54,7 @@ final class Documents {
     }
   }
 
-  static Element withoutComments(Element element) {
+  public static Element withoutComments(Element element) {
     return element.descendants().noneMatch(each -> each.is(Xml.COMMENT))
         ? element
         : element.withChildren(
@@ -65,7 +65,7 @@ final class Documents {
   }
 
   /** The digest in a patchset. It leaves out who has written the document, and when. */
-  static String digest(Element document) {
+  public static String digest(Element document) {
     return md5(
         Xml.write(document)
             .replaceAll(
@@ -74,7 +74,7 @@ final class Documents {
 
   /** Pacemaker keeps MD5 for these sums, which tell documents apart and protect nothing. */
   @SuppressWarnings("deprecation")
-  static String md5(String text) {
+  public static String md5(String text) {
     return Hashing.md5().hashString(text, StandardCharsets.UTF_8).toString();
   }
 

@@ -8,7 +8,7 @@ import io.systole.tools.Context;
 import io.systole.xml.Element;
 
 /** Which node a command means that names none. */
-final class LocalNode {
+public final class LocalNode {
 
   /** Set for an agent whose container runs on another node than the agent itself. */
   private static final String HOST = "OCF_RESKEY_CRM_meta_on_node";
@@ -16,7 +16,7 @@ final class LocalNode {
   private LocalNode() {}
 
   /** The node that was named, or else the one that the command, or its agent, runs on. */
-  static String orNamed(Context context, String named) throws AdminException {
+  public static String orNamed(Context context, String named) throws AdminException {
     if (!named.isEmpty()) {
       return named;
     }
@@ -25,7 +25,7 @@ final class LocalNode {
   }
 
   /** A node's name as the daemons spell it. The name of this node needs no request. */
-  static String spelling(Context context, String name) throws AdminException {
+  public static String spelling(Context context, String name) throws AdminException {
     String self = context.configuration().node().value();
     if (NodeName.same(name, self)) {
       return self;

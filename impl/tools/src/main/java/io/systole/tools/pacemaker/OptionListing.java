@@ -10,7 +10,7 @@ import io.systole.scheduler.display.Bullets;
 import io.systole.xml.Element;
 
 /** The options of one kind, described as the parameters of an agent. Front ends read that. */
-enum OptionListing {
+public enum OptionListing {
   CLUSTER(OptionScope.CLUSTER, "cluster-options", "Cluster options"),
   PRIMITIVE(OptionScope.RESOURCE, "primitive-meta", "Resource meta-attributes"),
   FENCING(OptionScope.FENCING, "fence-attributes", "Parameters of all fence devices");
@@ -26,7 +26,7 @@ enum OptionListing {
   }
 
   /** Answers {@code --list-options}. A program always receives the deprecated options, too. */
-  void add(Answer answer, boolean deprecated) {
+  public void add(Answer answer, boolean deprecated) {
     Bullets text = new Bullets();
     text.begin(title);
     for (CibOption option : scope.options()) {

@@ -12,6 +12,23 @@ import io.systole.tools.Help;
 import io.systole.tools.OutputFormat;
 import io.systole.tools.Terminal;
 import io.systole.tools.ToolException;
+import io.systole.tools.pacemaker.attribute.AttributeTool;
+import io.systole.tools.pacemaker.attribute.PromotionTool;
+import io.systole.tools.pacemaker.attribute.StandbyTool;
+import io.systole.tools.pacemaker.attribute.UpdaterTool;
+import io.systole.tools.pacemaker.cib.CibTool;
+import io.systole.tools.pacemaker.cib.DiffTool;
+import io.systole.tools.pacemaker.cib.ShadowTool;
+import io.systole.tools.pacemaker.cib.VerifyTool;
+import io.systole.tools.pacemaker.fencing.DlmFencingTool;
+import io.systole.tools.pacemaker.fencing.FencingTool;
+import io.systole.tools.pacemaker.monitor.MonitorTool;
+import io.systole.tools.pacemaker.resource.FailCountTool;
+import io.systole.tools.pacemaker.resource.ResourceTool;
+import io.systole.tools.pacemaker.rule.DateTool;
+import io.systole.tools.pacemaker.rule.RuleTool;
+import io.systole.tools.pacemaker.secret.SecretTool;
+import io.systole.tools.pacemaker.ticket.TicketTool;
 import io.systole.tools.report.ReportCommand;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -33,7 +50,7 @@ public final class PacemakerCommands {
   private final Terminal terminal;
   private final UnaryOperator<String> environment;
 
-  PacemakerCommands(
+  public PacemakerCommands(
       Iterable<PacemakerCommand> commands, Terminal terminal, UnaryOperator<String> environment) {
     ImmutableSortedMap.Builder<String, PacemakerCommand> byName = ImmutableSortedMap.naturalOrder();
     commands.forEach(command -> byName.put(command.name(), command));
@@ -76,7 +93,7 @@ public final class PacemakerCommands {
         new VerifyTool());
   }
 
-  ExitCode run(List<String> args) {
+  public ExitCode run(List<String> args) {
     PacemakerCommand command = args.isEmpty() ? null : commands.get(args.getFirst());
     if (command == null) {
       terminal.err().println("there are the commands " + String.join(", ", commands.keySet()));

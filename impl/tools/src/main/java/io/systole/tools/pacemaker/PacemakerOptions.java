@@ -14,29 +14,29 @@ import org.apache.commons.cli.Option;
 import org.apache.commons.cli.Options;
 
 /** Makes options, and reads what was given. */
-final class PacemakerOptions {
+public final class PacemakerOptions {
 
   /** Where the result goes, of commands that can write for programs. */
-  static final String OUTPUT_TO = "output-to";
+  public static final String OUTPUT_TO = "output-to";
 
   private final Options options = new Options();
 
   /** An option without a value. */
-  PacemakerOptions flag(String letter, String name, String what) {
+  public PacemakerOptions flag(String letter, String name, String what) {
     Option.Builder option = letter.isEmpty() ? Option.builder() : Option.builder(letter);
     options.addOption(option.longOpt(name).desc(what).get());
     return this;
   }
 
   /** An option with a value. */
-  PacemakerOptions value(String letter, String name, String argument, String what) {
+  public PacemakerOptions value(String letter, String name, String argument, String what) {
     Option.Builder option = letter.isEmpty() ? Option.builder() : Option.builder(letter);
     options.addOption(option.longOpt(name).hasArg().argName(argument).desc(what).get());
     return this;
   }
 
   /** An option that may have a value, or go without. */
-  PacemakerOptions optional(String letter, String name, String argument, String what) {
+  public PacemakerOptions optional(String letter, String name, String argument, String what) {
     options.addOption(
         Option.builder(letter)
             .longOpt(name)
@@ -49,18 +49,19 @@ final class PacemakerOptions {
   }
 
   /** Another name for options without a value. With none it has no effect. */
-  PacemakerOptions flagAlias(String letter, String name, String... meaning) {
+  public PacemakerOptions flagAlias(String letter, String name, String... meaning) {
     return valueAlias(letter, name, "", meaning);
   }
 
   /** Another name for options of which the last takes the value. With none it has no effect. */
-  PacemakerOptions valueAlias(String letter, String name, String argument, String... meaning) {
+  public PacemakerOptions valueAlias(
+      String letter, String name, String argument, String... meaning) {
     options.addOption(new OptionAlias(letter, name, argument, ImmutableList.copyOf(meaning)));
     return this;
   }
 
   /** The older names of options that the commands for attributes share. */
-  PacemakerOptions addOlderNames() {
+  public PacemakerOptions addOlderNames() {
     return flagAlias("", "get-value", "--query")
         .flagAlias("", "delete-attr", "--delete")
         .flagAlias("Q", "silent", "--quiet")
@@ -68,16 +69,16 @@ final class PacemakerOptions {
   }
 
   /** The option that all commands have that can write for programs. */
-  PacemakerOptions addFormat() {
+  public PacemakerOptions addFormat() {
     options.addOption(OutputFormat.option());
     return value("", OUTPUT_TO, "FILE", "Write the result there; - is standard output.");
   }
 
-  Options get() {
+  public Options get() {
     return options;
   }
 
-  static String needed(CommandLine line, String name) throws AdminException {
+  public static String needed(CommandLine line, String name) throws AdminException {
     String value = line.getOptionValue(name);
     if (value == null) {
       throw AdminException.usage("--" + name + " is missing", "See --help.");
@@ -86,7 +87,7 @@ final class PacemakerOptions {
   }
 
   /** The one of these options that was given: a command does one thing at a time. */
-  static String theOne(CommandLine line, String... names) throws AdminException {
+  public static String theOne(CommandLine line, String... names) throws AdminException {
     String given = null;
     for (String name : names) {
       if (line.hasOption(name)) {
@@ -105,7 +106,7 @@ final class PacemakerOptions {
   }
 
   /** The value of an option that is a time, such as {@code 30} or {@code 2min}. */
-  static Optional<Duration> time(CommandLine line, String name) throws AdminException {
+  public static Optional<Duration> time(CommandLine line, String name) throws AdminException {
     String value = line.getOptionValue(name);
     if (value == null) {
       return Optional.empty();
@@ -119,7 +120,7 @@ final class PacemakerOptions {
   }
 
   /** The names that {@code --pattern} matches. */
-  static Predicate<String> pattern(CommandLine line) throws AdminException {
+  public static Predicate<String> pattern(CommandLine line) throws AdminException {
     String text = needed(line, "pattern");
     PosixPattern pattern =
         PosixPattern.compile(text)

@@ -8,14 +8,14 @@ import io.systole.xml.Xml;
 import java.util.List;
 
 /** Results for programs in Pacemaker's envelope. */
-final class PacemakerResults {
+public final class PacemakerResults {
 
   private static final String API_VERSION = "2.30";
 
   private PacemakerResults() {}
 
   /** Writes a result, and how the command ends. */
-  static void print(Context context, List<Element> content, ExitCode code) {
+  public static void print(Context context, List<Element> content, ExitCode code) {
     print(context.terminal(), context.request(), content, code);
   }
 
@@ -24,12 +24,14 @@ final class PacemakerResults {
    *
    * @param request the whole command line
    */
-  static void print(Terminal terminal, String request, List<Element> content, ExitCode code) {
+  public static void print(
+      Terminal terminal, String request, List<Element> content, ExitCode code) {
     print(terminal, request, content, status(code).build());
   }
 
   /** Writes what there is of a result, and why the command has failed. */
-  static void printFailure(Context context, List<Element> content, ExitCode code, String... why) {
+  public static void printFailure(
+      Context context, List<Element> content, ExitCode code, String... why) {
     Element.Builder errors = Element.builder("errors");
     for (String error : why) {
       errors.child(Element.builder("error").text(error).build());

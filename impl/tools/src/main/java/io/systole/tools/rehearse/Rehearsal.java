@@ -30,13 +30,13 @@ final class Rehearsal {
   private static final int MAX_CANDIDATES = 60;
 
   private final Element cib;
-  private final Stage stage;
-  private final Map<Remedy, Optional<Stage>> changed = new HashMap<>();
-  private final SetMultimap<Breakage, String> stoppedAlone = HashMultimap.create();
+  private final SettledCluster stage;
+  private final Map<Remedy, Optional<SettledCluster>> changed = new HashMap<>();
+  private final SetMultimap<Failure, String> stoppedAlone = HashMultimap.create();
   private final Map<List<Object>, Stoppage> stoppages = new LinkedHashMap<>();
   private final Map<String, Outage> outages = new TreeMap<>();
   private final Groups groups = new Groups();
-  private final Supplier<Stage> complete;
+  private final Supplier<SettledCluster> complete;
   private Optional<Worst> worst = Optional.empty();
 
   /**
@@ -70,7 +70,7 @@ final class Rehearsal {
   }
 
   /** The single failure that stops most services, or else has the longest outage. */
-  record Worst(Breakage failure, Trial.Result result) {
+  record Worst(Failure failure, Trial.Result result) {
     static final Comparator<Worst> ORDER =
         Comparator.<Worst>comparingInt(one -> one.result.stopped().size())
             .thenComparingLong(one -> one.result.outages().values().stream().reduce(0L, Math::max));
@@ -78,7 +78,7 @@ final class Rehearsal {
 
   Rehearsal(Element cib, long now) {
     this.cib = cib;
-    this.stage = new Stage(cib, now);
+    this.stage = new SettledCluster(cib, now);
     this.complete = Suppliers.memoize(stage::complete);
   }
 
@@ -87,9 +87,9 @@ final class Rehearsal {
    * percentage.
    */
   Findings run(int pairs, IntConsumer progress) {
-    ImmutableList<Breakage> all = Breakage.all(stage.cluster());
+    ImmutableList<Failure> all = Failure.all(stage.cluster());
     long possible = (long) all.size() * all.size();
-    List<List<Breakage>> courses = new ArrayList<>(Lists.partition(all, 1));
+    List<List<Failure>> courses = new ArrayList<>(Lists.partition(all, 1));
     (possible <= pairs
             ? LongStream.range(0, possible)
             : new Random(1).longs(0, possible).distinct().limit(pairs).sorted())
@@ -115,9 +115,9 @@ final class Rehearsal {
     return worst;
   }
 
-  private void play(List<Breakage> failures) {
+  private void play(List<Failure> failures) {
     Trial.Result result = stage.play(failures);
-    List<String> words = failures.stream().map(Breakage::text).toList();
+    List<String> words = failures.stream().map(Failure::text).toList();
     boolean single = failures.size() == 1;
     List<String> stopped =
         result.stopped().stream()
@@ -167,7 +167,7 @@ final class Rehearsal {
    * The failures come right after the change, so that the service cannot just move out of their
    * way.
    */
-  private List<String> remedies(String service, List<Breakage> failures) {
+  private List<String> remedies(String service, List<Failure> failures) {
     Element settled = stage.cluster().cib();
     return Remedy.candidates(cib, service).stream()
         .limit(MAX_CANDIDATES)

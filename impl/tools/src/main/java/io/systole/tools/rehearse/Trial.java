@@ -31,7 +31,7 @@ final class Trial implements Playthrough.Conditions {
   /** Corosync's default token and consensus times. */
   private static final long LOSS_NOTICED_MILLIS = 6_600;
 
-  private final Stage stage;
+  private final SettledCluster stage;
   private final List<OperationSpec> failing = new ArrayList<>();
   private final Set<String> brokenDevices = new TreeSet<>();
   private final Set<String> unnoticed = new TreeSet<>();
@@ -53,7 +53,7 @@ final class Trial implements Playthrough.Conditions {
       long noticedMillis,
       ImmutableList<Playthrough.Timed> steps) {}
 
-  Trial(Stage stage, ClusterState cluster) {
+  Trial(SettledCluster stage, ClusterState cluster) {
     this.stage = stage;
     this.cluster = cluster;
   }
@@ -73,7 +73,7 @@ final class Trial implements Playthrough.Conditions {
     return stage.millis(action);
   }
 
-  Result suffer(Breakage failure) {
+  Result suffer(Failure failure) {
     ClusterState before = cluster;
     noticedMillis = 0;
     switch (failure.kind()) {

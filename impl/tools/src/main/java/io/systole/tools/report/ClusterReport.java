@@ -37,7 +37,7 @@ record ClusterReport(TimeSpan span, ImmutableSortedMap<String, Element> nodes) {
   private static final int DEFAULT_MEGABYTES = 50;
 
   /** Leaves room for the escapes of XML below the limit of a document. */
-  private static final long MOST_PER_NODE = 20_000_000;
+  private static final long MAX_PER_NODE = 20_000_000;
 
   /** Decisions, their causes and their results; not the routine. */
   private static final Pattern EVENT =
@@ -74,7 +74,7 @@ record ClusterReport(TimeSpan span, ImmutableSortedMap<String, Element> nodes) {
     TimeSpan span = TimeSpan.of(line, ZonedDateTime.now(ZoneId.systemDefault()));
     String self = context.configuration().node().value();
     List<String> names = line.hasOption("single-node") ? List.of(self) : names(context, line);
-    long share = Math.min(MOST_PER_NODE, limit(line) / Math.max(1, names.size()));
+    long share = Math.min(MAX_PER_NODE, limit(line) / Math.max(1, names.size()));
     List<String> patterns =
         line.hasOption("hide") ? List.of(line.getOptionValues("hide")) : List.of();
     Predicate<String> hidden = matching(patterns);

@@ -74,7 +74,7 @@ final class CreateCommand implements Command {
     NewResource resource = new NewResource(words.getFirst(), agent, catalog.describe(agent));
     Map<String, String> parameters = pairs(words.subList(2, words.size()));
     if (!line.hasOption("force")) {
-      check(context, resource, parameters);
+      check(resource, parameters);
     }
     Element element = element(resource, parameters, line);
     if (line.hasOption("dry-run")) {
@@ -104,7 +104,7 @@ final class CreateCommand implements Command {
     return pairs;
   }
 
-  private static void check(Context context, NewResource resource, Map<String, String> parameters)
+  private static void check(NewResource resource, Map<String, String> parameters)
       throws AdminException {
     for (String name : parameters.keySet()) {
       if (!resource.knows(name)) {

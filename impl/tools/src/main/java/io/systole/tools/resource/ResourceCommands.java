@@ -7,7 +7,7 @@ import io.systole.admin.access.CibFragments;
 import io.systole.tools.Command;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
-import io.systole.tools.pacemaker.ResourceCleanup;
+import io.systole.tools.pacemaker.resource.ResourceCleanup;
 import io.systole.tools.status.ClusterStatus;
 import io.systole.tools.status.ClusterStatus.Resource;
 import io.systole.xml.Element;

@@ -20,7 +20,7 @@ import org.apache.commons.cli.CommandLine;
 /** Times how long plans take, for all the CIBs in a folder. */
 final class Profile {
 
-  private static final int MOST_REPETITIONS = 100_000;
+  private static final int MAX_REPETITIONS = 100_000;
 
   private Profile() {}
 
@@ -52,7 +52,7 @@ final class Profile {
   private static int repetitions(String text) throws AdminException {
     try {
       int number = Integer.parseInt(text);
-      if (number > 0 && number <= MOST_REPETITIONS) {
+      if (number > 0 && number <= MAX_REPETITIONS) {
         return number;
       }
     } catch (NumberFormatException e) {
@@ -64,7 +64,7 @@ final class Profile {
   private static AdminException badRepetitions(String text) {
     return AdminException.usage(
         "--repeat '" + text + "' is no number of repetitions",
-        "Give a whole number from 1 to " + MOST_REPETITIONS + ".");
+        "Give a whole number from 1 to " + MAX_REPETITIONS + ".");
   }
 
   private static List<Path> files(String folder) throws AdminException {

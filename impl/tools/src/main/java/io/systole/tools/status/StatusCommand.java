@@ -61,9 +61,9 @@ public final class StatusCommand implements Command {
             : AlertResults.of(context.cluster(), cib);
     Terminal terminal = context.terminal();
     if (xml) {
-      terminal.document(Xml.writeIndented(StatusXml.of(status, alerts)));
+      terminal.document(Xml.writeIndented(SummaryXml.of(status, alerts)));
     } else {
-      new StatusText(terminal).lines(status).forEach(terminal::line);
+      new SummaryText(terminal).lines(status).forEach(terminal::line);
       if (context.redirection().isEmpty()) {
         FailingFencings.of(context.cluster(), cib).forEach(terminal::line);
         WatchdogRefusals.lines(context.cluster(), cib).forEach(terminal::line);
@@ -130,7 +130,7 @@ public final class StatusCommand implements Command {
   /** Draws the whole status in the place of the last one. */
   public static synchronized void show(Terminal terminal, Element cib) {
     terminal.clear();
-    new StatusText(terminal).lines(ClusterStatus.of(cib)).forEach(terminal::line);
+    new SummaryText(terminal).lines(ClusterStatus.of(cib)).forEach(terminal::line);
     terminal.line("");
     terminal.out().flush();
   }

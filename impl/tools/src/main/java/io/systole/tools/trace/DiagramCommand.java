@@ -17,7 +17,7 @@ import org.apache.commons.cli.Options;
 public final class DiagramCommand implements Command {
 
   /** What has more rows nobody can read. */
-  private static final int MOST_STEPS = 2000;
+  private static final int MAX_STEPS = 2000;
 
   @Override
   public Usage usage() {
@@ -35,7 +35,7 @@ public final class DiagramCommand implements Command {
         "Draw traces as a sequence diagram",
         "The picture is SVG: a line of life for each machine of each node, a row for each step, and"
             + " an arrow for each message. An event that was refused is hollow. At most "
-            + MOST_STEPS
+            + MAX_STEPS
             + " steps are drawn; choose them with the options.",
         ImmutableList.of(
             new Example("systole trace diagram run.ndjson > run.svg", "draws all steps"),
@@ -56,10 +56,10 @@ public final class DiagramCommand implements Command {
       throw new AdminException(
           Kind.NO_SUCH, "no step is chosen", "See them with systole trace replay.");
     }
-    if (chosen.size() > MOST_STEPS) {
+    if (chosen.size() > MAX_STEPS) {
       throw new AdminException(
           Kind.ERROR,
-          chosen.size() + " steps are more than the " + MOST_STEPS + " that can be drawn",
+          chosen.size() + " steps are more than the " + MAX_STEPS + " that can be drawn",
           "Choose with --node, --machine, --from and --to.");
     }
     String svg = SequenceDiagram.of(chosen);

@@ -9,7 +9,7 @@ import com.google.common.collect.ImmutableList;
 import io.systole.cib.Cib;
 import io.systole.cib.EditResult;
 import io.systole.cib.PatchCodec;
-import io.systole.cib.schema.WordGrammars;
+import io.systole.cib.schema.MessageGrammars;
 import io.systole.tools.ExitCode;
 import io.systole.tools.Invocation;
 import io.systole.tools.LoneNode;
@@ -104,7 +104,7 @@ final class CibHistoryTest {
     Element result = Xml.parse(said(node.systole("cib", "log", "--output-as=xml")));
     assertEquals(
         ImmutableList.of(),
-        WordGrammars.shared().ofOutput("systole-cib-log").orElseThrow().judge(result));
+        MessageGrammars.shared().ofOutput("systole-cib-log").orElseThrow().judge(result));
     ImmutableList<Element> entries = result.child("cib-history").orElseThrow().children();
     assertEquals(List.of("3", "2", "1"), attributes(entries, "number"));
     Instant last = Instant.now();

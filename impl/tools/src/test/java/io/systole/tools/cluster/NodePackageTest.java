@@ -30,7 +30,8 @@ final class NodePackageTest {
             Files.writeString(folder.resolve("x.rpm"), "x"))) {
       assertEquals(
           ExitCode.DATA,
-          assertThrows(AdminException.class, () -> NodePackage.read(other.toString())).code());
+          ExitCode.of(
+              assertThrows(AdminException.class, () -> NodePackage.read(other.toString()))));
     }
   }
 

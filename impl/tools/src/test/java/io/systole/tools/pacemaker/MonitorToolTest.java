@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
-import io.systole.cib.schema.WordGrammars;
+import io.systole.cib.schema.MessageGrammars;
 import io.systole.tools.ExitCode;
 import io.systole.tools.Terminal;
 import io.systole.xml.Element;
@@ -92,7 +92,7 @@ final class MonitorToolTest {
       assertEquals("crm_mon -1 " + options, printed.attribute("request", ""));
       assertEquals(
           ImmutableList.of(),
-          WordGrammars.shared().ofOutput("crm_mon").orElseThrow().judge(printed),
+          MessageGrammars.shared().ofOutput("crm_mon").orElseThrow().judge(printed),
           () -> Xml.writeIndented(printed));
     }
   }

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.base.Splitter;
-import io.systole.cib.schema.WordGrammars;
+import io.systole.cib.schema.MessageGrammars;
 import io.systole.tools.Terminal;
 import io.systole.xml.Xml;
 import io.systole.xml.XmlException;
@@ -170,7 +170,7 @@ final class ResourceToolTest {
     assertEquals(0, run(command + " --output-as=xml"), this::said);
     assertEquals(
         List.of(),
-        WordGrammars.shared().ofOutput("crm_resource").orElseThrow().judge(Xml.parse(said())));
+        MessageGrammars.shared().ofOutput("crm_resource").orElseThrow().judge(Xml.parse(said())));
   }
 
   @Test

@@ -3,7 +3,7 @@ package io.systole.tools.pacemaker;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.common.collect.ImmutableList;
-import io.systole.cib.schema.WordGrammars;
+import io.systole.cib.schema.MessageGrammars;
 import io.systole.tools.Terminal;
 import io.systole.xml.Xml;
 import java.io.ByteArrayOutputStream;
@@ -89,7 +89,8 @@ final class SmallToolsTest {
     run(words);
     var printed = Xml.parse(out.toString(StandardCharsets.UTF_8));
     assertEquals(
-        ImmutableList.of(), WordGrammars.shared().ofOutput(words[0]).orElseThrow().judge(printed));
+        ImmutableList.of(),
+        MessageGrammars.shared().ofOutput(words[0]).orElseThrow().judge(printed));
   }
 
   @ParameterizedTest

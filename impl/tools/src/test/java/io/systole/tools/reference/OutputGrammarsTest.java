@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.cib.Finding;
-import io.systole.cib.schema.WordGrammars;
+import io.systole.cib.schema.MessageGrammars;
 import io.systole.tools.Invocation;
 import io.systole.tools.status.ClusterStatus;
-import io.systole.tools.status.StatusXml;
+import io.systole.tools.status.SummaryXml;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import io.systole.xml.XmlException;
@@ -29,12 +29,12 @@ final class OutputGrammarsTest {
   void theStatusIsAsWrittenDown(String file) throws Exception {
     ClusterStatus status =
         ClusterStatus.of(Xml.parse(Files.readAllBytes(FOLDER.resolve(file)), XmlLimits.MESSAGE));
-    assertAllowed("systole-status", StatusXml.of(status));
+    assertAllowed("systole-status", SummaryXml.of(status));
     Element alert =
         Xml.parse(
             "<alert-result alert='a' recipient='r' kind='node' sequence='1' finished='1'"
                 + " status='failed' reason='none'><errors>x</errors></alert-result>");
-    assertAllowed("systole-status", StatusXml.of(status, ImmutableList.of(alert)));
+    assertAllowed("systole-status", SummaryXml.of(status, ImmutableList.of(alert)));
   }
 
   @ParameterizedTest
@@ -65,7 +65,7 @@ final class OutputGrammarsTest {
 
   private static void assertAllowed(String program, Element printed) {
     ImmutableList<Finding> findings =
-        WordGrammars.shared().ofOutput(program).orElseThrow().judge(printed);
+        MessageGrammars.shared().ofOutput(program).orElseThrow().judge(printed);
     assertEquals(ImmutableList.of(), findings, () -> Xml.writeIndented(printed));
   }
 }

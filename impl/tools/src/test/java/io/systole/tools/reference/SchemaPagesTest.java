@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.cib.schema.Grammar;
-import io.systole.cib.schema.WordGrammars;
+import io.systole.cib.schema.MessageGrammars;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import io.systole.xml.XmlException;
@@ -57,7 +57,8 @@ final class SchemaPagesTest {
     SchemaText schema = schema(file);
     ImmutableList<Element> examples = examples("ipc", role);
     // What is said around all words has no bodies of its own, and takes those of a role.
-    Grammar grammar = WordGrammars.shared().ofRole(role.equals(WORDS) ? "cib" : role).orElseThrow();
+    Grammar grammar =
+        MessageGrammars.shared().ofRole(role.equals(WORDS) ? "cib" : role).orElseThrow();
     assertAllValid(grammar, examples);
     for (var entry : schema.groups().entries()) {
       Optional<SchemaText.Definition> definition =
@@ -82,14 +83,14 @@ final class SchemaPagesTest {
   void aProgramsPageIsItsGrammar(String program) throws Exception {
     String file = "schemas/output/" + program + ".rnc";
     ImmutableList<Element> examples = examples("output", program);
-    assertAllValid(WordGrammars.shared().ofOutput(program).orElseThrow(), examples);
+    assertAllValid(MessageGrammars.shared().ofOutput(program).orElseThrow(), examples);
     assertPage("output/" + program, SchemaPage.ofDocuments(file, schemaWithParts(file), examples));
   }
 
   @Test
   void thePageOfTheNodesConfigurationIsItsSchema() throws Exception {
     String example = Files.readString(TOP.resolve("schemas/examples/systole.xml"));
-    assertAllValid(WordGrammars.shared().ofNode(), ImmutableList.of(Xml.parse(example)));
+    assertAllValid(MessageGrammars.shared().ofNode(), ImmutableList.of(Xml.parse(example)));
     assertPage("systole-xml", ConfigurationPage.of(schema("schemas/systole.rnc"), example));
   }
 
@@ -97,7 +98,7 @@ final class SchemaPagesTest {
   @Test
   void anExampleWithAFaultIsFound() throws Exception {
     Element wrong = Xml.parse("<request id='1'><query section='x' depth='2'/></request>");
-    Grammar cib = WordGrammars.shared().ofRole("cib").orElseThrow();
+    Grammar cib = MessageGrammars.shared().ofRole("cib").orElseThrow();
     assertEquals(
         "schemas/ipc/cib.rnc allows here attribute \"children\", \"user\" or \"xpath\"",
         cib.judge(wrong).getFirst().remedy());

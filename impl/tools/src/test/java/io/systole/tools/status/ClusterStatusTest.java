@@ -85,10 +85,10 @@ final class ClusterStatusTest {
     ClusterStatus status = status(state, "");
     String text =
         String.join(
-            "\n", new StatusText(new Terminal(System.out, System.err, false)).lines(status));
+            "\n", new SummaryText(new Terminal(System.out, System.err, false)).lines(status));
     assertTrue(text.contains("standby"), text);
     assertTrue(text.contains("3 fencings; release it with: systole node unstandby n1"), text);
-    Element node = StatusXml.of(status).at("nodes", "node").orElseThrow();
+    Element node = SummaryXml.of(status).at("nodes", "node").orElseThrow();
     assertEquals(Optional.of("3"), node.attribute("fencings"));
   }
 
@@ -115,7 +115,7 @@ final class ClusterStatusTest {
             """);
     Terminal terminal = new Terminal(System.out, System.err, false);
     String text =
-        String.join("\n", new StatusText(terminal, ZoneOffset.UTC).lines(ClusterStatus.of(cib)));
+        String.join("\n", new SummaryText(terminal, ZoneOffset.UTC).lines(ClusterStatus.of(cib)));
     assertTrue(text.contains("new                     has not been tested"), text);
     assertTrue(
         text.contains(
@@ -147,7 +147,7 @@ final class ClusterStatusTest {
     assertEquals(5, failed.failures().getFirst().returnCode());
     String text =
         String.join(
-            "\n", new StatusText(new Terminal(System.out, System.err, false)).lines(failed));
+            "\n", new SummaryText(new Terminal(System.out, System.err, false)).lines(failed));
     assertTrue(text.contains("web start on n1 returned 5 (not installed)"), text);
   }
 
@@ -204,7 +204,7 @@ final class ClusterStatusTest {
                     .formatted(ONLINE, operation(1, "start", 0), operation(1, "start", 1))));
     String text =
         String.join(
-            "\n", new StatusText(new Terminal(System.out, System.err, false)).lines(status));
+            "\n", new SummaryText(new Terminal(System.out, System.err, false)).lines(status));
     assertTrue(text.contains("maintenance-mode is on"), text);
     assertTrue(text.contains("web start on far returned 1 (error)"), text);
   }
@@ -212,7 +212,7 @@ final class ClusterStatusTest {
   @Test
   void programsGetWhatPeopleSee() throws XmlException {
     ClusterStatus status = status(ONLINE, operation(1, "start", 0));
-    Element xml = StatusXml.of(status);
+    Element xml = SummaryXml.of(status);
     Element resource = xml.at("resources", "resource").orElseThrow();
     assertEquals(Optional.of("Started"), resource.attribute("role"));
     assertEquals(Optional.of("Stopped"), resource.attribute("target_role"));

@@ -30,7 +30,7 @@ class SickNodeStatusTest {
 
     assertEquals(
         List.of("", "its disk fails", "its executor is away"),
-        StatusXml.of(status).child("nodes").orElseThrow().children().stream()
+        SummaryXml.of(status).child("nodes").orElseThrow().children().stream()
             .map(node -> node.attribute("fault", ""))
             .toList());
   }

@@ -74,7 +74,7 @@ final class DisturbedStepsTest {
   void aLastingDifferenceIsToldOnce() throws Exception {
     cibs.addAll(Collections.nCopies(10, Xml.write(SampleCluster.cib("start -> stop"))));
     AdminException refusal = assertThrows(AdminException.class, () -> take(Journal.Step.COMPARE));
-    assertEquals(ExitCode.UNSAFE, refusal.code());
+    assertEquals(ExitCode.UNSAFE, ExitCode.of(refusal));
     assertEquals(
         1, printed.toString(UTF_8).lines().filter("no longer found: web on a"::equals).count());
   }

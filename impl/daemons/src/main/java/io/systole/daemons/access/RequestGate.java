@@ -1,0 +1,245 @@
+package io.systole.daemons.access;
+
+import com.google.common.collect.ImmutableList;
+import io.systole.cib.acl.CibUser;
+import io.systole.daemons.runtime.RoleContext;
+import io.systole.ipc.ClientListener;
+import io.systole.ipc.ClientOptions;
+import io.systole.ipc.Credentials;
+import io.systole.ipc.IpcClient;
+import io.systole.ipc.IpcError;
+import io.systole.ipc.IpcException;
+import io.systole.ipc.IpcRequest;
+import io.systole.ipc.Peer;
+import io.systole.xml.Element;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * Lets a role's requests through or refuses them, by {@link RequestRules}. What depends on the
+ * access control lists the CIB manager is asked for, each time, so that a change of them counts at
+ * once. If it does not answer, the request is refused.
+ *
+ * <p>It may wait, so it is called on the threads of connections and never on the role's loop.
+ */
+public final class RequestGate {
+
+  private static final String ROOT = "root";
+
+  /** Most parts in one question, so that the CIB manager has time for others in between. */
+  private static final int MOST_AT_ONCE = 200;
+
+  private final RoleContext context;
+  private final String served;
+  private final String own = System.getProperty("user.name");
+
+  public RequestGate(RoleContext context) {
+    this(context, context.role());
+  }
+
+  /** A gate for requests that this process passes on to the role {@code served}. */
+  public RequestGate(RoleContext context, String served) {
+    this.context = context;
+    this.served = served;
+  }
+
+  /** As {@link #admit}, but not even root of a remote node counts as a daemon. */
+  public void admitRemote(IpcRequest request, Consumer<IpcRequest> role) {
+    if (RequestRules.of(served, request.body()).senders() == RequestRule.Senders.DAEMONS) {
+      request.fail(refused(request, "a remote node may not send this").error());
+    } else {
+      admit(request, role);
+    }
+  }
+
+  /** Hands a request on if its sender may send it, and fails it otherwise. */
+  public void admit(IpcRequest request, Consumer<IpcRequest> role) {
+    Credentials sender = request.peer().credentials();
+    RequestRule rule = RequestRules.of(served, request.body());
+    if (sender.user().equals(ROOT) || sender.user().equals(own)) {
+      role.accept(request);
+      return;
+    }
+    try {
+      switch (rule.senders()) {
+        case DAEMONS -> throw refused(request, "only the daemons say this to each other");
+        case ADMITTED, LISTS -> role.accept(request);
+        case UNRESTRICTED -> {
+          if (permissions(sender, "read", ImmutableList.of()).isPresent()) {
+            throw refused(request, "it is for users whom no access control list restricts");
+          }
+          role.accept(request);
+        }
+        case READERS -> {
+          demand(request, "read", rule);
+          role.accept(request);
+        }
+        case WRITERS -> {
+          demand(request, "write", rule);
+          role.accept(request);
+        }
+        case FILTERED -> role.accept(new Filtered(request, rule));
+      }
+    } catch (IpcException e) {
+      request.fail(e.error());
+    }
+  }
+
+  /** Refuses the request unless its sender may read or write all that it is about. */
+  private void demand(IpcRequest request, String kind, RequestRule rule) throws IpcException {
+    // What names no node is about this one.
+    Element about = request.body();
+    ImmutableList<Element> parts =
+        rule.parts().apply(about.has("node") ? about : about.with("node", context.node().value()));
+    Optional<ImmutableList<Boolean>> permitted =
+        permissions(request.peer().credentials(), kind, parts);
+    int denied = permitted.map(each -> each.indexOf(false)).orElse(-1);
+    if (denied >= 0) {
+      throw refused(
+          request,
+          "the access control lists do not let this user " + kind + " " + words(parts.get(denied)));
+    }
+  }
+
+  /** The innermost element of a part. */
+  private static String words(Element part) {
+    Element inner = part;
+    while (!inner.children().isEmpty()) {
+      inner = inner.children().getFirst();
+    }
+    return inner.toString();
+  }
+
+  /**
+   * What a user may do with parts of the CIB.
+   *
+   * @return empty if no list restricts the user
+   */
+  private Optional<ImmutableList<Boolean>> permissions(
+      Credentials user, String kind, ImmutableList<Element> parts) throws IpcException {
+    if (CibUser.of(user.user(), ImmutableList.of()).isFree()) {
+      return Optional.empty();
+    }
+    Element question =
+        Element.of("permission", "user", user.user(), "group", user.group(), "kind", kind);
+    ClientOptions options =
+        ClientOptions.of(context.socket("cib"), context.role(), context.build());
+    ImmutableList.Builder<Boolean> permitted = ImmutableList.builder();
+    try (IpcClient cib = IpcClient.connect(options, ClientListener.NONE)) {
+      int asked = 0;
+      do {
+        int next = Math.min(parts.size(), asked + MOST_AT_ONCE);
+        Element answer = cib.request(question.withChildren(parts.subList(asked, next)));
+        if (answer.attribute("restricted", "true").equals("false")) {
+          return Optional.empty();
+        }
+        if (answer.children().size() != next - asked) {
+          throw new IpcException(
+              IpcException.Kind.MALFORMED,
+              new IpcError("malformed", "its answer is not about all that was asked", ""));
+        }
+        for (Element part : answer.children()) {
+          permitted.add(part.attribute("permitted", "false").equals("true"));
+        }
+        asked = next;
+      } while (asked < parts.size());
+      return Optional.of(permitted.build());
+    } catch (IpcException e) {
+      throw new IpcException(
+          e.kind(),
+          new IpcError(
+              "permission-unknown",
+              "the CIB manager does not say what '"
+                  + user.user()
+                  + "' may do: "
+                  + e.error().reason(),
+              "try again when it runs (systole status), or run this as root"),
+          e);
+    }
+  }
+
+  private IpcException refused(IpcRequest request, String why) {
+    return new IpcException(
+        IpcException.Kind.REFUSED,
+        new IpcError(
+            "permission-denied",
+            "the user '"
+                + request.peer().credentials().user()
+                + "' may not send <"
+                + request.body().name()
+                + "> to "
+                + context.role()
+                + ": "
+                + why,
+            "run this as root, or ask an administrator for the right"));
+  }
+
+  /** A request whose answer has only what its sender may read. */
+  private final class Filtered implements IpcRequest {
+
+    private final IpcRequest request;
+    private final RequestRule rule;
+
+    Filtered(IpcRequest request, RequestRule rule) {
+      this.request = request;
+      this.rule = rule;
+    }
+
+    @Override
+    public Element body() {
+      return request.body();
+    }
+
+    @Override
+    public Peer peer() {
+      return request.peer();
+    }
+
+    @Override
+    public void reply(Element answer) {
+      // The answer comes from the role's loop, which must not wait for the CIB manager.
+      Thread.ofVirtual()
+          .name("filter")
+          .start(() -> {
+            try {
+              request.reply(readable(answer));
+            } catch (IpcException e) {
+              request.fail(e.error());
+            }
+          });
+    }
+
+    @Override
+    public void fail(IpcError error) {
+      request.fail(error);
+    }
+
+    private Element readable(Element answer) throws IpcException {
+      ImmutableList<Element> entries = answer.children();
+      Optional<ImmutableList<Boolean>> permitted =
+          permissions(
+              peer().credentials(),
+              "read",
+              entries.stream()
+                  .flatMap(entry -> rule.parts().apply(entry).stream())
+                  .collect(ImmutableList.toImmutableList()));
+      if (permitted.isEmpty()) {
+        return answer;
+      }
+      List<Element> kept = new ArrayList<>();
+      for (int i = 0; i < entries.size(); i++) {
+        if (permitted.get().get(i)) {
+          kept.add(entries.get(i));
+        }
+      }
+      return answer.withChildren(kept);
+    }
+
+    @Override
+    public String toString() {
+      return request.toString();
+    }
+  }
+}

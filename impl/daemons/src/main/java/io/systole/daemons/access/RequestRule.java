@@ -1,0 +1,42 @@
+package io.systole.daemons.access;
+
+import com.google.common.collect.ImmutableList;
+import io.systole.xml.Element;
+import java.util.function.Function;
+
+/**
+ * Who may send a request, besides root and the daemons' user, who may send all.
+ *
+ * @param senders who that is
+ * @param parts what the rule is about, as the CIB has it: for {@link Senders#READERS} and {@link
+ *     Senders#WRITERS} the parts that a request touches, for {@link Senders#FILTERED} the part that
+ *     stands for one element of the answer
+ */
+record RequestRule(Senders senders, Function<Element, ImmutableList<Element>> parts) {
+
+  /** Kinds of users. */
+  enum Senders {
+    /** Nobody else: daemons say this to each other. */
+    DAEMONS,
+    /** Everybody who may connect. */
+    ADMITTED,
+    /** Everybody who may connect. The CIB manager itself applies the access control lists. */
+    LISTS,
+    /** Everybody whom no access control list restricts. */
+    UNRESTRICTED,
+    /** Everybody who may read the parts. */
+    READERS,
+    /** Everybody who may write the parts. */
+    WRITERS,
+    /** Everybody who may connect. The answer has only what he may read. */
+    FILTERED
+  }
+
+  static RequestRule of(Senders senders) {
+    return new RequestRule(senders, _ -> ImmutableList.of());
+  }
+
+  static RequestRule one(Senders senders, Function<Element, Element> part) {
+    return new RequestRule(senders, body -> ImmutableList.of(part.apply(body)));
+  }
+}

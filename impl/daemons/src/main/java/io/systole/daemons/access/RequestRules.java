@@ -1,0 +1,177 @@
+package io.systole.daemons.access;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Maps;
+import io.systole.daemons.access.RequestRule.Senders;
+import io.systole.xml.Element;
+
+/**
+ * Who may send which request: the table for all roles. An action that has no element of its own in
+ * the CIB needs the right to the element that it changes there in the end. The page
+ * docs/operate/access.md has the same table, and a test compares the two.
+ */
+public final class RequestRules {
+
+  private static final RequestRule DAEMONS = RequestRule.of(Senders.DAEMONS);
+  private static final RequestRule ADMITTED = RequestRule.of(Senders.ADMITTED);
+  private static final RequestRule LISTS = RequestRule.of(Senders.LISTS);
+  private static final RequestRule UNRESTRICTED = RequestRule.of(Senders.UNRESTRICTED);
+  private static final RequestRule STATUS_READERS =
+      RequestRule.one(Senders.READERS, _ -> Element.of("status"));
+
+  private static final ImmutableMap<String, ImmutableMap<String, RequestRule>> TABLE =
+      ImmutableMap.of(
+          "cib",
+          ImmutableMap.<String, RequestRule>builder()
+              .put("query", LISTS)
+              .put("change", LISTS)
+              .put("change-outcome", LISTS)
+              .put("subscribe", LISTS)
+              .put("history", LISTS)
+              .put("state", LISTS)
+              .put("synchronise", DAEMONS)
+              .put("permission", DAEMONS)
+              .buildOrThrow(),
+          "attributes",
+          ImmutableMap.of(
+              "update", RequestRule.one(Senders.WRITERS, RequestRules::attribute),
+              "purge", RequestRule.one(Senders.WRITERS, RequestRules::attributesOfNode),
+              "attributes", RequestRule.one(Senders.FILTERED, RequestRules::attribute),
+              "subscribe", UNRESTRICTED),
+          "fencer",
+          ImmutableMap.<String, RequestRule>builder()
+              .put("devices", DAEMONS)
+              .put("watchdog-lease", DAEMONS)
+              .put("register-devices", new RequestRule(Senders.WRITERS, RequestRules::devices))
+              .put("deregister-devices", new RequestRule(Senders.WRITERS, RequestRules::devices))
+              .put("test-device", RequestRule.one(Senders.WRITERS, b -> device(b, "device")))
+              .put("fence", RequestRule.one(Senders.WRITERS, RequestRules::target))
+              .put("clear-fence-history", RequestRule.one(Senders.WRITERS, RequestRules::target))
+              .put("fence-history", RequestRule.one(Senders.FILTERED, RequestRules::target))
+              .put("fence-devices", RequestRule.one(Senders.FILTERED, RequestRules::known))
+              .put("subscribe", STATUS_READERS)
+              .buildOrThrow(),
+          "controller",
+          ImmutableMap.of(
+              "controller-state",
+              STATUS_READERS,
+              "subscribe",
+              STATUS_READERS,
+              "alert-results",
+              STATUS_READERS,
+              "alert-test",
+              RequestRule.one(Senders.WRITERS, RequestRules::alert),
+              "leave",
+              DAEMONS),
+          "supervisor",
+          ImmutableMap.of(
+              "supervisor-state",
+              ADMITTED,
+              "stop",
+              RequestRule.one(Senders.WRITERS, RequestRules::nodeState)),
+          "scheduler",
+          ImmutableMap.of("schedule", ADMITTED, "command", DAEMONS),
+          "coordination",
+          Maps.toMap(
+              ImmutableList.of("get", "changes", "put", "delete", "grant", "renew", "revoke"),
+              _ -> UNRESTRICTED),
+          "executor",
+          daemons(
+              "execute",
+              "cancel",
+              "forget-failure",
+              "history",
+              "subscribe",
+              "executor-state",
+              "finish"),
+          "messaging",
+          daemons("join", "leave", "multicast", "alive", "messaging-state"));
+
+  private RequestRules() {}
+
+  private static ImmutableMap<String, RequestRule> daemons(String... requests) {
+    ImmutableMap.Builder<String, RequestRule> rules = ImmutableMap.builder();
+    for (String request : requests) {
+      rules.put(request, DAEMONS);
+    }
+    return rules.buildOrThrow();
+  }
+
+  /** Whether a role has requests, and only daemons may send them. */
+  public static boolean isForDaemons(String role) {
+    ImmutableMap<String, RequestRule> rules = TABLE.getOrDefault(role, ImmutableMap.of());
+    return !rules.isEmpty()
+        && rules.values().stream().allMatch(rule -> rule.senders() == Senders.DAEMONS);
+  }
+
+  /**
+   * The rule for a request.
+   *
+   * @param body the request; one without a node is about the node that it is sent to
+   */
+  static RequestRule of(String role, Element body) {
+    if (body.is("ping")) {
+      return ADMITTED;
+    }
+    // What has an epoch is an order of a coordinator. A greater epoch would replace the real one.
+    return body.has("epoch")
+        ? DAEMONS
+        : TABLE.getOrDefault(role, ImmutableMap.of()).getOrDefault(body.name(), DAEMONS);
+  }
+
+  private static Element target(Element body) {
+    return body.has("target")
+        ? Element.of("status").plus(state(body.attribute("target", "")))
+        : Element.of("status");
+  }
+
+  private static Element alert(Element body) {
+    Element alert = Element.of("alert", "id", body.attribute("alert", ""));
+    return Element.of("configuration").plus(Element.of("alerts").plus(alert));
+  }
+
+  private static Element nodeState(Element body) {
+    return Element.of("status").plus(state(body.attribute("node", "")));
+  }
+
+  private static Element state(String node) {
+    return Element.of("node_state", "uname", node);
+  }
+
+  private static Element attributesOfNode(Element body) {
+    return Element.of("status")
+        .plus(state(body.attribute("node", "")).plus(Element.of("transient_attributes")));
+  }
+
+  private static Element attribute(Element body) {
+    Element pair = Element.of("nvpair", "name", body.attribute("name", ""));
+    Element sets =
+        Element.of("transient_attributes").plus(Element.of("instance_attributes").plus(pair));
+    return Element.of("status").plus(state(body.attribute("node", "")).plus(sets));
+  }
+
+  private static ImmutableList<Element> devices(Element body) {
+    return body.children().stream()
+        .map(child -> child.is("level") ? level(child) : device(child, "id"))
+        .collect(ImmutableList.toImmutableList());
+  }
+
+  /** What stands for an entry of the fencer's {@code <known-devices>}. */
+  private static Element known(Element entry) {
+    return entry.is("fence-device")
+        ? device(entry, "id")
+        : Element.of("configuration").plus(Element.of("fencing-topology"));
+  }
+
+  private static Element device(Element element, String attribute) {
+    Element primitive =
+        Element.of("primitive", "id", element.attribute(attribute, ""), "class", "stonith");
+    return Element.of("configuration").plus(Element.of("resources").plus(primitive));
+  }
+
+  private static Element level(Element element) {
+    Element level = Element.of("fencing-level", "target", element.attribute("target", ""));
+    return Element.of("configuration").plus(Element.of("fencing-topology").plus(level));
+  }
+}

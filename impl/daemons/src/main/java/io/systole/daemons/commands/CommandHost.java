@@ -1,0 +1,118 @@
+package io.systole.daemons.commands;
+
+import com.google.common.base.Suppliers;
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
+import io.systole.daemons.runtime.RoleContext;
+import io.systole.ipc.IpcRequest;
+import io.systole.node.Builds;
+import io.systole.xml.Element;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.ServiceLoader;
+import java.util.concurrent.Semaphore;
+import java.util.function.Supplier;
+import java.util.logging.Level;
+
+/** Answers {@code <command>}. A caller that is declined starts a process of its own. */
+public final class CommandHost {
+  private static final int MAX_RUNNING = 8;
+
+  /** Only queries print more, and their caller can repeat them. */
+  private static final int MAX_OUTPUT_BYTES = 4 << 20;
+
+  private static final int INTERNAL_ERROR = 70;
+  private static final Element DECLINED = Element.of("declined");
+
+  private final RoleContext context;
+  private final Semaphore places = new Semaphore(MAX_RUNNING);
+  private final Supplier<Optional<HostedCommands>> commands =
+      Suppliers.memoize(() -> ServiceLoader.load(HostedCommands.class).findFirst());
+
+  public CommandHost(RoleContext context) {
+    this.context = context;
+  }
+
+  public void requested(IpcRequest request) {
+    if (!places.tryAcquire()) {
+      request.reply(DECLINED);
+      return;
+    }
+    Thread.ofPlatform()
+        .daemon()
+        .name("command")
+        .start(() -> {
+          try {
+            request.reply(answer(request.body()));
+          } catch (RuntimeException | StackOverflowError | LinkageError e) {
+            // The command may have changed something, so its caller must not repeat it.
+            context.log().log(Level.SEVERE, "a command failed: " + e, e);
+            String why = "internal error; see the log of the scheduler\n";
+            request.reply(ran(INTERNAL_ERROR, new byte[0], why.getBytes(StandardCharsets.UTF_8)));
+          } finally {
+            places.release();
+          }
+        });
+  }
+
+  private Element answer(Element call) {
+    ImmutableMap<String, String> environment =
+        call.children("variable").stream()
+            .collect(
+                ImmutableMap.toImmutableMap(
+                    variable -> variable.attribute("name", ""),
+                    CommandHost::value,
+                    (_, last) -> last));
+    if (!isOurs(environment) || commands.get().isEmpty()) {
+      return DECLINED;
+    }
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    ByteArrayOutputStream err = new ByteArrayOutputStream();
+    OptionalInt status =
+        commands
+            .get()
+            .orElseThrow()
+            .run(
+                call.children("argument").stream()
+                    .map(CommandHost::value)
+                    .collect(ImmutableList.toImmutableList()),
+                environment,
+                new PrintStream(out, true, StandardCharsets.UTF_8),
+                new PrintStream(err, true, StandardCharsets.UTF_8));
+    return status.isEmpty() || out.size() > MAX_OUTPUT_BYTES
+        ? DECLINED
+        : ran(status.getAsInt(), out.toByteArray(), err.toByteArray());
+  }
+
+  /** Whether a process of the caller's own would run this build and ask this node. */
+  private boolean isOurs(ImmutableMap<String, String> environment) {
+    return context
+            .configuration()
+            .file()
+            .toAbsolutePath()
+            .toString()
+            .equals(environment.get("SYSTOLE_CONFIG"))
+        && context
+            .image()
+            .filter(image -> image.toString().equals(environment.get("SYSTOLE_HOME")))
+            .isPresent()
+        && context.build().equals(Builds.installed());
+  }
+
+  private static String value(Element element) {
+    return new String(
+        Base64.getMimeDecoder().decode(element.attribute("value", "")), StandardCharsets.UTF_8);
+  }
+
+  private static Element ran(int status, byte[] out, byte[] err) {
+    return Element.builder("ran")
+        .attribute("exit", status)
+        .attribute("out", Base64.getEncoder().encodeToString(out))
+        .attribute("err", Base64.getEncoder().encodeToString(err))
+        .build();
+  }
+}

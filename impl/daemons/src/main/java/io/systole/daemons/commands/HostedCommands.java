@@ -1,0 +1,25 @@
+package io.systole.daemons.commands;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
+import java.io.PrintStream;
+import java.util.OptionalInt;
+
+/**
+ * Command line tools that can run inside a daemon, where they need no start of a JVM. The tools
+ * provide it as a service. Source: ADR 24.
+ */
+public interface HostedCommands {
+  /**
+   * Runs a command.
+   *
+   * @param arguments the command's name and its arguments
+   * @param environment the caller's variables that commands read
+   * @return the exit status; empty if nothing was done because the call needs a process of its own
+   */
+  OptionalInt run(
+      ImmutableList<String> arguments,
+      ImmutableMap<String, String> environment,
+      PrintStream out,
+      PrintStream err);
+}

@@ -1,0 +1,39 @@
+package io.systole.daemons.log;
+
+import io.systole.daemons.runtime.RoleContext;
+import io.systole.node.disk.LogFiles;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.concurrent.Semaphore;
+
+/** Rotates the {@link LogFiles} of a node while its supervisor runs. */
+public final class LogRotation {
+
+  private LogRotation() {}
+
+  /** Checks once a minute, on a thread that may wait for the disk. */
+  public static void begin(RoleContext context) {
+    Semaphore idle = new Semaphore(1);
+    Runnable work =
+        () -> {
+          try {
+            LogFiles.rotate(context.configuration().log());
+          } catch (IOException e) {
+            context.log().warning("the logs can't be rotated: " + e);
+          } finally {
+            idle.release();
+          }
+        };
+    var _ =
+        context
+            .loop()
+            .every(
+                Duration.ofMinutes(1),
+                "logs",
+                () -> {
+                  if (idle.tryAcquire()) {
+                    Thread.ofPlatform().daemon().name("logs").start(work);
+                  }
+                });
+  }
+}

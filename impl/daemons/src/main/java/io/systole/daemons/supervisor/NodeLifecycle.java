@@ -1,0 +1,294 @@
+package io.systole.daemons.supervisor;
+
+import com.google.common.collect.ImmutableList;
+import io.systole.kernel.Step;
+import java.util.Optional;
+
+/** Which way a node goes on from where it stands. */
+final class NodeLifecycle {
+
+  private NodeLifecycle() {}
+
+  /** A role has no process any more, or could get none, while it should run. */
+  static Step<SupervisorState, SupervisorEffect> lost(
+      SupervisorState state, SupervisedRole role, boolean soon, SupervisorEffect report) {
+    switch (state.phase()) {
+      case STOPPING, ABANDONED, ENDED -> {
+        return Step.to(state.with(role.without(RolePhase.DOWN, state.awake())), report);
+      }
+      case UP, LEAVING -> {
+        // The rest of this method.
+      }
+    }
+    ImmutableList<Long> restarts =
+        ImmutableList.<Long>builder()
+            .addAll(
+                state.restarts().stream()
+                    .filter(when -> state.awake() - when < SupervisorLimits.MINUTE)
+                    .iterator())
+            .add(state.awake())
+            .build();
+    SupervisorState counted = state.withRestarts(restarts);
+    SupervisedRole failed = role.failed(soon);
+    Optional<String> excess = state.limits().excess(restarts.size(), failed);
+    if (excess.isPresent()) {
+      return giveUp(
+          counted.with(role.without(RolePhase.DOWN, state.awake())), role, excess.get(), report);
+    }
+    long rest = SupervisorLimits.rest(failed.failures());
+    return rest == 0
+        ? Step.to(
+            counted.with(failed.without(RolePhase.SOUGHT, state.awake())),
+            report,
+            new SupervisorEffect.Find(role.name()))
+        : Step.to(counted.with(failed.without(RolePhase.RESTING, state.awake() + rest)), report);
+  }
+
+  /**
+   * Ends all roles. One that fails only after it has answered lets the node join each time, so the
+   * peers would never fence it, but start nothing while they wait for it. Then the node stays away.
+   */
+  static Step<SupervisorState, SupervisorEffect> giveUp(
+      SupervisorState state, SupervisedRole failing, String why, SupervisorEffect... reports) {
+    boolean answered = failing.phase() == RolePhase.RUNNING;
+    ImmutableList.Builder<SupervisorEffect> effects = ImmutableList.builder();
+    effects.add(reports);
+    effects.add(SupervisorMachine.alarm(why + ": the node gives up, and its peers take over"));
+    if (answered) {
+      effects.add(new SupervisorEffect.RememberGivingUp());
+    }
+    long away = answered ? state.limits().stayAway() : 0;
+    return Step.to(
+        state.ending(NodePhase.ABANDONED, Ending.GIVE_UP, state.awake() + away), effects.build());
+  }
+
+  /**
+   * Puts off the controller of a node that is back soon after it has given up. If it joined at once
+   * and failed again, it would interrupt the recovery that its fencing has made possible.
+   */
+  static Step<SupervisorState, SupervisorEffect> returnLater(
+      SupervisorState state, SupervisedRole controller, long ago) {
+    if (controller.phase() != RolePhase.DOWN) {
+      return Step.refuse(state, SupervisorRefusal.OUT_OF_PHASE);
+    }
+    long rest = Math.min(SupervisorLimits.STAY_AWAY, SupervisorLimits.RETURN_AFTER - ago);
+    return rest <= 0
+        ? Step.to(state)
+        : Step.to(
+            state.with(controller.without(RolePhase.RESTING, state.awake() + rest)),
+            SupervisorMachine.alarm(
+                "this node has given up on a failing daemon, so it joins only in "
+                    + Math.ceilDiv(rest, 1000)
+                    + " s; to join at once, restart it"));
+  }
+
+  /** A role can't work as it is configured: it is not started again, and the node is no use. */
+  static Step<SupervisorState, SupervisorEffect> misconfigured(
+      SupervisorState state, SupervisedRole role, String what) {
+    return Step.to(
+        state
+            .with(role.without(RolePhase.DOWN, state.awake()))
+            .ending(NodePhase.ABANDONED, Ending.MISCONFIGURED, 0),
+        SupervisorMachine.alarm(
+            what
+                + "; it can't work as it is configured, its log says why: the node gives up;"
+                + " correct the configuration and start it again"));
+  }
+
+  /**
+   * A killed process has not ended. It does nothing any more, but it keeps its socket and its
+   * locks, so no successor can start.
+   */
+  static Step<SupervisorState, SupervisorEffect> unkillable(
+      SupervisorState state, SupervisedRole role) {
+    SupervisorState without = state.with(role.without(RolePhase.DOWN, state.awake()));
+    String what =
+        role.name()
+            + " (process "
+            + role.pid()
+            + ") was killed and does not end; it may wait for a disk, see the kernel's log";
+    return switch (state.phase()) {
+      case UP, LEAVING -> giveUp(without, role, what);
+      case STOPPING, ABANDONED, ENDED -> Step.to(without, SupervisorMachine.alarm(what));
+    };
+  }
+
+  /** Begins to go down, by way of the controller if there is one that answers. */
+  static Step<SupervisorState, SupervisorEffect> leave(
+      SupervisorState state, Ending why, SupervisorEffect report) {
+    if (state.phase() == NodePhase.LEAVING && !(why == Ending.STOP && isRenewing(state))) {
+      return Step.to(state, report);
+    }
+    NodePhase next = controllerRuns(state) ? NodePhase.LEAVING : NodePhase.STOPPING;
+    return Step.to(state.ending(next, why, state.awake() + state.limits().leaveTimeout()), report);
+  }
+
+  /**
+   * Begins to replace all roles by those of the installed build. The resources go on meanwhile, and
+   * the executor ends the operations that it runs. They are moved away first where a watchdog would
+   * reset the node while it has no roles.
+   */
+  static Step<SupervisorState, SupervisorEffect> renew(
+      SupervisorState state, SupervisorEffect report) {
+    boolean wouldBeReset =
+        state.watchdog().device() != NodeWatchdog.Device.STOPPED && state.watchdog().holding();
+    return state.phase() == NodePhase.LEAVING || wouldBeReset
+        ? leave(state, Ending.NEW_BUILD, report)
+        : Step.to(state.ending(NodePhase.STOPPING, Ending.NEW_BUILD, 0), report);
+  }
+
+  /** Asks a role to end. */
+  static Step<SupervisorState, SupervisorEffect> terminate(
+      SupervisorState state, SupervisedRole role) {
+    return Step.to(
+        state.with(role.in(RolePhase.STOPPING, state.awake())),
+        new SupervisorEffect.Terminate(role.name(), role.pid()));
+  }
+
+  /** Does what is due in the state that a step has led to. */
+  static Step<SupervisorState, SupervisorEffect> proceed(
+      Step<SupervisorState, SupervisorEffect> step) {
+    SupervisorState state = step.state();
+    Step<SupervisorState, SupervisorEffect> more =
+        switch (state.phase()) {
+          case UP -> startNext(state);
+          case LEAVING -> askLeave(state);
+          case STOPPING -> stopNext(state);
+          case ABANDONED -> killAll(state);
+          case ENDED -> Step.to(state);
+        };
+    return Step.to(
+        more.state(),
+        ImmutableList.<SupervisorEffect>builder()
+            .addAll(step.effects())
+            .addAll(more.effects())
+            .build());
+  }
+
+  /**
+   * The first role, then the others. The controller waits for all but the executor and the store.
+   */
+  private static Step<SupervisorState, SupervisorEffect> startNext(SupervisorState before) {
+    SupervisorState state = before;
+    ImmutableList.Builder<SupervisorEffect> finds = ImmutableList.builder();
+    for (SupervisedRole role : before.roles()) {
+      if (role.phase() == RolePhase.DOWN && mayStart(before, role)) {
+        state = state.with(role.without(RolePhase.SOUGHT, state.awake()));
+        finds.add(new SupervisorEffect.Find(role.name()));
+      }
+    }
+    return Step.to(state, finds.build());
+  }
+
+  private static boolean mayStart(SupervisorState state, SupervisedRole role) {
+    SupervisedRole first = state.roles().getFirst();
+    return role.name().equals(SupervisorMachine.CONTROLLER)
+        ? state.roles().stream()
+            .allMatch(r ->
+                r.equals(role)
+                    || r.name().equals(SupervisorMachine.EXECUTOR)
+                    || r.name().equals(SupervisorMachine.COORDINATION)
+                    || r.phase() == RolePhase.RUNNING)
+        : role.equals(first) || first.phase() == RolePhase.RUNNING;
+  }
+
+  /** A controller that was restarted while the node leaves has to be asked again. */
+  private static Step<SupervisorState, SupervisorEffect> askLeave(SupervisorState state) {
+    return state.leaveAsked() || !controllerRuns(state)
+        ? Step.to(state)
+        : Step.to(state.withLeaveAsked(true), new SupervisorEffect.AskLeave());
+  }
+
+  private static boolean controllerRuns(SupervisorState state) {
+    return state
+        .role(SupervisorMachine.CONTROLLER)
+        .map(role -> role.phase() == RolePhase.RUNNING)
+        .orElse(false);
+  }
+
+  /** The last role that is not down is asked to stop; then the one before it. */
+  private static Step<SupervisorState, SupervisorEffect> stopNext(SupervisorState before) {
+    SupervisorState state = withoutRest(before);
+    Optional<SupervisedRole> last =
+        state.roles().reverse().stream().filter(role -> !isDone(state, role)).findFirst();
+    if (last.isEmpty()) {
+      return stopped(state);
+    }
+    SupervisedRole role = last.get();
+    return switch (role.phase()) {
+      case STARTING, RUNNING ->
+          finishes(state, role) ? finish(state, role) : terminate(state, role);
+      case DOWN, SOUGHT, LAUNCHING, STUCK, KILLED, FINISHING, STOPPING, RESTING -> Step.to(state);
+    };
+  }
+
+  /**
+   * Whether a role needs no stop. The embedded engine outlives the replacement of the other roles,
+   * as Corosync does: without it the node would be lost, and fenced.
+   */
+  static boolean isDone(SupervisorState state, SupervisedRole role) {
+    boolean stays =
+        role.name().equals(SupervisorMachine.MESSAGING)
+            && role.phase() == RolePhase.RUNNING
+            && isRenewing(state);
+    return stays || role.phase() == RolePhase.DOWN;
+  }
+
+  static boolean isRenewing(SupervisorState state) {
+    return state.ending().equals(Optional.of(Ending.NEW_BUILD));
+  }
+
+  /** Whether there may be operations that are not to be broken off. */
+  private static boolean finishes(SupervisorState state, SupervisedRole role) {
+    return role.name().equals(SupervisorMachine.EXECUTOR)
+        && role.phase() == RolePhase.RUNNING
+        && isRenewing(state);
+  }
+
+  private static Step<SupervisorState, SupervisorEffect> finish(
+      SupervisorState state, SupervisedRole role) {
+    return Step.to(
+        state.with(role.in(RolePhase.FINISHING, state.awake())),
+        new SupervisorEffect.Finish(role.name(), role.pid()));
+  }
+
+  private static Step<SupervisorState, SupervisorEffect> stopped(SupervisorState state) {
+    Ending why = state.ending().orElse(Ending.STOP);
+    if (why == Ending.NEW_BUILD && state.installed().equals(state.build())) {
+      SupervisorState again = state.again();
+      Step<SupervisorState, SupervisorEffect> first = startNext(again);
+      return Step.to(
+          first.state(),
+          ImmutableList.<SupervisorEffect>builder()
+              .add(SupervisorMachine.report("all roles start again, as build " + state.build()))
+              .addAll(first.effects())
+              .build());
+    }
+    return WatchdogRules.end(state, why);
+  }
+
+  private static Step<SupervisorState, SupervisorEffect> killAll(SupervisorState before) {
+    SupervisorState state = withoutRest(before);
+    ImmutableList.Builder<SupervisorEffect> kills = ImmutableList.builder();
+    for (SupervisedRole role : state.roles()) {
+      if (role.phase().hasProcess() && role.phase() != RolePhase.KILLED) {
+        state = state.with(role.in(RolePhase.KILLED, state.awake()));
+        kills.add(new SupervisorEffect.Kill(role.name(), role.pid()));
+      }
+    }
+    boolean down = state.roles().stream().allMatch(role -> role.phase() == RolePhase.DOWN);
+    return down && state.awake() >= state.stopAt()
+        ? WatchdogRules.end(state, state.ending().orElse(Ending.GIVE_UP))
+        : Step.to(state, kills.build());
+  }
+
+  private static SupervisorState withoutRest(SupervisorState state) {
+    return state.withRoles(
+        state.roles().stream()
+            .map(role ->
+                role.phase() == RolePhase.RESTING
+                    ? role.without(RolePhase.DOWN, state.awake())
+                    : role)
+            .collect(ImmutableList.toImmutableList()));
+  }
+}

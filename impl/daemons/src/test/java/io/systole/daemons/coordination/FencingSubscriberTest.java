@@ -1,0 +1,183 @@
+package io.systole.daemons.coordination;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSortedSet;
+import io.systole.coordination.StoreServer;
+import io.systole.coordination.replica.StoreEffect;
+import io.systole.coordination.replica.StoreReplica;
+import io.systole.coordination.wire.EtcdWire.GrantRequest;
+import io.systole.coordination.wire.ReplicaWire.ReplicaMessage;
+import io.systole.coordination.wire.ReplicaWire.StoreCommand;
+import io.systole.daemons.controller.PlayedDaemon;
+import io.systole.daemons.local.LocalBus;
+import io.systole.daemons.runtime.BareContext;
+import io.systole.kernel.NodeName;
+import io.systole.kernel.View;
+import io.systole.kernel.ViewId;
+import io.systole.xml.Element;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * The store of n1 has one lease of n1, n2 and n3 each. The replicas of n2 and n3 joined an hour ago
+ * and are gone. Each test ends with a fencing of n3, whose effect shows that all before it was
+ * handled.
+ */
+class FencingSubscriberTest implements StoreServer.World {
+  private static final NodeName SELF = new NodeName("n1");
+  private static final Duration MINUTE = Duration.ofMinutes(1);
+  private static final Duration BEFORE_THE_JOIN = Duration.ofHours(2);
+
+  private final LocalBus bus = new LocalBus();
+  private final StoreServer server = new StoreServer(new StoreReplica(SELF, 1, 1 << 20), this);
+  private final CompletableFuture<Set<Long>> leasesAtTheEnd = new CompletableFuture<>();
+  private Duration now = Duration.ZERO;
+  private BareContext context;
+  private PlayedDaemon fencer;
+  private FencingSubscriber news;
+
+  @BeforeEach
+  void start(@TempDir Path folder) throws Exception {
+    context = new BareContext(bus.engine(SELF), folder);
+    context.thread().start();
+    fencer = new PlayedDaemon(context.socket("fencer"), "fencer");
+    onLoop(() -> {
+      server.viewChanged(view(1, SELF, new NodeName("n2"), new NodeName("n3")));
+      now = Duration.ofHours(1);
+      server.viewChanged(view(2, SELF));
+      for (int node = 1; node <= 3; node++) {
+        GrantRequest.Builder lease = GrantRequest.newBuilder().setID(node).setTTL(60);
+        var _ = server.submit(StoreCommand.newBuilder().setNode("n" + node).setGrant(lease));
+      }
+      return true;
+    });
+    news = onLoop(() -> new FencingSubscriber(context, server));
+  }
+
+  @AfterEach
+  void stop() throws Exception {
+    onLoop(() -> {
+      news.close();
+      return true;
+    });
+    fencer.close();
+    context.loop().stop();
+    bus.close();
+  }
+
+  @Test
+  void aConfirmedFencingEndsTheLeasesOfItsTarget() throws Exception {
+    subscribe();
+    fencer.tell(fenced("n2", MINUTE).with("action", "off").with("client-node", "n3"));
+    assertEquals(Set.of(1L), remainingLeases());
+  }
+
+  @Test
+  void noOtherOperationEndsALease() throws Exception {
+    subscribe();
+    fencer.tell(fenced("n2", MINUTE).with("status", "failed"));
+    fencer.tell(fenced("n2", MINUTE).with("status", "pending"));
+    fencer.tell(fenced("n2", MINUTE).with("action", "on"));
+    fencer.tell(fenced("n1", MINUTE));
+    fencer.tell(fenced("remote1", MINUTE));
+    assertEquals(Set.of(1L, 2L), remainingLeases());
+  }
+
+  @Test
+  void aFencingThatBeganBeforeTheReplicaJoinedEndsNoLease() throws Exception {
+    subscribe();
+    fencer.tell(fenced("n2", BEFORE_THE_JOIN));
+    // The clock of the node that asked is a day ahead, and the fencing took two hours.
+    long tomorrow = Instant.now().plus(Duration.ofDays(1)).getEpochSecond();
+    fencer.tell(
+        fenced("n2", MINUTE)
+            .with("started", Long.toString(tomorrow))
+            .with("finished", Long.toString(tomorrow + BEFORE_THE_JOIN.toSeconds())));
+    assertEquals(Set.of(1L, 2L), remainingLeases());
+  }
+
+  @Test
+  void aMissedFencingCountsAfterARestartOfTheFencer() throws Exception {
+    subscribe();
+    fencer.close();
+    fencer = new PlayedDaemon(context.socket("fencer"), "fencer");
+    subscribe(fenced("n2", MINUTE));
+    assertEquals(Set.of(1L), remainingLeases());
+  }
+
+  @Test
+  void aMissedFencingThatAnotherClockHasTimedDoesNotCount() throws Exception {
+    subscribe(fenced("n2", MINUTE).with("client-node", "n3"));
+    assertEquals(Set.of(1L, 2L), remainingLeases());
+  }
+
+  @Override
+  public Duration now() {
+    return now;
+  }
+
+  @Override
+  public void multicast(ReplicaMessage message) {
+    context
+        .loop()
+        .execute(() -> {
+          server.delivered(SELF, message);
+          Set<Long> leases = server.committed().leases().keySet();
+          if (!leases.isEmpty() && !leases.contains(3L)) {
+            leasesAtTheEnd.complete(leases);
+          }
+        });
+  }
+
+  @Override
+  public void save(StoreEffect.Save save) {
+    multicast(save.afterwards());
+  }
+
+  private void subscribe(Element... history) throws InterruptedException {
+    fencer.answer("subscribe", Element.of("ok"));
+    fencer.answer(
+        "fence-history",
+        Element.of("fence-operations").withChildren(ImmutableList.copyOf(history)));
+  }
+
+  private Set<Long> remainingLeases() throws Exception {
+    fencer.tell(fenced("n3", MINUTE));
+    return leasesAtTheEnd.get(30, TimeUnit.SECONDS);
+  }
+
+  private static Element fenced(String target, Duration ago) {
+    long started = Instant.now().minus(ago).getEpochSecond();
+    return Element.builder("fenced")
+        .attribute("target", target)
+        .attribute("action", "reboot")
+        .attribute("status", "ok")
+        .attribute("client-node", "n1")
+        .attribute("started", started)
+        .attribute("finished", started + 5)
+        .build();
+  }
+
+  private static View view(long number, NodeName... nodes) {
+    ImmutableSortedSet<NodeName> all = ImmutableSortedSet.copyOf(nodes);
+    return new View(new ViewId(number, SELF), all, all, 1, true);
+  }
+
+  private <T> T onLoop(Callable<T> work) throws Exception {
+    FutureTask<T> task = new FutureTask<>(work);
+    context.loop().execute(task);
+    return task.get(30, TimeUnit.SECONDS);
+  }
+}

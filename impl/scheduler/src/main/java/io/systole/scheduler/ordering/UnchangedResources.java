@@ -1,0 +1,146 @@
+package io.systole.scheduler.ordering;
+
+import com.google.common.collect.ImmutableList;
+import io.systole.scheduler.actions.Action;
+import io.systole.scheduler.actions.Actions;
+import io.systole.scheduler.actions.Order;
+import io.systole.scheduler.preferences.Colocation;
+import io.systole.scheduler.state.Resource;
+import java.util.Arrays;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Leaves out the orderings among resources to which nothing happens: most, after a single failure.
+ *
+ * <p>A relation changes an action only because another one is needed or impossible ({@link
+ * RelationRule}). So resources are calm if each of their actions is optional and possible, no
+ * ordering asks for an action that they lack, and no ordering or colocation ties them to one that
+ * is not calm. The graph is the same with and without their orderings.
+ */
+final class UnchangedResources {
+
+  private final Actions actions;
+
+  /** Resources that are tied together form a tree. By index: the next one towards its root. */
+  private final int[] ties;
+
+  /** An index that no resource has. What is tied to it is not calm. */
+  private final int unrest;
+
+  private UnchangedResources(Actions actions) {
+    this.actions = actions;
+    this.unrest = actions.cluster().resources().size();
+    this.ties = new int[unrest + 1];
+    Arrays.setAll(ties, index -> index);
+  }
+
+  /** The orderings that may have an effect, in their order. */
+  static List<Order> ordersThatMatter(Actions actions) {
+    return new UnchangedResources(actions).select();
+  }
+
+  private List<Order> select() {
+    actions.cluster().resources().forEach(this::look);
+    actions.table().all().forEach(this::look);
+    List<Order> orders = actions.orders();
+    int[] concerned = new int[orders.size()];
+    Arrays.setAll(concerned, i -> look(orders.get(i)));
+    ImmutableList.Builder<Order> found = ImmutableList.builder();
+    for (int i = 0; i < concerned.length; i++) {
+      if (root(concerned[i]) == unrest) {
+        found.add(orders.get(i));
+      }
+    }
+    return found.build();
+  }
+
+  private void look(Resource resource) {
+    for (Resource part : resource.children()) {
+      tie(part.index(), resource.index());
+    }
+    for (Colocation colocation : actions.preferences().dependents(resource)) {
+      tie(colocation.dependent().index(), resource.index());
+    }
+    if (!startsAndStops(resource)) {
+      tie(resource.index(), unrest);
+    }
+  }
+
+  /**
+   * A collective's action is impossible if its parts lack it, as all but a few lack a promotion.
+   */
+  private boolean startsAndStops(Resource resource) {
+    return switch (resource.kind()) {
+      case PRIMITIVE ->
+          actions.table().first(resource, "start", 0, null) != null
+              && actions.table().first(resource, "stop", 0, null) != null;
+      case GROUP -> true;
+      case CLONE -> !resource.promotable() && !resource.children().isEmpty();
+      case BUNDLE -> false;
+    };
+  }
+
+  private void look(Action action) {
+    if (!action.optional() || !action.runnable() || action.shownAlways()) {
+      tie(index(action.resource()), unrest);
+    }
+  }
+
+  /** Ties the ends of an ordering together, and returns the index of one. */
+  private int look(Order order) {
+    int first = index(order.first());
+    tie(first, index(order.then()));
+    if (actsByItself(order)) {
+      tie(first, unrest);
+    }
+    return first;
+  }
+
+  /** Whether an ordering may change something although nothing is needed or impossible. */
+  private static boolean actsByItself(Order order) {
+    Resource first = order.first().resource();
+    Resource then = order.then().resource();
+    if (first == null || first == then) {
+      return false;
+    }
+    // An instance without a partner is withdrawn.
+    boolean pairs = then != null && Interleaving.mayPair(first, then);
+    return pairs || !isThere(order.first(), first);
+  }
+
+  /** An action that is waited for and not there is an impossible one. */
+  private static boolean isThere(Order.End end, Resource resource) {
+    return switch (end.task()) {
+      case "start", "stop" -> true;
+      case "running", "stopped" -> !resource.isPrimitive();
+      default -> false;
+    };
+  }
+
+  private int index(Order.End end) {
+    Action action = end.action();
+    return index(action == null ? end.resource() : action.resource());
+  }
+
+  /** What belongs to no resource, such as a fencing, counts as unrest. */
+  private int index(@Nullable Resource resource) {
+    return resource == null ? unrest : resource.index();
+  }
+
+  /** The greater index becomes the root, so {@code unrest} stays one. */
+  private void tie(int one, int other) {
+    int a = root(one);
+    int b = root(other);
+    ties[Math.min(a, b)] = Math.max(a, b);
+  }
+
+  private int root(int index) {
+    int here = index;
+    while (ties[here] != here) {
+      ties[here] = ties[ties[here]];
+      here = ties[here];
+    }
+    return here;
+  }
+}

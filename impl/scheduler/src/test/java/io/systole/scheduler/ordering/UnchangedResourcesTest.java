@@ -1,0 +1,132 @@
+package io.systole.scheduler.ordering;
+
+import static io.systole.scheduler.Constraints.order;
+import static io.systole.scheduler.Constraints.with;
+import static io.systole.scheduler.TinyCib.cloned;
+import static io.systole.scheduler.TinyCib.group;
+import static io.systole.scheduler.TinyCib.nodes;
+import static io.systole.scheduler.TinyCib.primitive;
+import static io.systole.scheduler.TinyCib.watched;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.systole.scheduler.TinyCib;
+import java.util.List;
+import java.util.Objects;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * Which orderings are left out. {@code PlannerTest} compares random plans with and without them.
+ */
+class UnchangedResourcesTest {
+
+  private static TinyCib atRest() {
+    return nodes("m", "n")
+        .resources(
+            watched("a"),
+            watched("b"),
+            group("g", watched("c"), watched("d")),
+            cloned("p", watched("e")),
+            cloned("q", group("h", watched("f")), "notify=true"))
+        .constraints(order("a", "b"), order("g", "p"), order("p", "q"))
+        .running();
+  }
+
+  /** The outermost resources that still have orderings. */
+  private static List<String> ordered(TinyCib cib) {
+    return UnchangedResources.ordersThatMatter(cib.explained().ordered().actions()).stream()
+        .map(order -> order.first().resource())
+        .filter(Objects::nonNull)
+        .map(resource -> resource.top().id())
+        .distinct()
+        .sorted()
+        .toList();
+  }
+
+  @Test
+  void aClusterAtRestHasNothingToOrder() {
+    assertEquals(List.of(), ordered(atRest()));
+  }
+
+  @Test
+  void aChangeConcernsWhatIsOrderedWithItInEitherDirection() {
+    assertEquals(List.of("a", "b"), ordered(atRest().parameter("a", "p=1")));
+    assertEquals(List.of("a", "b"), ordered(atRest().parameter("b", "p=1")));
+    assertEquals(List.of("g", "p", "q"), ordered(atRest().parameter("f", "p=1")));
+  }
+
+  @Test
+  void clonesWhoseInstancesArePairedAreNeverCalm() {
+    assertEquals(List.of("g", "p", "q"), ordered(atRest().set("q", "interleave=true")));
+  }
+
+  @Test
+  void onlyACollectiveHasAPointAtWhichItIsRunning() {
+    String[] actions = {"first-action=running", "then-action=start"};
+
+    assertEquals(List.of(), ordered(atRest().constraints(order("g", "b", actions))));
+    assertEquals(List.of("a", "b"), ordered(atRest().constraints(order("a", "b", actions))));
+  }
+
+  @Test
+  void aColocationPassesOnThatAStartIsImpossible() {
+    TinyCib cib =
+        nodes("n")
+            .resources(primitive("a"), primitive("b"), primitive("off", "target-role=Stopped"))
+            .constraints(with("b", "a"))
+            .running()
+            .constraints(order("off", "a"));
+
+    assertEquals(List.of("a_stop_0 n", "b_stop_0 n"), cib.plan().work());
+  }
+
+  @Test
+  void anInstanceWithoutItsPartnerStopsThoughNothingElseHappens() {
+    TinyCib cib =
+        nodes("m", "n")
+            .resources(
+                cloned("p", primitive("a"), "clone-max=1"),
+                cloned("q", primitive("b"), "interleave=true"))
+            .running()
+            .constraints(order("p", "q"));
+
+    assertEquals(List.of("b_stop_0 n"), cib.plan().work());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"a", "g", "p"})
+  void whatWaitsForAPromotionThatIsNotToBeHadStops(String first) {
+    TinyCib cib =
+        nodes("n")
+            .resources(
+                primitive("a"),
+                group("g", primitive("b")),
+                cloned("p", primitive("c"), "promotable=true"),
+                primitive("z"))
+            .running()
+            .constraints(order(first, "z", "first-action=promote", "then-action=start"));
+
+    assertEquals(List.of("z_stop_0 n"), cib.plan().work());
+  }
+
+  @Test
+  void whatWaitsForACloneWithoutInstancesStops() {
+    TinyCib cib =
+        nodes("n")
+            .resources(cloned("p", primitive("a"), "clone-max=0"), primitive("z"))
+            .running()
+            .constraints(order("p", "z"));
+
+    assertEquals(List.of("z_stop_0 n"), cib.plan().work());
+  }
+
+  @Test
+  void allLinksAreThereWhenTheyAreAskedFor() {
+    OrderedActions brief = atRest().explained().ordered();
+
+    assertEquals(0, brief.effort().links());
+    assertTrue(OrderedActions.withAllLinks(brief.actions()).effort().links() > 0);
+  }
+}

@@ -1,0 +1,207 @@
+package io.systole.tools.pacemaker.attribute;
+
+import static com.google.common.base.Strings.lenientFormat;
+
+import com.google.common.collect.ImmutableList;
+import io.systole.admin.AdminException;
+import io.systole.admin.AdminException.Kind;
+import io.systole.cib.UtilizationAttributes;
+import io.systole.protocol.attributes.Publication;
+import io.systole.tools.Context;
+import io.systole.tools.ExitCode;
+import io.systole.tools.OutputFormat;
+import io.systole.tools.pacemaker.Answer;
+import io.systole.tools.pacemaker.LocalNode;
+import io.systole.tools.pacemaker.PacemakerCommand;
+import io.systole.tools.pacemaker.PacemakerOptions;
+import io.systole.tools.pacemaker.PacemakerResults;
+import io.systole.xml.Element;
+import java.time.Duration;
+import java.util.function.Predicate;
+import org.apache.commons.cli.CommandLine;
+import org.apache.commons.cli.Options;
+
+/**
+ * {@code attrd_updater}: transient attributes of nodes, which agents keep. It asks the attribute
+ * manager, which has a new value before the CIB does.
+ */
+public final class UpdaterTool implements PacemakerCommand {
+
+  private static final ImmutableList<String> CHANGES =
+      ImmutableList.of("update", "value", "update-both", "update-delay", "delete", "refresh");
+
+  @Override
+  public String name() {
+    return "attrd_updater";
+  }
+
+  @Override
+  public String summary() {
+    return "Read and set attributes that a node has until it leaves the cluster.";
+  }
+
+  @Override
+  public Options options() {
+    return new PacemakerOptions()
+        .value("n", "name", "NAME", "The attribute.")
+        .value("P", "pattern", "PATTERN", "All whose names match a regular expression.")
+        .value("U", "update", "VALUE", "Set the value; value++ and value+=N add to it.")
+        .value("v", "value", "VALUE", "The same as --update.")
+        .value("B", "update-both", "VALUE", "The same as --update, for use with --delay.")
+        .flag("Y", "update-delay", "Change the delay, and keep the value.")
+        .flag("Q", "query", "Print the value (the default).")
+        .flag("D", "delete", "Take it away.")
+        .flag("R", "refresh", "Accepted, and without effect.")
+        .value("N", "node", "NODE", "The node whose attribute is meant (default: this one).")
+        .flag("A", "all", "With --query: of all nodes.")
+        .value("d", "delay", "SECONDS", "Gather changes for so long before the CIB gets them.")
+        .flag("p", "private", "Keep it out of the CIB.")
+        .optional("W", "wait", "UNTIL", "Wait until the value is set, as is always done.")
+        .value("l", "lifetime", "LIFETIME", "Accepted, and without effect.")
+        .value("s", "set", "SET", "Accepted, and without effect.")
+        .flag("z", "utilization", "It is one of the node's utilization, such as its memory.")
+        .valueAlias("S", "section", "SECTION")
+        .flag("q", "quiet", "Print the value alone.")
+        .flag("V", "verbose", "Accepted, and without effect.")
+        .addFormat()
+        .get();
+  }
+
+  @Override
+  public ExitCode run(Context context, CommandLine line) throws AdminException {
+    if (line.hasOption("query") || CHANGES.stream().noneMatch(line::hasOption)) {
+      return query(context, line);
+    }
+    Answer answer = new Answer(context, line);
+    change(context, line);
+    return answer.end(ExitCode.OK);
+  }
+
+  private static void change(Context context, CommandLine line) throws AdminException {
+    String value = line.getOptionValue("update", line.getOptionValue("value"));
+    value = line.getOptionValue("update-both", value);
+    if (value == null && !line.hasOption("delete")) {
+      if (line.hasOption("update-delay")) {
+        updateDelay(context, line);
+      }
+      return;
+    }
+    String node = node(context, line);
+    for (String name : changed(context, line, node)) {
+      if (value == null) {
+        context.cluster().clearAttribute(node, name);
+      } else {
+        context.cluster().setAttribute(node, name, value, publication(line));
+      }
+    }
+  }
+
+  private static String node(Context context, CommandLine line) throws AdminException {
+    return LocalNode.spelling(context, LocalNode.orNamed(context, line.getOptionValue("node", "")));
+  }
+
+  private static void updateDelay(Context context, CommandLine line) throws AdminException {
+    String _ = PacemakerOptions.needed(line, "delay");
+    for (Element attribute : known(context, line, "")) {
+      context
+          .cluster()
+          .setAttribute(
+              attribute.attribute("node", ""),
+              attribute.attribute("name", ""),
+              attribute.attribute("value", ""),
+              publication(line));
+    }
+  }
+
+  private static Publication publication(CommandLine line) throws AdminException {
+    return new Publication(
+        line.hasOption("private"), PacemakerOptions.time(line, "delay").map(Duration::toMillis));
+  }
+
+  /** The names that a change is about. An update by name needs no query. */
+  private static ImmutableList<String> changed(Context context, CommandLine line, String node)
+      throws AdminException {
+    if (!line.hasOption("pattern")) {
+      String name = PacemakerOptions.needed(line, "name");
+      if (line.hasOption("utilization")) {
+        return ImmutableList.of(UtilizationAttributes.attribute(name));
+      }
+      // A query shows a utilization under its name, so a deletion ends it too.
+      return line.hasOption("delete")
+              && known(context, line, node).stream().anyMatch(UpdaterTool::isUtilization)
+          ? ImmutableList.of(name, UtilizationAttributes.attribute(name))
+          : ImmutableList.of(name);
+    }
+    return known(context, line, node).stream()
+        .map(attribute -> attribute.attribute("name", ""))
+        .collect(ImmutableList.toImmutableList());
+  }
+
+  /** The attributes that are meant and have a value; of all nodes where {@code node} is empty. */
+  private static ImmutableList<Element> known(Context context, CommandLine line, String node)
+      throws AdminException {
+    Predicate<String> names = names(line);
+    return context.cluster().attributes().children("attribute").stream()
+        .filter(attribute -> attribute.attribute("value").isPresent())
+        .filter(attribute -> node.isEmpty() || attribute.attribute("node", "").equals(node))
+        .filter(attribute -> names.test(shownName(attribute)))
+        .filter(attribute -> !line.hasOption("utilization") || isUtilization(attribute))
+        .collect(ImmutableList.toImmutableList());
+  }
+
+  private static String shownName(Element attribute) {
+    return UtilizationAttributes.nameInSet(attribute.attribute("name", ""));
+  }
+
+  private static boolean isUtilization(Element attribute) {
+    return UtilizationAttributes.set(attribute.attribute("name", "")).equals("utilization");
+  }
+
+  private static Predicate<String> names(CommandLine line) throws AdminException {
+    return line.hasOption("pattern")
+        ? PacemakerOptions.pattern(line)
+        : PacemakerOptions.needed(line, "name")::equals;
+  }
+
+  private static ExitCode query(Context context, CommandLine line) throws AdminException {
+    boolean all = line.hasOption("all");
+    String node = all ? "" : node(context, line);
+    ImmutableList<Element> found = known(context, line, node);
+    if (found.isEmpty()) {
+      throw new AdminException(
+          Kind.CONFIGURATION,
+          lenientFormat(
+              "Could not query value of %s: attribute does not exist",
+              line.getOptionValue("name", line.getOptionValue("pattern"))),
+          "");
+    }
+    if (OutputFormat.of(line) == OutputFormat.XML) {
+      PacemakerResults.print(
+          context, found.stream().map(UpdaterTool::result).toList(), ExitCode.OK);
+      return ExitCode.OK;
+    }
+    for (Element attribute : found) {
+      String value = attribute.attribute("value", "");
+      context
+          .terminal()
+          .line(
+              line.hasOption("quiet")
+                  ? value
+                  : lenientFormat(
+                      "name=\"%s\" host=\"%s\" value=\"%s\"",
+                      shownName(attribute), attribute.attribute("node", ""), value));
+    }
+    return ExitCode.OK;
+  }
+
+  private static Element result(Element attribute) {
+    return Element.of(
+        "attribute",
+        "name",
+        shownName(attribute),
+        "value",
+        attribute.attribute("value", ""),
+        "host",
+        attribute.attribute("node", ""));
+  }
+}

@@ -1,0 +1,5 @@
+/** Pacemaker's cibadmin, crm_diff, crm_shadow and crm_verify. */
+@NullMarked
+package io.systole.tools.pacemaker.cib;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,172 @@
+package io.systole.tools.pacemaker.fencing;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Lists;
+import io.systole.kernel.NodeName;
+import io.systole.tools.pacemaker.fencing.FencingOutput.Kind;
+import io.systole.xml.Element;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Shows what was fenced, as Pacemaker does. */
+final class FencingEvents {
+
+  private static final Kind HISTORY = new Kind("Fencing history", "event", "events");
+
+  private static final DateTimeFormatter MOMENT =
+      DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ssXXX", Locale.ROOT);
+
+  private static final DateTimeFormatter LONG_MOMENT =
+      DateTimeFormatter.ofPattern("EEE MMM d HH:mm:ss yyyy", Locale.ROOT);
+
+  private final FencingOutput output;
+  private final ImmutableList<Element> operations;
+
+  /**
+   * @param operations the fencer's {@code <fenced>} elements, oldest first
+   * @param target the node that is asked about; {@code *} for all
+   */
+  FencingEvents(FencingOutput output, List<Element> operations, String target) {
+    this.output = output;
+    this.operations =
+        operations.stream()
+            .filter(o -> target.equals("*") || NodeName.same(o.attribute("target", ""), target))
+            .collect(ImmutableList.toImmutableList());
+  }
+
+  /** When a node was last turned off or rebooted, in seconds since 1970. */
+  static Optional<Long> lastOff(List<Element> operations, String target) {
+    return operations.stream()
+        .filter(o -> isOff(o) && NodeName.same(o.attribute("target", ""), target))
+        .map(o -> time(o, "finished").getEpochSecond())
+        .max(Long::compare);
+  }
+
+  /** The last success. The agent {@code controld} also looks for pending ones in the XML. */
+  void showLatest() {
+    Stream<Element> pending = operations.stream().filter(o -> output.xml() && isPending(o));
+    show(Stream.concat(pending, latest(false).stream()).toList());
+  }
+
+  /** All that is known, the latest first. */
+  void showAll() {
+    show(Lists.reverse(operations));
+  }
+
+  /** When the last success was, in seconds since 1970. */
+  void showTime() {
+    latest(false).ifPresent(o -> output.terminal().line(o.attribute("finished", "0")));
+  }
+
+  /** When the node was last turned off. */
+  void showLastOff(String node) {
+    Optional<Element> last = latest(true);
+    if (output.xml()) {
+      last.ifPresentOrElse(
+          o ->
+              output.content(
+                  Element.of("last-fenced", "target", node, "when", moment(o, "finished"))),
+          output::done);
+    } else {
+      output
+          .terminal()
+          .line(
+              last.map(o ->
+                      "Node "
+                          + node
+                          + " last fenced at: "
+                          + LONG_MOMENT.format(time(o, "finished").atZone(ZoneId.systemDefault())))
+                  .orElse("Node " + node + " has never been fenced"));
+    }
+  }
+
+  private Optional<Element> latest(boolean off) {
+    return operations.stream()
+        .filter(o -> off ? isOff(o) : o.attribute("status", "").equals("ok"))
+        .reduce((before, after) -> after);
+  }
+
+  private static boolean isOff(Element operation) {
+    return operation.attribute("status", "").equals("ok")
+        && !operation.attribute("action", "").equals("on");
+  }
+
+  private static boolean isPending(Element operation) {
+    return operation.attribute("status", "").equals("pending");
+  }
+
+  private void show(List<Element> shown) {
+    if (output.xml()) {
+      output.content(
+          FencingOutput.entries(HISTORY, shown.stream().map(FencingEvents::xml).toList()));
+    } else {
+      shown.forEach(o -> output.terminal().line(text(o)));
+      output.terminal().line(HISTORY.count(shown.size()));
+    }
+  }
+
+  private static Element xml(Element operation) {
+    String status = operation.attribute("status", "");
+    Element.Builder event =
+        Element.builder("fence_event")
+            .attribute("action", operation.attribute("action", ""))
+            .attribute("target", operation.attribute("target", ""))
+            .attribute("client", operation.attribute("client", ""))
+            .attribute("origin", operation.attribute("client-node", ""))
+            .attribute("status", status.equals("ok") ? "success" : status);
+    operation
+        .attribute("reason")
+        .filter(reason -> !reason.isEmpty())
+        .ifPresent(reason -> event.attribute("exit-reason", reason));
+    if (isPending(operation)) {
+      event.attribute("extended-status", status);
+    }
+    event.attribute("delegate", operation.attribute("executor"));
+    if (operation.has("finished")) {
+      event.attribute("completed", moment(operation, "finished"));
+    }
+    return event.build();
+  }
+
+  private static String text(Element operation) {
+    String status = operation.attribute("status", "");
+    String reason = operation.attribute("reason", "");
+    StringBuilder text = new StringBuilder(action(operation.attribute("action", "")));
+    text.append(" of ").append(operation.attribute("target", "")).append(' ');
+    text.append(status.equals("ok") ? "successful" : status);
+    if (!reason.isEmpty()) {
+      text.append(" (").append(reason).append(')');
+    }
+    text.append(": ");
+    operation
+        .attribute("executor")
+        .ifPresent(executor -> text.append("delegate=").append(executor).append(", "));
+    text.append("client=").append(operation.attribute("client", ""));
+    text.append(", origin=").append(operation.attribute("client-node", ""));
+    if (operation.has("finished")) {
+      text.append(", completed='").append(moment(operation, "finished")).append('\'');
+    }
+    return text.toString();
+  }
+
+  private static String action(String word) {
+    return switch (word) {
+      case "off" -> "turning off";
+      case "on" -> "unfencing";
+      default -> word;
+    };
+  }
+
+  private static String moment(Element operation, String attribute) {
+    return MOMENT.format(time(operation, attribute).atZone(ZoneId.systemDefault()));
+  }
+
+  private static Instant time(Element operation, String attribute) {
+    return Instant.ofEpochSecond(Long.parseLong(operation.attribute(attribute, "0")));
+  }
+}

@@ -1,0 +1,60 @@
+package io.systole.tools.pacemaker.fencing;
+
+import io.systole.tools.ExitCode;
+import io.systole.tools.Terminal;
+import io.systole.tools.pacemaker.PacemakerResults;
+import io.systole.xml.Element;
+import java.util.List;
+
+/**
+ * Writes results of {@code stonith_admin}, as text or in Pacemaker's XML.
+ *
+ * @param request the whole command line
+ * @param xml whether a program reads the result
+ */
+record FencingOutput(Terminal terminal, String request, boolean xml) {
+
+  /** What a list is about: its title, and what one and several of its entries are called. */
+  record Kind(String title, String one, String many) {
+
+    String count(int size) {
+      return size + " " + (size == 1 ? one : many) + " found";
+    }
+  }
+
+  /** Names in a list. */
+  void list(Kind kind, List<String> names) {
+    if (xml) {
+      content(
+          entries(
+              kind,
+              names.stream().map(name -> Element.builder("item").text(name).build()).toList()));
+    } else {
+      names.forEach(terminal::line);
+      terminal.line(kind.count(names.size()));
+    }
+  }
+
+  static Element entries(Kind kind, List<Element> entries) {
+    return Element.builder("list")
+        .attribute("name", kind.title())
+        .attribute("count", entries.size())
+        .children(entries)
+        .build();
+  }
+
+  /** The end of a command that has nothing to show. */
+  void done() {
+    if (xml) {
+      PacemakerResults.print(terminal, request, List.of(), ExitCode.OK);
+    }
+  }
+
+  void content(Element content) {
+    content(content, ExitCode.OK);
+  }
+
+  void content(Element content, ExitCode code) {
+    PacemakerResults.print(terminal, request, List.of(content), code);
+  }
+}

@@ -1,0 +1,5 @@
+/** Pacemaker's stonith_admin and dlm_stonith. */
+@NullMarked
+package io.systole.tools.pacemaker.fencing;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,87 @@
+package io.systole.tools.pacemaker.monitor;
+
+import com.google.common.collect.ImmutableList;
+import io.systole.admin.AdminException;
+import io.systole.admin.Version;
+import io.systole.cib.upgrade.EffectiveCib;
+import io.systole.scheduler.Origin;
+import io.systole.scheduler.display.Bullets;
+import io.systole.scheduler.display.ClusterDisplay;
+import io.systole.scheduler.display.HtmlOutline;
+import io.systole.scheduler.display.Section;
+import io.systole.scheduler.display.SimpleStatus;
+import io.systole.scheduler.display.Source;
+import io.systole.scheduler.state.ClusterState;
+import io.systole.tools.Context;
+import io.systole.tools.ExitCode;
+import io.systole.tools.Terminal;
+import io.systole.tools.pacemaker.PacemakerResults;
+import io.systole.tools.pacemaker.monitor.MonitorOptions.Format;
+import io.systole.xml.Element;
+import io.systole.xml.Xml;
+import java.time.ZoneId;
+import java.util.Optional;
+
+/**
+ * Draws a CIB in the form that was asked for.
+ *
+ * @param words the command line
+ */
+record MonitorDisplay(
+    Format format, ClusterDisplay.Request request, MonitorPage page, String words) {
+
+  /** What there is to know of a running cluster beside its CIB. */
+  Source ofCluster(Context context) throws AdminException {
+    boolean fencing = request.sections().stream().anyMatch(Section.FENCING::contains);
+    return new Source(
+        true,
+        context.configuration().node().value(),
+        fencing ? history(context) : Optional.of(ImmutableList.of()),
+        ZoneId.systemDefault());
+  }
+
+  /** Without its fencer a node can still tell the rest. */
+  private static Optional<ImmutableList<Element>> history(Context context) throws AdminException {
+    try {
+      return Optional.of(context.cluster().fenceHistory().children());
+    } catch (AdminException e) {
+      return Optional.empty();
+    }
+  }
+
+  /** Returns the status of the command, which only a warning for Nagios makes other than 0. */
+  ExitCode draw(Terminal terminal, Element cib, Source source) {
+    Origin origin = source.live() ? Origin.LIVE : Origin.SAVED;
+    ClusterState cluster =
+        ClusterState.readPresent(EffectiveCib.of(cib), System.currentTimeMillis() / 1000, origin);
+    ClusterDisplay display = new ClusterDisplay(cluster, request, source);
+    ExitCode code = ExitCode.OK;
+    switch (format) {
+      case NONE -> {
+        // The exit status alone tells whether there is a cluster.
+      }
+      case TEXT -> {
+        Bullets text = new Bullets();
+        display.write(text);
+        terminal.out().print(text.toString());
+      }
+      case XML -> PacemakerResults.print(terminal, words, display.xml(), ExitCode.OK);
+      case OLD_XML ->
+          terminal.document(
+              Xml.writeBare(
+                  Element.of("crm_mon", "version", Version.PACEMAKER).withChildren(display.xml())));
+      case HTML -> {
+        HtmlOutline body = new HtmlOutline();
+        display.write(body);
+        terminal.out().print(page.around(body.toString()));
+      }
+      case SIMPLE -> {
+        SimpleStatus status = SimpleStatus.of(cluster);
+        terminal.line(status.line());
+        code = status.warns() ? ExitCode.ERROR : ExitCode.OK;
+      }
+    }
+    terminal.out().flush();
+    return code;
+  }
+}

@@ -1,0 +1,32 @@
+package io.systole.tools.pacemaker.monitor;
+
+import io.systole.scheduler.display.HtmlOutline;
+import org.apache.commons.cli.CommandLine;
+
+/**
+ * The frame of the page that {@code crm_mon} writes.
+ *
+ * @param stylesheet its address; empty for none
+ * @param cgi whether a web server runs the command
+ */
+record MonitorPage(String title, String stylesheet, boolean cgi) {
+
+  static MonitorPage of(CommandLine line) {
+    return new MonitorPage(
+        line.getOptionValue("html-title", "Cluster Status"),
+        line.getOptionValue("html-stylesheet", ""),
+        line.hasOption("html-cgi"));
+  }
+
+  String around(String body) {
+    String link = "<link rel=\"stylesheet\" href=\"" + HtmlOutline.escaped(stylesheet) + "\">";
+    return (cgi ? "Content-Type: text/html\n\n" : "")
+        + "<!DOCTYPE html>\n<html>\n<head><meta charset=\"utf-8\"><title>"
+        + HtmlOutline.escaped(title)
+        + "</title>"
+        + (stylesheet.isEmpty() ? "" : link)
+        + "</head>\n<body>\n"
+        + body
+        + "</body>\n</html>\n";
+  }
+}

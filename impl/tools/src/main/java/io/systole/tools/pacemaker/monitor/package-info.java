@@ -1,0 +1,5 @@
+/** Pacemaker's crm_mon. */
+@NullMarked
+package io.systole.tools.pacemaker.monitor;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,157 @@
+package io.systole.tools.pacemaker.resource;
+
+import io.systole.admin.AdminException;
+import io.systole.admin.AdminException.Kind;
+import io.systole.admin.access.CibAccess;
+import io.systole.admin.access.CibFragments;
+import io.systole.cib.upgrade.EffectiveCib;
+import io.systole.scheduler.Origin;
+import io.systole.scheduler.state.ClusterState;
+import io.systole.scheduler.state.Node;
+import io.systole.scheduler.state.Resource;
+import io.systole.scheduler.state.Role;
+import io.systole.tools.Context;
+import io.systole.tools.ExitCode;
+import io.systole.tools.ToolException;
+import io.systole.tools.pacemaker.Answer;
+import io.systole.tools.pacemaker.FailureTexts;
+import io.systole.tools.pacemaker.PacemakerOptions;
+import io.systole.xml.Element;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.apache.commons.cli.CommandLine;
+
+/** A command line about resources, with the cluster as it was when the command began. */
+record ResourceRequest(
+    Context context, CommandLine line, Answer answer, CibAccess access, ClusterState cluster) {
+
+  static ResourceRequest read(Context context, CommandLine line, Answer answer)
+      throws AdminException {
+    CibAccess access =
+        line.hasOption("xml-file")
+            ? CibAccess.ofFile(line.getOptionValue("xml-file"))
+            : context.cib();
+    Origin origin = isOfFile(context, line) ? Origin.SAVED : Origin.LIVE;
+    try {
+      return new ResourceRequest(
+          context,
+          line,
+          answer,
+          access,
+          ClusterState.readPresent(
+              EffectiveCib.of(access.query("")), System.currentTimeMillis() / 1000, origin));
+    } catch (AdminException e) {
+      if (e.kind() != Kind.NOT_ALLOWED) {
+        throw e;
+      }
+      answer.warn("Could not obtain the current CIB: Permission denied");
+      throw ToolException.inWords(e, FailureTexts.OPERATION + ExitCode.of(e).description());
+    }
+  }
+
+  static boolean isOfFile(Context context, CommandLine line) throws AdminException {
+    return line.hasOption("xml-file") || context.isOfFile();
+  }
+
+  boolean has(String option) {
+    return line.hasOption(option);
+  }
+
+  /** The same request, with the cluster as it is now. */
+  ResourceRequest again() throws AdminException {
+    return read(context, line, answer);
+  }
+
+  /** The resource that is named, or all its instances if it is cloned. Never empty. */
+  List<Resource> instances() throws AdminException {
+    String id = PacemakerOptions.needed(line, "resource");
+    List<Resource> found =
+        cluster.resources().stream()
+            .filter(resource -> resource.id().equals(id) || resource.configId().equals(id))
+            .toList();
+    if (found.isEmpty()) {
+      throw failure(
+          ExitCode.NO_SUCH,
+          "Resource '" + id + "' not found",
+          AdminException.noSuch("resource", id, CibFragments.resourceIds(cluster.cib())).remedy());
+    }
+    return found;
+  }
+
+  Resource resource() throws AdminException {
+    return instances().getFirst();
+  }
+
+  /** The resource, for commands that can't tell the instances of a clone apart. */
+  Resource wholeResource() throws AdminException {
+    Resource resource = resource();
+    if (!resource.configId().equals(line.getOptionValue("resource"))) {
+      throw failure(
+          ExitCode.INVALID_PARAMETER,
+          "Cannot operate on clone resource instance '" + resource.id() + "'",
+          "Name " + resource.top().id() + ".");
+    }
+    return resource;
+  }
+
+  /** A resource as it is written in the configuration. */
+  Element element(Resource resource) throws AdminException {
+    return CibFragments.resource(cluster.cib(), resource.configId())
+        .orElseThrow(() ->
+            failure(
+                ExitCode.NO_SUCH,
+                "Resource '" + resource.id() + "' is not in the configuration",
+                ""));
+  }
+
+  /** The primitives that the named resource consists of. */
+  List<Resource> primitives() throws AdminException {
+    return instances().stream().flatMap(ResourceRequest::primitives).toList();
+  }
+
+  static Stream<Resource> primitives(Resource resource) {
+    return resource.isPrimitive()
+        ? Stream.of(resource)
+        : resource.children().stream().flatMap(ResourceRequest::primitives);
+  }
+
+  /** Where the named resource is active, in the order of the nodes. A bundle is on its hosts. */
+  List<Node> places(boolean promoted) throws AdminException {
+    boolean onHosts = resource().isBundle();
+    return primitives().stream()
+        .filter(primitive -> !promoted || primitive.status().role() == Role.PROMOTED)
+        .flatMap(primitive -> primitive.status().running().stream())
+        .flatMap(node -> onHosts ? hosts(node) : Stream.of(node))
+        .distinct()
+        .sorted(Comparator.comparingInt(Node::index))
+        .toList();
+  }
+
+  private static Stream<Node> hosts(Node node) {
+    Resource connection = node.isReplica() ? node.connection() : null;
+    Resource container = connection == null ? null : connection.container();
+    return container == null ? Stream.of(node) : container.status().running().stream();
+  }
+
+  Optional<Node> node() throws AdminException {
+    return has("node") ? Optional.of(node(line.getOptionValue("node"))) : Optional.empty();
+  }
+
+  Node node(String name) throws AdminException {
+    Node node = cluster.node(name);
+    if (node == null) {
+      throw failure(
+          ExitCode.NO_SUCH,
+          "Node '" + name + "' not found",
+          AdminException.noSuch("node", name, CibFragments.nodeNames(cluster.cib())).remedy());
+    }
+    return node;
+  }
+
+  private static AdminException failure(ExitCode code, String problem, String remedy) {
+    return ToolException.terse(
+        code, problem + "\n" + FailureTexts.OPERATION + code.description(), remedy);
+  }
+}

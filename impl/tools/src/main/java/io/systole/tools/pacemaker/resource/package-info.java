@@ -1,0 +1,5 @@
+/** Pacemaker's crm_resource and crm_failcount. */
+@NullMarked
+package io.systole.tools.pacemaker.resource;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,5 @@
+/** Pacemaker's crm_rule and iso8601. */
+@NullMarked
+package io.systole.tools.pacemaker.rule;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,57 @@
+package io.systole.tools.pacemaker.ticket;
+
+import com.google.common.collect.ImmutableList;
+import io.systole.cib.xpath.CibXPath;
+import io.systole.xml.Element;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** The tickets of a CIB: those that it stores a state of, and those that constraints name. */
+record Tickets(Element cib) {
+
+  /** The element in which the state of a ticket is stored. */
+  static final String STATE = "ticket_state";
+
+  /** Where the state of a ticket is in the CIB. */
+  static String path(String id) {
+    return "/cib/status/tickets/" + STATE + "[@id=" + CibXPath.quoted(id) + "]";
+  }
+
+  /** All tickets as {@code <ticket_state>}, sorted by their ids. */
+  ImmutableList<Element> all() {
+    Map<String, Element> tickets = new TreeMap<>();
+    for (Element constraint : constraints("")) {
+      String id = constraint.attribute("ticket", "");
+      tickets.put(id, Element.of(STATE, "id", id));
+    }
+    states().forEach(state -> tickets.put(state.id(), state));
+    return ImmutableList.copyOf(tickets.values());
+  }
+
+  Optional<Element> find(String id) {
+    return all().stream().filter(ticket -> ticket.id().equals(id)).findFirst();
+  }
+
+  /** What is stored of a ticket. */
+  Optional<Element> stored(String id) {
+    return states().stream().filter(state -> state.id().equals(id)).findFirst();
+  }
+
+  ImmutableList<Element> states() {
+    return cib.at("status", "tickets")
+        .map(tickets -> tickets.children(STATE))
+        .orElse(ImmutableList.of());
+  }
+
+  /** The constraints that need a ticket, or any where the id is empty. */
+  ImmutableList<Element> constraints(String id) {
+    return cib
+        .at("configuration", "constraints")
+        .map(constraints -> constraints.children("rsc_ticket"))
+        .orElse(ImmutableList.of())
+        .stream()
+        .filter(constraint -> id.isEmpty() || constraint.attribute("ticket", "").equals(id))
+        .collect(ImmutableList.toImmutableList());
+  }
+}

@@ -1,0 +1,153 @@
+package io.systole.tools.status;
+
+import com.google.common.collect.ImmutableList;
+import io.systole.tools.status.ClusterStatus.Condition;
+import io.systole.tools.status.ClusterStatus.Node;
+import io.systole.tools.status.ClusterStatus.Resource;
+import io.systole.tools.status.ClusterStatus.Role;
+import io.systole.xml.Element;
+import java.util.Map;
+
+/** The status for programs, in Pacemaker's words as far as it has them. */
+public final class SummaryXml {
+
+  private SummaryXml() {}
+
+  /**
+   * The status with the last results of a node's alerts.
+   *
+   * @param alerts as the controller reports them
+   */
+  public static Element of(ClusterStatus status, ImmutableList<Element> alerts) {
+    Element result = of(status);
+    return alerts.isEmpty()
+        ? result
+        : result
+            .withoutChildren(child -> child.is("status"))
+            .plus(AlertResults.xml(alerts))
+            .plus(result.child("status").orElseThrow());
+  }
+
+  public static Element of(ClusterStatus status) {
+    return Element.builder("systole-result")
+        .attribute("api-version", "1.0")
+        .attribute("request", "status")
+        .child(summary(status))
+        .child(
+            Element.of("nodes")
+                .withChildren(
+                    status.nodes().values().stream().map(node -> node(node, status)).toList()))
+        .child(
+            Element.of("resources")
+                .withChildren(status.resources().stream().map(SummaryXml::resource).toList()))
+        .child(failures(status))
+        .child(deviceTests(status))
+        .child(Element.of("status", "code", "0", "message", "OK"))
+        .build();
+  }
+
+  private static Element summary(ClusterStatus status) {
+    Element.Builder dc =
+        Element.builder("current_dc").attribute("present", "" + status.dc().isPresent());
+    dc.attribute("name", status.dc()).attribute("with_quorum", "" + status.quorate());
+    return Element.of("summary")
+        .plus(dc.build())
+        .plus(Element.of("nodes_configured", "number", "" + status.nodes().size()))
+        .plus(
+            Element.of(
+                "configuration",
+                "version",
+                status.version(),
+                "maintenance_mode",
+                "" + status.maintenanceMode()));
+  }
+
+  private static Element node(Node node, ClusterStatus status) {
+    Element element = condition(node, status).toBuilder().attribute("fault", node.fault()).build();
+    return node.heldBack()
+        .map(times -> element.toBuilder().attribute("fencings", times).build())
+        .orElse(element);
+  }
+
+  private static Element condition(Node node, ClusterStatus status) {
+    return Element.of(
+        "node",
+        "name",
+        node.name(),
+        "id",
+        node.id(),
+        "online",
+        "" + node.online(),
+        "standby",
+        "" + (node.condition() == Condition.STANDBY),
+        "maintenance",
+        "" + (node.condition() == Condition.MAINTENANCE),
+        "pending",
+        "" + (node.condition() == Condition.PENDING),
+        "unclean",
+        "" + (node.condition() == Condition.UNCLEAN),
+        "is_dc",
+        "" + status.dc().filter(node.name()::equals).isPresent());
+  }
+
+  private static Element resource(Resource resource) {
+    if (!resource.kind().equals("primitive")) {
+      return Element.of(resource.kind(), "id", resource.id())
+          .withChildren(resource.children().stream().map(SummaryXml::resource).toList());
+    }
+    Element.Builder builder =
+        Element.builder("resource")
+            .attribute("id", resource.id())
+            .attribute("resource_agent", resource.agent())
+            .attribute("role", role(resource))
+            .attribute("target_role", resource.wanted())
+            .attribute("active", "" + !resource.active().isEmpty())
+            .attribute("failed", "" + resource.active().containsValue(Role.FAILED))
+            .attribute("nodes_running_on", resource.active().size());
+    for (Map.Entry<String, Role> place : resource.active().entrySet()) {
+      builder.child(Element.of("node", "name", place.getKey(), "role", place.getValue().word()));
+    }
+    return builder.build();
+  }
+
+  private static String role(Resource resource) {
+    return resource.active().values().stream().findFirst().map(Role::word).orElse("Stopped");
+  }
+
+  private static Element failures(ClusterStatus status) {
+    return Element.of("failures")
+        .withChildren(
+            status.failures().stream()
+                .map(failure ->
+                    Element.of(
+                        "failure",
+                        "op_key",
+                        failure.resource(),
+                        "operation",
+                        failure.operation(),
+                        "node",
+                        failure.node(),
+                        "exitcode",
+                        "" + failure.returnCode(),
+                        "exitstatus",
+                        failure.result(),
+                        "exitreason",
+                        failure.reason()))
+                .toList());
+  }
+
+  private static Element deviceTests(ClusterStatus status) {
+    Element.Builder devices = Element.builder("fence_devices");
+    for (FenceDeviceTest test : status.deviceTests()) {
+      Element.Builder device = Element.builder("fence_device").attribute("id", test.device());
+      test.success()
+          .ifPresent(when ->
+              device.attribute("answered", when.seconds()).attribute("answered_to", when.node()));
+      test.failure()
+          .ifPresent(when ->
+              device.attribute("failed", when.seconds()).attribute("failed_to", when.node()));
+      devices.child(device.build());
+    }
+    return devices.build();
+  }
+}
