@@ -42,7 +42,7 @@ public final class OptionsCommand implements Command {
 
   @Override
   public ExitCode run(Context context, CommandLine line) throws AdminException {
-    ImmutableList<Group> groups = asked(context, line.getArgList());
+    ImmutableList<Group> groups = asked(line.getArgList());
     switch (OutputFormat.of(line)) {
       case TEXT -> groups.forEach(group -> text(group, context.terminal()));
       case XML -> {
@@ -56,8 +56,7 @@ public final class OptionsCommand implements Command {
     return ExitCode.OK;
   }
 
-  private static ImmutableList<Group> asked(Context context, List<String> words)
-      throws AdminException {
+  private static ImmutableList<Group> asked(List<String> words) throws AdminException {
     TreeSet<String> known = new TreeSet<>();
     for (OptionScope scope : OptionScope.values()) {
       known.add(scope.word());
