@@ -37,7 +37,7 @@ final class Difference {
     Difference difference = new Difference();
     boolean told =
         PatchPath.Key.of(before).equals(PatchPath.Key.of(after))
-            && difference.tell(PatchPath.of(before), before, after);
+            && difference.compare(PatchPath.of(before), before, after);
     if (!told) {
       throw new IllegalArgumentException(
           "<" + before.name() + "> and <" + after.name() + "> are not two states of one tree");
@@ -49,22 +49,22 @@ final class Difference {
   }
 
   /** Tells what differs below; false if it can't be told so. */
-  private boolean tell(PatchPath path, Element before, Element after) {
+  private boolean compare(PatchPath path, Element before, Element after) {
     if (before.equals(after)) {
       return true;
     }
     if (!before.text().equals(after.text())) {
       return false;
     }
-    tellAttributes(path, before, after);
-    return tellFew(path, before, after) || tellChildren(path, before, after);
+    compareAttributes(path, before, after);
+    return compareFew(path, before, after) || compareChildren(path, before, after);
   }
 
   /**
    * Tells what differs where the children are the same but for a few that have changed: among ten
    * thousand siblings these are found without looking into the others.
    */
-  private boolean tellFew(PatchPath path, Element before, Element after) {
+  private boolean compareFew(PatchPath path, Element before, Element after) {
     if (before.children().size() != after.children().size()) {
       return false;
     }
@@ -85,7 +85,7 @@ final class Difference {
     int toldOthers = others.size();
     for (int i : changed) {
       Element old = before.children().get(i);
-      if (!tell(path.to(old), old, after.children().get(i))) {
+      if (!compare(path.to(old), old, after.children().get(i))) {
         deletions.subList(deleted, deletions.size()).clear();
         others.subList(toldOthers, others.size()).clear();
         return false;
@@ -94,7 +94,7 @@ final class Difference {
     return true;
   }
 
-  private void tellAttributes(PatchPath path, Element before, Element after) {
+  private void compareAttributes(PatchPath path, Element before, Element after) {
     if (before.attributes().equals(after.attributes())) {
       return;
     }
@@ -116,7 +116,7 @@ final class Difference {
         new PatchChange.Modify(path, ImmutableSortedMap.copyOf(changed), Optional.of(result)));
   }
 
-  private boolean tellChildren(PatchPath path, Element before, Element after) {
+  private boolean compareChildren(PatchPath path, Element before, Element after) {
     Optional<Map<PatchPath.Key, Integer>> old = byKey(before);
     Optional<Map<PatchPath.Key, Integer>> young = byKey(after);
     if (old.isEmpty() || young.isEmpty()) {
@@ -132,7 +132,7 @@ final class Difference {
     for (int position = 0; position < after.children().size(); position++) {
       Element child = after.children().get(position);
       Integer was = old.get().get(PatchPath.Key.of(child));
-      if (was != null && !tellChild(path, before.children().get(was), child)) {
+      if (was != null && !compareChild(path, before.children().get(was), child)) {
         replaced.set(position);
       }
       kept.add(was == null || replaced.get(position) ? -1 : was);
@@ -142,10 +142,10 @@ final class Difference {
   }
 
   /** Tells what differs in a child that is in both; false if it is to be created anew. */
-  private boolean tellChild(PatchPath parent, Element before, Element after) {
+  private boolean compareChild(PatchPath parent, Element before, Element after) {
     int deleted = deletions.size();
     int told = others.size();
-    if (before.equals(after) || tell(parent.to(before), before, after)) {
+    if (before.equals(after) || compare(parent.to(before), before, after)) {
       return true;
     }
     deletions.subList(deleted, deletions.size()).clear();

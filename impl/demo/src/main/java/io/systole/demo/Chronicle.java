@@ -28,12 +28,12 @@ final class Chronicle extends StatusWatch {
     zero = moment;
   }
 
-  void tell(String event) {
-    tell(System.nanoTime(), event);
+  void report(String event) {
+    report(System.nanoTime(), event);
   }
 
   /** Prints an event that was seen at {@code moment}. */
-  synchronized void tell(long moment, String event) {
+  synchronized void report(long moment, String event) {
     terminal.line(stamp(moment) + event);
   }
 
@@ -42,7 +42,7 @@ final class Chronicle extends StatusWatch {
     Map<String, String> now = facts(status);
     now.forEach((subject, fact) -> {
       if (!fact.equals(told.put(subject, fact))) {
-        tell(subject + " " + fact);
+        report(subject + " " + fact);
       }
     });
     super.update(status);

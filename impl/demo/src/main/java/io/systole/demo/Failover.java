@@ -59,7 +59,7 @@ final class Failover {
   }
 
   private void startAll() throws IOException, InterruptedException, AdminException {
-    chronicle.tell("starting " + layout.nodes().size() + " nodes in " + layout.folder());
+    chronicle.report("starting " + layout.nodes().size() + " nodes in " + layout.folder());
     cluster.startAll(PATIENCE);
     try (ClusterClient client = cluster.client(layout.nodes().getFirst())) {
       client.watchCib(cib -> chronicle.update(ClusterStatus.of(cib)), () -> {});
@@ -86,7 +86,7 @@ final class Failover {
       chronicle.zero(lost);
       Future<Long> answered = watchService(users, victim.name(), lost);
       int killed = cluster.cutPower(victim);
-      chronicle.tell(
+      chronicle.report(
           terminal.bold("power of " + victim.name() + " is cut")
               + ": "
               + killed
@@ -108,7 +108,7 @@ final class Failover {
       if (result.attribute("target", "").equals(node)
           && result.attribute("status", "").equals("ok")
           && fenced.complete(now)) {
-        chronicle.tell(now, node + " is fenced by " + result.attribute("executor", "?"));
+        chronicle.report(now, node + " is fenced by " + result.attribute("executor", "?"));
       }
     });
     return fenced;
@@ -119,7 +119,7 @@ final class Failover {
     return users
         .expectOutage(node, lost)
         .thenApply(answer -> {
-          chronicle.tell(
+          chronicle.report(
               answer.ended(),
               terminal.good("the service answers again, from " + answer.node().orElseThrow()));
           return answer.ended();

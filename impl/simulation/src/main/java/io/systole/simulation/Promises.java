@@ -53,7 +53,7 @@ final class Promises {
   }
 
   /** Reports a step of the cluster, before it is checked here. */
-  void happened(ClusterStep happening) {
+  void handle(ClusterStep happening) {
     boolean aboutChanges =
         happening.kind() == ClusterStep.Kind.TERM
             || happening.kind() == ClusterStep.Kind.ACKNOWLEDGE;
@@ -117,7 +117,7 @@ final class Promises {
       return;
     }
     ImmutableSet<String> present = markers(cib);
-    happened(new ClusterStep(ClusterStep.Kind.TERM, "", "", Optional.of(epoch), present));
+    handle(new ClusterStep(ClusterStep.Kind.TERM, "", "", Optional.of(epoch), present));
     begun.put(epoch, present);
     acknowledged
         .headMap(epoch)
@@ -126,7 +126,7 @@ final class Promises {
 
   /** A client was told that its change is done. */
   void changeAcknowledged(String change, Epoch epoch) {
-    happened(ClusterStep.of(ClusterStep.Kind.ACKNOWLEDGE, "", change).in(epoch));
+    handle(ClusterStep.of(ClusterStep.Kind.ACKNOWLEDGE, "", change).in(epoch));
     acknowledged.computeIfAbsent(epoch, e -> new TreeSet<>()).add(change);
     begun
         .tailMap(epoch)
@@ -179,13 +179,13 @@ final class Promises {
 
   /** A process heard of an epoch, by whatever way. */
   void epochHeard(String process, Epoch epoch) {
-    happened(ClusterStep.of(ClusterStep.Kind.HEAR, process, "").in(epoch));
+    handle(ClusterStep.of(ClusterStep.Kind.HEAR, process, "").in(epoch));
     highestHeard.merge(process, epoch, (a, b) -> a.compareTo(b) >= 0 ? a : b);
   }
 
   /** A process obeyed an order. */
   void orderObeyed(String process, Epoch epoch, String order) {
-    happened(ClusterStep.of(ClusterStep.Kind.OBEY, process, "").in(epoch));
+    handle(ClusterStep.of(ClusterStep.Kind.OBEY, process, "").in(epoch));
     Epoch highest = highestHeard.get(process);
     Epoch before = heardInFormerLife.get(process);
     boolean replaced =
@@ -208,7 +208,7 @@ final class Promises {
 
   /** A node has booted: what its daemons had heard is gone with the life before. */
   void forgot(String process) {
-    happened(ClusterStep.of(ClusterStep.Kind.FORGET, process, ""));
+    handle(ClusterStep.of(ClusterStep.Kind.FORGET, process, ""));
     highestHeard.remove(process);
     heardInFormerLife.remove(process);
   }
@@ -219,7 +219,7 @@ final class Promises {
    * by a later coordinator is still not to be obeyed.
    */
   void beganAnew(String process) {
-    happened(ClusterStep.of(ClusterStep.Kind.FORGET, process, ""));
+    handle(ClusterStep.of(ClusterStep.Kind.FORGET, process, ""));
     Epoch highest = highestHeard.remove(process);
     if (highest != null) {
       heardInFormerLife.merge(process, highest, (a, b) -> a.compareTo(b) >= 0 ? a : b);
@@ -255,7 +255,7 @@ final class Promises {
     if (!conclusion.status().isDecided()) {
       return;
     }
-    happened(ClusterStep.of(ClusterStep.Kind.TELL, record.id(), conclusion.status().name()));
+    handle(ClusterStep.of(ClusterStep.Kind.TELL, record.id(), conclusion.status().name()));
     Conclusion known = concluded.putIfAbsent(record.id(), conclusion);
     if (known != null && known.status() != conclusion.status()) {
       broken(

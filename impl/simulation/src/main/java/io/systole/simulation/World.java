@@ -45,7 +45,7 @@ final class World {
   /** An agent begins to start a resource. */
   void startBegun(NodeName node, String resource) {
     if (runOnce.contains(resource)) {
-      promises.happened(ClusterStep.of(ClusterStep.Kind.START, node, resource));
+      promises.handle(ClusterStep.of(ClusterStep.Kind.START, node, resource));
       checkAlone(held, Promise.RUNS_ONCE, node, resource, "which holds it");
       checkAlone(
           suspected,
@@ -123,7 +123,7 @@ final class World {
 
   /** Nothing is left of the resource: a stop has succeeded, or it ended by itself. */
   void stopped(NodeName node, String resource) {
-    promises.happened(ClusterStep.of(ClusterStep.Kind.STOP, node, resource));
+    promises.handle(ClusterStep.of(ClusterStep.Kind.STOP, node, resource));
     of(held, node).remove(resource);
     runs(node, resource, false);
     if (isHeld(node, promoted(resource))) {
@@ -133,14 +133,14 @@ final class World {
 
   /** Power is gone by a fault, so nobody knows of it. */
   void crashed(NodeName node) {
-    promises.happened(ClusterStep.of(ClusterStep.Kind.CRASH, node, ""));
+    promises.handle(ClusterStep.of(ClusterStep.Kind.CRASH, node, ""));
     of(suspected, node).addAll(of(held, node));
     off(node);
   }
 
   /** Power was cut by a switch that says so. */
   void fenced(NodeName node) {
-    promises.happened(ClusterStep.of(ClusterStep.Kind.FENCE, node, ""));
+    promises.handle(ClusterStep.of(ClusterStep.Kind.FENCE, node, ""));
     story.told("power of " + node + " is cut; it held " + of(held, node));
     fencings++;
     unfenced.remove(node);
@@ -155,7 +155,7 @@ final class World {
 
   /** The node runs again and holds nothing, which it can say itself. */
   void booted(NodeName node) {
-    promises.happened(ClusterStep.of(ClusterStep.Kind.BOOT, node, ""));
+    promises.handle(ClusterStep.of(ClusterStep.Kind.BOOT, node, ""));
     of(suspected, node).clear();
   }
 

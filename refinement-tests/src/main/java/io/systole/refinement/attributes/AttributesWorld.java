@@ -63,7 +63,7 @@ record AttributesWorld(
     }
     for (AttributesEffect effect : step.effects()) {
       switch (effect) {
-        case AttributesEffect.Multicast multicast -> sent = sent.say(self, multicast.message());
+        case AttributesEffect.Multicast multicast -> sent = sent.send(self, multicast.message());
         case AttributesEffect.NotifySubscribers changed -> known = changed.text();
         case AttributesEffect.ReplyToClient reply -> {
           open.remove(reply.handle());

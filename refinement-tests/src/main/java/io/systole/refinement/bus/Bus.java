@@ -61,7 +61,7 @@ public record Bus<M>(
     return Objects.requireNonNull(inbox.get(node));
   }
 
-  public Bus<M> say(NodeName from, M message) {
+  public Bus<M> send(NodeName from, M message) {
     if (viewOf(from).isEmpty()) {
       return this;
     }

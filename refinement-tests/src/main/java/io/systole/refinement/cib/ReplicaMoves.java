@@ -289,7 +289,7 @@ final class ReplicaMoves {
     CibWorld.Faults faults = from.faults();
     for (CibEffect effect : step.effects()) {
       switch (effect) {
-        case CibEffect.Multicast(CibMessage message) -> bus = bus.say(self, message);
+        case CibEffect.Multicast(CibMessage message) -> bus = bus.send(self, message);
         case CibEffect.Store(StoredCib stored) -> storing = Optional.of(stored);
         case CibEffect.RetryStoring _ -> retrying = true;
         case CibEffect.TellChanged told -> {

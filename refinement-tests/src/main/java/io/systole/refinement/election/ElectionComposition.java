@@ -204,7 +204,7 @@ public final class ElectionComposition implements Composition<ElectionWorld> {
       Bus<Vote> bus = from.bus();
       for (ElectionEffect effect : step.effects()) {
         switch (effect) {
-          case ElectionEffect.CastVote(Vote vote) -> bus = bus.say(self, vote);
+          case ElectionEffect.CastVote(Vote vote) -> bus = bus.send(self, vote);
           case ElectionEffect.StartDeadtime _ -> timers.put(DEADTIME, true);
           case ElectionEffect.CancelDeadtime _ -> timers.remove(DEADTIME);
           case ElectionEffect.StartVotesTimer _ -> timers.put(VOTES, true);

@@ -388,7 +388,7 @@ final class FencerMoves {
     for (FencingEffect effect : step.effects()) {
       switch (effect) {
         case FencingEffect.Multicast(FencingMessage message) ->
-            bus = bus.say(self.name(), FencingTexts.without(message));
+            bus = bus.send(self.name(), FencingTexts.without(message));
         case FencingEffect.StartTimer start -> timers.add(start.timer());
         case FencingEffect.CancelTimer cancel -> timers.remove(cancel.timer());
         case FencingEffect.RunAgent run ->

@@ -18,11 +18,11 @@ final class DifferenceStory {
     this.difference = difference;
   }
 
-  static String tell(GraphDifference difference) {
-    return new DifferenceStory(difference).tell();
+  static String describe(GraphDifference difference) {
+    return new DifferenceStory(difference).describe();
   }
 
-  private String tell() {
+  private String describe() {
     out.append(difference.kind().words());
     difference.label().ifPresent(label -> out.append(": ").append(label));
     out.append('\n');

@@ -51,6 +51,6 @@ public record GraphDifference(
 
   @Override
   public String toString() {
-    return DifferenceStory.tell(this);
+    return DifferenceStory.describe(this);
   }
 }

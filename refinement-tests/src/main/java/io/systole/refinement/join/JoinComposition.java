@@ -119,7 +119,7 @@ public final class JoinComposition implements Composition<JoinWorld> {
         "Elected",
         arguments("dc", names.node(dc)),
         world
-            .with(world.bus().say(dc, result))
+            .with(world.bus().send(dc, result))
             .wanting(JoinMoves.without(world.wanted(), view), world.elections() + 1));
   }
 

@@ -291,7 +291,7 @@ final class JoinMoves {
     for (JoinEffect effect : step.effects()) {
       switch (effect) {
         case JoinEffect.Say(JoinMessage message) ->
-            bus = bus.say(self, new JoinWorld.Message(message));
+            bus = bus.send(self, new JoinWorld.Message(message));
         case JoinEffect.OpenEpoch(Epoch epoch) -> opened = with(opened, epoch);
         case JoinEffect.Synchronise order -> orders = with(orders, order);
         case JoinEffect.WriteHistory(Epoch epoch) -> writing = with(writing, epoch);

@@ -97,7 +97,7 @@ public final class MessagingComposition implements Composition<MessagingWorld> {
     NodeMessage message = before.sending().getFirst();
     MessagingWorld after =
         world
-            .with(world.bus().say(node, message))
+            .with(world.bus().send(node, message))
             .with(
                 node,
                 n ->
@@ -107,7 +107,7 @@ public final class MessagingComposition implements Composition<MessagingWorld> {
         "Ordered",
         arguments("n", names.node(node)),
         message.body() instanceof GroupMessage.Said words
-            ? after.saying(new MessagingWorld.Said(node, words.group(), words.payload()))
+            ? after.withSent(new MessagingWorld.Said(node, words.group(), words.payload()))
             : after);
   }
 

@@ -127,7 +127,7 @@ record MessagingWorld(
     return new MessagingWorld(nodes, spoken, said, faults + 1, bus);
   }
 
-  MessagingWorld saying(Said more) {
+  MessagingWorld withSent(Said more) {
     ImmutableSet<Said> all = ImmutableSet.<Said>builder().addAll(said).add(more).build();
     return new MessagingWorld(nodes, spoken, all, faults, bus);
   }

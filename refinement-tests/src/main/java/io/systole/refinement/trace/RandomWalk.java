@@ -127,7 +127,7 @@ public final class RandomWalk<S, E, F> {
         break;
       }
       Move<W, S, E, F> move = choose(moves, random);
-      move.taken().ifPresent(this::tell);
+      move.taken().ifPresent(this::report);
       move.taken().ifPresent(past::add);
       world = move.next();
       if (!past.isEmpty() && random.nextInt(100) < REPEATING) {
@@ -145,7 +145,7 @@ public final class RandomWalk<S, E, F> {
       Step<S, F> step = known.machine().step(state, event);
       Optional<String> refusal = step.refusal().map(Refusal::name);
       if (refusal.isPresent() && !form.undecided().contains(refusal.get())) {
-        tell(new Taken<>(known.machine(), known.node(), state, event, step));
+        report(new Taken<>(known.machine(), known.node(), state, event, step));
         return;
       }
     }
@@ -168,7 +168,7 @@ public final class RandomWalk<S, E, F> {
   }
 
   /** A node that does not go on where it was has been started anew. */
-  private void tell(Taken<S, E, F> taken) {
+  private void report(Taken<S, E, F> taken) {
     NodeName node = taken.node();
     Life<S> before = lives.get(node);
     long incarnation = before == null ? 0 : before.incarnation();

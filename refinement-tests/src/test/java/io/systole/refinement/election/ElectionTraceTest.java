@@ -197,7 +197,7 @@ public class ElectionTraceTest {
     }
     for (ElectionEffect effect : runner.step(event, new Cause.Local("test")).step().effects()) {
       if (effect instanceof ElectionEffect.CastVote(Vote vote)) {
-        bus = bus.say(node, vote);
+        bus = bus.send(node, vote);
       }
     }
   }

@@ -195,7 +195,7 @@ public final class CorosyncEngine implements ClusterEngine {
     }
     post(() -> {
       room.left();
-      membership.say(message);
+      membership.send(message);
     });
   }
 

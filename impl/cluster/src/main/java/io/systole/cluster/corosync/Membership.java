@@ -131,7 +131,7 @@ final class Membership implements ClusterEngine.Group {
     }
   }
 
-  void say(Element message) {
+  void send(Element message) {
     if (open) {
       step(new RingGroupEvent.SendRequested(message));
     }
@@ -332,9 +332,9 @@ final class Membership implements ClusterEngine.Group {
         runner.step(event, new Cause.Local("corosync")).step().effects()) {
       switch (effect) {
         case RingGroupEffect.Multicast(var word) -> send(RingMessageCodec.encode(word));
-        case RingGroupEffect.TellView(var view) -> tell(l -> l.viewChanged(view));
+        case RingGroupEffect.TellView(var view) -> notifyListener(l -> l.viewChanged(view));
         case RingGroupEffect.Deliver(var sender, var payload) ->
-            tell(l -> l.delivered(sender, payload));
+            notifyListener(l -> l.delivered(sender, payload));
         case RingGroupEffect.TellDisconnected(var reason) -> {
           engine.leave(this);
           end(reason);
@@ -358,7 +358,7 @@ final class Membership implements ClusterEngine.Group {
     }
   }
 
-  private void tell(Consumer<EngineListener> news) {
+  private void notifyListener(Consumer<EngineListener> news) {
     if (open) {
       news.accept(listener);
     }

@@ -35,7 +35,7 @@ final class Transfer {
     for (String group : after.local().keySet()) {
       if (after.isIn(group)) {
         if (state.isIn(group)) {
-          tellGone(state, after, view, group, effects);
+          reportGone(state, after, view, group, effects);
         }
         effects.add(new TellView(group, Groups.view(after, agreed, group)));
       }
@@ -79,7 +79,7 @@ final class Transfer {
   }
 
   /** Tells a view without those that went and came back since the last view, if there are any. */
-  private static void tellGone(
+  private static void reportGone(
       GroupsState before,
       GroupsState after,
       NodeView view,

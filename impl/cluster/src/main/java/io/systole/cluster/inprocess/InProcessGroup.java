@@ -38,7 +38,7 @@ final class InProcessGroup implements ClusterEngine.Group {
   }
 
   /** Puts news into the process's mailbox, unless it is no member any more. */
-  void tell(News news) {
+  void notifyListener(News news) {
     if (open) {
       queue(news);
     }

@@ -115,10 +115,10 @@ final class InProcessNode {
     told = false;
     arrived = 0;
     reached = 0;
-    time.after(delay, () -> tell(next));
+    time.after(delay, () -> reportView(next));
   }
 
-  private void tell(OrderedView next) {
+  private void reportView(OrderedView next) {
     if (view == next) {
       told = true;
       mailbox.add(() -> step(new GroupsEvent.NodesChanged(next.view())));
@@ -189,9 +189,10 @@ final class InProcessNode {
     for (GroupsEffect effect : groups.step(event, new Cause.Local("engine")).step().effects()) {
       switch (effect) {
         case GroupsEffect.Multicast multicast -> network.accept(this, multicast.message());
-        case GroupsEffect.TellView told -> tell(told.group(), l -> l.viewChanged(told.view()));
+        case GroupsEffect.TellView told ->
+            notifyGroup(told.group(), l -> l.viewChanged(told.view()));
         case GroupsEffect.Deliver message ->
-            tell(message.group(), l -> l.delivered(message.sender(), message.payload()));
+            notifyGroup(message.group(), l -> l.delivered(message.sender(), message.payload()));
         case GroupsEffect.TellDisconnected told -> drop(told.group(), told.reason());
       }
     }
@@ -204,10 +205,10 @@ final class InProcessNode {
     }
   }
 
-  private void tell(String group, InProcessGroup.News news) {
+  private void notifyGroup(String group, InProcessGroup.News news) {
     InProcessGroup listening = heard.get(group);
     if (listening != null) {
-      listening.tell(news);
+      listening.notifyListener(news);
     }
   }
 }

@@ -181,11 +181,12 @@ public final class JGroupsEngine implements ClusterEngine {
       switch (effect) {
         case GroupsEffect.Multicast multicast -> multicast(multicast.message());
         case GroupsEffect.TellView told ->
-            owner(told.group()).ifPresent(owner -> owner.tell(l -> l.viewChanged(told.view())));
+            owner(told.group())
+                .ifPresent(owner -> owner.notifyListener(l -> l.viewChanged(told.view())));
         case GroupsEffect.Deliver message ->
             owner(message.group())
-                .ifPresent(
-                    owner -> owner.tell(l -> l.delivered(message.sender(), message.payload())));
+                .ifPresent(owner ->
+                    owner.notifyListener(l -> l.delivered(message.sender(), message.payload())));
         case GroupsEffect.TellDisconnected told ->
             owner(told.group()).ifPresent(owner -> end(owner, told.reason()));
       }

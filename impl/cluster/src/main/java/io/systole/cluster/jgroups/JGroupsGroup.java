@@ -36,7 +36,7 @@ final class JGroupsGroup implements ClusterEngine.Group {
     engine.leave(this);
   }
 
-  void tell(Consumer<EngineListener> news) {
+  void notifyListener(Consumer<EngineListener> news) {
     if (open) {
       news.accept(listener);
     }

@@ -56,7 +56,7 @@ public final class RingGroup implements Machine<RingGroupState, RingGroupEvent, 
     return switch (state.standing()) {
       case Outside _ -> JoiningMember.outside(state, event);
       case Asking asking -> JoiningMember.asking(state, asking, event);
-      case Settled settled -> SyncedMember.happened(state, settled.knowledge(), event);
+      case Settled settled -> SyncedMember.handle(state, settled.knowledge(), event);
     };
   }
 

@@ -33,7 +33,7 @@ final class SyncedMember {
   private SyncedMember() {}
 
   /** Something happened, in the order that is the same everywhere. */
-  static Step<RingGroupState, RingGroupEffect> happened(
+  static Step<RingGroupState, RingGroupEffect> handle(
       RingGroupState state, Knowledge knowledge, RingGroupEvent event) {
     return switch (event) {
       case MembersChanged changed -> membersChanged(state, knowledge, changed);
@@ -88,7 +88,7 @@ final class SyncedMember {
     }
     for (RingGroupEvent event : since) {
       if (now.standing() instanceof Settled(Knowledge known)) {
-        Step<RingGroupState, RingGroupEffect> step = happened(now, known, event);
+        Step<RingGroupState, RingGroupEffect> step = handle(now, known, event);
         effects.addAll(step.effects());
         now = step.state();
       }

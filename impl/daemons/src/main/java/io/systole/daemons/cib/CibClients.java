@@ -105,9 +105,9 @@ final class CibClients {
     Notices notices = new Notices(before, after);
     for (Subscriber subscriber : subscribers.values()) {
       if (answered.contains(subscriber.peer().number())) {
-        notices.tell(subscriber, CIB + " " + ++lastKey);
+        notices.notifySubscriber(subscriber, CIB + " " + ++lastKey);
       } else if (changed) {
-        notices.tell(subscriber, CIB);
+        notices.notifySubscriber(subscriber, CIB);
       }
       if (stateChanged) {
         subscriber.peer().latest(STATE, notices.state(subscriber.user()));
@@ -119,12 +119,12 @@ final class CibClients {
    * Tells all subscribers what is no change; of what has one name, one that reads slowly hears the
    * last.
    */
-  void tell(Element event) {
+  void notifySubscribers(Element event) {
     subscribers.values().forEach(subscriber -> subscriber.peer().latest(event.name(), event));
   }
 
   /** Sends an event that may hold a whole CIB to the controller, which no access list restricts. */
-  void tellController(Element event, Cib cib) {
+  void notifyController(Element event, Cib cib) {
     for (Subscriber subscriber : subscribers.values()) {
       if (subscriber.peer().role().equals("controller")
           && Acl.of(cib, subscriber.user()).isEmpty()) {
@@ -147,7 +147,7 @@ final class CibClients {
       this.after = after;
     }
 
-    void tell(Subscriber subscriber, String key) {
+    void notifySubscriber(Subscriber subscriber, String key) {
       if (subscriber.patches()) {
         subscriber
             .peer()

@@ -173,7 +173,7 @@ public final class CibRole implements Role {
         case "subscribe" -> {
           clients.subscribe(request, user, now.state());
           if (held.any()) {
-            clients.tellController(held.event(), cib);
+            clients.notifyController(held.event(), cib);
           }
           if (now.disk().fault().isPresent()) {
             publishDisk(now);
@@ -208,7 +208,7 @@ public final class CibRole implements Role {
 
   private void publishHeld(Running now) {
     Cib cib = now.state().copy().cib();
-    held.news(cib).ifPresent(event -> clients.tellController(event, cib));
+    held.news(cib).ifPresent(event -> clients.notifyController(event, cib));
   }
 
   private void diskChanged() {
@@ -217,7 +217,7 @@ public final class CibRole implements Role {
   }
 
   private void publishDisk(Running now) {
-    clients.tellController(CibMessages.diskState(now.disk().fault()), now.state().copy().cib());
+    clients.notifyController(CibMessages.diskState(now.disk().fault()), now.state().copy().cib());
   }
 
   /** No round waits for a write that is overdue, also if the round has begun after that write. */
@@ -324,7 +324,7 @@ public final class CibRole implements Role {
       case CibEffect.TellNotSynchronised not ->
           clients.roundFailed(not.epoch(), CibMessages.error(not.reason()));
       case CibEffect.TellRoundRefused refused ->
-          clients.tell(CibMessages.roundRefused(refused.epoch()));
+          clients.notifySubscribers(CibMessages.roundRefused(refused.epoch()));
       case CibEffect.ReportDivergence divergence -> diverged(now, divergence);
     }
   }

@@ -31,7 +31,7 @@ final class AttributesClient implements DaemonLink.Course, AutoCloseable {
               if (event instanceof ControllerEvent.Disconnected) {
                 ready = false;
               }
-              heard.happened(event, cause);
+              heard.handle(event, cause);
             },
             Service.ATTRIBUTES,
             this);
@@ -68,7 +68,7 @@ final class AttributesClient implements DaemonLink.Course, AutoCloseable {
       return;
     }
     try {
-      link.tell(
+      link.report(
           new ControllerEvent.AttributeChanged(
               EpochCodec.node(body, "node"), body.attribute("name", ""), body.attribute("value")));
     } catch (CibException e) {
@@ -91,7 +91,7 @@ final class AttributesClient implements DaemonLink.Course, AutoCloseable {
     }
     TreeMap<NodeName, ImmutableSortedMap<String, String>> table = new TreeMap<>();
     values.forEach((node, ofNode) -> table.put(node, ImmutableSortedMap.copyOf(ofNode)));
-    link.tell(new ControllerEvent.AttributesTold(ImmutableSortedMap.copyOf(table)));
+    link.report(new ControllerEvent.AttributesTold(ImmutableSortedMap.copyOf(table)));
   }
 
   void update(ControllerEffect.UpdateAttribute update) {

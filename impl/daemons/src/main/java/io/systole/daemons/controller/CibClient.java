@@ -76,7 +76,7 @@ final class CibClient implements DaemonLink.Course, AutoCloseable {
       case "cib-state" -> stateChanged(body);
       case "round-refused" -> roundRefused(body);
       case "changes-held" -> changesHeld(body);
-      case "disk-state" -> link.tell(new ControllerEvent.DiskChanged(body.attribute("fault")));
+      case "disk-state" -> link.report(new ControllerEvent.DiskChanged(body.attribute("fault")));
       default -> link.log("the CIB manager told <" + body.name() + ">, which is not known here");
     }
   }
@@ -92,7 +92,7 @@ final class CibClient implements DaemonLink.Course, AutoCloseable {
   private void changesHeld(Element event) {
     Optional<Element> root = event.child("cib");
     try {
-      link.tell(
+      link.report(
           new ControllerEvent.ChangesHeld(
               root.isPresent() ? Optional.of(Cib.of(root.get())) : Optional.empty()));
     } catch (CibException e) {
@@ -102,7 +102,7 @@ final class CibClient implements DaemonLink.Course, AutoCloseable {
 
   private void hold(Cib cib) {
     known = Optional.of(cib);
-    link.tell(new ControllerEvent.CibChanged(cib, link.nowSeconds()));
+    link.report(new ControllerEvent.CibChanged(cib, link.nowSeconds()));
   }
 
   /** A patchset that does not give the manager's CIB counts as a lost connection. */
@@ -121,7 +121,7 @@ final class CibClient implements DaemonLink.Course, AutoCloseable {
       fault = e.getMessage();
     }
     link.warn("a patchset of the CIB manager does not fit, so the whole CIB is read: " + fault);
-    link.tell(new ControllerEvent.Disconnected(Service.CIB));
+    link.report(new ControllerEvent.Disconnected(Service.CIB));
     connected();
   }
 
@@ -143,7 +143,7 @@ final class CibClient implements DaemonLink.Course, AutoCloseable {
               version.get(),
               state.attribute("live", "").equals("true"),
               digest.get());
-      link.tell(
+      link.report(
           new ControllerEvent.CibStateChanged(
               new HeldCib(summary, replicas.get()),
               EpochCodec.read(state, "seen", "seen-coordinator"),
@@ -155,7 +155,7 @@ final class CibClient implements DaemonLink.Course, AutoCloseable {
 
   private void roundRefused(Element refusal) {
     try {
-      link.tell(
+      link.report(
           new ControllerEvent.CibRoundRefused(EpochCodec.read(refusal, "epoch", "coordinator")));
     } catch (CibException e) {
       link.warn("the CIB manager refused a round that is not understood: " + e.getMessage());
@@ -183,7 +183,7 @@ final class CibClient implements DaemonLink.Course, AutoCloseable {
     link.ask(
         CibEditCodec.write(change),
         answer ->
-            link.tell(
+            link.report(
                 new ControllerEvent.EditsAccepted(
                     propose.number(),
                     CibVersion.parse(answer.attribute("version", ""))
@@ -192,7 +192,7 @@ final class CibClient implements DaemonLink.Course, AutoCloseable {
           String code = reason.error().code();
           boolean again = !FINAL.contains(code) && !code.startsWith(EDIT_FAULT);
           link.log("a change of the CIB was refused: " + reason.error());
-          link.tell(
+          link.report(
               new ControllerEvent.EditsRefused(propose.number(), again, reason.error().reason()));
         });
   }
@@ -211,10 +211,10 @@ final class CibClient implements DaemonLink.Course, AutoCloseable {
     link.ask(
         MandateCodec.withObstacle(
             MandateCodec.withKeepers(request, mandate.keepers()), mandate.obstacle()),
-        _ -> link.tell(new ControllerEvent.CibSynchronised(wanted.epoch())),
+        _ -> link.report(new ControllerEvent.CibSynchronised(wanted.epoch())),
         reason -> {
           link.log("the CIBs were not synchronised: " + reason.error());
-          link.tell(
+          link.report(
               new ControllerEvent.CibSynchroniseFailed(wanted.epoch(), reason.error().reason()));
         });
   }

@@ -7,10 +7,10 @@ import io.systole.protocol.controller.ControllerEvent;
 @FunctionalInterface
 interface ControllerEventListener {
 
-  void happened(ControllerEvent event, Cause cause);
+  void handle(ControllerEvent event, Cause cause);
 
   /** Takes what a daemon of this node said. */
   default void from(String role, ControllerEvent event) {
-    happened(event, new Cause.Local(role));
+    handle(event, new Cause.Local(role));
   }
 }

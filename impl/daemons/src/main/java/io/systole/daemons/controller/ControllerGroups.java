@@ -69,15 +69,15 @@ final class ControllerGroups implements AutoCloseable {
   }
 
   void multicast(ControllerMessage message, MessageId id) {
-    say(GROUP, MessageLabels.put(id, ControllerMessageCodec.encode(message)));
+    send(GROUP, MessageLabels.put(id, ControllerMessageCodec.encode(message)));
   }
 
   void announce(Epoch epoch, MessageId id) {
     opened = Optional.of(epoch);
-    say(EpochMessage.GROUP, MessageLabels.put(id, EpochMessage.of(epoch)));
+    send(EpochMessage.GROUP, MessageLabels.put(id, EpochMessage.of(epoch)));
   }
 
-  private void say(String group, Element message) {
+  private void send(String group, Element message) {
     engine.ifPresent(link -> link.multicast(group, message));
   }
 
@@ -109,13 +109,13 @@ final class ControllerGroups implements AutoCloseable {
     @Override
     public void viewChanged(View view) {
       context.log().info("view " + view.id() + ": " + view.members() + " of " + view.nodes());
-      heard.happened(new ControllerEvent.ViewChanged(view), new Cause.Local("view"));
+      heard.handle(new ControllerEvent.ViewChanged(view), new Cause.Local("view"));
     }
 
     @Override
     public void delivered(NodeName sender, Element message) {
       try {
-        heard.happened(
+        heard.handle(
             new ControllerEvent.MessageDelivered(sender, ControllerMessageCodec.decode(message)),
             MessageLabels.cause(sender, message));
       } catch (IllegalArgumentException e) {
@@ -139,7 +139,7 @@ final class ControllerGroups implements AutoCloseable {
     @Override
     public void delivered(NodeName sender, Element message) {
       if (message.is(EpochMessage.WANTED.name())) {
-        opened.ifPresent(epoch -> say(EpochMessage.GROUP, EpochMessage.repeated(epoch)));
+        opened.ifPresent(epoch -> send(EpochMessage.GROUP, EpochMessage.repeated(epoch)));
         return;
       }
       if (EpochMessage.isRepeated(message)) {
@@ -149,7 +149,7 @@ final class ControllerGroups implements AutoCloseable {
       try {
         Epoch epoch = EpochMessage.read(message);
         opened = opened.filter(own -> own.compareTo(epoch) >= 0);
-        heard.happened(new ControllerEvent.EpochSeen(epoch), MessageLabels.cause(sender, message));
+        heard.handle(new ControllerEvent.EpochSeen(epoch), MessageLabels.cause(sender, message));
       } catch (CibException e) {
         notUnderstood(sender, message, e);
       }

@@ -85,10 +85,10 @@ final class ControllerShell implements AutoCloseable {
                 ControllerState.initial(context.node(), votes.load()),
                 ControllerInvariants.of(context.node())),
             this::perform);
-    this.nodeList = new NodeListReader(context, this::happened);
+    this.nodeList = new NodeListReader(context, this::handle);
     this.alerts = new AlertSender(context);
-    this.services = new DaemonClients(context, this::happened, alerts);
-    this.groups = new ControllerGroups(context, this::happened);
+    this.services = new DaemonClients(context, this::handle, alerts);
+    this.groups = new ControllerGroups(context, this::handle);
     services.open();
   }
 
@@ -127,7 +127,7 @@ final class ControllerShell implements AutoCloseable {
         if (machine.state().orders().left()) {
           left();
         } else {
-          happened(
+          handle(
               new ControllerEvent.LeaveRequested(context.platform().nowMillis() / 1000),
               new Cause.Local("request"));
         }
@@ -152,7 +152,7 @@ final class ControllerShell implements AutoCloseable {
   }
 
   /** Takes a step for an event, and for those that its effects bring about. */
-  void happened(ControllerEvent event, Cause cause) {
+  void handle(ControllerEvent event, Cause cause) {
     happenings.add(new Happening(event, cause));
     if (stepping) {
       return;
@@ -199,7 +199,7 @@ final class ControllerShell implements AutoCloseable {
       }
       case ControllerEffect.ProposeEdits propose -> services.cib().propose(propose);
       case ControllerEffect.SynchroniseCib synchronise -> services.cib().synchronise(synchronise);
-      case ControllerEffect.StoreVotes store -> votes.store(store.votes(), this::happened);
+      case ControllerEffect.StoreVotes store -> votes.store(store.votes(), this::handle);
       case ControllerEffect.AskScheduler ask -> services.scheduler().ask(ask);
       case ControllerEffect.Execute execute -> services.executor().execute(execute);
       case ControllerEffect.CancelOperation cancel -> services.executor().cancel(cancel);
@@ -217,7 +217,7 @@ final class ControllerShell implements AutoCloseable {
     timers.start(
         timer,
         after,
-        () -> happened(new ControllerEvent.TimerFired(timer), new Cause.Fired(timer.toString())));
+        () -> handle(new ControllerEvent.TimerFired(timer), new Cause.Fired(timer.toString())));
   }
 
   /** The supervisor is told first, since it ends what the node runs. */

@@ -70,7 +70,7 @@ final class DaemonLink implements AutoCloseable {
 
                   @Override
                   public void disconnected(IpcException reason) {
-                    tell(new ControllerEvent.Disconnected(service));
+                    report(new ControllerEvent.Disconnected(service));
                   }
                 }));
   }
@@ -80,13 +80,13 @@ final class DaemonLink implements AutoCloseable {
     link.ifPresent(RoleLink::close);
   }
 
-  void tell(ControllerEvent event) {
+  void report(ControllerEvent event) {
     heard.from(role(), event);
   }
 
   /** The daemon is ready to be asked. */
   void ready() {
-    tell(new ControllerEvent.Connected(service));
+    report(new ControllerEvent.Connected(service));
   }
 
   /** The time of day in seconds since 1970. */
@@ -141,7 +141,7 @@ final class DaemonLink implements AutoCloseable {
         question,
         answer -> {
           try {
-            tell(
+            report(
                 new ControllerEvent.EpochRefused(
                     EpochCodec.read(refused, "epoch", "coordinator"),
                     EpochCodec.read(answer, "epoch", "coordinator")));

@@ -71,11 +71,11 @@ final class ExecutorClient implements DaemonLink.Course, AutoCloseable {
     }
     String resource = body.attribute("rsc", "");
     if (body.attribute("operation", "").equals("delete")) {
-      link.tell(new ControllerEvent.ResourceForgotten(key.get(), resource));
+      link.report(new ControllerEvent.ResourceForgotten(key.get(), resource));
     } else {
       Element result =
           body.child("lrm_resource").orElseGet(() -> Element.of("lrm_resource", "id", resource));
-      link.tell(new ControllerEvent.Executed(key.get(), rc, result));
+      link.report(new ControllerEvent.Executed(key.get(), rc, result));
       alerts.executed(body);
     }
   }
@@ -98,7 +98,7 @@ final class ExecutorClient implements DaemonLink.Course, AutoCloseable {
             .build();
     link.ask(
         request,
-        _ -> link.tell(new ControllerEvent.OperationCancelled(cancel.key())),
+        _ -> link.report(new ControllerEvent.OperationCancelled(cancel.key())),
         reason -> refused(cancel.key(), reason));
   }
 
@@ -131,14 +131,14 @@ final class ExecutorClient implements DaemonLink.Course, AutoCloseable {
   private void refused(TransitionKey key, IpcException reason) {
     link.warn("the executor refused an order: " + reason.error());
     if (!TOO_LATE.contains(reason.error().code())) {
-      link.tell(new ControllerEvent.ExecuteRefused(key, reason.error().toString()));
+      link.report(new ControllerEvent.ExecuteRefused(key, reason.error().toString()));
     }
   }
 
   void askHistory() {
     link.ask(
         Element.of("history", "remote-nodes", "true"),
-        history -> link.tell(new ControllerEvent.HistoryTold(history)),
+        history -> link.report(new ControllerEvent.HistoryTold(history)),
         reason -> link.warn("the executor does not tell its history: " + reason.error()));
   }
 }

@@ -68,7 +68,7 @@ final class FencerClient implements DaemonLink.Course, AutoCloseable {
           isOfCluster(body)
               && body.attribute("client-node", "").equals(self.value())
               && asOf.map(Epoch::coordinator).orElse(self).equals(self);
-      link.tell(
+      link.report(
           new ControllerEvent.FencingHeard(
               target, body.attribute("action", ""), succeeded(body), asOf, own));
       askForEarlier(target);
@@ -83,7 +83,7 @@ final class FencerClient implements DaemonLink.Course, AutoCloseable {
     link.ask(
         Element.of("fence-history"),
         answer ->
-            link.tell(
+            link.report(
                 new ControllerEvent.FencingsRemembered(
                     target, ages(answer, target, link.nowSeconds()))),
         reason -> link.warn("the fencer does not tell its history: " + reason.error()));
@@ -129,7 +129,7 @@ final class FencerClient implements DaemonLink.Course, AutoCloseable {
         request(fence).with("early", "true"),
         reason -> {
           link.log("leaves the fencing of " + fence.target() + " to the plan: " + reason.error());
-          link.tell(new ControllerEvent.EarlyFencingDeclined(fence.epoch(), fence.target()));
+          link.report(new ControllerEvent.EarlyFencingDeclined(fence.epoch(), fence.target()));
         });
   }
 
@@ -155,7 +155,7 @@ final class FencerClient implements DaemonLink.Course, AutoCloseable {
 
   private void ended(ControllerEffect.Fence fence, boolean succeeded, String reason) {
     link.log("fencing of " + fence.target() + (succeeded ? " succeeded" : " failed: " + reason));
-    link.tell(
+    link.report(
         new ControllerEvent.FenceEnded(
             fence.epoch(), fence.target(), fence.action(), succeeded, reason, link.nowSeconds()));
   }

@@ -100,6 +100,6 @@ final class NodeListReader implements AutoCloseable {
       context.log().info("corosync.conf now lists the nodes " + list.nodes().keySet());
     }
     last = list;
-    listener.happened(new ControllerEvent.NodesListed(list), new Cause.Local("corosync.conf"));
+    listener.handle(new ControllerEvent.NodesListed(list), new Cause.Local("corosync.conf"));
   }
 }

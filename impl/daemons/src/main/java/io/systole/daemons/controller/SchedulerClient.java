@@ -67,7 +67,7 @@ final class SchedulerClient implements DaemonLink.Course, AutoCloseable {
     }
     link.ask(
         request.build(),
-        graph -> link.tell(new ControllerEvent.Scheduled(number, graph, now)),
+        graph -> link.report(new ControllerEvent.Scheduled(number, graph, now)),
         reason -> {
           sent = Optional.empty();
           if (before.isPresent() && reason.error().code().equals(SchedulerRole.OTHER_CIB.code())) {
@@ -75,7 +75,7 @@ final class SchedulerClient implements DaemonLink.Course, AutoCloseable {
             return;
           }
           link.warn("the scheduler has no answer: " + reason.error());
-          link.tell(new ControllerEvent.ScheduleFailed(number, reason.error().reason()));
+          link.report(new ControllerEvent.ScheduleFailed(number, reason.error().reason()));
         });
   }
 }

@@ -77,7 +77,7 @@ final class VoteFile implements AutoCloseable {
           .loop()
           .post(
               "end of storing votes",
-              () -> listener.happened(result(votes, failure), new Cause.Local("disk")));
+              () -> listener.handle(result(votes, failure), new Cause.Local("disk")));
     });
   }
 

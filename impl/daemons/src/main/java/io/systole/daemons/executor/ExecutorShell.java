@@ -301,7 +301,7 @@ final class ExecutorShell {
         case ExecutorEffect.SetTimer(long callId, long delayMillis) ->
             setTimer(callId, delayMillis);
         case ExecutorEffect.CancelTimer(long callId) -> timers.cancel(callId);
-        case ExecutorEffect.Tell(Entry entry) -> tell(entry, ran);
+        case ExecutorEffect.Tell(Entry entry) -> reportResult(entry, ran);
         case ExecutorEffect.TellForgotten(String resource, String key) ->
             listener.publish(ExecutorMessages.done(resource, "delete", key));
         case ExecutorEffect.RememberEpoch _,
@@ -332,7 +332,7 @@ final class ExecutorShell {
     }
   }
 
-  private void tell(Entry entry, Optional<ExecutorMessages.Ran> ran) {
+  private void reportResult(Entry entry, Optional<ExecutorMessages.Ran> ran) {
     context.log().log(
         Level.INFO,
         "{0}: rc {1}, status {2}, {3} ms ({4}) {5}",

@@ -246,7 +246,7 @@ final class Fencer {
 
   private void openRound(Reply request, FenceRequest wish) {
     long handle = wish.handle();
-    tellTime();
+    reportTime();
     waiting.put(handle, request);
     log(wish.aim() + " is asked for by " + wish.client());
     Step<FencingState, FencingEffect> step = local(new FencingEvent.FenceRequested(wish), "client");
@@ -270,7 +270,7 @@ final class Fencer {
   }
 
   /** Records are dated by the time that was told last. */
-  private void tellTime() {
+  private void reportTime() {
     local(new FencingEvent.ClockTold(context.platform().nowMillis()), "clock");
   }
 
@@ -318,7 +318,7 @@ final class Fencer {
         timer,
         after,
         () -> {
-          tellTime();
+          reportTime();
           machine.step(new FencingEvent.TimerFired(timer), new Cause.Fired(timer.toString()));
         });
   }
@@ -337,7 +337,7 @@ final class Fencer {
   }
 
   private void watchdogFinished(FencingEvent.AgentFinished finished) {
-    tellTime();
+    reportTime();
     local(finished, "watchdog");
   }
 
@@ -350,7 +350,7 @@ final class Fencer {
 
     @Override
     public void viewChanged(View view) {
-      tellTime();
+      reportTime();
       local(new FencingEvent.ViewChanged(view), "view");
     }
 
@@ -368,7 +368,7 @@ final class Fencer {
       } else if (decoded instanceof FencingMessage.Execute order) {
         watchdog.orderSeen(order);
       }
-      tellTime();
+      reportTime();
       FencingState before = state();
       missed = missed.in(before);
       machine.step(

@@ -49,13 +49,14 @@ public final class MessagingClient implements ClusterEngine {
   private final BlockingQueue<Runnable> news = new LinkedBlockingQueue<>(MAX_NEWS);
   private final Semaphore sends = new Semaphore(MAX_SENDS);
   private final AtomicLong stays = new AtomicLong();
-  private final Thread teller;
+  private final Thread notifier;
   private volatile Optional<IpcClient> ipc = Optional.empty();
   private volatile boolean closed;
 
   private MessagingClient(NodeName self, String role) {
     this.self = self;
-    this.teller = Thread.ofPlatform().daemon().name(role + "-engine").unstarted(this::tellAll);
+    this.notifier =
+        Thread.ofPlatform().daemon().name(role + "-engine").unstarted(this::notifyListeners);
   }
 
   /**
@@ -67,7 +68,7 @@ public final class MessagingClient implements ClusterEngine {
       throws EngineException {
     MessagingClient client = new MessagingClient(self, options.role());
     client.ipc = Optional.of(client.connectInTime(options));
-    client.teller.start();
+    client.notifier.start();
     return client;
   }
 
@@ -115,9 +116,9 @@ public final class MessagingClient implements ClusterEngine {
     closed = true;
     memberships.values().forEach(Membership::mute);
     ipc().close();
-    teller.interrupt();
-    if (!Thread.currentThread().equals(teller)) {
-      Uninterruptibles.joinUninterruptibly(teller, Duration.ofSeconds(1));
+    notifier.interrupt();
+    if (!Thread.currentThread().equals(notifier)) {
+      Uninterruptibles.joinUninterruptibly(notifier, Duration.ofSeconds(1));
     }
   }
 
@@ -125,7 +126,7 @@ public final class MessagingClient implements ClusterEngine {
     return ipc.orElseThrow();
   }
 
-  private void tellAll() {
+  private void notifyListeners() {
     try {
       while (!closed) {
         news.take().run();
@@ -160,7 +161,7 @@ public final class MessagingClient implements ClusterEngine {
         return;
       }
       // The thread that tells the listeners must not wait: what it waits for comes after its news.
-      boolean counted = !Thread.currentThread().equals(teller);
+      boolean counted = !Thread.currentThread().equals(notifier);
       if (counted) {
         sends.acquireUninterruptibly();
       }
@@ -206,7 +207,7 @@ public final class MessagingClient implements ClusterEngine {
       }
     }
 
-    void tell(Element event) throws MessagingMessages.MalformedException {
+    void notifyListener(Element event) throws MessagingMessages.MalformedException {
       if (!open) {
         return;
       }
@@ -223,7 +224,7 @@ public final class MessagingClient implements ClusterEngine {
   }
 
   private void queue(Runnable something) {
-    if (Thread.currentThread().equals(teller)) {
+    if (Thread.currentThread().equals(notifier)) {
       // Only the end of all is queued from there, and nothing that waits matters after it.
       news.clear();
     }
@@ -244,16 +245,16 @@ public final class MessagingClient implements ClusterEngine {
           var _ = client.requestAsync(Element.of(MessagingMessages.ALIVE));
         });
       } else {
-        queue(() -> tell(body));
+        queue(() -> dispatch(body));
       }
     }
 
-    private void tell(Element body) {
+    private void dispatch(Element body) {
       try {
         Stay stay = MessagingMessages.stay(body);
         Membership membership = memberships.get(stay.group());
         if (membership != null && membership.stay.equals(stay)) {
-          membership.tell(body);
+          membership.notifyListener(body);
         }
       } catch (MessagingMessages.MalformedException e) {
         LOG.log(Level.SEVERE, "the messaging role says what this build does not know", e);

@@ -51,7 +51,7 @@ final class MessagingMessages {
    */
   record Stay(String group, long number) {
 
-    private Element.Builder say(String word) {
+    private Element.Builder envelope(String word) {
       return on(Element.builder(word));
     }
 
@@ -61,23 +61,23 @@ final class MessagingMessages {
   }
 
   static Element join(Stay stay) {
-    return stay.say(JOIN).build();
+    return stay.envelope(JOIN).build();
   }
 
   static Element leave(Stay stay) {
-    return stay.say(LEAVE).build();
+    return stay.envelope(LEAVE).build();
   }
 
   static Element multicast(Stay stay, Element payload) {
-    return stay.say(MULTICAST).child(payload).build();
+    return stay.envelope(MULTICAST).child(payload).build();
   }
 
   static Element message(Stay stay, NodeName sender, Element payload) {
-    return stay.say(MESSAGE).attribute("sender", sender.value()).child(payload).build();
+    return stay.envelope(MESSAGE).attribute("sender", sender.value()).child(payload).build();
   }
 
   static Element disconnected(Stay stay, String reason) {
-    return stay.say(DISCONNECTED).attribute("reason", reason).build();
+    return stay.envelope(DISCONNECTED).attribute("reason", reason).build();
   }
 
   static Element view(Stay stay, View view) {

@@ -164,9 +164,9 @@ public final class SchedulerRole implements Role {
     }
     request.reply(graph);
     if (request.peer().role().equals("controller")) {
-      tellDecisions(plan);
+      reportDecisions(plan);
     }
-    tellOptions(plan.cluster().cib());
+    reportOptions(plan.cluster().cib());
   }
 
   private boolean patch(IpcRequest request, Element diff) throws CibException {
@@ -186,7 +186,7 @@ public final class SchedulerRole implements Role {
   }
 
   /** Logs what the coordinator has not planned the last time already. */
-  private void tellDecisions(Plan plan) {
+  private void reportDecisions(Plan plan) {
     ImmutableSet<String> now = ImmutableSet.copyOf(PlanDifference.lines(plan, _ -> true));
     Sets.difference(now, decided).stream()
         .limit(MAX_DECISIONS)
@@ -197,7 +197,7 @@ public final class SchedulerRole implements Role {
   /**
    * Warns of options that count as their defaults: once, and again when they were right between.
    */
-  private void tellOptions(Element cib) {
+  private void reportOptions(Element cib) {
     if (cib.at("configuration").map(Element::digest).equals(toldOf)) {
       return;
     }

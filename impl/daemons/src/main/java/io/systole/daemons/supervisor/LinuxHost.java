@@ -86,7 +86,7 @@ public final class LinuxHost implements NodeHost {
   public void notifyManager(String line) {
     if (manager.isPresent()) {
       try {
-        manager.get().tell(line);
+        manager.get().send(line);
       } catch (IOException e) {
         // It restarts us if it misses this for long; the node itself is well.
         context.log().log(Level.FINE, line + " was not sent", e);

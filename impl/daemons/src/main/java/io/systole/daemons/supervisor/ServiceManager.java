@@ -91,7 +91,7 @@ final class ServiceManager {
    *
    * @throws IOException if it does not listen
    */
-  void tell(String word) throws IOException {
+  void send(String word) throws IOException {
     try (Arena arena = Arena.ofConfined()) {
       MemorySegment to = arena.allocate(JAVA_SHORT.byteSize() + address.length, 2);
       to.set(JAVA_SHORT, 0, (short) AF_UNIX);

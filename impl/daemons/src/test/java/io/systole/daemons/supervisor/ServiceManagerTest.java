@@ -34,8 +34,8 @@ class ServiceManagerTest {
     Path socket = folder.resolve("notify");
     try (Listener listener = new Listener(socket.toString())) {
       ServiceManager manager = manager(socket.toString()).orElseThrow();
-      manager.tell(ServiceManager.READY);
-      manager.tell(ServiceManager.ALIVE);
+      manager.send(ServiceManager.READY);
+      manager.send(ServiceManager.ALIVE);
       assertEquals("READY=1", listener.hear());
       assertEquals("WATCHDOG=1", listener.hear());
     }
@@ -45,7 +45,7 @@ class ServiceManagerTest {
   void itMayListenWhereThereIsNoFile() throws Throwable {
     String name = "systole-test-" + ProcessHandle.current().pid();
     try (Listener listener = new Listener("\0" + name)) {
-      manager("@" + name).orElseThrow().tell(ServiceManager.STOPPING);
+      manager("@" + name).orElseThrow().send(ServiceManager.STOPPING);
       assertEquals("STOPPING=1", listener.hear());
     }
   }
@@ -61,7 +61,7 @@ class ServiceManagerTest {
     assertTrue(String.valueOf(relative.getMessage()).contains("'notify'"));
     assertThrows(IOException.class, () -> manager("/" + "x".repeat(200)));
     Path nobody = folder.resolve("nobody");
-    assertThrows(IOException.class, () -> manager(nobody.toString()).orElseThrow().tell("READY=1"));
+    assertThrows(IOException.class, () -> manager(nobody.toString()).orElseThrow().send("READY=1"));
   }
 
   private static Optional<ServiceManager> manager(String socket) throws IOException {

@@ -76,17 +76,17 @@ public final class AttributesMachine
                     .put(sequence, request)
                     .buildOrThrow());
     return state.gathering().isMember(state.self())
-        ? Step.to(requested, say(state, sequence, request))
+        ? Step.to(requested, send(state, sequence, request))
         : Step.to(requested);
   }
 
   private static ImmutableList<Multicast> sendPending(AttributesState state) {
     return state.pending().entrySet().stream()
-        .map(pending -> say(state, pending.getKey(), pending.getValue()))
+        .map(pending -> send(state, pending.getKey(), pending.getValue()))
         .collect(ImmutableList.toImmutableList());
   }
 
-  private static Multicast say(AttributesState state, long sequence, ChangeRequested request) {
+  private static Multicast send(AttributesState state, long sequence, ChangeRequested request) {
     return new Multicast(new Change(new ChangeMark(state.incarnation(), sequence), request.edit()));
   }
 

@@ -153,7 +153,7 @@ public final class CibReplica implements Machine<CibState, CibEvent, CibEffect> 
     CibState said = kept;
     if (state.mode() instanceof Mode.Collecting collecting
         && stored.seen().compareTo(collecting.epoch()) >= 0) {
-      said = CibRounds.say(kept, collecting, true, effects);
+      said = CibRounds.sendSummary(kept, collecting, true, effects);
     }
     if (state.mode() instanceof Mode.Synchronised synchronised
         && synchronised.leads()
@@ -175,7 +175,7 @@ public final class CibReplica implements Machine<CibState, CibEvent, CibEffect> 
     effects.add(new CibEffect.RetryStoring());
     if (state.mode() instanceof Mode.Collecting collecting) {
       // The others go on without this node's promise rather than wait for its disk.
-      return Step.to(CibRounds.say(failing, collecting, false, effects), effects.build());
+      return Step.to(CibRounds.sendSummary(failing, collecting, false, effects), effects.build());
     }
     return Step.to(failing, effects.build());
   }
@@ -186,7 +186,7 @@ public final class CibReplica implements Machine<CibState, CibEvent, CibEffect> 
       return Step.to(state);
     }
     ImmutableList.Builder<CibEffect> effects = ImmutableList.builder();
-    return Step.to(CibRounds.say(state, collecting, false, effects), effects.build());
+    return Step.to(CibRounds.sendSummary(state, collecting, false, effects), effects.build());
   }
 
   private static Step<CibState, CibEffect> storingRetried(CibState state) {

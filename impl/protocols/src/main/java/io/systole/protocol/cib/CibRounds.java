@@ -49,7 +49,7 @@ final class CibRounds {
   }
 
   /** Sends this replica's summary, once a round. */
-  static CibState say(
+  static CibState sendSummary(
       CibState state,
       Mode.Collecting collecting,
       boolean promised,

@@ -109,7 +109,7 @@ final class CibProposer {
     switch (batch.purpose()) {
       case HISTORY -> step.stepJoin(new JoinEvent.HistoryWritten(batch.round()));
       case STATES -> DcLifecycle.settled(step);
-      case SHUTDOWN -> NodeShutdown.tell(step, new NodeName(batch.subject()));
+      case SHUTDOWN -> NodeShutdown.notifyNode(step, new NodeName(batch.subject()));
       case RESULTS, CONFIGURATION, UPKEEP -> {}
     }
   }

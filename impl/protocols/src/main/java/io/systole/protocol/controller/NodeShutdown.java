@@ -118,7 +118,7 @@ final class NodeShutdown {
         .anyMatch(all -> all.getOrDefault(node, ImmutableSortedMap.of()).containsKey(ATTRIBUTE));
   }
 
-  static void tell(StepContext step, NodeName node) {
+  static void notifyNode(StepContext step, NodeName node) {
     step.multicast(new ControllerMessage.ShutdownOrdered(step.state().seen(), node));
   }
 

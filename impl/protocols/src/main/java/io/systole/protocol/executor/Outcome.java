@@ -97,7 +97,7 @@ public record Outcome(
   }
 
   /** Whether a reader who knows {@code other} learns nothing from this. */
-  boolean saysTheSame(Outcome other) {
+  boolean isSameResult(Outcome other) {
     return rcCode == other.rcCode && opStatus == other.opStatus;
   }
 }

@@ -15,7 +15,7 @@ public record Recurrence(Call call, Optional<Outcome> told) {
   }
 
   boolean isNews(Outcome outcome) {
-    return told.isEmpty() || !told.get().saysTheSame(outcome);
+    return told.isEmpty() || !told.get().isSameResult(outcome);
   }
 
   Recurrence told(Outcome outcome) {

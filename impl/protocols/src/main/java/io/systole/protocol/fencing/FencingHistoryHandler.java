@@ -64,8 +64,10 @@ final class FencingHistoryHandler {
                         || !s.isMember(r.id().originator())))
         .then(FencingHistoryHandler::settleOwn)
         .then(s -> DeviceOrders.repeatTo(s, sender))
-        .then(
-            s -> hasOldOfOurs(aware.with(merged)) ? PartialStep.to(s, tell(s)) : PartialStep.to(s))
+        .then(s ->
+            hasOldOfOurs(aware.with(merged))
+                ? PartialStep.to(s, sendHistory(s))
+                : PartialStep.to(s))
         .step();
   }
 
@@ -129,14 +131,14 @@ final class FencingHistoryHandler {
     if (!fresh.isMember(fresh.self())) {
       return Step.to(fresh);
     }
-    return PartialStep.to(fresh, tell(fresh))
+    return PartialStep.to(fresh, sendHistory(fresh))
         .then(s -> loseOperations(s, r -> !s.isMember(r.id().originator())))
         .then(FencingOriginator::viewChanged)
         .step();
   }
 
   /** All is said in each view: whoever came along from the last one may have missed its end. */
-  private static Multicast tell(FencingState state) {
+  private static Multicast sendHistory(FencingState state) {
     return new Multicast(
         new History(
             state.incarnation(),

@@ -198,11 +198,11 @@ public final class Action {
   }
 
   /** Adds to {@link #meta}. */
-  void tell(String name, String value) {
-    tell(ImmutableMap.of(name, value));
+  void addMeta(String name, String value) {
+    addMeta(ImmutableMap.of(name, value));
   }
 
-  void tell(ImmutableMap<String, String> more) {
+  void addMeta(ImmutableMap<String, String> more) {
     meta =
         meta.isEmpty()
             ? more

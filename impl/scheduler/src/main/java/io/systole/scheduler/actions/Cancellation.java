@@ -20,7 +20,7 @@ final class Cancellation {
       cancel.place = cancelled.place;
     }
     cancel.configuredTask = task;
-    cancel.tell("operation", task);
+    cancel.addMeta("operation", task);
     return cancel;
   }
 }

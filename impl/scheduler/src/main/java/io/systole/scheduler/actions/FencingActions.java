@@ -131,7 +131,7 @@ final class FencingActions {
     boolean race = 2 * members.stream().filter(Node::online).count() <= members.size();
     boolean important =
         node.priority() == priorities.getMax() && priorities.getMin() < priorities.getMax();
-    fencing.tell("priority-fencing-delay", Long.toString(race && important ? delay : 0));
+    fencing.addMeta("priority-fencing-delay", Long.toString(race && important ? delay : 0));
   }
 
   // Shutting down
@@ -148,7 +148,7 @@ final class FencingActions {
       actions.order(
           Order.End.only(stop), Order.End.only(shutdown), ORDERED, UNRUNNABLE_FIRST_BLOCKS);
     }
-    shutdown.tell("op_no_wait", "true");
+    shutdown.addMeta("op_no_wait", "true");
     return shutdown;
   }
 

@@ -45,7 +45,7 @@ final class HistoryChecks {
     for (ClusterState.Whereabouts old : actions.cluster.clearedHistories()) {
       Action delete = actions.action(old.resource(), "lrm_delete", old.node(), false);
       // It changes nothing that runs, so that nothing follows if it fails.
-      delete.tell("on-fail", "ignore");
+      delete.addMeta("on-fail", "ignore");
     }
     // What was not reached before is not known to be as its history says.
     NodeConditions present = NodeConditions.of(actions.cluster.nodes());
@@ -132,7 +132,7 @@ final class HistoryChecks {
 
   private void clearFailCount(Resource resource, Node node, String reason) {
     Action clear = actions.action(resource, "clear_failcount", node, false);
-    clear.tell("op_no_wait", "true");
+    clear.addMeta("op_no_wait", "true");
     clear.reason = reason;
   }
 
@@ -193,7 +193,7 @@ final class HistoryChecks {
     Action cancel = Cancellation.add(actions, resource, entry.task(), entry.intervalMillis(), node);
     // Its stop ends the monitors of what has no node.
     cancel.runnable &= actions.assignment.node(resource) != null;
-    cancel.tell("call_id", Integer.toString(entry.callId()));
+    cancel.addMeta("call_id", Integer.toString(entry.callId()));
     actions.order(Order.End.of(resource, "stop_0"), Order.End.of(cancel), ORDERED);
   }
 

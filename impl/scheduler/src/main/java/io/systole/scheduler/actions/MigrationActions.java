@@ -81,9 +81,9 @@ final class MigrationActions {
       Action to = migrate(resource, "migrate_to", current, next);
       to.needs = start.needs;
       if (!resource.isConnection()) {
-        to.tell("record-pending", "true");
+        to.addMeta("record-pending", "true");
       }
-      tell(to, current, next);
+      addEndpoints(to, current, next);
       order(resource, "monitor", "migrate_to", ORDERED);
       order(resource, "migrate_to", "migrate_from", ORDERED, UNMIGRATABLE_THEN_BLOCKS);
     } else {
@@ -91,14 +91,14 @@ final class MigrationActions {
     }
     Action from = migrate(resource, "migrate_from", next, next);
     from.needs = start.needs;
-    tell(from, current, next);
+    addEndpoints(from, current, next);
     order(resource, "migrate_from", "stop", ORDERED, UNMIGRATABLE_THEN_BLOCKS);
     order(resource, "migrate_from", "start", ORDERED, UNMIGRATABLE_THEN_BLOCKS, FIRST_ELSE_THEN);
   }
 
-  private static void tell(Action action, Node current, @Nullable Node next) {
-    action.tell("migrate_source", current.name());
-    action.tell("migrate_target", next == null ? "" : next.name());
+  private static void addEndpoints(Action action, Node current, @Nullable Node next) {
+    action.addMeta("migrate_source", current.name());
+    action.addMeta("migrate_target", next == null ? "" : next.name());
   }
 
   private Action migrate(

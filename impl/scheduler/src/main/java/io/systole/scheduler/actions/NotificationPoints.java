@@ -53,8 +53,8 @@ final class NotificationPoints {
     after(resource, "stop", fencing);
     if (!resource.top().notifies() && stop.node != null) {
       // No clone makes the lists for it, as for the container of a bundle with notify.
-      stop.tell("notify_stop_resource", resource.id());
-      stop.tell("notify_stop_uname", stop.node.name());
+      stop.addMeta("notify_stop_resource", resource.id());
+      stop.addMeta("notify_stop_uname", stop.node.name());
     }
   }
 
@@ -94,10 +94,10 @@ final class NotificationPoints {
     String key = resource.id() + "_" + kind.key + "_notify_" + around.task + "_0";
     Action action = actions.action(new Action.Name(resource, task, 0, key), null, around.optional);
     action.pseudo = true;
-    action.tell("notify_key_type", kind.key);
-    action.tell("notify_key_operation", around.task);
-    action.tell("notify_type", kind.type());
-    action.tell("notify_operation", kind.task);
+    action.addMeta("notify_key_type", kind.key);
+    action.addMeta("notify_key_operation", around.task);
+    action.addMeta("notify_type", kind.type());
+    action.addMeta("notify_operation", kind.task);
     return action;
   }
 

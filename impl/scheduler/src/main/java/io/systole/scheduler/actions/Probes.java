@@ -55,7 +55,7 @@ final class Probes {
         Action again =
             actions.action(
                 Action.Name.point("probe_complete", "probe_complete-" + node.name()), node, false);
-        again.tell("op_no_wait", "true");
+        again.addMeta("op_no_wait", "true");
         continue;
       }
       for (Resource resource : open) {
@@ -137,9 +137,9 @@ final class Probes {
     probe.optional = false;
     unfencing.order(resource, node, probe, ORDERED);
     if (!resource.status().running().contains(node)) {
-      probe.tell(EXPECTS_STOPPED);
+      probe.addMeta(EXPECTS_STOPPED);
     } else if (actions.role(resource) == Role.PROMOTED) {
-      probe.tell("op_target_rc", "8");
+      probe.addMeta("op_target_rc", "8");
     }
     Resource outermost = resource.top();
     Resource top = outermost.isClone() ? outermost : resource;

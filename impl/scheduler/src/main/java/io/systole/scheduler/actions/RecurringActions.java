@@ -100,7 +100,7 @@ final class RecurringActions {
       monitor.runnable = false;
     }
     if (next == Role.PROMOTED) {
-      monitor.tell("op_target_rc", "8");
+      monitor.addMeta("op_target_rc", "8");
     }
     if (actions.assignment.managed(resource)) {
       order(resource, "start", monitor, FIRST_IMPLIES_THEN, UNRUNNABLE_FIRST_BLOCKS);
@@ -160,7 +160,7 @@ final class RecurringActions {
   private void addForStoppedOn(Resource resource, Node node, Operation operation) {
     boolean optional = running(resource, operation, node);
     Action monitor = actions.action(name(resource, operation), node, optional);
-    monitor.tell("op_target_rc", "7");
+    monitor.addMeta("op_target_rc", "7");
     if (actions.assignment.managed(resource)) {
       for (Action probe : actions.table.of(resource, "monitor", 0)) {
         if (probe.node == node) {

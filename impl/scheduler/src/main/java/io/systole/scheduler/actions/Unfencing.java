@@ -46,9 +46,9 @@ final class Unfencing {
       return known;
     }
     Action action = actions.action(Action.Name.point("stonith", key), node, true);
-    action.tell("stonith_action", how);
+    action.addMeta("stonith_action", how);
     if (counts()) {
-      tellDevices(action, node);
+      addDeviceDigests(action, node);
     }
     return action;
   }
@@ -56,7 +56,7 @@ final class Unfencing {
   // What the devices are
 
   /** Tells the fencer what each device is like now, so that it is seen when one has changed. */
-  private void tellDevices(Action action, Node node) {
+  private void addDeviceDigests(Action action, Node node) {
     StringBuilder all = new StringBuilder();
     StringBuilder open = new StringBuilder();
     for (Resource device : devices()) {
@@ -75,8 +75,8 @@ final class Unfencing {
         require(action, node, PARAMETERS_CHANGED);
       }
     }
-    action.tell("digests_all", all.toString());
-    action.tell("digests_secure", open.toString());
+    action.addMeta("digests_all", all.toString());
+    action.addMeta("digests_secure", open.toString());
   }
 
   /** The devices that unfence, the last configured one first. */

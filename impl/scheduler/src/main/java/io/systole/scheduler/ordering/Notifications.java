@@ -79,7 +79,7 @@ final class Notifications {
       }
     }
     boolean some = lists.any(task);
-    clone.children().forEach(instance -> tell(instance, round, some));
+    clone.children().forEach(instance -> notifyInstance(instance, round, some));
   }
 
   /** Others are told once more of an instance that was stopped by the fencing of its node. */
@@ -90,7 +90,7 @@ final class Notifications {
     if (after != null && known != null) {
       Map<String, String> keys = new NotificationLists(graph, clone).keys();
       Round round = new Round("stop", null, null, after, known, keys);
-      clone.children().forEach(instance -> tell(instance, round, true));
+      clone.children().forEach(instance -> notifyInstance(instance, round, true));
     }
   }
 
@@ -98,9 +98,9 @@ final class Notifications {
     return graph.first(clone, kind + "_notify_" + task, null);
   }
 
-  private void tell(Resource resource, Round round, boolean some) {
+  private void notifyInstance(Resource resource, Round round, boolean some) {
     if (!resource.isPrimitive()) {
-      resource.children().forEach(child -> tell(child, round, some));
+      resource.children().forEach(child -> notifyInstance(child, round, some));
       return;
     }
     for (Action action : List.copyOf(graph.of(resource))) {
@@ -117,12 +117,12 @@ final class Notifications {
       return;
     }
     switch (round.task) {
-      case "stop", "demote" -> tellOfDescent(resource, round);
-      default -> tellOfAscent(resource, round);
+      case "stop", "demote" -> notifyOfDescent(resource, round);
+      default -> notifyOfAscent(resource, round);
     }
   }
 
-  private void tellOfDescent(Resource resource, Round round) {
+  private void notifyOfDescent(Resource resource, Round round) {
     if (graph.actions.assignment().role(resource) == Role.STOPPED) {
       return;
     }
@@ -141,7 +141,7 @@ final class Notifications {
     }
   }
 
-  private void tellOfAscent(Resource resource, Round round) {
+  private void notifyOfAscent(Resource resource, Round round) {
     Node node = graph.actions.assignment().node(resource);
     if (node == null || graph.actions.nextRole(resource) == Role.STOPPED) {
       return;

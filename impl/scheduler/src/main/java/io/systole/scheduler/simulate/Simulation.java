@@ -79,7 +79,7 @@ public final class Simulation {
     if (cib.attribute("validate-with", "").equals("none")) {
       complaints.add(UNCHECKED);
     }
-    tellTime(cib);
+    reportTime(cib);
     ClusterState cluster = ClusterState.read(cib, now(cib), request.origin());
     if (told) {
       report.before(present(cluster));
@@ -120,7 +120,7 @@ public final class Simulation {
       complaints.add("An invalid transition was produced");
     }
     if (told) {
-      tellTime(result.cib());
+      reportTime(result.cib());
       report.after(ClusterState.readPresent(result.cib(), now(result.cib()), request.origin()));
     }
     return outcome(end, cib, plan, result.cib());
@@ -154,7 +154,7 @@ public final class Simulation {
     return request.time().orElseGet(() -> original(cib).orElse(request.clock()));
   }
 
-  private void tellTime(Element cib) {
+  private void reportTime(Element cib) {
     if (request.quiet()) {
       return;
     }

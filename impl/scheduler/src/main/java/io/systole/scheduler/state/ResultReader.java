@@ -57,7 +57,7 @@ final class ResultReader {
   }
 
   void read(Outcome outcome, HistoryEntry raw) {
-    if (!saysSomething(raw)) {
+    if (!isInformative(raw)) {
       return;
     }
     HistoryEntry entry = withoutDegradation(raw);
@@ -87,7 +87,7 @@ final class ResultReader {
     }
   }
 
-  private static boolean saysSomething(HistoryEntry entry) {
+  private static boolean isInformative(HistoryEntry entry) {
     return switch (entry.task()) {
       case "notify", "meta-data" -> false;
       default -> entry.status() >= HistoryEntry.PENDING;
