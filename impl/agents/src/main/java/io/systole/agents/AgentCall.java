@@ -23,7 +23,7 @@ public record AgentCall(
     Command.Limits limits,
     String mark) {
 
-  /** The name of the environment variable that says to which call a process belongs. */
+  /** The environment variable that identifies the call to which a process belongs. */
   public static final String MARK = "SYSTOLE_CALL";
 
   /** A call without a mark. */

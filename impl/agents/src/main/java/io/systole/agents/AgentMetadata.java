@@ -8,7 +8,7 @@ import io.systole.xml.XmlException;
 import java.util.Optional;
 
 /**
- * What an agent says of itself.
+ * The metadata of an agent.
  *
  * @param name the agent's name
  * @param version of the agent

@@ -5,13 +5,14 @@ import java.time.Duration;
 import java.util.Arrays;
 
 /**
- * How an operation went.
+ * The result of an operation.
  *
- * @param status whether the agent could say anything at all
- * @param exitCode what it said, see {@link OcfExitCode}; codes outside of that list may come
- * @param reason why it is not as wanted, for the administrator, or empty
- * @param output what it wrote to its standard output
- * @param errors what it wrote to its standard error
+ * @param status whether the agent ran to its end
+ * @param exitCode the agent's exit code, see {@link OcfExitCode}; codes outside of that list may
+ *     come
+ * @param reason the cause of a failure, for the administrator, or empty
+ * @param output the agent's standard output
+ * @param errors the agent's standard error
  * @param took how long it ran
  */
 public record AgentResult(

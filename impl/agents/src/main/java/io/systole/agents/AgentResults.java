@@ -4,10 +4,12 @@ import com.google.common.collect.ImmutableList;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/** What a command's end means for the operation that it carried out. */
+/** Converts the result of a command into the result of its operation. */
 final class AgentResults {
 
-  /** How an agent says why it failed. Source: OCF Resource Agent API 1.1. */
+  /**
+   * Begins the line in which an agent reports why it failed. Source: OCF Resource Agent API 1.1.
+   */
   static final String EXIT_REASON_PREFIX = "ocf-exit-reason:";
 
   /** Most characters of a reason: each node keeps it with the history of the resource. */
@@ -16,7 +18,7 @@ final class AgentResults {
   /** Signals other than those for real time; a shell adds them to 128. */
   private static final int LAST_SIGNAL = 31;
 
-  /** What the programs that start an agent begin their own errors with. */
+  /** The prefixes of error messages from the programs that start an agent. */
   private static final ImmutableList<String> STARTERS = ImmutableList.of("setsid: ", "setpriv: ");
 
   /** How they end when they cannot run the program: not found, and all else. */

@@ -75,9 +75,9 @@ public final class AgentRunner {
   }
 
   /**
-   * What a resource agent says of itself, or what is known of a service without one.
+   * Returns the metadata of a resource agent, or generated metadata for a service without one.
    *
-   * @throws AgentException if there is no such agent, or if what it says is not understood
+   * @throws AgentException if there is no such agent, or if its metadata is invalid
    */
   public AgentMetadata metadata(AgentName agent) throws AgentException {
     try {

@@ -5,7 +5,7 @@ import com.google.common.collect.ImmutableSortedMap;
 import java.nio.file.Path;
 
 /**
- * Where a node's agents are and what they are all told.
+ * The folders of a node's agents, and the environment that all agents receive.
  *
  * @param own the folder of agents that come with Systole ({@code ocf/PROVIDER/TYPE}, {@code
  *     fence/fence_TYPE}), searched first

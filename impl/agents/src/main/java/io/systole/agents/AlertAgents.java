@@ -10,13 +10,13 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Runs alert agents: programs that find all that they are told in their environment. */
+/** Runs alert agents. They receive all input as environment variables. */
 public final class AlertAgents {
 
   /** Becomes another user, without a session or a password. */
   private static final String SETPRIV = "/usr/bin/setpriv";
 
-  /** What {@link #SETPRIV} says of a user or group that is not there. */
+  /** The error message of {@link #SETPRIV} for an unknown user or group. */
   private static final String NO_ACCOUNT = "setpriv: failed to parse re";
 
   private static final String PREFIX = "CRM_alert_";
@@ -73,7 +73,7 @@ public final class AlertAgents {
         run.result().thenApply(result -> explained(AgentResults.of(result, program))), run::cancel);
   }
 
-  /** An agent that was never run because there is no such user says nothing of itself. */
+  /** Adds a reason to the result if the agent did not run because its user does not exist. */
   private AgentResult explained(AgentResult result) {
     if (account.isEmpty() || !result.errors().text().startsWith(NO_ACCOUNT)) {
       return result;

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /** Tries a fence agent as often as its device allows, within one timeout. */
 final class Attempts {
 
-  /** How a fence agent says that a plug has no power. */
+  /** The exit code with which a fence agent reports that a plug has no power. */
   static final int POWER_IS_OFF = 2;
 
   private final FenceCall call;
@@ -103,7 +103,7 @@ final class Attempts {
         + ")";
   }
 
-  /** A fence agent gives its reason on its standard error; the last line says most. */
+  /** Takes the reason of a failure from the last line of the agent's standard error. */
   private AgentResult explained(AgentResult result) {
     if (isAnswer(result) || !result.reason().isEmpty()) {
       return result;

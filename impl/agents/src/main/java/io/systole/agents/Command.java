@@ -20,7 +20,9 @@ public record Command(
     String input,
     Limits limits) {
 
-  /** What a pipe holds on Linux: so much can be written to a process that reads nothing. */
+  /**
+   * The capacity of a Linux pipe. A write of this size does not block if the process never reads.
+   */
   public static final int MAX_INPUT_BYTES = 65_536;
 
   /** Bytes of each output stream that are kept with a result. */
@@ -30,7 +32,7 @@ public record Command(
   public static final int METADATA_BYTES = 1 << 20;
 
   /**
-   * How long a command may take and how much of what it says is kept.
+   * Limits the run time of a command and the output that is kept.
    *
    * @param timeout after which the whole process group is killed
    * @param keptBytes of each of its output streams

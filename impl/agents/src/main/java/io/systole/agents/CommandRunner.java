@@ -36,17 +36,14 @@ public final class CommandRunner {
   /** In the C locale tools print what agents look for. UTF-8 keeps all letters in names. */
   private static final String LOCALE = "C.UTF-8";
 
-  /**
-   * What agents are given of the environment that this process has. The rest is not their business,
-   * and may hold secrets.
-   */
+  /** The variables that agents inherit from this process. The others may hold secrets. */
   private static final ImmutableSet<String> INHERITED = ImmutableSet.of("HOME", "TZ");
 
   /** Beginnings of names that are inherited too: what the commands read that agents call. */
   private static final ImmutableList<String> INHERITED_FAMILIES =
       ImmutableList.of("CIB_", "SYSTOLE_");
 
-  /** What every program has in its environment. */
+  /** The environment variables that every program receives. */
   private static final ImmutableMap<String, String> COMMON = common();
 
   /** How long a killed process may take to be gone before it is no longer waited for. */
@@ -155,7 +152,7 @@ public final class CommandRunner {
     try (OutputStream out = process.getOutputStream()) {
       out.write(input.getBytes(StandardCharsets.UTF_8));
     } catch (IOException endedBeforeReading) {
-      // Its exit code says whether this was wrong.
+      // The exit code shows whether the process failed.
     }
   }
 

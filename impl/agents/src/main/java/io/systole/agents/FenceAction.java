@@ -2,7 +2,7 @@ package io.systole.agents;
 
 import java.util.Optional;
 
-/** What a fence agent can be asked, named as in Pacemaker. */
+/** The actions of a fence agent, named as in Pacemaker. */
 public enum FenceAction {
   OFF("off"),
   ON("on"),

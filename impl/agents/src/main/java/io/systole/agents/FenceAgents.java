@@ -114,18 +114,18 @@ public final class FenceAgents {
   }
 
   /**
-   * What an agent says of itself, in its own words.
+   * Returns the metadata of an agent as the agent prints it.
    *
-   * @throws AgentException if there is no such agent, or if it does not say anything
+   * @throws AgentException if there is no such agent, or if it prints nothing
    */
   public String description(String agent) throws AgentException {
     return askForMetadata(agent, find(agent).orElseThrow(() -> new AgentException(missing(agent))));
   }
 
   /**
-   * What an agent says of itself; asked once, and again when the program has changed.
+   * Returns the metadata of an agent. It is cached until the agent's file changes.
    *
-   * @throws AgentException if there is no such agent, or if what it says is not understood
+   * @throws AgentException if there is no such agent, or if its metadata is invalid
    */
   public AgentMetadata metadata(String agent) throws AgentException {
     Path program = find(agent).orElseThrow(() -> new AgentException(missing(agent)));
@@ -335,9 +335,9 @@ public final class FenceAgents {
   }
 
   /**
-   * The parameter that tells the agent the target, beside {@code nodename}. There is none if the
-   * administrator says so, if the agent has no such parameter, or if the device is configured with
-   * its outlet.
+   * The parameter that passes the target to the agent, beside {@code nodename}. There is none if
+   * the administrator has disabled it, if the agent has no such parameter, or if the device is
+   * configured with its outlet.
    */
   private Optional<String> hostArgument(FenceDevice device) {
     String configured = device.parameters().get(HOST_ARGUMENT);

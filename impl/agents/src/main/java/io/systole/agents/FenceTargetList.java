@@ -37,7 +37,7 @@ public final class FenceTargetList {
   private FenceTargetList() {}
 
   /**
-   * The names of nodes and outlets in a list, in lower case: case does not tell targets apart.
+   * The names of nodes and outlets in a list, in lower case. Target names are case-insensitive.
    *
    * @param output the agent's standard output
    */

@@ -7,7 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * What an init script says of itself in the comment at its beginning.
+ * The comment header of an init script.
  *
  * <p>Source: Linux Standard Base Core 5.0, chapter "Comment Conventions for Init Scripts".
  *
@@ -18,7 +18,7 @@ record InitScriptHeader(ImmutableMap<String, String> fields) {
   private static final String BEGIN = "### BEGIN INIT INFO";
   private static final String END = "### END INIT INFO";
 
-  /** What Pacemaker passes on, in its order. */
+  /** The header fields that Pacemaker copies into the metadata, in its order. */
   private static final ImmutableList<String> SPECIAL =
       ImmutableList.of(
           "Provides",
@@ -29,7 +29,7 @@ record InitScriptHeader(ImmutableMap<String, String> fields) {
           "Default-Start",
           "Default-Stop");
 
-  /** Scripts say nothing of times, so these are Pacemaker's. */
+  /** Scripts declare no timeouts, so these are Pacemaker's defaults. */
   private static final ImmutableList<Element> ACTIONS =
       ImmutableList.of(
           Element.of("action", "name", "meta-data", "timeout", "5s"),

@@ -24,12 +24,14 @@ import java.util.Locale;
  */
 final class InitScripts {
 
-  /** What the standard and Pacemaker have in common. Others would only show a script's usage. */
+  /**
+   * The actions that both the LSB and Pacemaker define. Others would only print a script's usage.
+   */
   private static final ImmutableSortedSet<String> ACTIONS =
       ImmutableSortedSet.of(
           "start", "stop", "status", "monitor", "restart", "reload", "force-reload");
 
-  /** What a status means that Pacemaker added to the standard's. */
+  /** An exit code of {@code status} that Pacemaker adds to those of the LSB. */
   private static final int STATUS_NOT_INSTALLED = 150;
 
   private static final int STATUS_NO_PRIVILEGES = 151;
@@ -139,7 +141,7 @@ final class InitScripts {
     return isStatus ? status(command) : changed(command, action);
   }
 
-  /** What {@code status} means: 1 and 2 are left by a service that died. */
+  /** Maps the exit code of {@code status} to OCF. The codes 1 and 2 mean that the service died. */
   private static AgentResult status(CommandResult command) {
     return switch (command.exitCode()) {
       case 0 -> with(command, OcfExitCode.OK, "");

@@ -9,7 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 
-/** What resources can be made of on this node. */
+/** Lists the agents and services that are installed on this node. */
 public final class InstalledAgents {
 
   private final AgentSettings settings;

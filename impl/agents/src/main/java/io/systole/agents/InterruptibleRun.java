@@ -19,7 +19,7 @@ final class InterruptibleRun {
 
   private InterruptibleRun() {}
 
-  /** What the thread does. */
+  /** The task that the thread runs. */
   @FunctionalInterface
   interface Work {
     /**

@@ -8,7 +8,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What an OCF agent finds in its environment.
+ * Builds the environment of an OCF agent.
  *
  * <p>Source: OCF Resource Agent API 1.1, and what the agents of the resource-agents project read.
  */
@@ -35,7 +35,7 @@ final class OcfEnvironment {
     return Optional.empty();
   }
 
-  /** What is the same for all calls, on top of what is {@code configured}. */
+  /** Returns {@code configured} plus the variables that are the same for all calls. */
   static ImmutableSortedMap<String, String> common(Map<String, String> configured) {
     SortedMap<String, String> all = new TreeMap<>(configured);
     all.put("OCF_RA_VERSION_MAJOR", "1");

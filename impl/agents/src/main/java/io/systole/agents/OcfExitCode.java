@@ -3,7 +3,7 @@ package io.systole.agents;
 import java.util.Optional;
 
 /**
- * What an agent means by its exit code.
+ * The exit codes of a resource agent.
  *
  * <p>Source: OCF Resource Agent API 1.1, section "Exit status codes"; 190 and 191 from the chapter
  * "OCF Resource Agents" of Pacemaker's administration guide.

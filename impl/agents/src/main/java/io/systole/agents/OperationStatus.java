@@ -1,10 +1,10 @@
 package io.systole.agents;
 
-/** How running an operation went, apart from what the agent said: the CIB's {@code op-status}. */
+/** The execution status of an operation, the CIB's {@code op-status}. The exit code is separate. */
 public enum OperationStatus {
   PENDING(-1, "pending"),
 
-  /** The agent ended by itself; its exit code says the rest. */
+  /** The agent ended by itself. Its exit code is the result. */
   DONE(0, "complete"),
   CANCELLED(1, "cancelled"),
   TIMEOUT(2, "timed out"),

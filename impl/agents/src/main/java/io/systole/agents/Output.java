@@ -1,7 +1,7 @@
 package io.systole.agents;
 
 /**
- * What a process wrote.
+ * One output stream of a process.
  *
  * @param text the end of it, as UTF-8
  * @param dropped how many bytes came before {@code text} and were not kept

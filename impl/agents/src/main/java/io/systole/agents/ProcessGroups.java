@@ -110,7 +110,7 @@ public final class ProcessGroups {
                 + killed.stream().filter(p -> !isGone(p)).map(ProcessHandle::pid).toList());
       }
       killed.forEach(ProcessHandle::destroyForcibly);
-      // Nobody tells when a process ends that is not our child.
+      // Poll, because the kernel reports only the end of child processes.
       LockSupport.parkNanos(BETWEEN_LOOKS_NANOS);
     }
     return killed.size();
@@ -165,7 +165,7 @@ public final class ProcessGroups {
     }
   }
 
-  /** What follows {@code mark} in the variable that begins with it, if there is such a one. */
+  /** Returns the rest of the first variable that begins with {@code mark}, if there is one. */
   private static Optional<String> mark(String environment, String mark) {
     for (String variable : VARIABLES.split(environment)) {
       if (variable.startsWith(mark)) {

@@ -73,7 +73,7 @@ final class SystemdUnits {
           result(OcfExitCode.UNIMPLEMENTED, "units of systemd have no action " + action));
     }
     if (!Files.isDirectory(settings.units())) {
-      // What can't run need not be stopped; a failed stop would have the node fenced.
+      // Without systemd no unit runs, so a stop succeeds. A failed stop would get the node fenced.
       return action.equals("stop")
           ? AgentRun.ended(result(OcfExitCode.OK, ""))
           : AgentRunner.notInstalled(

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 
 /**
- * What systemd is told of a unit while the cluster runs it. A reboot removes it.
+ * The drop-in file that overrides a unit's settings while the cluster runs it. A reboot removes it.
  *
  * @param units the folder of units that last until the machine stops
  */
@@ -58,7 +58,7 @@ record UnitDropIn(Path units) {
     try {
       Files.deleteIfExists(folder(unit));
     } catch (DirectoryNotEmptyException e) {
-      // Others have something to say of the unit too.
+      // The folder also holds drop-in files of other programs.
     }
   }
 }

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A CIB as a value: the tree under {@code <cib>}, which is known to have its main sections and a
- * version. What the sections say is checked when the configuration changes.
+ * version. The content of the sections is checked when the configuration changes.
  */
 public final class Cib {
 
@@ -103,7 +103,7 @@ public final class Cib {
     return section(CibSection.NODES).children("node");
   }
 
-  /** What the status says of a node, as {@code <node_state>}. */
+  /** Returns the {@code <node_state>} of a node. */
   public Optional<Element> nodeState(NodeName node) {
     // A remote node has its name as its id, and there may be thousands.
     Element status = status();

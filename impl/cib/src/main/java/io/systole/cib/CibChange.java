@@ -11,15 +11,16 @@ import io.systole.xml.Element;
 import java.util.Optional;
 
 /**
- * What a client asks for: edits that are made all or not at all, perhaps only on the CIB that the
- * client has seen, perhaps only while a coordinator is in office.
+ * A client's request to change the CIB. Its edits are applied atomically. It can be conditional on
+ * a CIB version and on the epoch of a coordinator.
  *
  * @param edits in the order in which they are made
  * @param ifVersion the version that the client has seen; if its num_updates is 0, changes of the
  *     status since then do not matter
  * @param epoch of the coordinator that asks; where a greater one is known the change is refused
- * @param dryRun whether to tell only what would come of it
- * @param user whose rights count, by the lists of the CIB that is changed; empty for who may all
+ * @param dryRun whether to report the result without applying it
+ * @param user whose rights count, by the lists of the CIB that is changed; empty for an
+ *     unrestricted caller
  * @param outcome empty until the change is proposed; older versions send none
  */
 public record CibChange(
@@ -31,7 +32,7 @@ public record CibChange(
     Optional<Outcome> outcome) {
 
   /**
-   * What the build of the proposer makes of a change.
+   * The result of a change, as the proposing node has computed it.
    *
    * @param from the version for which that holds, as {@code ifVersion}
    * @param configuration the digest of the configuration afterwards

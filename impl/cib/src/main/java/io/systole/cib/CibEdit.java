@@ -57,7 +57,7 @@ public sealed interface CibEdit {
    */
   record At(String path, Way way, Optional<Element> element, boolean all) implements CibEdit {
 
-    /** What is done to an element. */
+    /** The kinds of edit to an element. */
     public enum Way {
       CREATE,
       MODIFY,

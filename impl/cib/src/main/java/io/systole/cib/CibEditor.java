@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** What each kind of edit does to the tree. Versions are {@link CibEdits}' matter. */
+/** Applies each kind of edit to the tree. {@link CibEdits} updates the version. */
 final class CibEditor {
 
   private CibEditor() {}

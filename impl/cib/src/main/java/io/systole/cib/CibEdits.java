@@ -16,8 +16,8 @@ public final class CibEdits {
   public static final int MAX_EDITS = 10_000;
 
   /**
-   * What the cluster notes on {@code <cib>} about itself. It changes with the cluster's state, so
-   * it counts as status.
+   * The attributes of {@code <cib>} that the cluster writes. They follow the cluster's state, so
+   * they count as status.
    */
   static final ImmutableSortedSet<String> NOTED =
       ImmutableSortedSet.of("cib-last-written", "dc-uuid", "execution-date", "have-quorum");
@@ -69,7 +69,7 @@ public final class CibEdits {
     }
   }
 
-  /** A tree after edits, of whatever version it says it is. */
+  /** Applies edits to a tree, without checking or raising its version. */
   static Element edited(Element root, ImmutableList<CibEdit> edits)
       throws EditRefused, CibException {
     Element edited = root;

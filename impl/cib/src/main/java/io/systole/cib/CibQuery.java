@@ -7,7 +7,7 @@ import io.systole.xml.XmlLimits;
 /** Answers {@code <query section="" xpath="" children="true|false">}. */
 public final class CibQuery {
 
-  /** What is around the elements that a path leads to. */
+  /** The element that wraps the matches of an XPath query. */
   public static final String MATCHES = "matches";
 
   private CibQuery() {}

@@ -45,7 +45,9 @@ final class CibTree {
     return -1;
   }
 
-  /** What {@code key} meets: a child first; where it has an id, an element at any depth next. */
+  /**
+   * Finds the element that matches {@code key}: a child, or else a descendant if the key has an id.
+   */
   static Optional<Element> find(Element parent, Element key) {
     int index = indexOf(parent, key);
     if (index >= 0) {

@@ -53,7 +53,7 @@ public record CibVersion(long adminEpoch, long epoch, long numUpdates)
         : Optional.empty();
   }
 
-  /** The version that {@code <cib>} says of itself; a number that is missing is 0. */
+  /** Reads the version from the attributes of {@code <cib>}. A missing number is 0. */
   static CibVersion of(Element cib) throws CibException {
     return new CibVersion(
         number(cib, "admin_epoch"), number(cib, "epoch"), number(cib, "num_updates"));

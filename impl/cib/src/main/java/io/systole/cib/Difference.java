@@ -12,9 +12,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Finds what differs between two trees. Subtrees of equal digest are passed over; siblings are told
- * apart by name and id. Where that does not tell them apart, or where text differs, which a
- * patchset can't say, the element round them is replaced.
+ * Computes the difference between two trees. It skips subtrees with equal digests, and identifies
+ * siblings by name and id. The enclosing element is replaced if siblings are ambiguous or if text
+ * differs, because a patchset cannot express either.
  */
 final class Difference {
 
@@ -31,7 +31,7 @@ final class Difference {
    * order of the document.
    *
    * @throws IllegalArgumentException if the roots differ in name, id or text, or have children that
-   *     a path can't tell apart; the roots of CIBs never do
+   *     a path cannot distinguish; the roots of CIBs never do
    */
   static ImmutableList<PatchChange> between(Element before, Element after) {
     Difference difference = new Difference();
@@ -48,7 +48,10 @@ final class Difference {
         .build();
   }
 
-  /** Tells what differs below; false if it can't be told so. */
+  /**
+   * Records the differences in and below an element. Returns false if a patchset cannot express
+   * them.
+   */
   private boolean compare(PatchPath path, Element before, Element after) {
     if (before.equals(after)) {
       return true;
@@ -61,8 +64,8 @@ final class Difference {
   }
 
   /**
-   * Tells what differs where the children are the same but for a few that have changed: among ten
-   * thousand siblings these are found without looking into the others.
+   * Records the differences if only a few children have changed and none has moved. This finds them
+   * among ten thousand siblings without visiting the others.
    */
   private boolean compareFew(PatchPath path, Element before, Element after) {
     if (before.children().size() != after.children().size()) {
@@ -141,7 +144,10 @@ final class Difference {
     return true;
   }
 
-  /** Tells what differs in a child that is in both; false if it is to be created anew. */
+  /**
+   * Records the differences in a child that both trees have. Returns false if it must be created
+   * again.
+   */
   private boolean compareChild(PatchPath parent, Element before, Element after) {
     int deleted = deletions.size();
     int told = others.size();
@@ -155,7 +161,7 @@ final class Difference {
   }
 
   /**
-   * Tells which children are new and which have another place. As many as possible keep theirs.
+   * Records the new and the moved children. As many children as possible keep their position.
    *
    * @param was the places that the children had before, in their order now; -1 for a new one
    */
@@ -171,7 +177,7 @@ final class Difference {
     }
   }
 
-  /** The places of the children, or nothing if a path can't tell two of them apart. */
+  /** Returns the position of each child, or empty if a path cannot distinguish two of them. */
   private static Optional<Map<PatchPath.Key, Integer>> byKey(Element parent) {
     Map<PatchPath.Key, Integer> places = new LinkedHashMap<>();
     for (Element child : parent.children()) {

@@ -3,11 +3,11 @@ package io.systole.cib;
 import com.google.common.base.Ascii;
 import java.util.Optional;
 
-/** What kind of thing stands against an edit, for programs. */
+/** The machine-readable reason why an edit is refused. */
 public enum EditFault {
-  /** What is to be changed is not there. */
+  /** The element to change does not exist. */
   MISSING,
-  /** What is to be created is there. */
+  /** The element to create exists already. */
   EXISTS,
   /** The CIB has changed since the change was made up. */
   OUTDATED,
@@ -23,7 +23,7 @@ public enum EditFault {
     return Ascii.toLowerCase(name());
   }
 
-  /** What {@link #word} writes. */
+  /** The inverse of {@link #word}. */
   public static Optional<EditFault> of(String word) {
     for (EditFault fault : values()) {
       if (fault.word().equals(word)) {

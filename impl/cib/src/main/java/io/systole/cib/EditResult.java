@@ -1,9 +1,9 @@
 package io.systole.cib;
 
-/** What came of applying edits to a CIB: all of them, or none. */
+/** The result of applying edits to a CIB. Either all were applied, or none. */
 public sealed interface EditResult {
 
-  /** What a change is about, which decides what it takes to acknowledge it. */
+  /** The part of the CIB that a change affects. It decides when the change can be acknowledged. */
   enum Kind {
     /** The CIB was as the edits want it already; its version is untouched. */
     NOTHING,

@@ -30,7 +30,7 @@ public record FailCountKey(String resource, String operation) {
     return parse(attribute, TIME);
   }
 
-  /** Whether an attribute tells of failures of a resource. */
+  /** Whether an attribute is a fail count or failure time of the resource. */
   public static boolean isAbout(String attribute, String resource) {
     return ofCount(attribute)
         .or(() -> ofTime(attribute))

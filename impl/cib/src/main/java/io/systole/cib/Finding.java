@@ -58,7 +58,7 @@ public record Finding(
     return severity == Severity.ERROR;
   }
 
-  /** The element and those around it that tell it from others, from the inside. */
+  /** Names the element and the ancestors that identify it, innermost first. */
   private static String words(ImmutableList<Element> path) {
     StringBuilder words = new StringBuilder(CibTree.words(path.getLast()));
     for (int i = path.size() - 2; i >= 0; i--) {

@@ -7,15 +7,14 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * What the status says of a node's membership, as {@code <node_state>}. Pacemaker writes {@code
- * in_ccm} and {@code crmd} as a word, or since 2.1.7 as the time since when it is so; 0 means that
- * it is not.
+ * The membership of a node, as its {@code <node_state>} records it. Pacemaker writes {@code in_ccm}
+ * and {@code crmd} as a word or, since 2.1.7, as the time of joining. The time 0 means absent.
  *
  * @param element the {@code <node_state>}
  */
 public record NodeState(Element element) {
 
-  /** What {@link #memberSince} and {@link #controllerSince} are if the status does not tell. */
+  /** The value of {@link #memberSince} and {@link #controllerSince} if the status has no time. */
   public static final long NOT_TOLD = -1;
 
   /** The attribute of {@code <node_state>} that has {@link #fault}. */

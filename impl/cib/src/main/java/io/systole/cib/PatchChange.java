@@ -21,7 +21,7 @@ public sealed interface PatchChange {
    * Attributes are set or taken away.
    *
    * @param attributes new values by name; empty takes the attribute away
-   * @param result name and all attributes of the element afterwards, where the maker told them
+   * @param result name and all attributes of the element afterwards, if the patchset includes them
    */
   record Modify(
       PatchPath path,

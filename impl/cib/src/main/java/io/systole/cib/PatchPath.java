@@ -15,13 +15,12 @@ import java.util.Optional;
 public record PatchPath(ImmutableList<Key> steps) {
 
   /**
-   * What tells an element from its siblings.
+   * Identifies an element among its siblings.
    *
    * @param id empty where the element has none
    */
   public record Key(String name, Optional<String> id) {
 
-    /** What tells {@code element} from its siblings. */
     public static Key of(Element element) {
       return new Key(element.name(), element.attribute("id"));
     }

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Patching {
 
-  /** What is to happen to one element, and below it. */
+  /** The changes to one element and its descendants. */
   private static final class Site {
 
     final PatchPath path;
@@ -138,7 +138,7 @@ final class Patching {
     return merged(staying, placed);
   }
 
-  /** An element whose place among its siblings is told. */
+  /** An element with its target position among its siblings. */
   private record Placed(int position, Element element, PatchPath path) {}
 
   /** Puts what has a place into its place, and the rest round it in order. */

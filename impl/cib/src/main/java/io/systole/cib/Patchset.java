@@ -6,8 +6,8 @@ import com.google.common.collect.ImmutableList;
 import io.systole.xml.Element;
 
 /**
- * What makes one CIB of another: Pacemaker's {@code <diff format="2">} as a value. It is applied as
- * a whole or not at all, and only to a CIB of its source version.
+ * The difference between two CIBs: Pacemaker's {@code <diff format="2">} as a value. It is applied
+ * atomically, and only to a CIB of its source version.
  *
  * @param source the version that it is applied to
  * @param target the version that results

@@ -42,7 +42,7 @@ final class RestrictedEdits {
     if (mask.carriedOver(plain(mask, allWritten(copy))).isEmpty()) {
       throw denied();
     }
-    // Who may raise the version is judged with all else that differs then.
+    // The right to raise the version is checked later, with all other differences.
     return CibVersion.of(changed)
         .writtenTo(mask.carriedOver(plain(mask, changed)).orElseThrow(RestrictedEdits::denied));
   }
@@ -67,7 +67,7 @@ final class RestrictedEdits {
           copy,
           edits.stream().map(RestrictedEdits::marked).collect(ImmutableList.toImmutableList()));
     } catch (EditRefused e) {
-      // A patch says what an element is to be like after it, which the mark is no part of.
+      // A patch includes the expected result of each element, and that result lacks the mark.
       return copy;
     }
   }
@@ -101,7 +101,7 @@ final class RestrictedEdits {
     };
   }
 
-  /** The refusal says nothing of what the user can't see: it is that of the CIB as he sees it. */
+  /** Computes the refusal on the CIB that the user may see, so that it reveals nothing hidden. */
   private EditResult.Refused refused(Cib cib) {
     return acl.seen(cib)
         .map(seen -> CibEdits.apply(seen, edits))

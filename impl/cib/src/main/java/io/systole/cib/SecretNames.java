@@ -4,15 +4,15 @@ import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableList;
 import java.util.regex.Pattern;
 
-/** Tells by its name whether a parameter holds a secret. Agents do not say it of all of theirs. */
+/** Recognises secret parameters by name. Agents do not mark all their secrets. */
 public final class SecretNames {
 
-  /** What stands in the place of a secret that is not shown. */
+  /** The placeholder for a hidden secret. */
   public static final String HIDDEN = "(hidden)";
 
   /**
-   * What Pacemaker leaves out of the digests by which fence devices are compared. Nodes have stored
-   * such digests, so this list can't change.
+   * The parameters that Pacemaker omits from the digests of fence devices. Nodes have stored such
+   * digests, so this list must not change.
    */
   public static final ImmutableList<String> NOT_IN_DIGESTS =
       ImmutableList.of("passwd", "password", "user");

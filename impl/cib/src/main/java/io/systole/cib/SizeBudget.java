@@ -5,8 +5,8 @@ import io.systole.xml.XmlLimits;
 import java.util.Map;
 
 /**
- * What a message or a CIB may still hold. Elements that lie in one another count as often as they
- * are told.
+ * The remaining size that a message or a CIB may use. Nested elements count each time they are
+ * added.
  */
 public final class SizeBudget {
 

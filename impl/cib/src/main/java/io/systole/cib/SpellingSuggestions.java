@@ -35,7 +35,7 @@ public final class SpellingSuggestions {
    * Those of {@code known} that may have been meant, the nearest first: the near ones, and those
    * that begin with what was written.
    *
-   * @param most that are told
+   * @param most the maximum number of suggestions
    */
   public static ImmutableList<String> nearest(String written, Collection<String> known, int most) {
     record Candidate(String word, int distance) {}

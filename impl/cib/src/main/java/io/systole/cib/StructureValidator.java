@@ -8,7 +8,7 @@ import io.systole.xml.Element;
 /** Finds what is wrong with a configuration, beyond its being a CIB at all. */
 public final class StructureValidator {
 
-  /** Most faults that are told of one CIB. */
+  /** The maximum number of faults reported for one CIB. */
   public static final int MAX_FAULTS = 100;
 
   private StructureValidator() {}
@@ -37,7 +37,7 @@ public final class StructureValidator {
             .collect(ImmutableSet.toImmutableSet());
     for (Finding fault : faults) {
       if (!old.contains(what(fault))) {
-        // A message is all on one line, which says nothing of where its author has to look.
+        // A message is a single line, so line 1 would not help its author.
         String place = fault.line() <= 1 ? "" : "line " + fault.line() + ": ";
         throw new EditRefused(
             EditFault.INVALID, place + fault.where() + ": " + fault.reason(), fault.remedy());

@@ -61,7 +61,7 @@ public final class ClusterLock implements AutoCloseable {
     }
   }
 
-  /** Who has a lock now. */
+  /** Returns the current holder of a lock. */
   public static Optional<String> holder(Coordinator store, String name) throws IpcException {
     return first(name, store.list(name + "/")).map(Coordinator.Entry::value);
   }

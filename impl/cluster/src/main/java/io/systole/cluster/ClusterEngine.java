@@ -5,8 +5,7 @@ import io.systole.kernel.NodeName;
 import io.systole.xml.Element;
 
 /**
- * What Systole needs of the layer that knows the network: views, agreed-order multicast within a
- * view, and nothing more.
+ * The interface to the network layer: views, and multicast in agreed order within a view.
  *
  * <p>Promised: within one view all members that deliver messages deliver them in one order, each
  * once, and a sender's in the order in which it sent them; a message is delivered in the view in
@@ -29,7 +28,8 @@ public interface ClusterEngine extends AutoCloseable {
   Group join(String group, EngineListener listener) throws EngineException;
 
   /**
-   * Who lately wanted to take part and may not, because the node's configuration does not name it.
+   * Returns the nodes that were recently rejected because this node's configuration does not list
+   * them.
    */
   default ImmutableSortedSet<String> strangers() {
     return ImmutableSortedSet.of();

@@ -4,7 +4,7 @@ import io.systole.kernel.NodeName;
 import io.systole.kernel.View;
 import io.systole.xml.Element;
 
-/** Hears of a group what happens in it, one call after another. */
+/** Receives the events of a group. Calls never overlap. */
 public interface EngineListener {
 
   void viewChanged(View view);
@@ -12,7 +12,7 @@ public interface EngineListener {
   /**
    * A message arrived.
    *
-   * @param sender a member of the view that was last told
+   * @param sender a member of the last reported view
    */
   void delivered(NodeName sender, Element message);
 

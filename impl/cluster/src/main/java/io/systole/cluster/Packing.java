@@ -8,8 +8,8 @@ import java.io.IOException;
 import java.io.InputStream;
 
 /**
- * Long messages between nodes are compressed by Zstandard. A message says by its first bytes
- * whether it is: no XML begins as Zstandard's frames do. No dictionary is used, so that nodes need
+ * Long messages between nodes are compressed by Zstandard. The first bytes show whether a message
+ * is compressed: no XML begins as Zstandard's frames do. No dictionary is used, so that nodes need
  * not agree on one; long messages shrink nearly as well without.
  */
 public final class Packing {

@@ -12,9 +12,8 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Tells which leases should end. It ends none: a command does that, on all replicas alike. A
- * lease's time counts from when this clock first sees its renewal, which is later than for its
- * holder.
+ * Finds the expired leases. It ends none: a command does that, on all replicas alike. A lease's
+ * time counts from when this clock first sees its renewal, which is later than for its holder.
  */
 final class LeaseClock {
   private final Map<LeaseRecord, Duration> seen = new LinkedHashMap<>();

@@ -35,7 +35,7 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 
 /**
- * What one client can ask of the store. For the thread of the server.
+ * The store's operations for one client. Only the server's thread may call them.
  *
  * @param user empty if the client may use all leases
  * @param prefix of the keys that it may use

@@ -43,7 +43,7 @@ public final class StoreJournal implements AutoCloseable {
     this.channel = rewrite(copy);
   }
 
-  /** What a file has; nothing if there is none. */
+  /** Reads the state from a file. A missing file gives the empty state. */
   public static Copy read(Path file) throws IOException {
     if (Files.notExists(file)) {
       return Copy.EMPTY;

@@ -57,7 +57,7 @@ public final class StoreServer {
   private long numbers;
   private long unsentBytes;
 
-  /** What is outside. No call blocks or calls back. */
+  /** The server's environment. No call blocks or calls back. */
   public interface World {
     /** A clock that never jumps. */
     Duration now();
@@ -98,7 +98,7 @@ public final class StoreServer {
   }
 
   /**
-   * A fencing has succeeded. It says nothing of a replica that has joined since it began.
+   * A fencing has succeeded. It does not affect a replica that has joined since it began.
    *
    * @param age how long ago it began, at most
    */
@@ -152,7 +152,7 @@ public final class StoreServer {
       leases.due(committed, world.now(), leading).stream()
           .limit(Math.max(0, MAX_REQUESTS / 2 - unsent.size()))
           .forEach(lease -> {
-            // What fails is due again at the next tick.
+            // If the command fails, the next tick submits it again.
             var _ = submit(StoreCommand.newBuilder().setExpire(lease));
           });
     }
@@ -186,7 +186,7 @@ public final class StoreServer {
     return leases.left(lease, world.now());
   }
 
-  /** What was sent in the last view may have been done or not. */
+  /** Fails the commands sent in the last view. They may or may not have been applied. */
   private void interrupt() {
     current = false;
     sending = false;

@@ -8,7 +8,7 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 
 /**
- * Who may talk to a server: root, the user that the server runs as, and the members of one group.
+ * The users that may connect to a server: root, the server's user, and the members of one group.
  *
  * @param owner the user that the server runs as
  * @param group whose members may talk as well

@@ -3,8 +3,9 @@ package io.systole.ipc;
 import io.systole.xml.Element;
 
 /**
- * What a client hears without asking. Called on the client's reading thread, one call after
- * another: a listener hands over and returns, and never waits for a reply on that thread.
+ * Receives the events that a server sends to a client. Called on the client's reading thread, one
+ * call after another: a listener hands over and returns, and never waits for a reply on that
+ * thread.
  */
 public interface ClientListener {
 

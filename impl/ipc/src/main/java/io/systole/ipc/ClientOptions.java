@@ -9,7 +9,7 @@ import java.time.Duration;
  * @param socket where the server listens
  * @param role what the client calls itself
  * @param build the client's build id
- * @param connectTimeout until the server has said welcome
+ * @param connectTimeout until the server has sent its welcome
  * @param requestTimeout until a blocking request is answered
  * @param compressed whether messages are to be compressed if the server can; on one machine that
  *     costs more than it saves (docs/reference/ipc.md)

@@ -36,7 +36,9 @@ enum Codec {
     };
   }
 
-  /** The names of all, this one first: what a client says that prefers this one. */
+  /**
+   * Returns the names of all codecs for a client's hello, with this one first as the preferred one.
+   */
   String offer() {
     return switch (this) {
       case NONE -> NONE_NAME;
@@ -101,7 +103,7 @@ enum Codec {
   /**
    * Reads a payload of that codec's number.
    *
-   * @throws IpcException if it was not agreed on, or is not what it says
+   * @throws IpcException if it was not agreed on, or the payload is invalid
    */
   Element unpack(int codec, byte[] payload, XmlLimits limits) throws IpcException {
     refuseUnlessAgreed(codec);

@@ -35,20 +35,20 @@ abstract sealed class Connection permits SocketConnection, DirectConnection {
    * Lets messages go out.
    *
    * @param writer makes the thread that writes, if one is needed
-   * @param ended is called when no more will, because all is said or because the peer has gone
+   * @param ended is called when no more will, because all were sent or because the peer has gone
    */
   abstract void startWriting(Thread.Builder writer, Runnable ended);
 
-  /** What comes from now on may be packed so; for the reading thread alone. */
+  /** Sets the codec that incoming messages may use. Only the reading thread may call this. */
   abstract void unpackBy(Codec agreed);
 
-  /** What goes out from now on is packed so. */
+  /** Sets the codec for outgoing messages. */
   abstract void packBy(Codec agreed);
 
   /** See {@link FrameReader#next}; for the reading thread alone. */
   abstract Optional<Element> read(XmlLimits limits, Duration rest) throws IOException, IpcException;
 
-  /** Who is at the other side. */
+  /** Returns the user and group of the peer. */
   abstract Credentials peer() throws IOException;
 
   abstract boolean isOpen();
@@ -93,7 +93,7 @@ abstract sealed class Connection permits SocketConnection, DirectConnection {
     return send(message, Connection::nothing);
   }
 
-  /** Sends, and says when it has left. */
+  /** Queues a message, and runs {@code written} after it is written. */
   Outbox.Offer send(Element message, Runnable written) {
     return outbox.offer(new Outbox.Message(message, written));
   }
@@ -116,7 +116,7 @@ abstract sealed class Connection permits SocketConnection, DirectConnection {
     closeSoon();
   }
 
-  /** Drops what was not read yet, says {@code last} and closes. */
+  /** Drops the queued messages, sends {@code last} and closes. */
   void finishWith(Element last) {
     outbox.endWith(new Outbox.Message(last, Connection::nothing));
     closeSoon();

@@ -3,7 +3,7 @@ package io.systole.ipc;
 import io.systole.xml.Element;
 import java.util.concurrent.CompletableFuture;
 
-/** What a daemon needs of its connection to another one. Neither method blocks. */
+/** A daemon's connection to another daemon. Neither method blocks. */
 public interface Conversation extends AutoCloseable {
 
   /** Sends a request. The future fails with an {@link IpcException}. */

@@ -11,8 +11,8 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * Takes frames off a channel. Memory grows with what has arrived and never with what a peer says
- * that it will send.
+ * Reads frames from a channel. Memory grows with the bytes received, never with the length that a
+ * peer announces.
  */
 final class FrameReader {
 
@@ -51,7 +51,7 @@ final class FrameReader {
     this.patience = patience;
   }
 
-  /** What the two sides have agreed on; for the reading thread alone. */
+  /** Sets the negotiated codec. Only the reading thread may call this. */
   void agree(Codec agreed) {
     codec = agreed;
   }

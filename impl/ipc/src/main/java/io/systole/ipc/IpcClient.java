@@ -51,7 +51,7 @@ public final class IpcClient implements Conversation {
     this.connection = connect.apply(timers);
   }
 
-  /** What the reading thread does before the hello. It may block. */
+  /** A step that the reading thread runs before the hello. It may block. */
   @FunctionalInterface
   private interface Approach {
     void make() throws IpcException;
@@ -109,7 +109,7 @@ public final class IpcClient implements Conversation {
     }
   }
 
-  /** The build id that the server said in its welcome. */
+  /** Returns the build id from the server's welcome. */
   public String serverBuild() {
     return serverBuild.getNow("unknown");
   }
@@ -119,7 +119,7 @@ public final class IpcClient implements Conversation {
   }
 
   /**
-   * Asks and waits for the answer, for as long as the options say.
+   * Sends a request and waits for the reply, at most for the configured timeout.
    *
    * @throws IpcException {@code FAILED} with the server's words if it did not do it
    */
@@ -147,7 +147,7 @@ public final class IpcClient implements Conversation {
     return send(ids.incrementAndGet(), body);
   }
 
-  /** Ends the conversation; requests that were not answered fail. The listener hears nothing. */
+  /** Closes the connection. Pending requests fail. The listener is not called. */
   @Override
   public void close() {
     closedByUs.set(true);

@@ -1,15 +1,14 @@
 package io.systole.ipc;
 
 /**
- * A local conversation that failed, with what happened and what to do about it. Nothing is known of
- * a request that ended so, except with {@link Kind#FAILED}: then the other side says that it did
- * not do it.
+ * A failure of local IPC, with its cause and a remedy. The outcome of the request is unknown,
+ * except with {@link Kind#FAILED}: then the server has reported that it did not run the request.
  */
 public final class IpcException extends Exception {
 
   private static final long serialVersionUID = 1L;
 
-  /** What kind of failure it was, for programs that choose what to do next. */
+  /** The kind of failure, for callers that decide how to continue. */
   public enum Kind {
     /** Nobody listens at the socket. */
     ABSENT,
@@ -21,7 +20,7 @@ public final class IpcException extends Exception {
     CLOSED,
     /** More is waiting to be sent than is allowed. */
     BUSY,
-    /** What came was not of the protocol. */
+    /** A received message violates the protocol. */
     MALFORMED,
     /** The socket can't be made or reached as configured. */
     UNUSABLE,
@@ -48,7 +47,7 @@ public final class IpcException extends Exception {
     return kind;
   }
 
-  /** What is the matter, for {@link Kind#FAILED} in the words of the other side. */
+  /** Returns the error. For {@link Kind#FAILED} it is the one that the peer sent. */
   public IpcError error() {
     return error;
   }

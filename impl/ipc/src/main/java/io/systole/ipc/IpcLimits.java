@@ -4,7 +4,7 @@ import io.systole.xml.XmlLimits;
 import java.time.Duration;
 
 /**
- * What a server bears from its clients together and from each.
+ * A server's limits, for all clients together and for each.
  *
  * @param maxConnections at one time; more are refused
  * @param maxInFlight requests of one client that are not answered yet; more are not read
@@ -40,10 +40,10 @@ public record IpcLimits(
       new IpcLimits(
           4096, 64, 4096, Duration.ofSeconds(5), Duration.ofSeconds(30), XmlLimits.MESSAGE);
 
-  /** A hello is short; nobody who has not said it may make us read more. */
+  /** The limits of a hello. A client cannot make the server read more before it is accepted. */
   static final XmlLimits HELLO = new XmlLimits(16 << 10, 2, 16, 16);
 
-  /** What one message may have, so that it alone can't fill a heap of so many bytes. */
+  /** Returns the limits that keep one message from filling a heap of the given size. */
   static XmlLimits message(long heapBytes) {
     XmlLimits most = XmlLimits.MESSAGE;
     return new XmlLimits(

@@ -20,19 +20,19 @@ final class IpcMessages {
 
   private IpcMessages() {}
 
-  /** Who begins a conversation, and how it is packed. */
+  /** The client's first message: its role, its build and the codec. */
   record Hello(String role, String build, Codec codec) {
 
     static final Hello UNHEARD = new Hello("unnamed", "unknown", Codec.NONE);
   }
 
-  /** Who answers, and how the conversation is packed. */
+  /** The server's reply to a hello: its build and the codec. */
   record Welcome(String build, Codec codec) {}
 
   /** A request with its number, which its reply repeats. */
   record Request(long id, Element body) {}
 
-  /** What a server says after its welcome. */
+  /** The messages that a server sends after its welcome. */
   sealed interface FromServer {
 
     record Replied(long id, Element body) implements FromServer {}

@@ -3,8 +3,8 @@ package io.systole.ipc;
 import io.systole.xml.Element;
 
 /**
- * What a peer asks. It is answered exactly once, from any thread, now or much later; an answer to a
- * peer that has gone is dropped.
+ * A request from a peer. It is answered exactly once, from any thread, now or much later; an answer
+ * to a peer that has gone is dropped.
  */
 public interface IpcRequest {
 

@@ -20,7 +20,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 
 /**
- * A file whose lock says that a server is alive, and that holds the server's process id. Only the
+ * A file whose lock shows that a server is alive, and that holds the server's process id. Only the
  * daemons' user can open it, so nobody else can hold the lock.
  */
 record LockFile(Path file) {
@@ -124,8 +124,9 @@ record LockFile(Path file) {
   }
 
   /**
-   * Opens what has the file's name now. Empty if that is another file than the one that we hold
-   * open: its last owner has removed it between our open and our lock. What we write tells.
+   * Opens the file by name again. Returns empty if it is not the file that we hold open, because
+   * its last owner removed it between our open and our lock. A mark that we write identifies the
+   * file.
    */
   private Optional<FileChannel> readerOfSame(FileChannel writer) throws IOException {
     writer.truncate(0);

@@ -4,9 +4,9 @@ import io.systole.xml.Element;
 import java.util.Optional;
 
 /**
- * Judges what is said in a conversation. A server asks for each message as a whole, with the frame
- * ({@code <request>}, {@code <reply>}, {@code <event>}) around it, on the thread that reads or
- * sends it.
+ * Validates the messages of a connection. A server calls it for each whole message, including the
+ * envelope ({@code <request>}, {@code <reply>}, {@code <event>}), on the thread that reads or sends
+ * it.
  */
 public interface MessageCheck {
 
@@ -29,12 +29,15 @@ public interface MessageCheck {
     return true;
   }
 
-  /** What is wrong with what a client said. A request then fails with it, a hello is refused. */
+  /**
+   * Returns the error in a client's message, if any. The request then fails, or the hello is
+   * refused.
+   */
   Optional<IpcError> ofClient(Element message);
 
   /**
-   * What is wrong with what the server is about to say. It is a defect of the server; the client
-   * hears of that in place of the message.
+   * Returns the error in a message that the server is about to send, if any. This is a defect of
+   * the server. The client receives the error in place of the message.
    */
   Optional<IpcError> ofServer(Element message);
 }

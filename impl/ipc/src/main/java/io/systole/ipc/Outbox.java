@@ -12,8 +12,8 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 
 /**
- * What waits to be written to one peer, in order. A message with a key takes the place of an older
- * one with that key, at the end, so that nobody hears newer news before older.
+ * The queue of messages for one peer. A message with a key removes an older one with that key and
+ * goes to the end, so the peer never receives newer state before older state.
  */
 final class Outbox {
 
@@ -35,7 +35,7 @@ final class Outbox {
    */
   record Message(Element content, Runnable written) {}
 
-  /** What became of an offered message. */
+  /** The result of offering a message. */
   enum Offer {
     TAKEN,
     FULL,

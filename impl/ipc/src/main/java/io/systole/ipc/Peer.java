@@ -9,13 +9,15 @@ public interface Peer {
   /** Differs between any two connections to one server. */
   long number();
 
-  /** What the client calls itself. It is a name for people, and proves nothing. */
+  /**
+   * The name that the client gave in its hello. It is for display only and is not authenticated.
+   */
   String role();
 
   /** The client's build. */
   String build();
 
-  /** Who the client is, as the kernel says. */
+  /** The client's user and group, as the kernel reports them. */
   Credentials credentials();
 
   /**
@@ -31,8 +33,8 @@ public interface Peer {
   void latest(String key, Element body);
 
   /**
-   * Sends an event that says what has changed since the last one. A client for which 64 such events
-   * wait gets the newest whole after them, so this never cuts it off. Returns at once.
+   * Sends an event with the changes since the last one. A client for which 64 such events wait gets
+   * the newest whole after them, so this never cuts it off. Returns at once.
    *
    * @param key of the whole, as for {@link #latest}
    * @param family names the thing that has changed
@@ -41,7 +43,7 @@ public interface Peer {
    */
   void change(String key, String family, Element change, Supplier<Element> whole);
 
-  /** Ends the connection after the client was told why. Returns at once. */
+  /** Sends the reason to the client and closes the connection. Returns at once. */
   void cutOff(IpcError why);
 
   boolean isOpen();

@@ -133,7 +133,7 @@ final class ServerConnection implements Peer {
     } catch (IpcException e) {
       cutOff(e.error());
     } catch (IOException e) {
-      // The client has gone in the middle of a word, and there is nobody to tell.
+      // The client disconnected in the middle of a message, so no error can be sent.
       connection.close();
     } catch (RuntimeException e) {
       // A fault of ours: the client must not wait for an answer that will not come.
@@ -148,7 +148,10 @@ final class ServerConnection implements Peer {
     }
   }
 
-  /** Whoever is refused has been heard first: a client that is still writing can't read why. */
+  /**
+   * Reads the hello before any refusal, because a client that is still writing cannot read the
+   * reason.
+   */
   private boolean greet() throws IOException, IpcException {
     credentials = connection.peer();
     Optional<IpcException> objection = objection();

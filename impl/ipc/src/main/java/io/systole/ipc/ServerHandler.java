@@ -1,7 +1,7 @@
 package io.systole.ipc;
 
 /**
- * What a server does with its clients. The methods are called on the thread of the connection, for
+ * Handles the clients of a server. The methods are called on the thread of the connection, for
  * different clients at the same time; they hand over and return. While one blocks nothing more is
  * read from that client, and others are served.
  */

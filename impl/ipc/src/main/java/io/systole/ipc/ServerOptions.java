@@ -3,12 +3,12 @@ package io.systole.ipc;
 import java.nio.file.Path;
 
 /**
- * How a server presents itself.
+ * The settings of a server.
  *
  * @param socket where to listen; its folder must exist
  * @param role the server's name for people
  * @param build the server's build id
- * @param check judges what clients and the server say
+ * @param check validates the messages in both directions
  */
 public record ServerOptions(
     Path socket, String role, String build, Access access, IpcLimits limits, MessageCheck check) {

@@ -75,7 +75,7 @@ final class SocketConnection extends Connection {
     try {
       channel.close();
     } catch (IOException e) {
-      // The descriptor is released all the same, and nobody is left to tell.
+      // The descriptor is released even if closing fails.
       throw new UncheckedIOException("closing a local socket", e);
     }
   }

@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * A listening socket's place in the file system. A lock beside it says whether its owner is alive,
+ * A listening socket's place in the file system. A lock beside it shows whether its owner is alive,
  * so that what a killed process left behind is replaced and a living one's never is.
  */
 final class SocketFile implements AutoCloseable {

@@ -18,15 +18,17 @@ import java.io.UncheckedIOException;
 /**
  * Zstandard with a dictionary of our own words, without which a short message would not shrink. The
  * codec's name has the dictionary's id: two builds that have different dictionaries do not agree on
- * it, and speak plainly. A frame says both by itself, by its magic number and the id in its header.
- * Safe to use from any thread.
+ * it, and speak plainly. A frame identifies both by itself, by its magic number and the id in its
+ * header. Safe to use from any thread.
  */
 public final class Zstandard {
 
   /** Shorter payloads stay plain: they would gain less than it costs. */
   public static final int LEAST_BYTES = 256;
 
-  /** What compresses our messages about as well as higher levels, at many times their speed. */
+  /**
+   * This level compresses our messages about as well as higher levels, and is many times faster.
+   */
   public static final int LEVEL = 3;
 
   private static final String DICTIONARY = "words.zdict";
@@ -77,8 +79,8 @@ public final class Zstandard {
   }
 
   /**
-   * The content of a frame. A long one is unpacked while it is read, so that what it takes grows
-   * with what is read of it, and not with what it says that it has.
+   * The content of a frame. A long one is unpacked while it is read, so that memory grows with the
+   * bytes read, and not with the declared size.
    *
    * @throws IOException if it is no frame of this dictionary
    */

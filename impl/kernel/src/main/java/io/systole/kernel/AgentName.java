@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
  */
 public record AgentName(String standard, String provider, String type) {
 
-  /** What may be part of a path below a folder of agents without leaving the folder. */
+  /** Matches names that cannot escape from an agent folder when used in a path. */
   private static final Pattern SAFE = Pattern.compile("[A-Za-z0-9_@][A-Za-z0-9_.@+-]{0,127}");
 
   /** An OCF agent. */

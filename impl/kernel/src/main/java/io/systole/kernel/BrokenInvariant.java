@@ -1,8 +1,8 @@
 package io.systole.kernel;
 
 /**
- * A machine reached a state that must never be. Nothing that this process says can be trusted any
- * more: whoever runs the machine stops the process, and with it the node's claim to anything.
+ * A machine reached a forbidden state. The output of this process can no longer be trusted, so the
+ * shell stops the process, and the node gives up all its roles.
  */
 public final class BrokenInvariant extends RuntimeException {
 

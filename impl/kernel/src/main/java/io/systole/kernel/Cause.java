@@ -1,6 +1,6 @@
 package io.systole.kernel;
 
-/** What led to a step. With {@link MessageId} it gives a trace its order without any clock. */
+/** The cause of a step. With {@link MessageId} it gives a trace its order without any clock. */
 public sealed interface Cause {
 
   /** The message whose arrival is the event. */

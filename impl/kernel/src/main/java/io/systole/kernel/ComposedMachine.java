@@ -1,12 +1,12 @@
 package io.systole.kernel;
 
 /**
- * A machine that is made of others. One step of the whole takes steps of its parts, which a trace
- * tells as well, so that each part can be checked against a specification of its own.
+ * A machine that is made of others. One step of the whole takes steps of its parts, which the trace
+ * also records, so that each part can be checked against a specification of its own.
  */
 public interface ComposedMachine<S, E, F> extends Machine<S, E, F> {
 
-  /** Takes one step like {@link Machine#step}, and tells {@code parts} each step of a part. */
+  /** Takes one step like {@link Machine#step}, and reports each step of a part to {@code parts}. */
   Step<S, F> step(S state, E event, Parts parts);
 
   @Override
@@ -14,7 +14,7 @@ public interface ComposedMachine<S, E, F> extends Machine<S, E, F> {
     return step(state, event, Parts.UNHEARD);
   }
 
-  /** Who hears of the steps of parts, in their order. */
+  /** Receives the steps of the parts, in order. */
   @FunctionalInterface
   interface Parts {
 

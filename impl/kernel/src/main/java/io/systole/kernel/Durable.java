@@ -5,6 +5,6 @@ package io.systole.kernel;
  * step, or in a later step of the same machine, leaves the process.
  *
  * <p>The reason stands with each effect that carries the mark: usually that a peer will count on us
- * to remember what the next message says.
+ * to remember the content of the next message.
  */
 public interface Durable {}

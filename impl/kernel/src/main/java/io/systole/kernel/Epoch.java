@@ -8,7 +8,7 @@ import java.util.Comparator;
  * refuses a lesser one, so that a coordinator that was paused and replaced can do no harm.
  *
  * @param number greater than every number that the coordinator's quorum had seen; 0 is before all
- * @param coordinator the DC that opened the epoch, which tells two claims of one number apart
+ * @param coordinator the DC that opened the epoch, which distinguishes two claims of one number
  */
 public record Epoch(long number, NodeName coordinator) implements Comparable<Epoch> {
 

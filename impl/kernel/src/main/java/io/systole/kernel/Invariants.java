@@ -7,8 +7,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * What must be true of every state of a machine. Each protocol keeps its own in one class, a
- * condition a line, named as in its specification.
+ * The conditions that every state of a machine must meet. Each protocol keeps its own in one class,
+ * one condition per line, named as in its specification.
  */
 public final class Invariants<S> {
 

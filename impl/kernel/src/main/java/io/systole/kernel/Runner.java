@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Holds a machine's state, feeds it events, checks the invariants after each step and tells the
+ * Holds a machine's state, feeds it events, checks the invariants after each step and writes the
  * trace. Everything that runs a machine, in production, in simulation or in a test, runs it through
  * this class. Not thread-safe: one event loop owns it.
  */
@@ -79,7 +79,7 @@ public final class Runner<S, E, F> {
     return new Result<>(step, sends);
   }
 
-  /** A composed machine's parts tell their steps before the whole tells its own. */
+  /** The steps of a composed machine's parts are traced before the step of the whole. */
   @SuppressWarnings("ReferenceEquality") // whether anybody listens
   private Step<S, F> take(S pre, E event) {
     return trace != Trace.NONE && machine instanceof ComposedMachine<S, E, F> composed

@@ -4,7 +4,7 @@ import com.google.common.collect.ImmutableList;
 import java.util.Optional;
 
 /**
- * What one step of a {@link Machine} came to.
+ * The result of one step of a {@link Machine}.
  *
  * @param state the state after the step
  * @param effects what the world is to do, in order; see {@link Durable} for what order promises

@@ -3,9 +3,7 @@ package io.systole.kernel;
 import com.google.common.collect.ImmutableList;
 import java.util.Optional;
 
-/**
- * Where a {@link Runner} tells of every step. See {@code traces/FORMAT.md} for the written form.
- */
+/** Receives every step of a {@link Runner}. See {@code traces/FORMAT.md} for the written form. */
 @FunctionalInterface
 public interface Trace {
 

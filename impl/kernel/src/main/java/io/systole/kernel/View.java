@@ -3,11 +3,11 @@ package io.systole.kernel;
 import com.google.common.collect.ImmutableSortedSet;
 
 /**
- * Who is there, as the engine under a daemon sees it.
+ * The membership, as a daemon's engine reports it.
  *
- * <p>A view says two things that must be told apart: which machines can be reached, and on which of
- * them the process of this group takes part. A node whose controller was killed and is coming back
- * is a node without a member, not a lost node.
+ * <p>A view has two separate facts: which machines can be reached, and on which of them the process
+ * of this group takes part. A node whose controller was killed and is coming back is a node without
+ * a member, not a lost node.
  *
  * @param id names the view; the order of messages is agreed within it and not across views
  * @param nodes the machines that this one can reach, itself included

@@ -10,7 +10,7 @@ import java.util.Optional;
  * partition they arose.
  *
  * @param number grows from view to view on each node, within an era
- * @param creator the node that formed the view, which tells apart the sides of a partition
+ * @param creator the node that formed the view, which distinguishes the sides of a partition
  * @param era how often the number has passed the range of a {@code long}. Only Corosync's ring
  *     sequence, which has 64 bits itself, gets so far
  */

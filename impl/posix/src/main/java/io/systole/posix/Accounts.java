@@ -49,7 +49,7 @@ public final class Accounts {
    */
   public record Group(String name, long id, ImmutableSortedSet<String> members) {}
 
-  /** What jnr-posix lacks of {@code grp.h}. */
+  /** The functions of {@code grp.h} that jnr-posix lacks. */
   public interface MembershipLibrary {
 
     /** See getgrouplist(3). */
@@ -68,7 +68,7 @@ public final class Accounts {
   /**
    * The user of that name, if there is one.
    *
-   * @throws PosixException if the system can't tell, or jnr-posix can't be loaded
+   * @throws PosixException if the lookup fails, or jnr-posix can't be loaded
    */
   public static Optional<User> user(String name) throws PosixException {
     return find("user '" + name + "'", posix -> posix.getpwnam(name), Accounts::user);
@@ -77,7 +77,7 @@ public final class Accounts {
   /**
    * The group of that name, if there is one.
    *
-   * @throws PosixException if the system can't tell, or jnr-posix can't be loaded
+   * @throws PosixException if the lookup fails, or jnr-posix can't be loaded
    */
   public static Optional<Group> group(String name) throws PosixException {
     return find("group '" + name + "'", posix -> posix.getgrnam(name), Accounts::group);
@@ -87,7 +87,7 @@ public final class Accounts {
    * The names of all groups that a user is in, including the one that it logs in with.
    *
    * @return empty if there is no such user
-   * @throws PosixException if the system can't tell, or jnr-posix can't be loaded
+   * @throws PosixException if the lookup fails, or jnr-posix can't be loaded
    */
   public static ImmutableSortedSet<String> groupsOf(String user) throws PosixException {
     Optional<User> known = user(user);
@@ -107,7 +107,7 @@ public final class Accounts {
     IntByReference count = new IntByReference(USUAL_GROUPS);
     int[] numbers = new int[USUAL_GROUPS];
     while (Memberships.LIBRARY.getgrouplist(user.name(), (int) user.group(), numbers, count) < 0) {
-      // It says how many there are, which may have changed by the next call.
+      // The call returns the number of groups, which may change before the next call.
       if (count.intValue() <= numbers.length || count.intValue() > MAX_GROUPS) {
         throw new PosixException(
             "the groups of user '" + user.name() + "' can't be listed",

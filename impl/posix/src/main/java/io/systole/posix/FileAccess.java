@@ -13,8 +13,8 @@ import java.nio.file.attribute.UserPrincipalLookupService;
 import java.nio.file.attribute.UserPrincipalNotFoundException;
 
 /**
- * Who may use a file or folder. Java itself can read and set this, so it costs a process start
- * nothing.
+ * The owner, group and mode of a file or folder. Java itself can read and set this, so it costs a
+ * process start nothing.
  *
  * @param owner a user's name or number
  * @param group a group's name or number
@@ -28,7 +28,7 @@ public record FileAccess(String owner, String group, String mode) {
   }
 
   /**
-   * Who may use a file now.
+   * Reads the current owner, group and mode of a file.
    *
    * @throws PosixException if the file is not there
    */

@@ -49,7 +49,7 @@ public final class Library {
     return new Library("libc", "run a system with POSIX", LINKER.defaultLookup());
   }
 
-  /** What to do about a failure whose cause is that a library is not there. */
+  /** Returns the remedy if a missing library caused the failure. */
   public static Optional<String> missing(Throwable failure) {
     for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
       if (cause instanceof MissingLibraryException) {
@@ -78,7 +78,9 @@ public final class Library {
                 "the library " + name + " has no " + symbol + "; " + remedy, null));
   }
 
-  /** What to throw when a call of a C function itself fails, which no C function does. */
+  /**
+   * Returns the exception for a failed invocation. C functions do not throw, so this is a defect.
+   */
   public static IllegalStateException broken(String function, Throwable cause) {
     return new IllegalStateException(function + " can't be called", cause);
   }

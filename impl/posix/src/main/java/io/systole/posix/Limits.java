@@ -15,7 +15,7 @@ public final class Limits {
 
   private Limits() {}
 
-  /** What is limited. */
+  /** The resource that a limit applies to. */
   public enum Resource {
     /** The size of a core dump in bytes. */
     CORE,

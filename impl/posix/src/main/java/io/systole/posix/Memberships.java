@@ -106,7 +106,7 @@ public final class Memberships {
     return groups;
   }
 
-  /** What {@link #of} returned last for a user. Never waits. */
+  /** Returns the last result of {@link #of} for a user. Never waits. */
   public Groups last(String user) {
     Answer known = answers.get(user);
     return known == null ? new Groups.Unknown("nobody has asked the system yet") : known.groups();

@@ -22,12 +22,12 @@ public final class PosixException extends IOException {
     this.remedy = remedy;
   }
 
-  /** What failed and why. */
+  /** Returns the failed operation and its cause. */
   public String reason() {
     return reason;
   }
 
-  /** What the administrator can do about it. */
+  /** Returns the remedy for the administrator. */
   public String remedy() {
     return remedy;
   }

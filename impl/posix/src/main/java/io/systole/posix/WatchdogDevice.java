@@ -42,7 +42,7 @@ public final class WatchdogDevice {
   /** Any byte but the next one feeds. */
   private static final byte FOOD = 'F';
 
-  /** Written last, this tells the device that it is closed on purpose. */
+  /** Written before closing, this byte signals to the device that the close is deliberate. */
   private static final byte MAGIC_CLOSE = 'V';
 
   private static final Library LIBC = Library.standard();
@@ -105,7 +105,7 @@ public final class WatchdogDevice {
     write(FOOD);
   }
 
-  /** Has the device count no more, unless its driver was told never to stop ({@code nowayout}). */
+  /** Stops the timer, unless the driver is configured never to stop ({@code nowayout}). */
   public void disarm() throws PosixException {
     write(MAGIC_CLOSE);
     int _ = call(_ -> (int) CLOSE.invokeExact(descriptor));

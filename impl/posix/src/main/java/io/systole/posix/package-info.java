@@ -1,6 +1,5 @@
 /**
- * What Java itself does not offer of the operating system: accounts, signals, limits and C
- * libraries.
+ * Operating system functions that Java lacks: accounts, signals, limits and C libraries.
  *
  * <p>{@link io.systole.posix.Accounts}, {@link io.systole.posix.Limits} and {@link
  * io.systole.posix.Signals} use jnr-posix, which is loaded at their first call. Nothing that every

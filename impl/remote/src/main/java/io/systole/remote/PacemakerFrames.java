@@ -17,7 +17,7 @@ import java.util.Optional;
 
 /**
  * Frames of Pacemaker's remote protocol. A header of 40 bytes in the sender's byte order: a mark
- * that tells that order, the version, the sender's count (8 bytes), flags (8 bytes), the size of
+ * that shows that order, the version, the sender's count (8 bytes), flags (8 bytes), the size of
  * the whole, where the payload begins, its compressed size (0 if it is plain), its plain size. Then
  * XML that ends with a zero byte.
  */

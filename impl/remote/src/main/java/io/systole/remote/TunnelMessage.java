@@ -54,7 +54,7 @@ public record TunnelMessage(Element element) {
     return element.attribute("lrmd_ipc_msg_id", "0");
   }
 
-  /** Who runs the tool. */
+  /** Returns the user that runs the tool. */
   public String user() {
     return element.attribute("lrmd_ipc_user", "nobody");
   }

@@ -10,7 +10,7 @@ final class ChildIndex {
   /** The place of the first; the complement of it where there are more. */
   private final Map<Key, Integer> places = new LinkedHashMap<>();
 
-  /** What tells a child from its siblings. */
+  /** Identifies a child among its siblings. */
   private record Key(String name, String id) {}
 
   ChildIndex(List<Element> children) {

@@ -16,12 +16,12 @@ import org.jspecify.annotations.Nullable;
  * An XML element as a value: never changed, shared freely between trees and threads. An edit makes
  * a new element along one path and shares everything beside it.
  *
- * <p>What Pacemaker's documents do not use is not kept: comments, processing instructions and
- * namespaces. Character data is kept as one string, without a place among the children; white space
- * alone counts as none. Characters that can't stand in XML are U+FFFD here already.
+ * <p>It drops the features that Pacemaker's documents do not use: comments, processing instructions
+ * and namespaces. Character data is kept as one string, without a place among the children; white
+ * space alone counts as none. Characters that can't stand in XML are U+FFFD here already.
  *
  * <p>Two elements are equal when name, attributes (in any order), text and children (in order) are
- * equal. The {@link #digest()} says the same in 128 bits and is computed once.
+ * equal. The {@link #digest()} represents the same in 128 bits and is computed once.
  */
 public final class Element {
 
@@ -37,7 +37,7 @@ public final class Element {
   private volatile @Nullable Digest digest;
   private volatile int height;
 
-  // What is found out once about many children; an edit of one of them hands it on.
+  // Caches for elements with many children. An edit of one child passes them to the new element.
   private volatile @Nullable ManyChildren many;
   private volatile @Nullable ChildIndex index;
 

@@ -22,7 +22,7 @@ final class ManyChildren {
     this.levels = levels;
   }
 
-  /** What is known of a group. */
+  /** The digest and height of a group of children. */
   private record Sum(Digest digest, int height) {}
 
   static ManyChildren of(List<Element> children) {

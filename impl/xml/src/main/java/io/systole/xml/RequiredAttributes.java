@@ -1,8 +1,8 @@
 package io.systole.xml;
 
 /**
- * Reads what an element of a message has to have. What is not so is told by an {@link
- * IllegalArgumentException}, which a codec turns into its own refusal of the message.
+ * Reads the required parts of a message element. A missing or invalid part throws an {@link
+ * IllegalArgumentException}, which a codec converts into its own refusal of the message.
  */
 public final class RequiredAttributes {
 

@@ -32,7 +32,7 @@ public final class XmlException extends Exception {
     return column;
   }
 
-  /** What is wrong, without the place. */
+  /** Returns the problem, without its location. */
   public String reason() {
     return reason;
   }

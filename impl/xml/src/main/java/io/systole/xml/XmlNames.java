@@ -1,6 +1,6 @@
 package io.systole.xml;
 
-/** Tells which texts can be the name of an attribute. */
+/** Checks whether a text is a valid attribute name. */
 public final class XmlNames {
 
   private XmlNames() {}

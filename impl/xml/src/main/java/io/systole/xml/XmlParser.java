@@ -122,7 +122,7 @@ final class XmlParser {
             throw here("the entity '" + reader.getLocalName() + "' is not accepted");
         case XMLStreamConstants.END_DOCUMENT -> throw here("the document has no element");
         default -> {
-          // Processing instructions and white space outside of the root say nothing.
+          // Processing instructions and white space outside the root are ignored.
         }
       }
     }

@@ -12,8 +12,8 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 
 /**
- * A server that says which resource it is and where it runs. It needs nothing but the JDK, so that
- * it starts quickly.
+ * A server that replies with its resource and node name. It needs nothing but the JDK, so that it
+ * starts quickly.
  *
  * <p>Run as {@code serve ADDRESS PORT RESOURCE NODE}, or as {@code ask ADDRESS PORT RESOURCE NODE},
  * which ends with status 0 if just that server answers there.
@@ -75,7 +75,7 @@ public final class HttpService {
     }
   }
 
-  /** Reads a request up to its empty line and tells its method. */
+  /** Reads a request up to its empty line and returns its method. */
   private static String skipHead(BufferedReader in) throws IOException {
     StringBuilder line = new StringBuilder();
     String method = "";

@@ -12,7 +12,7 @@ import org.freedesktop.dbus.messages.DBusSignal;
 import org.freedesktop.dbus.types.UInt32;
 
 /**
- * What is used of systemd's manager object. The library requires it to be public.
+ * The methods of systemd's manager object that are used. The library requires a public type.
  *
  * <p>Source: org.freedesktop.systemd1(5), "The Manager Object".
  */

@@ -49,7 +49,7 @@ public final class Systemd implements AutoCloseable {
     LIBRARY.setLevel(Level.WARNING);
   }
 
-  /** What a unit is to do. */
+  /** The kinds of job for a unit. */
   public enum Change {
     START,
     STOP,
@@ -103,8 +103,8 @@ public final class Systemd implements AutoCloseable {
    * Connects to systemd.
    *
    * @param bus the socket of the system's bus
-   * @param isOver whether nothing may be asked any more. The library can lose an interrupt, and
-   *     nothing may start after somebody was told that it did not
+   * @param isOver whether the operation was cancelled. The library can lose an interrupt, and no
+   *     unit may start after its start was reported as failed
    * @throws SystemdException if nobody listens there
    */
   public static Systemd connect(Path bus, BooleanSupplier isOver) throws SystemdException {
@@ -126,7 +126,7 @@ public final class Systemd implements AutoCloseable {
     }
   }
 
-  /** What a unit is and does. */
+  /** Returns the load state, active state and description of a unit. */
   public State state(String unit) throws SystemdException {
     return ask(
         "ask for the state of " + unit,

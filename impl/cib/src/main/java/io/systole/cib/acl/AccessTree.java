@@ -12,7 +12,7 @@ import java.util.List;
  */
 public record AccessTree(Element element, Access access, ImmutableList<AccessTree> children) {
 
-  /** What a user may do. */
+  /** The access that a user has to an element. */
   public enum Access {
     WRITABLE,
     READABLE,
@@ -36,7 +36,7 @@ public record AccessTree(Element element, Access access, ImmutableList<AccessTre
     };
   }
 
-  /** What is found by going down, each time to the child with that number. */
+  /** Returns the descendant at a path of child indexes. */
   public AccessTree at(List<Integer> indexes) {
     AccessTree here = this;
     for (int index : indexes) {

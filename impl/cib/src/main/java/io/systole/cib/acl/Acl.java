@@ -13,10 +13,10 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The access control lists of a CIB as they are for one user (Pacemaker Explained, "Access Control
- * Lists"). A permission holds for the elements that it matches and all in them, until a permission
- * for an element further inside says something else; of several for one element deny counts before
- * write, and write before read. What nothing is said of may not be seen.
+ * The access control lists of a CIB for one user (Pacemaker Explained, "Access Control Lists"). A
+ * permission applies to the elements that it matches and to their descendants, unless a deeper
+ * permission overrides it. On one element, deny wins over write, and write over read. Elements that
+ * no permission matches are hidden.
  */
 public final class Acl {
 
@@ -28,7 +28,7 @@ public final class Acl {
     this.permissions = permissions;
   }
 
-  /** A permission with the path that says what it is for. */
+  /** A permission with the XPath of the elements that it applies to. */
   private record Permission(Right right, String path) {}
 
   /** The lists for a user, if any apply: not while they are off, and not to root and hacluster. */
@@ -49,7 +49,7 @@ public final class Acl {
     for (Element child : acls.children()) {
       if (isAbout(child, user)) {
         child.children("role").forEach(role -> roles.add(role.id()));
-        // What a target itself is allowed is the form of old schemas.
+        // Old schemas put permissions directly into the target.
         permissions.addAll(permissions(child));
       }
     }
@@ -111,7 +111,8 @@ public final class Acl {
           rights.add(match.indexes(), permission.right());
         }
       } catch (CibException e) {
-        // What can't be followed allows nothing, and what denies denies all rather than nothing.
+        // A path that cannot be evaluated grants nothing. If it belongs to a denial, it denies
+        // everything.
         if (permission.right() == Right.DENY) {
           rights.add(ImmutableList.of(), Right.DENY);
         }
@@ -121,8 +122,8 @@ public final class Acl {
   }
 
   /**
-   * What the user may see of a tree: the elements that may be read, each within what it stands in,
-   * of which no more than name and id is told where it may not be read itself.
+   * Returns the part of a tree that the user may see: the readable elements and their ancestors. An
+   * unreadable ancestor shows only its name and id.
    *
    * @return empty if that is nothing
    */

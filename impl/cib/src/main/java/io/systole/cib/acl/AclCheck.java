@@ -20,7 +20,7 @@ import java.util.function.Function;
  */
 final class AclCheck {
 
-  /** What the CIB manager counts by itself with each change, and no further. */
+  /** The counters that the CIB manager raises by itself with each change. */
   private static final ImmutableSortedSet<String> COUNTED =
       ImmutableSortedSet.of("epoch", "num_updates");
 
@@ -129,7 +129,7 @@ final class AclCheck {
     return below(gone, AclCheck::deleted);
   }
 
-  /** What says no more than its id may be made round what may be written. */
+  /** An element with no attribute but its id may be created as the parent of writable elements. */
   private static Optional<String> created(Held made) {
     Element element = made.element();
     boolean scaffold =

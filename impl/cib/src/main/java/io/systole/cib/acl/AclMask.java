@@ -32,7 +32,7 @@ public final class AclMask {
   }
 
   /**
-   * What the tree is after a change of its copy.
+   * Applies a change of the masked copy to the real tree.
    *
    * @return empty if the change writes attributes or text that may not be written
    */

@@ -79,7 +79,7 @@ record AclParts(Element tree, ImmutableList<ImmutableList<Integer>> places) {
     return Optional.empty();
   }
 
-  /** An id tells enough. The other attributes are those that a new element would have. */
+  /** Matches by id if the part has one, otherwise by all its attributes. */
   private static boolean fits(Element element, Element part) {
     return element.is(part.name())
         && (part.id().isEmpty()

@@ -26,7 +26,7 @@ final class AclView {
     if (right.reads()) {
       return Optional.of(here.withChildren(kept));
     }
-    // What may be read has to stand somewhere.
+    // Keep the name and id of an unreadable element if it has readable descendants.
     return kept.isEmpty()
         ? Optional.empty()
         : Optional.of(

@@ -1,6 +1,6 @@
 package io.systole.cib.acl;
 
-/** What a permission allows; of several for one element the greatest counts. */
+/** The kinds of permission. If several apply to one element, the greatest wins. */
 enum Right {
   READ,
   WRITE,

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Rights {
 
-  /** Where nobody has said anything. */
+  /** The rights of a subtree that no permission matches. */
   static final Rights NONE = new Rights();
 
   private final TreeMap<Integer, Rights> children = new TreeMap<>();
@@ -43,12 +43,12 @@ final class Rights {
     return right;
   }
 
-  /** What is said of the child at {@code index} and below it. */
+  /** Returns the permissions on the child at {@code index} and its descendants. */
   Rights child(int index) {
     return Optional.ofNullable(children.get(index)).orElse(NONE);
   }
 
-  /** Whether nothing is said of what is below. */
+  /** Whether no descendant has a permission of its own. */
   boolean isUniform() {
     return children.isEmpty();
   }

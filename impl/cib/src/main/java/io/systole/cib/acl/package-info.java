@@ -1,4 +1,4 @@
-/** Who may see and change what of a CIB. */
+/** Access control: the parts of a CIB that each user may read and change. */
 @NullMarked
 package io.systole.cib.acl;
 

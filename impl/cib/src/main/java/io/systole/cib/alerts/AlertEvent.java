@@ -3,7 +3,7 @@ package io.systole.cib.alerts;
 import com.google.common.collect.ImmutableSortedMap;
 
 /**
- * Something that alert agents can be told of.
+ * An event that is reported to alert agents.
  *
  * <p>Source: Pacemaker Administration, chapter "Alert Agents", section "Writing an Alert Agent".
  */
@@ -65,7 +65,7 @@ public sealed interface AlertEvent {
     };
   }
 
-  /** What agents find of it in their environment. */
+  /** Returns the environment variables that describe the event to an agent. */
   default ImmutableSortedMap<String, String> variables() {
     ImmutableSortedMap.Builder<String, String> all = ImmutableSortedMap.naturalOrder();
     all.put("CRM_alert_kind", kind());

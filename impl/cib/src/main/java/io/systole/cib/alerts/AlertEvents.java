@@ -144,7 +144,7 @@ public final class AlertEvents {
     return events.build();
   }
 
-  /** Made-up events of each kind, for tests of an alert. They say nothing that would alarm. */
+  /** Made-up events of each kind, for tests of an alert. None reports a failure. */
   public static ImmutableList<AlertEvent> samples(String node, Cib cib) {
     return ImmutableList.of(
         new AlertEvent.NodeChanged(node, id(cib, node), true),

@@ -1,4 +1,4 @@
-/** Which alert agents are called for an event, and what they are told. */
+/** Selects the alert agents for an event, and builds their environment. */
 @NullMarked
 package io.systole.cib.alerts;
 

@@ -9,16 +9,17 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * What is wrong with the meaning of a CIB that is valid by its grammar. Errors and warnings are
- * told apart as Pacemaker's {@code crm_verify} does: an error is what the scheduler can't use.
+ * Finds semantic problems in a CIB that is valid by its grammar. As in Pacemaker's {@code
+ * crm_verify}, a problem is an error if the scheduler cannot use the element, and otherwise a
+ * warning.
  */
 public final class ConfigurationLinter {
 
   private ConfigurationLinter() {}
 
   /**
-   * The warnings about options alone: which values count as defaults, and which names have no
-   * effect. Daemons tell these of the CIB that they work by.
+   * Returns only the warnings about options: invalid values that fall back to the default, and
+   * names without effect. Daemons log these for their current CIB.
    *
    * @param cib a whole document
    */

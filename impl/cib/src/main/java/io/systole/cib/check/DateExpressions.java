@@ -87,7 +87,7 @@ final class DateExpressions {
                         lenientFormat("write a number or a range %s", allowed)))));
   }
 
-  /** What a part may be. */
+  /** The allowed values of one date field. */
   private record Range(long least, long greatest) {
 
     /** Whether a number or a range lies within, the lesser first. */

@@ -56,7 +56,7 @@ public final class Identities {
   }
 
   /**
-   * What is wrong with the ids of a configuration.
+   * Checks the ids of a configuration.
    *
    * @param cib the whole document, or a part; of a whole the configuration alone is looked at
    * @param tagsAreFree whether a tag may name what is not there, as it may since pacemaker-3.3

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** What is wrong with a resource's operations (Pacemaker Explained, "Resource Operations"). */
+/** Checks a resource's operations (Pacemaker Explained, "Resource Operations"). */
 final class Operations {
 
   /** These change what a resource is, and are done once each time. */
@@ -36,7 +36,7 @@ final class Operations {
     }
   }
 
-  /** Name and interval are what tells two operations of a resource apart. */
+  /** Reports duplicates. Name and interval identify an operation of a resource. */
   private void twice(Place place) {
     TreeMap<String, Element> seen = new TreeMap<>();
     for (Element operation : place.element().children("op")) {

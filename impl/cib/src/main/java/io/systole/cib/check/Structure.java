@@ -13,15 +13,15 @@ import java.util.List;
 import java.util.TreeSet;
 
 /**
- * What no configuration may lack, whatever schema it asks for: what its elements need to mean
- * anything, and that references lead to what they are made for.
+ * Checks the rules that hold under every schema: elements have their essential attributes, and
+ * references point to elements of the right kind.
  */
 public final class Structure {
 
   private static final ImmutableSortedSet<String> RESOURCES =
       ImmutableSortedSet.of("bundle", "clone", "group", "master", "primitive", "template");
 
-  /** What a reference from another section may name. */
+  /** The elements that a reference from another section may name. */
   private static final ImmutableSortedSet<String> RESOURCES_AND_TAGS =
       ImmutableSortedSet.<String>naturalOrder().addAll(RESOURCES).add("tag").build();
 
@@ -48,7 +48,7 @@ public final class Structure {
    */
   public static ImmutableList<Finding> check(Element cib) {
     Structure structure = new Structure(cib);
-    // Whether a tag may name what is not there is for the schema to say.
+    // The schema decides whether a tag may name a missing element.
     structure.findings.addAll(Identities.check(cib, true));
     Place.walk(cib, structure::check);
     return ImmutableList.copyOf(structure.findings);
@@ -70,7 +70,7 @@ public final class Structure {
       case "role" -> refer(place, "id", ImmutableSortedSet.of("acl_role"));
       case "fencing-level" -> fencingLevel(place);
       default -> {
-        // Nothing else is asked of other elements here; schemas say more.
+        // Only the schemas check other elements.
       }
     }
     if (element.is("rsc_location")) {

@@ -1,4 +1,4 @@
-/** What can be wrong with a CIB that no grammar can say. */
+/** Checks of a CIB that a grammar cannot express. */
 @NullMarked
 package io.systole.cib.check;
 

@@ -1,6 +1,6 @@
 package io.systole.cib.graph;
 
-/** Who carries out an action of a graph. */
+/** The kinds of action in a graph, by the component that runs them. */
 public enum ActionKind {
   /** {@code <pseudo_event>}: nobody; a point in the order of things, done when it is reached. */
   PSEUDO,

@@ -30,7 +30,7 @@ public record GraphAction(
     boolean noWait,
     Element element) {
 
-  /** What stands for an exit status where no agent was run; no agent gives it. */
+  /** The exit code of an action for which no agent ran. No agent returns it. */
   public static final int RC_NOT_DONE = -1;
 
   /** The node that does it: the router, if there is one. */

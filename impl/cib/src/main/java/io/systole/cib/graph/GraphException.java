@@ -1,6 +1,6 @@
 package io.systole.cib.graph;
 
-/** What was given is no transition graph. The message names the element and what is wrong. */
+/** The input is not a valid transition graph. The message names the element and the problem. */
 public final class GraphException extends Exception {
 
   private static final long serialVersionUID = 1L;

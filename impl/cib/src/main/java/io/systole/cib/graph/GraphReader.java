@@ -63,7 +63,7 @@ public final class GraphReader {
    * When time alone will change what the scheduler would answer, in seconds since 1970; empty if it
    * never will.
    *
-   * @throws GraphException if the graph says so in no number
+   * @throws GraphException if the graph has a time that is not a number
    */
   public static OptionalLong recheckBy(Element graph) throws GraphException {
     Optional<String> text = graph.attribute("recheck-by");

@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * What the scheduler wants done, and in which order.
+ * The actions that the scheduler has planned, and their order.
  *
  * @param clusterDelay what an action gets on top of its own timeout for the ways there and back
  * @param fencingTimeout how long a fence device may take that is configured with no timeout

@@ -9,7 +9,7 @@ import static io.systole.cib.options.FactsDraft.text;
 import static io.systole.cib.options.FactsDraft.time;
 import static io.systole.cib.options.FactsDraft.zone;
 
-/** What {@code crm_config} may set (Pacemaker Explained, "Cluster-Wide Options"). */
+/** The options of {@code crm_config} (Pacemaker Explained, "Cluster-Wide Options"). */
 public enum ClusterOption implements CibOption {
   CLUSTER_NAME(
       text("cluster-name", "")

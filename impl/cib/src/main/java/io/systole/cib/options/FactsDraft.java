@@ -14,7 +14,7 @@ final class FactsDraft {
   private ImmutableList<String> choices = ImmutableList.of();
   private OptionalLong least = OptionalLong.empty();
 
-  /** What all options have that the table says no more of. */
+  /** The default for options whose row gives no version. */
   private String since = "1.0";
 
   private boolean outworn;
@@ -97,7 +97,7 @@ final class FactsDraft {
     return this;
   }
 
-  /** Nothing here does what the option says. */
+  /** Marks the option as accepted but without effect. */
   FactsDraft notObeyed() {
     obeyed = false;
     return this;

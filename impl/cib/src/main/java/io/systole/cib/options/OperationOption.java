@@ -7,8 +7,8 @@ import static io.systole.cib.options.FactsDraft.text;
 import static io.systole.cib.options.FactsDraft.time;
 
 /**
- * What {@code <op>} may say of an operation, as its attributes or its meta-attributes (Pacemaker
- * Explained, "Operation Properties").
+ * The options of an {@code <op>}, given as attributes or meta-attributes (Pacemaker Explained,
+ * "Operation Properties").
  */
 public enum OperationOption implements CibOption {
   NAME(text("name", "").means("The action, such as monitor.")),

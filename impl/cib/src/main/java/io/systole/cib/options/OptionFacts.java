@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * What is known of an option.
+ * The definition of an option.
  *
  * @param word its present name
  * @param olderNames other names under which it is found, the newest first
@@ -16,8 +16,8 @@ import java.util.OptionalLong;
  *     if there is none
  * @param standardInWords what counts instead of {@link #standard} where that depends on something;
  *     empty if it does not
- * @param choices of a {@link OptionType#CHOICE}, in the order in which they are told; of others
- *     what is allowed beside values of the type
+ * @param choices of a {@link OptionType#CHOICE}, in display order; of others what is allowed beside
+ *     values of the type
  * @param least of a number; empty if any will do
  * @param since the version of Pacemaker that had it first, under any of its names
  * @param outworn whether Pacemaker advises against it
@@ -48,7 +48,7 @@ public record OptionFacts(
             || Values.strictWholePart(text).filter(n -> n >= least.getAsLong()).isPresent());
   }
 
-  /** What its values are, for people. */
+  /** Describes the allowed values. */
   public String allowed() {
     if (type == OptionType.CHOICE) {
       return "one of " + String.join(", ", choices);
@@ -59,7 +59,7 @@ public record OptionFacts(
         : type.words() + " from " + least.getAsLong() + " on" + more;
   }
 
-  /** What counts where nothing usable is given, for people. */
+  /** Describes the default value. */
   public String standardForPeople() {
     if (!standardInWords.isEmpty()) {
       return standardInWords;

@@ -36,7 +36,7 @@ public enum OptionScope {
     return Ascii.toLowerCase(name());
   }
 
-  /** What one of its options is. */
+  /** The noun for an option of this scope, as used in messages. */
   public String noun() {
     return noun;
   }

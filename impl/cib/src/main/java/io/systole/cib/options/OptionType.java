@@ -5,7 +5,7 @@ import io.systole.cib.values.TimeZones;
 import io.systole.cib.values.Values;
 import java.util.regex.Pattern;
 
-/** What kinds of values options have, and which texts are values of each. */
+/** The types of option values, and the texts that each type accepts. */
 public enum OptionType {
   FLAG("boolean", "true or false"),
   NUMBER("integer", "a whole number"),
@@ -33,7 +33,7 @@ public enum OptionType {
     return fieldName;
   }
 
-  /** What a value looks like. */
+  /** Describes the syntax of a value. */
   public String words() {
     return words;
   }

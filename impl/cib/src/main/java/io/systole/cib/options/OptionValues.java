@@ -22,7 +22,9 @@ public record OptionValues(ImmutableMap<String, String> given) {
     return given.isEmpty() ? NONE : new OptionValues(ImmutableMap.copyOf(given));
   }
 
-  /** What was written, be it usable or not; the present name counts before older ones. */
+  /**
+   * Returns the configured text, valid or not. The current name takes precedence over older names.
+   */
   public Optional<String> written(CibOption option) {
     String present = given.get(option.word());
     if (present != null) {
@@ -37,7 +39,7 @@ public record OptionValues(ImmutableMap<String, String> given) {
     return Optional.empty();
   }
 
-  /** What was written, if it can be used. */
+  /** Returns the configured text if it is valid. */
   public Optional<String> usable(CibOption option) {
     return written(option).filter(option.facts()::accepts);
   }

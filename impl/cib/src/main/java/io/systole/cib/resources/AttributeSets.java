@@ -88,7 +88,7 @@ public final class AttributeSets {
     }
   }
 
-  /** All pairs that may count at some time or place, whatever the rules say. For warnings. */
+  /** All pairs that may count at some time or place, regardless of rules. For warnings. */
   public Stream<Element> possible(Element parent, SetKind kind) {
     return sets(parent, kind).stream()
         .flatMap(set -> set.children("nvpair").stream())
@@ -100,7 +100,7 @@ public final class AttributeSets {
                     pair.attribute("name", references.resolve(pair).attribute("name", ""))));
   }
 
-  /** Whether a rule has a say in any of the sets, so that they differ with what it asks about. */
+  /** Whether any of the sets has a rule, so that the values depend on the rule's input. */
   public boolean ruled(Element parent, SetKind kind) {
     return sets(parent, kind).stream().anyMatch(set -> set.child("rule").isPresent());
   }

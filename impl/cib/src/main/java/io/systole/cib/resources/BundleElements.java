@@ -9,7 +9,7 @@ import java.util.Optional;
 /** The resources that a bundle stands for, as if they had been configured. */
 public final class BundleElements {
 
-  /** In place of the address that only the place of the container will tell. */
+  /** Stands for the address, which is known only after the container is placed. */
   public static final String HOST = "#uname";
 
   private final BundleSpec bundle;
@@ -18,7 +18,7 @@ public final class BundleElements {
     this.bundle = bundle;
   }
 
-  /** What takes the replica's address; empty if the bundle has none. */
+  /** Returns the resource for the replica's IP address, or empty if the bundle has no addresses. */
   public Optional<Element> address(int replica) {
     return bundle
         .address(replica)

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a bundle says of its replicas (Pacemaker Explained, "Bundles").
+ * The settings of a bundle's replicas (Pacemaker Explained, "Bundles").
  *
  * @param xml the element {@code bundle}
  * @param engine the element {@code docker}, {@code podman} or {@code rkt}
@@ -21,7 +21,7 @@ public record BundleSpec(
   private static final ImmutableList<String> ENGINES = ImmutableList.of("docker", "podman", "rkt");
   static final String CONTROL_PORT = "3121";
 
-  /** Reads a bundle; empty if it does not say what runs the containers. */
+  /** Reads a bundle. Returns empty if it names no container engine. */
   public static Optional<BundleSpec> of(Element bundle) {
     return ENGINES.stream()
         .flatMap(name -> bundle.child(name).stream())
@@ -87,13 +87,13 @@ public record BundleSpec(
     return promotedMax(engine);
   }
 
-  /** How many replicas one node may have, which takes addresses to tell them apart. */
+  /** The number of replicas that one node may run. More than one requires IP addresses. */
   public int perHost() {
     int wanted = Math.max(1, Values.integer(engine.attribute("replicas-per-host"), 1));
     return addresses.isEmpty() ? 1 : wanted;
   }
 
-  /** What runs in the containers, if the cluster is to see to it. */
+  /** Returns the resource that the cluster manages inside the containers, if any. */
   public Optional<Element> content() {
     return xml.child("primitive");
   }

@@ -185,7 +185,9 @@ public final class FenceDevices {
     return id.equals(resource) || tags.getOrDefault(id, ImmutableList.of()).contains(resource);
   }
 
-  /** A constraint for one role alone says nothing of devices, which are started or stopped. */
+  /**
+   * Devices are only started or stopped, so a constraint for another role does not apply to them.
+   */
   private static boolean countsForAll(String role) {
     return switch (Ascii.toLowerCase(role)) {
       case "stopped", "promoted", "master" -> false;

@@ -27,7 +27,7 @@ public final class LocationConstraint {
    */
   public record Subject(String id, String role, ImmutableList<String> matches) {}
 
-  /** What a constraint that names its node asks for. */
+  /** The node and score of a constraint without a rule. */
   public record NodeScore(String node, int score) {}
 
   private LocationConstraint(Element xml, References references) {

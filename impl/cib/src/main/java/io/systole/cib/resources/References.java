@@ -68,7 +68,7 @@ public final class References {
         .filter(found -> found.is(TEMPLATE));
   }
 
-  /** What a resource names as its template, if that is none. */
+  /** Returns the template id of a resource if no such template exists. */
   public Optional<String> missingTemplate(Element resource) {
     return resource.attribute(TEMPLATE).filter(_ -> template(resource).isEmpty());
   }
@@ -103,7 +103,7 @@ public final class References {
   }
 
   private static boolean sameOperation(Element a, Element b) {
-    // The role tells apart what is repeated at another pace in another role.
+    // Operations with the same name differ by role, and may have another interval in each role.
     return a.attribute("name", "").equals(b.attribute("name", ""))
         && a.attribute("role", "").equals(b.attribute("role", ""));
   }

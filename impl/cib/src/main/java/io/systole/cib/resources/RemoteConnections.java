@@ -4,7 +4,7 @@ import io.systole.kernel.NodeName;
 import io.systole.xml.Element;
 import java.util.Optional;
 
-/** Connections to remote and guest nodes that the histories tell of, configured or not. */
+/** Finds the connections to remote and guest nodes in the operation history, configured or not. */
 public final class RemoteConnections {
 
   private RemoteConnections() {}

@@ -52,7 +52,7 @@ public final class ResolvedConfiguration {
     return sets;
   }
 
-  /** What a rule may ask about the moment. */
+  /** Returns the input on which rules are evaluated. */
   public RuleInput input() {
     return input;
   }

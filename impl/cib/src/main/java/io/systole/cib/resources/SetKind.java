@@ -8,7 +8,7 @@ public enum SetKind {
   OPTIONS("meta_attributes"),
   /** Parameters of a resource or operation, which its agent reads, or attributes of a node. */
   PARAMETERS("instance_attributes"),
-  /** What a node offers or a resource takes up. */
+  /** The capacity of a node, or the amount that a resource requires. */
   UTILIZATION("utilization");
 
   private final String tag;

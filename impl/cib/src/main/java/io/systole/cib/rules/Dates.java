@@ -40,8 +40,8 @@ public final class Dates {
   }
 
   /**
-   * Adds what a {@code duration} element says to a moment, by the calendar; if that is beyond all
-   * calendars, it is the last moment of all.
+   * Adds a {@code duration} element to a time, by the calendar. On overflow it returns the latest
+   * possible time.
    */
   public static long plus(long epochSeconds, Element duration, ZoneId zone) {
     try {

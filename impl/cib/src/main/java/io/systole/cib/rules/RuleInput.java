@@ -9,7 +9,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a rule may ask about.
+ * The values on which a rule is evaluated.
  *
  * @param nowEpochSeconds the time
  * @param zone in which hours, days and dates without an offset are meant

@@ -13,7 +13,7 @@ public enum RuleStatus {
     this.words = words;
   }
 
-  /** What is said of a rule that has it. */
+  /** Describes the status in a message about a rule. */
   public String words() {
     return words;
   }

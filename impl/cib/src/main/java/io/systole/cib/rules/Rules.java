@@ -9,7 +9,7 @@ import java.util.function.LongConsumer;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
-/** Says whether a rule holds (Pacemaker Explained, "Rules"). */
+/** Evaluates rules (Pacemaker Explained, "Rules"). */
 public final class Rules {
 
   private Rules() {}
@@ -19,7 +19,7 @@ public final class Rules {
     return holds(rule, input, moment -> {});
   }
 
-  /** The next moment at which one of the conditions that decided would say otherwise, if any. */
+  /** Returns the next time at which one of the deciding conditions changes its result, if any. */
   public static OptionalLong nextChange(Element rule, RuleInput input) {
     LongStream.Builder moments = LongStream.builder();
     var _ = holds(rule, input, moments);
@@ -200,7 +200,7 @@ public final class Rules {
         default -> a.compareToIgnoreCase(b);
       };
     } catch (NumberFormatException e) {
-      // What should be a number and is not can only be compared as text.
+      // Compare as text if a value is not a number.
       return a.compareToIgnoreCase(b);
     }
   }

@@ -45,16 +45,15 @@ public final class CibSchemas {
     return document.attribute(VALIDATE_WITH).flatMap(GrammarName::of);
   }
 
-  /** What is wrong with a document by the grammar that it asks for; see {@link #judge}. */
+  /** Validates a document against the grammar that it names; see {@link #judge}. */
   public ImmutableList<Finding> judge(Element document) {
     Optional<GrammarName> name = nameOf(document);
     return name.isPresent() ? judge(document, name.get()) : ImmutableList.of(ungoverned(document));
   }
 
   /**
-   * What is wrong with a document by a grammar: by its rules, and by its types of ids, which say
-   * that each is there once and that what is referred to is there. All findings are errors, in the
-   * order of the document.
+   * Validates a document against a grammar. This includes the ids: each is unique, and each
+   * reference has a target. All findings are errors, in document order.
    */
   public ImmutableList<Finding> judge(Element document, GrammarName name) {
     boolean tagsAreFree = name.compareTo(GrammarName.V3_3) >= 0;

@@ -10,17 +10,14 @@ import org.xml.sax.Locator;
 import org.xml.sax.SAXException;
 import org.xml.sax.helpers.AttributesImpl;
 
-/**
- * Tells a tree as the events of a parser, which is what validators hear. It knows at each moment
- * which element it is at.
- */
+/** Converts a tree into SAX events for a validator, and tracks the current element. */
 final class ElementEvents implements Locator {
 
   private static final String NAMESPACE_DECLARATION = "xmlns";
 
   /**
-   * Digits of a number that are told. With so many it is as valid as with more, while the time to
-   * read it grows with the square of their count.
+   * The maximum number of digits passed to the validator. More digits do not change the verdict,
+   * and the time to parse a number grows with the square of its length.
    */
   private static final int MAX_DIGITS = 1000;
 
@@ -28,7 +25,8 @@ final class ElementEvents implements Locator {
   private final List<Element> open = new ArrayList<>();
 
   /**
-   * @param depth of the deepest elements that are told, as if they were empty; the document is at 1
+   * @param depth of the deepest elements that are reported, as if they were empty; the document is
+   *     at 1
    */
   ElementEvents(int depth) {
     this.depth = depth;
@@ -41,7 +39,7 @@ final class ElementEvents implements Locator {
     handler.endDocument();
   }
 
-  /** The element that is being told and those around it, the outermost first. */
+  /** Returns the current element and its ancestors, outermost first. */
   ImmutableList<Element> path() {
     return ImmutableList.copyOf(open);
   }

@@ -22,7 +22,7 @@ import org.xml.sax.SAXParseException;
  */
 public final class Grammar {
 
-  /** Most findings that are told of one document. */
+  /** The maximum number of findings reported for one document. */
   public static final int MAX_FINDINGS = 100;
 
   private final String name;
@@ -61,8 +61,8 @@ public final class Grammar {
   }
 
   /**
-   * What the grammar says against a document, in the order of the document, at most {@link
-   * #MAX_FINDINGS}. What refers to ids is another matter, see {@link CibSchemas}.
+   * Returns at most {@link #MAX_FINDINGS} violations of the grammar, in document order. {@link
+   * CibSchemas} checks the references to ids.
    */
   public ImmutableList<Finding> judge(Element document) {
     return judge(document, Integer.MAX_VALUE);
@@ -98,7 +98,7 @@ public final class Grammar {
     return findings.all();
   }
 
-  /** Thrown through the validator when as much was found as is told. */
+  /** Stops the validator when the maximum number of findings is reached. */
   static final class EnoughFindings extends SAXException {
 
     private static final long serialVersionUID = 1L;

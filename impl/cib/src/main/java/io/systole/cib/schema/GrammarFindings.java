@@ -8,7 +8,7 @@ import java.util.Objects;
 import org.xml.sax.ErrorHandler;
 import org.xml.sax.SAXParseException;
 
-/** Turns what the validator says into findings with the element that it was at. */
+/** Converts the validator's errors into findings that name the current element. */
 final class GrammarFindings implements ErrorHandler {
 
   /** Between what is wrong and what would have been right, in the validator's messages. */

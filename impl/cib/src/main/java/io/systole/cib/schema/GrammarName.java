@@ -34,10 +34,10 @@ public enum GrammarName {
   V3_9("pacemaker-3.9"),
   V3_10("pacemaker-3.10"),
   V4_0("pacemaker-4.0"),
-  /** What was on trial beside 3.9. It has no place in the order of upgrades. */
+  /** The experimental schema beside 3.9. It is not part of the upgrade sequence. */
   NEXT("pacemaker-next");
 
-  /** What a CIB asks for that wants no judgement. */
+  /** The value of {@code validate-with} that disables validation. */
   public static final String NONE = "none";
 
   private final String text;

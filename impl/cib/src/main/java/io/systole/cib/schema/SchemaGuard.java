@@ -20,9 +20,9 @@ public final class SchemaGuard {
   private SchemaGuard() {}
 
   /**
-   * What came of applying edits to a CIB, refused if the configuration is valid no more. Faults
-   * that it had before are let be, as long as it asks for the same grammar, so that a CIB that has
-   * some can be mended bit by bit. With {@code validate-with="none"} nothing is refused.
+   * Refuses the result of edits if they make the configuration invalid. Existing faults are
+   * tolerated while the CIB names the same grammar, so that it can be repaired in steps. With
+   * {@code validate-with="none"} nothing is refused.
    */
   public static EditResult judged(Cib before, EditResult result) {
     return result instanceof EditResult.Applied applied
@@ -32,7 +32,7 @@ public final class SchemaGuard {
   }
 
   private static Optional<EditResult.Refused> objection(Cib before, Cib after) {
-    // No grammar says what the value of a pair may be, and most changes are about nothing else.
+    // No grammar restricts the value of an nvpair, and most changes affect only such values.
     if (StructureValidator.onlyValuesDiffer(before, after)) {
       return Optional.empty();
     }
@@ -59,7 +59,7 @@ public final class SchemaGuard {
 
   private static EditResult.Refused refused(ImmutableList<Finding> added) {
     Finding first = added.getFirst();
-    // A message is all on one line, which says nothing of where its author has to look.
+    // A message is a single line, so line 1 would not help its author.
     String line = first.line() <= 1 ? "" : lenientFormat("line %s: ", first.line());
     String more = added.size() == 1 ? "" : lenientFormat(" (and %s more)", added.size() - 1);
     return new EditResult.Refused(EditFault.INVALID, line + words(first) + more, first.remedy());

@@ -79,8 +79,8 @@ public final class CibStore {
   }
 
   /**
-   * A process that was killed in a save may have left a generation that can be read and is not on
-   * stable storage. What is told to others must not be lost, so it is put there first.
+   * A process that was killed during a save may have left a generation that is readable but not on
+   * stable storage. Sync it before other nodes learn of it, so that it cannot be lost afterwards.
    */
   private void makeSafe(String name) throws IOException {
     files.sync(name);

@@ -4,7 +4,7 @@ import com.google.common.collect.ImmutableList;
 import io.systole.cib.StoredCib;
 import java.util.Optional;
 
-/** What was found on disk at the start. */
+/** The result of loading the CIB from disk at startup. */
 public sealed interface LoadResult {
 
   /**

@@ -2,7 +2,7 @@ package io.systole.cib.store;
 
 import java.util.Optional;
 
-/** What came of an attempt to save. */
+/** The result of an attempt to save. */
 public sealed interface SaveResult {
 
   /**

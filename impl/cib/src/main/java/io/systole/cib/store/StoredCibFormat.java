@@ -13,9 +13,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
- * What a file of a stored CIB looks like: {@code <stored-cib>} around {@code <cib>}, and as the
- * last line a comment with the digest of all bytes before it. Digest and content are one file, so
- * that neither can be of another time than the other.
+ * The file format of a stored CIB: {@code <stored-cib>} around {@code <cib>}, and as the last line
+ * a comment with the digest of all preceding bytes. Digest and content share one file, so they are
+ * always replaced together.
  */
 final class StoredCibFormat {
 
@@ -38,7 +38,7 @@ final class StoredCibFormat {
     return file;
   }
 
-  /** Reads a file; the exception says why it is damaged. */
+  /** Reads a file. If it is damaged, the exception gives the reason. */
   static StoredCib read(byte[] file) throws CibException {
     int end = file.length - TRAILER_LENGTH;
     if (end < 0) {

@@ -77,7 +77,7 @@ public final class CibUpgrade {
 
   /**
    * Upgrades a CIB, status included, which stays as it is. A CIB that wants no validation ({@code
-   * none}) is left as it is too: nobody knows what it says.
+   * none}) is left as it is too, because its format is unknown.
    *
    * @throws UpgradeRefused if it is not valid by the grammar that it asks for
    */

@@ -33,7 +33,7 @@ final class Step {
 
   private static final Processor PROCESSOR = new Processor(false);
 
-  /** The parameter of the stylesheets that says what the result is to be valid by. */
+  /** The stylesheet parameter that names the schema of the result. */
   private static final QName SCHEMA = new QName("schema");
 
   private final String file;
@@ -67,7 +67,7 @@ final class Step {
     }
   }
 
-  /** What it does, in words: {@code drop the moon}. */
+  /** Describes the step, as in {@code drop the moon}. */
   String does() {
     int folder = file.indexOf('/');
     return CharMatcher.is('-').replaceFrom(file.substring(folder + 1, file.length() - 4), ' ');
@@ -98,16 +98,16 @@ final class Step {
   }
 
   /**
-   * Does the step.
+   * Applies the step.
    *
-   * @param to what the result asks to be judged by, in the end
-   * @param tell hears of each change, for the administrator
+   * @param to the schema of the final result
+   * @param report receives each change, for the administrator
    */
-  XdmNode apply(XdmNode cib, GrammarName to, Consumer<Upgraded.Change> tell) {
+  XdmNode apply(XdmNode cib, GrammarName to, Consumer<Upgraded.Change> report) {
     XdmDestination result = new XdmDestination();
     Xslt30Transformer transformer = stylesheet.load30();
-    transformer.setMessageHandler(
-        message -> tell.accept(new Upgraded.Change(does(), message.getContent().getStringValue())));
+    transformer.setMessageHandler(message ->
+        report.accept(new Upgraded.Change(does(), message.getContent().getStringValue())));
     try {
       transformer.setGlobalContextItem(cib);
       transformer.setStylesheetParameters(ImmutableMap.of(SCHEMA, new XdmAtomicValue(to.text())));

@@ -15,7 +15,7 @@ public final class UpgradeRefused extends Exception {
     this.findings = findings;
   }
 
-  /** What is wrong with it. */
+  /** Returns the validation errors. */
   public ImmutableList<Finding> findings() {
     return findings;
   }

@@ -4,7 +4,7 @@ import com.google.common.collect.ImmutableList;
 import io.systole.xml.Element;
 
 /**
- * What an upgrade gave.
+ * The result of an upgrade.
  *
  * @param original as it was given
  * @param result valid by the newest grammar; the original itself if it needed no change

@@ -99,7 +99,7 @@ final class PathFactory extends DefaultXPathFactory {
     }
   }
 
-  /** What one side or the other leads to. */
+  /** The union of the matches of two expressions. */
   private record Union(Expr left, Expr right) implements UnionExpr {
 
     @Override

@@ -45,10 +45,10 @@ abstract sealed class XPathNode {
     return Integer.compare(a.place, b.place);
   }
 
-  /** What it stands in with all others. */
+  /** Returns the document that contains this node. */
   abstract Document document();
 
-  /** What the whole tree stands in. */
+  /** The document node, which is the parent of the root element. */
   static final class Document extends XPathNode {
 
     final Visits visits;

@@ -59,7 +59,10 @@ public final class CorosyncEngine implements ClusterEngine {
   private final SendLimiter room = new SendLimiter();
   private final Thread loop;
 
-  /** For the loop alone: what it says to itself, and who hears of groups. */
+  /**
+   * Used only by the loop: the tasks that it has queued for itself, and the listeners of the
+   * groups.
+   */
   private final Deque<Runnable> own = new ArrayDeque<>();
 
   private final TreeMap<String, Membership> memberships = new TreeMap<>();
@@ -68,7 +71,7 @@ public final class CorosyncEngine implements ClusterEngine {
   private volatile @Nullable Poll poll;
   private volatile boolean running = true;
 
-  /** What the loop holds of Corosync beside the groups. */
+  /** The loop's handles to Corosync, apart from those of the groups. */
   private record Connection(Quorum quorum, Nodes nodes, int node) {}
 
   private CorosyncEngine(NodeName self, ImmutableSet<String> shared, Duration patience) {
@@ -216,7 +219,7 @@ public final class CorosyncEngine implements ClusterEngine {
     return patience;
   }
 
-  /** What Corosync said last of the quorum. */
+  /** Returns the last quorum state that Corosync reported. */
   Optional<QuorumHeard> quorum() {
     return quorum;
   }
@@ -349,7 +352,7 @@ public final class CorosyncEngine implements ClusterEngine {
         if (!running || !mayPass || System.nanoTime() - end > 0) {
           throw e;
         }
-        // Nothing tells of a Corosync that begins to listen.
+        // Poll, because no event reports that Corosync has started.
         boolean[] _ = waiting.await(new int[0], (int) RETRY.toMillis());
       }
     }

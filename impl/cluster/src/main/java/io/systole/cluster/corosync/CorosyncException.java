@@ -1,6 +1,6 @@
 package io.systole.cluster.corosync;
 
-/** A function of Corosync's failed; the message says which, why and what to do. */
+/** A call to Corosync failed. The message gives the function, the cause and a remedy. */
 final class CorosyncException extends Exception {
 
   private static final long serialVersionUID = 1L;

@@ -64,7 +64,7 @@ final class Cpg implements AutoCloseable {
     }
   }
 
-  /** What the group is told, in order. */
+  /** The events of a group, in delivery order. */
   sealed interface News {
 
     @SuppressWarnings("ArrayRecordComponent") // nobody compares or keeps it
@@ -130,7 +130,7 @@ final class Cpg implements AutoCloseable {
     JOIN.check(handle, name.address());
   }
 
-  /** Sends to the group in the agreed order, and tells whether Corosync has taken it. */
+  /** Sends to the group in agreed order. Returns whether Corosync accepted the frame. */
   boolean multicast(byte[] frame) throws CorosyncException {
     try (Arena message = Arena.ofConfined()) {
       Memory vector = Memory.of(message, VECTOR_BYTES + frame.length);

@@ -1,6 +1,6 @@
 package io.systole.cluster.corosync;
 
-/** What Corosync's libraries return, by the numbers of {@code corotypes.h}. */
+/** The return codes of Corosync's libraries, numbered as in {@code corotypes.h}. */
 enum CsError {
   OK(1, ""),
   LIBRARY(2, "is corosync running? See: systemctl status corosync"),

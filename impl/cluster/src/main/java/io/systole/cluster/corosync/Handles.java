@@ -1,6 +1,6 @@
 package io.systole.cluster.corosync;
 
-/** What Corosync's libraries share. */
+/** Helpers that the bindings of all Corosync libraries use. */
 final class Handles {
 
   /** {@code CS_DISPATCH_ALL}: everything that has come, without waiting. */
@@ -9,7 +9,7 @@ final class Handles {
   private Handles() {}
 
   /**
-   * What to do where a library of Corosync is not there, or too old.
+   * Returns the remedy for a Corosync library that is missing or too old.
    *
    * @param debianPackage that has it
    */

@@ -95,12 +95,12 @@ final class Membership implements ClusterEngine.Group {
     engine.leave(this);
   }
 
-  /** From now on the listener hears nothing. */
+  /** Stops all further calls to the listener. */
   void mute() {
     open = false;
   }
 
-  /** What to wait for, or -1. */
+  /** Returns the file descriptor to poll, or -1. */
   int fd() {
     return cpg == null ? -1 : cpg.fd();
   }
@@ -166,7 +166,7 @@ final class Membership implements ClusterEngine.Group {
     }
   }
 
-  /** Ends the membership, which the listener hears. */
+  /** Ends the membership and notifies the listener. */
   void end(String reason) {
     joined.completeExceptionally(new EngineException(reason));
     if (open) {
@@ -279,7 +279,10 @@ final class Membership implements ClusterEngine.Group {
     return true;
   }
 
-  /** From the connection on: the ring may be told before this process is in the group. */
+  /**
+   * Starts the machine on connection, because the ring may be reported before this process has
+   * joined.
+   */
   private void begin() {
     GroupProcess self = new GroupProcess(engine.self(), Integer.toUnsignedLong(engine.pid()));
     runner =
@@ -316,7 +319,7 @@ final class Membership implements ClusterEngine.Group {
         step(new RingGroupEvent.Received(sender, RingMessageCodec.decode(word)));
       }
     } catch (IOException | Frames.MalformedException | RingMessageCodec.MalformedException e) {
-      // Who joins while a message of many frames is on its way hears its end alone.
+      // A process that joins during a message of many frames receives only the last frames.
       LOG.log(
           Level.FINE,
           e,
@@ -345,7 +348,7 @@ final class Membership implements ClusterEngine.Group {
 
   private void send(byte[] message) {
     if (message.length > XmlLimits.MESSAGE.maxBytes()) {
-      // Its sender must not take it for sent, and is told so by the end of its membership.
+      // End the membership, so that the sender does not assume that the message was sent.
       engine.leave(this);
       end(
           "a message of "

@@ -30,7 +30,7 @@ record Memory(long address, ByteBuffer bytes) {
     return new Memory(segment.address(), segment.asByteBuffer().order(ByteOrder.nativeOrder()));
   }
 
-  /** What a callback was given, until it returns. */
+  /** Returns a view of memory passed to a callback. It is valid until the callback returns. */
   static ByteBuffer at(long address, long size) {
     return of(MemorySegment.ofAddress(address).reinterpret(size)).bytes;
   }

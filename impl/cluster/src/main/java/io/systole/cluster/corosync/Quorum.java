@@ -48,7 +48,7 @@ final class Quorum implements AutoCloseable {
   private final int fd;
 
   /**
-   * What Corosync says of a ring's quorum.
+   * The quorum state that Corosync reports for a ring.
    *
    * @param sequence of the ring
    */
@@ -85,7 +85,7 @@ final class Quorum implements AutoCloseable {
     }
   }
 
-  /** Connects, and asks to be told of the present state and of changes. */
+  /** Connects, and subscribes to the current state and its changes. */
   static Quorum open() throws CorosyncException {
     return new Quorum();
   }

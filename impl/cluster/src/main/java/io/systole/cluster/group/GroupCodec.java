@@ -20,8 +20,8 @@ import java.util.TreeMap;
 public final class GroupCodec {
 
   /**
-   * What this codec writes, and what an engine makes of it: since 2 long messages are packed. Nodes
-   * of different versions do not form a cluster.
+   * The version of the wire format. Since version 2, long messages are compressed. Nodes of
+   * different versions do not form a cluster.
    */
   public static final int VERSION = 2;
 
@@ -40,7 +40,7 @@ public final class GroupCodec {
     }
   }
 
-  /** What is not accepted from another node, in a sentence for the administrator. */
+  /** A message from another node is invalid. The text is meant for the administrator. */
   public static final class MalformedException extends Exception {
 
     private static final long serialVersionUID = 1L;

@@ -3,11 +3,11 @@ package io.systole.cluster.group;
 import com.google.common.collect.ImmutableSortedMap;
 import io.systole.xml.Element;
 
-/** What the nodes tell each other of their groups. */
+/** The messages that nodes exchange about their groups. */
 public sealed interface GroupMessage {
 
   /**
-   * All that the others have to know of a node, said once in each view.
+   * The state of a node, which it sends to the others once per view.
    *
    * @param incarnation of the node's engine
    * @param quorum what the node knows of the quorum

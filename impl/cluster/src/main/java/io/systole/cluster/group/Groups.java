@@ -38,21 +38,21 @@ import org.jspecify.annotations.Nullable;
  * <p><b>State transfer.</b> A new node view begins with an announcement of every node: its
  * incarnation, what it knows of the quorum, and the groups of its processes. Until all have come
  * nothing is delivered and what processes send waits. With the last of them, which is the same
- * message everywhere because the order is agreed, all nodes hold the same members, and each tells
- * its processes the first group view of this node view. From then on each join and leave, in agreed
- * order, makes one more view of its group. A group view's number is the node view's times {@link
- * #MAX_CHANGES_A_VIEW} plus a count, so it grows, and its creator is the node view's.
+ * message everywhere because the order is agreed, all nodes hold the same members, and each reports
+ * the first group view of this node view to its processes. From then on each join and leave, in
+ * agreed order, makes one more view of its group. A group view's number is the node view's times
+ * {@link #MAX_CHANGES_A_VIEW} plus a count, so it grows, and its creator is the node view's.
  *
  * <p><b>Messages count in the view in which they were sent.</b> A message is delivered in the node
- * view of its sender's multicast or not at all. Thus a sender that has not heard its own message
- * when the next node view's first group view comes knows that nobody in that view will hear it any
- * more; only a node that has been left behind in the old view, paused perhaps, may still. An engine
- * gives a view before the messages of that view; what comes after the view's end is refused.
+ * view of its sender's multicast or not at all. Thus a sender that has not received its own message
+ * when the next node view's first group view comes knows that nobody in that view will receive it
+ * any more; only a node that has been left behind in the old view, paused perhaps, may still. An
+ * engine gives a view before the messages of that view; what comes after the view's end is refused.
  *
- * <p>What the processes may rely on stands in {@code spec/messaging/Messaging.tla}, and this
- * machine is that of {@code spec/messaging/MessagingNode.tla}.
+ * <p>The guarantees are specified in {@code spec/messaging/Messaging.tla}, and this machine is that
+ * of {@code spec/messaging/MessagingNode.tla}.
  *
- * <p><b>Restarts.</b> A node or process that went and came back between two views is told to be
+ * <p><b>Restarts.</b> A node or process that went and came back between two views is reported as
  * gone first: a view without it, whose creator is this node and count 0, comes before the view with
  * it. Its node does not count for the quorum of that view either.
  */
@@ -99,7 +99,10 @@ public final class Groups implements Machine<GroupsState, GroupsEvent, GroupsEff
     return Step.to(entered, new Multicast(new NodeMessage(view.id(), state.announcement())));
   }
 
-  /** What still has to be sent in a new view, whose announcement tells the joins and leaves. */
+  /**
+   * Returns the messages that must still be sent in a new view. The announcement covers joins and
+   * leaves.
+   */
   private static ImmutableList<GroupMessage> stillSent(GroupsState state) {
     return state.waiting().stream()
         .filter(message ->

@@ -3,7 +3,7 @@ package io.systole.cluster.group;
 import io.systole.kernel.NodeName;
 import io.systole.xml.Element;
 
-/** What {@link Groups} hears. */
+/** The inputs of {@link Groups}. */
 public sealed interface GroupsEvent {
 
   /** The nodes' membership changed. */

@@ -8,7 +8,7 @@ import io.systole.cluster.group.GroupsState.Phase.Starting;
 import io.systole.cluster.group.GroupsState.Phase.Transferring;
 import io.systole.kernel.Invariants;
 
-/** What is true of every {@link GroupsState}. */
+/** The invariants of {@link GroupsState}. */
 public final class GroupsInvariants {
 
   public static final Invariants<GroupsState> ALL =

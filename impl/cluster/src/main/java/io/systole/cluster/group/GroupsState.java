@@ -6,7 +6,7 @@ import io.systole.kernel.NodeName;
 import io.systole.kernel.ViewId;
 
 /**
- * What a node knows of the groups.
+ * The state of the groups on one node.
  *
  * @param self this node
  * @param incarnation of this node's engine, different after each restart
@@ -33,11 +33,11 @@ public record GroupsState(
   /** How far a node's view has come. */
   public sealed interface Phase {
 
-    /** No view was ever told. */
+    /** No view has been reported yet. */
     record Starting() implements Phase {}
 
     /**
-     * The nodes of a view tell each other their groups.
+     * The nodes of a view exchange their groups.
      *
      * @param announced what has come so far
      */

@@ -1,10 +1,10 @@
 package io.systole.cluster.group;
 
 /**
- * What a node knows of the quorum. The nodes of a view tell each other and count by the same rule
- * from then on, even if their configurations differ.
+ * A node's quorum settings. The nodes of a view exchange them and then all use the same rule, even
+ * if their configurations differ.
  *
- * @param votes the greatest number of votes that the node has heard of
+ * @param votes the greatest number of votes that the node has seen
  * @param twoNode whether either of two nodes may act alone
  * @param released whether the node need not (or need no more) wait for all others
  */

@@ -35,7 +35,7 @@ public record QuorumPolicy(int expectedVotes, boolean twoNode, boolean waitForAl
     return new QuorumPolicy(2, true, true);
   }
 
-  /** What a node that has just started says of itself. */
+  /** Returns the claim of a node that has just started. */
   QuorumClaim claim() {
     return new QuorumClaim(expectedVotes, twoNode, !waitForAll);
   }

@@ -78,7 +78,7 @@ final class Transfer {
     return all.buildOrThrow();
   }
 
-  /** Tells a view without those that went and came back since the last view, if there are any. */
+  /** Reports a view without those that left and returned since the last view, if there are any. */
   private static void reportGone(
       GroupsState before,
       GroupsState after,

@@ -12,7 +12,7 @@ import java.time.Duration;
  */
 public record Fault(Duration at, Kind kind, String what) {
 
-  /** What can be done to a cluster. */
+  /** The faults that can be injected into a cluster. */
   public enum Kind {
     START,
     CRASH,

@@ -85,7 +85,7 @@ public final class InProcessEngine implements ClusterEngine {
     return joined;
   }
 
-  /** Ends the process in order: it leaves its groups and hears no more. */
+  /** Ends the process in order. It leaves its groups and receives nothing more. */
   @Override
   public void close() {
     groups.forEach(InProcessGroup::close);
@@ -109,7 +109,7 @@ public final class InProcessEngine implements ClusterEngine {
     return paused;
   }
 
-  /** Pauses and tells which pause this is. */
+  /** Pauses the process and returns the number of this pause. */
   long pause() {
     paused = true;
     return ++pauses;

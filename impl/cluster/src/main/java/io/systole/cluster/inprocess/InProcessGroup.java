@@ -13,7 +13,7 @@ final class InProcessGroup implements ClusterEngine.Group {
   private boolean open = true;
   private boolean listening = true;
 
-  /** Something that a listener is to hear. */
+  /** A pending call to a listener. */
   @FunctionalInterface
   interface News {
     void to(EngineListener listener);
@@ -67,7 +67,7 @@ final class InProcessGroup implements ClusterEngine.Group {
     end();
   }
 
-  /** The node ends the membership; the process hears of it after what it has yet to hear. */
+  /** The node ends the membership. The process is notified after its pending events. */
   void drop(String reason) {
     if (open) {
       queue(l -> {

@@ -15,12 +15,12 @@ import java.util.function.Consumer;
  * {@link #time()}; whoever runs the clock runs the cluster. All draws come from one seed, so the
  * same calls give the same run, to the byte.
  *
- * <p>What it promises is what {@link io.systole.cluster.ClusterEngine} does, and no more: within a
+ * <p>It gives the guarantees of {@link io.systole.cluster.ClusterEngine} and no others: within a
  * view one order; when a view ends each of its nodes has got some beginning of that order, drawn
  * for each, and the rest is lost; what was not ordered by then is lost for all.
  *
- * <p>Faults are calls. None of them tells the nodes anything: they notice by the views that follow,
- * {@link InProcessOptions#detection()} later at the latest.
+ * <p>Faults are calls. The nodes notice them only by the views that follow, {@link
+ * InProcessOptions#detection()} later at the latest.
  */
 public final class InProcessNetwork {
 
@@ -76,7 +76,7 @@ public final class InProcessNetwork {
     return faults.build();
   }
 
-  /** Tells {@code newObserver} of each fault from now on, as it happens. */
+  /** Reports each later fault to {@code newObserver} when it happens. */
   public void observe(Consumer<Fault> newObserver) {
     observer = newObserver;
   }
@@ -133,8 +133,8 @@ public final class InProcessNetwork {
   }
 
   /**
-   * Stops one process of a node. After {@link InProcessOptions#clientTimeout()} it is put out of
-   * its groups, which it learns when it goes on, after all that it had yet to hear.
+   * Pauses one process of a node. After {@link InProcessOptions#clientTimeout()} it is removed from
+   * its groups. It learns this when it resumes, after its pending events.
    */
   public void pauseProcess(NodeName name, String process) {
     InProcessEngine engine = engine(name, process);
@@ -187,7 +187,7 @@ public final class InProcessNetwork {
     traffic.disturbed();
   }
 
-  /** From now on all that the node sends and hears takes up to {@code most} longer. */
+  /** Delays all later messages from and to the node by up to {@code most}. */
   public void clog(NodeName node, Duration most) {
     traffic.links().clog(node, most);
     record(Kind.CLOG, node + " by up to " + most);

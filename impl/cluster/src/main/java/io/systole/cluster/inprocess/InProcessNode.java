@@ -31,7 +31,9 @@ final class InProcessNode {
   private final TreeMap<String, InProcessEngine> processes = new TreeMap<>();
   private final TreeMap<String, InProcessGroup> owners = new TreeMap<>();
 
-  /** Who hears of a group: the next owner does only when its join has its turn. */
+  /**
+   * The listener of each group. A new owner becomes the listener only when its join is delivered.
+   */
   private final TreeMap<String, InProcessGroup> heard = new TreeMap<>();
 
   private boolean up = true;
@@ -107,8 +109,8 @@ final class InProcessNode {
   }
 
   /**
-   * The node is in another view from now on, of which it hears after {@code delay} and before all
-   * messages of that view, if the view lasts so long.
+   * Moves the node to another view. The view is reported after {@code delay} and before its
+   * messages, unless it ends first.
    */
   void enter(OrderedView next, Duration delay) {
     view = next;

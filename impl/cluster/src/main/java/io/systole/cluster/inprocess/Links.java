@@ -20,7 +20,6 @@ final class Links {
     cut.add(new Way(from, to));
   }
 
-  /** What the node sends and hears takes up to that much longer. */
   boolean isCut(NodeName from, NodeName to) {
     return cut.contains(new Way(from, to));
   }
@@ -29,7 +28,7 @@ final class Links {
     clogged.put(node, most);
   }
 
-  /** The most that is added to what the node sends and hears. */
+  /** Returns the maximum extra delay of messages from and to the node. */
   Duration clog(NodeName node) {
     return clogged.getOrDefault(node, Duration.ZERO);
   }
@@ -39,7 +38,7 @@ final class Links {
     clogged.clear();
   }
 
-  /** Whether the two hear each other. One that is not heard is as good as gone. */
+  /** Whether the link works in both directions. A one-way link counts as broken. */
   boolean connects(NodeName one, NodeName other) {
     return !cut.contains(new Way(one, other)) && !cut.contains(new Way(other, one));
   }

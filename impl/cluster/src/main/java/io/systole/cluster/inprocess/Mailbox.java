@@ -5,7 +5,9 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.function.BooleanSupplier;
 
-/** What a node or a process has yet to do; kept while it is paused, forgotten when it is gone. */
+/**
+ * The pending tasks of a node or process. They are kept during a pause and dropped when it ends.
+ */
 final class Mailbox {
 
   private final VirtualTime time;

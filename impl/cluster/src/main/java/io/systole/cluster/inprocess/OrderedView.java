@@ -39,7 +39,7 @@ final class OrderedView {
     return members;
   }
 
-  /** Who decides the order. */
+  /** Returns the node that orders the messages. */
   InProcessNode sequencer() {
     return members.get(0);
   }
@@ -65,13 +65,13 @@ final class OrderedView {
         && component.stream().allMatch(node -> node.view() == this);
   }
 
-  /** What {@code sender} sent and what is not ordered yet is lost. */
+  /** Drops the messages of {@code sender} that are not ordered yet. */
   void lose(InProcessNode sender) {
     broken.add(sender.name());
     stuck.removeIf(sent -> sent.sender() == sender);
   }
 
-  /** Whether all that this sender says in the view is lost. */
+  /** Whether all messages of this sender in the view are dropped. */
   boolean hasLost(Sent sent) {
     return broken.contains(sent.sender().name());
   }

@@ -127,7 +127,10 @@ final class Traffic {
     }
   }
 
-  /** Nodes of which each hears each; where that can be cut in more than one way, it is drawn. */
+  /**
+   * Splits the nodes into fully connected sets. If several splits are possible, one is drawn at
+   * random.
+   */
   private List<ImmutableList<InProcessNode>> components(List<InProcessNode> awake) {
     List<InProcessNode> drawn = new ArrayList<>(awake);
     Collections.shuffle(drawn, draws);

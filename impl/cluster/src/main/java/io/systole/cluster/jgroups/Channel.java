@@ -39,7 +39,7 @@ final class Channel {
   private volatile String refusal = "no other node answers";
   private volatile boolean open = true;
 
-  /** Hears what happens on the channel, on any thread. */
+  /** Receives the channel's events, on any thread. */
   interface Listener {
 
     void entered(View view);
@@ -155,7 +155,7 @@ final class Channel {
     }
   }
 
-  /** Tells how much waits for a view to be complete. */
+  /** Sets the number of messages that wait for a view to complete. */
   void hold(int messages) {
     outbox.hold(messages);
   }
@@ -192,7 +192,7 @@ final class Channel {
     return cause;
   }
 
-  /** What JGroups tells of views and messages. */
+  /** Receives views and messages from JGroups. */
   private final class Incoming implements Receiver {
 
     @Override

@@ -13,8 +13,7 @@ import javax.crypto.SecretKey;
 import javax.crypto.spec.HKDFParameterSpec;
 
 /**
- * What the nodes of a cluster share and nobody else knows. Every session of every node has a key of
- * its own that follows from it.
+ * The shared secret of a cluster's nodes. Each session of each node derives its own key from it.
  */
 public final class ClusterKey {
 

@@ -8,7 +8,9 @@ import org.jgroups.Header;
 import org.jgroups.stack.IpAddress;
 import org.jspecify.annotations.Nullable;
 
-/** What stands outside of a sealed message: which session's key opens it. */
+/**
+ * The unencrypted header of a message. It identifies the session whose key decrypts the message.
+ */
 public final class EncryptionHeader extends Header {
 
   static final short MAGIC = 2410;
@@ -29,7 +31,7 @@ public final class EncryptionHeader extends Header {
    *
    * @param salt names the session
    * @param count which message of the session
-   * @param refusal whether it only says that a message could not be opened
+   * @param refusal whether it only reports that a message could not be opened
    * @param sender where the sending node listens
    */
   EncryptionHeader(byte[] salt, long count, boolean refusal, @Nullable IpAddress sender) {

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The layer right above the transport: whatever leaves the node, headers and all, is encrypted and
  * authenticated with the cluster's key, and whatever was not is dropped and reported. So a node
- * with another key can neither read nor say anything. JGroups' own encryption leaves headers and
+ * with another key can neither read nor send messages. JGroups' own encryption leaves headers and
  * empty messages in the clear and does not authenticate.
  */
 public final class EncryptionLayer extends Protocol {
@@ -38,13 +38,13 @@ public final class EncryptionLayer extends Protocol {
   private final Listener listener;
   private final AtomicLong lastRefusal = new AtomicLong(System.nanoTime() - REFUSAL_INTERVAL_NANOS);
 
-  /** Hears of keys that do not match. */
+  /** Is notified of keys that do not match. */
   interface Listener {
 
     /** Something came that this cluster's key does not open. */
     void couldNotOpen(@Nullable InetSocketAddress from);
 
-    /** A node could not open what this one said. Nobody vouches for that message itself. */
+    /** A node could not decrypt a message from this node. This report is not authenticated. */
     void couldNotBeOpenedBy(@Nullable InetSocketAddress by);
 
     /**
@@ -147,7 +147,7 @@ public final class EncryptionLayer extends Protocol {
         && (inner.getDest() == null) == (outer.getDest() == null);
   }
 
-  /** Tells a node, not too often, that it is not heard. */
+  /** Notifies a node that its messages are rejected. The rate is limited. */
   private void refuse(@Nullable IpAddress sender) {
     long last = lastRefusal.get();
     long now = System.nanoTime();

@@ -9,7 +9,7 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 
-/** What stands round a message on its way to the sequencer and from there to all. */
+/** Wraps a message on its way to the sequencer, and from there to all nodes. */
 final class Envelope {
 
   private static final int TO_ORDER = 1;

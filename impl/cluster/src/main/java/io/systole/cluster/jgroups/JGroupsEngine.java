@@ -51,7 +51,8 @@ public final class JGroupsEngine implements ClusterEngine {
   private final ConcurrentSkipListMap<String, JGroupsGroup> owners = new ConcurrentSkipListMap<>();
 
   /**
-   * Who hears of a group. The loop's own, since who owns one next comes after what is on its way.
+   * The listener of each group. Only the loop uses it, because a new owner must wait for the
+   * messages in transit.
    */
   private final TreeMap<String, JGroupsGroup> heard = new TreeMap<>();
 
@@ -205,7 +206,7 @@ public final class JGroupsEngine implements ClusterEngine {
       if (!(message.body() instanceof GroupMessage.Said said)) {
         throw new IllegalStateException("a node's own message is too large", e);
       }
-      // Its sender must not take it for sent, and is told so by the end of its membership.
+      // End the membership, so that the sender does not assume that the message was sent.
       owner(said.group()).ifPresent(owner -> end(owner, String.valueOf(e.getMessage())));
     }
   }
@@ -219,7 +220,7 @@ public final class JGroupsEngine implements ClusterEngine {
     return Optional.ofNullable(heard.get(group));
   }
 
-  /** Ends all memberships; the processes hear why. */
+  /** Ends all memberships, and passes the reason to the processes. */
   private void lost(String reason) {
     if (running) {
       running = false;
@@ -229,7 +230,7 @@ public final class JGroupsEngine implements ClusterEngine {
     }
   }
 
-  /** What the order of messages brings, on the loop's thread. */
+  /** Receives the ordered messages, on the loop's thread. */
   private final class Ordered implements Sequencing.Sink {
 
     @Override
@@ -259,7 +260,7 @@ public final class JGroupsEngine implements ClusterEngine {
     }
   }
 
-  /** What comes from the channel, on threads of JGroups. */
+  /** Receives the channel's events, on threads of JGroups. */
   private final class Upward implements Channel.Listener {
 
     @Override

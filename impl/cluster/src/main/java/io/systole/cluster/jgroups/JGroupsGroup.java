@@ -49,7 +49,7 @@ final class JGroupsGroup implements ClusterEngine.Group {
     }
   }
 
-  /** From now on the listener hears nothing. */
+  /** Stops all further calls to the listener. */
   void mute() {
     open = false;
   }

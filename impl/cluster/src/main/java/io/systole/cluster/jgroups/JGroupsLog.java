@@ -10,7 +10,7 @@ final class JGroupsLog {
   /** Held, since the JDK forgets the level of a logger that nobody holds. */
   private static final Logger ROOT = Logger.getLogger("org.jgroups");
 
-  /** Complains of every connection whose other end stops; the views tell who is lost. */
+  /** Warns of every connection whose peer stops. The views already report lost nodes. */
   private static final Logger CONNECTIONS = Logger.getLogger("org.jgroups.protocols.TCP");
 
   /** Complains of messages that cross a node's leave. */

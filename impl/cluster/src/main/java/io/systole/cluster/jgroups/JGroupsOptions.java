@@ -7,14 +7,14 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 
 /**
- * What the embedded engine has to know.
+ * The settings of the embedded engine.
  *
  * @param self this node, one of {@code members}
- * @param cluster nodes of another cluster's name are not heard
+ * @param cluster nodes with another cluster name are ignored
  * @param key shared by the nodes
  * @param quorum when the nodes may act
  * @param members where each node listens
- * @param silence a node that is not heard for so long is lost; one whose process ended is lost at
+ * @param silence a node that is silent for this time is lost; one whose process ended is lost at
  *     once
  */
 public record JGroupsOptions(

@@ -16,14 +16,15 @@ import org.jgroups.View;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who may take part: nodes with the cluster's key that are members. Reports others, not too often.
+ * Admits only configured members that have the cluster's key. It reports other nodes at a limited
+ * rate.
  */
 final class Keys implements EncryptionLayer.Listener {
 
   private static final Logger LOG = Logger.getLogger(Keys.class.getName());
   private static final long REPORT_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(60);
 
-  /** How long a stranger is told of after its last message. */
+  /** How long an unknown node is listed after its last message. */
   private static final long STRANGER_NANOS = TimeUnit.SECONDS.toNanos(60);
 
   private static final int MAX_STRANGERS = 16;
@@ -38,7 +39,7 @@ final class Keys implements EncryptionLayer.Listener {
     this.options = options;
   }
 
-  /** A node that could not open what this one said, if one has told so. */
+  /** Returns a node that has reported that it could not decrypt this node's messages. */
   Optional<InetSocketAddress> refusedBy() {
     return Optional.ofNullable(refusedBy);
   }
@@ -69,12 +70,15 @@ final class Keys implements EncryptionLayer.Listener {
     return options.members().containsValue(address);
   }
 
-  /** The members of a view that a member has made are heard, so that it stays as it is. */
+  /**
+   * Admits all members of a view that a configured member has formed, so that the view stays
+   * stable.
+   */
   void entered(View view) {
     present = Set.copyOf(view.getMembers());
   }
 
-  /** Nodes of another version can't be told by name; {@link Roster} has no place for them. */
+  /** Admits nodes of another version, whose address has no name. {@link Roster} leaves them out. */
   @Override
   public boolean admits(Address source) {
     if (present.contains(source)) {

@@ -10,9 +10,9 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one thread has to do, in order. Messages from the network are limited in number, so that who
- * sends faster than this node can follow is held up; what the node says to itself never waits,
- * since it could wait for itself.
+ * The task queue of one thread. The number of messages from the network is limited, which slows
+ * down a sender that is too fast. Tasks from this node never wait, because the thread could
+ * deadlock on itself.
  */
 final class Mailbox {
 

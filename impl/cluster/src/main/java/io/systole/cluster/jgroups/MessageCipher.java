@@ -34,7 +34,7 @@ final class MessageCipher {
     this.own = key.session(cluster, salt);
   }
 
-  /** What names this node's session. */
+  /** Returns the salt, which identifies this node's session. */
   byte[] salt() {
     return salt;
   }

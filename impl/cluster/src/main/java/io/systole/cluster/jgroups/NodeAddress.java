@@ -50,8 +50,8 @@ final class NodeAddress {
   }
 
   /**
-   * The checksums of the nodes that the node at {@code address} lists; empty if it does not tell
-   * them, as earlier versions do not.
+   * The checksums of the nodes that the node at {@code address} lists; empty if the address lacks
+   * them, as in earlier versions.
    */
   static Optional<Set<Integer>> members(Address address) {
     if (!(address instanceof ExtendedUUID uuid) || !uuid.keyExists(MEMBERS + 0)) {
@@ -94,7 +94,7 @@ final class NodeAddress {
     }
   }
 
-  /** What tells two starts of one node apart. */
+  /** Returns the number that distinguishes two starts of one node. */
   static long incarnation(ExtendedUUID address) {
     return address.getMostSignificantBits();
   }

@@ -43,7 +43,7 @@ final class Outbox {
     }
   }
 
-  /** Adds a letter, and tells whether there was room for it. */
+  /** Queues a message. Returns false if the queue is full. */
   boolean add(@Nullable Address to, byte[] bytes) {
     lock.lock();
     try {

@@ -36,7 +36,7 @@ final class Stack {
     TCP tcp = new TCP();
     tcp.setBindAddress(here.getAddress());
     tcp.setBindPort(here.getPort());
-    // The members are told one port each: listening on the next one would help nobody.
+    // The members know one port per node, so listening on the next port would be useless.
     tcp.setPortRange(0);
     tcp.setSockConnTimeout(SOCKET_CONNECT_MILLIS);
     tcp.setMaxLength(LARGEST_FRAME);

@@ -10,11 +10,11 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A frame is a version (1 byte), the message's length and the frame's place in it (4 bytes each,
  * big endian), and bytes. The frames of a message follow each other; one that begins anew ends a
- * message that was not finished, which then was never said.
+ * message that was not finished, which is then dropped.
  */
 public final class Frames {
 
-  /** What a frame holds at most beside its head. An engine takes some more. */
+  /** The maximum payload of a frame, without its header. An engine accepts slightly more. */
   public static final int MAX_BYTES = 60_000;
 
   /** Since 2 the message may be packed. */

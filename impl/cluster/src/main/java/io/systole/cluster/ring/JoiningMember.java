@@ -19,20 +19,20 @@ import io.systole.kernel.Step;
 import java.util.TreeSet;
 
 /**
- * What a process does that came while a ring lasts, until it knows what the others know.
+ * The steps of a process that joins an existing ring, until it has the state of the others.
  *
  * <p>If all that were there leave before they answer, nobody knows, and those that have asked see
- * it: they hear each other's questions and no answer. After a while the least of them answers
+ * it: they receive each other's questions and no answer. After a while the least of them answers
  * itself, and counts from that time on.
  */
 final class JoiningMember {
 
-  /** How much may be heard before the answer comes; with more the question is put again. */
+  /** The maximum number of events buffered before the answer. With more, the process asks again. */
   private static final int MAX_SINCE = 100_000;
 
   private JoiningMember() {}
 
-  /** The engine tells of the present ring before or after it lets the process in. */
+  /** The engine may report the current ring before or after it admits the process. */
   static Step<RingGroupState, RingGroupEffect> outside(RingGroupState state, RingGroupEvent event) {
     return switch (event) {
       case RingChanged changed -> Step.to(state.draft().ring(changed.ring()).build());
@@ -81,7 +81,7 @@ final class JoiningMember {
     };
   }
 
-  /** Puts the question, once more if need be; what was heard until now is in the answer. */
+  /** Asks for the state, again if necessary. The answer covers all events received so far. */
   private static Step<RingGroupState, RingGroupEffect> ask(RingGroupState state, Asking asking) {
     RingGroupState next =
         state

@@ -1,14 +1,14 @@
 package io.systole.cluster.ring;
 
 /**
- * What an engine says of a ring's quorum.
+ * The quorum state that an engine reports for a ring.
  *
  * @param quorate whether the ring's nodes may act for the whole cluster
  * @param quorum how many nodes are needed for that
  */
 public record QuorumState(boolean quorate, int quorum) {
 
-  /** What holds if both are said of one ring: the more careful. */
+  /** Combines two reports about one ring into the stricter state. */
   QuorumState and(QuorumState other) {
     return new QuorumState(quorate && other.quorate, Math.max(quorum, other.quorum));
   }

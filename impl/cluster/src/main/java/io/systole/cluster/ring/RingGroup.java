@@ -19,22 +19,23 @@ import io.systole.xml.Element;
 /**
  * Views of one process group, computed alike by all its processes.
  *
- * <p>The engine tells of a group's processes and of rings in one order with the messages, but of
- * the quorum by another way, to each node at another time. So each process <em>claims</em> to the
- * group what its node says of the quorum. The first claim heard in a ring completes the ring's
- * first view; no process waits for any other, and one that is stopped holds nobody up. If claims
- * differ, the more careful one holds.
+ * <p>The engine reports a group's processes and of rings in one order with the messages, but the
+ * quorum by another way, to each node at another time. So each process <em>claims</em> to the group
+ * the quorum state of its node. The first claim delivered in a ring completes the ring's first
+ * view; no process waits for any other, and one that is stopped holds nobody up. If claims differ,
+ * the more careful one holds.
  *
  * <p>A view's number is the ring's sequence times {@link RingViews#VIEWS_A_RING} plus a count of
  * changes. With a new ring all count from zero. A process that comes while a ring lasts asks for
- * the count, and applies to the answer what it heard since its question; with that it is a member,
- * and not before, so that it hears all that is said in its first view. One that is alone counts
- * from the time of day, so that its numbers are greater than those of whoever was there before it.
+ * the count, and applies to the answer the events since its question; with that it is a member, and
+ * not before, so that it receives all messages of its first view. One that is alone counts from the
+ * time of day, so that its numbers are greater than those of whoever was there before it.
  *
- * <p>A word counts in the ring it was said in, or not at all: a sender that has not heard its own
- * word when the next ring's first view comes knows that nobody will hear it from now on.
+ * <p>A message counts in the ring in which it was sent, or not at all: a sender that has not
+ * received its own message when the next ring's first view comes knows that nobody will receive it
+ * from now on.
  *
- * <p>A node that went and came back within one change of rings is told to be gone first.
+ * <p>A node that went and came back within one change of rings is reported as gone first.
  */
 public final class RingGroup implements Machine<RingGroupState, RingGroupEvent, RingGroupEffect> {
 

@@ -5,10 +5,10 @@ import io.systole.kernel.Sends;
 import io.systole.kernel.View;
 import io.systole.xml.Element;
 
-/** What {@link RingGroup} asks of the engine. */
+/** The commands of {@link RingGroup} to the engine. */
 public sealed interface RingGroupEffect {
 
-  /** Say to all members, this process included. */
+  /** Send to all members, including this process. */
   record Multicast(RingMessage word) implements RingGroupEffect, Sends {}
 
   record TellView(View view) implements RingGroupEffect {}

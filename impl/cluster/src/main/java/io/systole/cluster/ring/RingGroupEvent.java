@@ -4,9 +4,7 @@ import com.google.common.collect.ImmutableSortedSet;
 import io.systole.kernel.NodeName;
 import io.systole.xml.Element;
 
-/**
- * What {@link RingGroup} hears, all but the local ones in the order that is the same everywhere.
- */
+/** The inputs of {@link RingGroup}. All but the local ones arrive in the same order everywhere. */
 public sealed interface RingGroupEvent {
 
   /**
@@ -14,7 +12,7 @@ public sealed interface RingGroupEvent {
    *
    * @param members all that are in the group now
    * @param down the nodes that went and took their processes along
-   * @param turning whether a new ring is the cause; it is told next
+   * @param turning whether a new ring is the cause; it is reported next
    */
   record MembersChanged(
       ImmutableSortedSet<GroupProcess> members, ImmutableSortedSet<NodeName> down, boolean turning)
@@ -26,10 +24,10 @@ public sealed interface RingGroupEvent {
   /** A word of a member, this process included. */
   record Received(GroupProcess sender, RingMessage word) implements RingGroupEvent {}
 
-  /** This node's own engine says how things stand with the quorum. */
+  /** This node's engine reports the quorum state. */
   record QuorumHeard(RingId ring, QuorumState quorum) implements RingGroupEvent {}
 
-  /** The user of the group wants to say something. */
+  /** The user of the group wants to send a message. */
   record SendRequested(Element payload) implements RingGroupEvent {}
 
   /**

@@ -8,7 +8,7 @@ import io.systole.cluster.ring.RingGroupState.Standing.Settled;
 import io.systole.cluster.ring.RingMessage.Knowledge;
 import io.systole.kernel.Invariants;
 
-/** What is true of every {@link RingGroupState}. */
+/** The invariants of {@link RingGroupState}. */
 public final class RingGroupInvariants {
 
   public static final Invariants<RingGroupState> ALL =

@@ -6,7 +6,7 @@ import io.systole.kernel.Refusal;
 public enum RingGroupRefusal implements Refusal {
   /** This process is not in the group yet. */
   OUTSIDE,
-  /** The word was said in another ring. */
+  /** The message was sent in another ring. */
   OTHER_RING,
   /** The sender is not in the group. */
   UNKNOWN_SENDER,
@@ -14,7 +14,7 @@ public enum RingGroupRefusal implements Refusal {
   NOT_FOR_US,
   /** There is nothing new in it. */
   NOTHING_NEW,
-  /** This process has not been told what it missed. */
+  /** This process has not yet received the group's state. */
   UNSETTLED,
   /** Nothing was asked. */
   NOT_ASKING,

@@ -9,7 +9,7 @@ import io.systole.xml.Element;
 import java.util.Optional;
 
 /**
- * What a process knows of its group.
+ * The state of a group in one process.
  *
  * @param self this process
  * @param base from where a process counts that is the first of a ring's life to be in the group
@@ -17,12 +17,12 @@ import java.util.Optional;
  * @param standing whether this process knows what all know
  * @param ring the present one
  * @param turning whether processes went with a ring whose successor is not known yet
- * @param members as the engine tells
+ * @param members as the engine reports them
  * @param down nodes that went since the last view
- * @param own what this node's engine said of the quorum
- * @param claimed what this process told the others of it in this ring
+ * @param own the quorum state from this node's engine
+ * @param claimed the quorum state that this process sent in this ring
  * @param told the last view
- * @param waiting what is to be said once there is a view of this ring
+ * @param waiting the messages to send once there is a view of this ring
  */
 public record RingGroupState(
     GroupProcess self,
@@ -38,16 +38,16 @@ public record RingGroupState(
     Optional<View> told,
     ImmutableList<Element> waiting) {
 
-  /** What a process knows of what was agreed before it came. */
+  /** Whether a process has the state that was agreed before it joined. */
   public sealed interface Standing {
 
     /** The engine has not let it in. */
     record Outside() implements Standing {}
 
     /**
-     * It has asked what it missed.
+     * The process has asked for the group's state.
      *
-     * @param heard whether its own question was heard; what comes after waits for the answer
+     * @param heard whether its own question was delivered; what comes after waits for the answer
      * @param since what came after
      * @param asking the others that have asked and were not answered
      */
@@ -82,7 +82,7 @@ public record RingGroupState(
         ImmutableList.of());
   }
 
-  /** Whether a view of the present ring was told, so that what is said now counts in it. */
+  /** Whether a view of the current ring was reported, so that new messages belong to it. */
   public boolean isInView() {
     return !turning
         && told.isPresent()

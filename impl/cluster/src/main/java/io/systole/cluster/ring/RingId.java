@@ -7,7 +7,7 @@ import io.systole.kernel.NodeName;
  *
  * @param sequence 64 bits without a sign; greater on each node than that of the ring before, also
  *     after a restart
- * @param creator the node that formed it, which tells apart the sides of a partition
+ * @param creator the node that formed it, which distinguishes the sides of a partition
  */
 public record RingId(long sequence, NodeName creator) {
 

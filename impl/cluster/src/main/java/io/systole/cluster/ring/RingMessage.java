@@ -5,7 +5,10 @@ import com.google.common.collect.ImmutableSortedSet;
 import io.systole.xml.Element;
 import java.util.Optional;
 
-/** What the processes of a group tell each other. Each word counts in the ring it was said in. */
+/**
+ * The messages between the processes of a group. Each is valid only in the ring in which it was
+ * sent.
+ */
 public sealed interface RingMessage {
 
   RingId ring();
@@ -21,7 +24,7 @@ public sealed interface RingMessage {
   record Hello(RingId ring, long nonce) implements RingMessage {}
 
   /**
-   * The answer: how things stood when the question was heard.
+   * The answer: the group's state when the question was delivered.
    *
    * @param to who asked
    * @param nonce of the question
@@ -33,11 +36,11 @@ public sealed interface RingMessage {
   record Said(RingId ring, Element payload) implements RingMessage {}
 
   /**
-   * What all processes that have been in the group for a while know alike.
+   * The state that all synchronised processes of the group share.
    *
    * @param change how many views the ring has seen
    * @param present the members of the last view: those that were there when the ring began, and
-   *     those whose question was heard since
+   *     those whose question was delivered since
    * @param claims of the quorum, by process
    * @param agreed what follows from the claims, once there was one
    */

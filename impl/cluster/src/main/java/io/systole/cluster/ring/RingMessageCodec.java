@@ -24,7 +24,7 @@ public final class RingMessageCodec {
   /** More than processes can be in a group. */
   private static final int MAX_MEMBERS = 128;
 
-  /** What is not accepted from another process, in a sentence for the administrator. */
+  /** A message from another process is invalid. The text is meant for the administrator. */
   public static final class MalformedException extends Exception {
 
     private static final long serialVersionUID = 1L;

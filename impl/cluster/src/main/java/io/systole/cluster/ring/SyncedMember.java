@@ -27,7 +27,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** What a process does that knows all that the others know. */
+/** The steps of a process that has the group's shared state. */
 final class SyncedMember {
 
   private SyncedMember() {}
@@ -44,7 +44,7 @@ final class SyncedMember {
     };
   }
 
-  /** Tells the others what this node's engine says of the quorum, unless they know. */
+  /** Sends this node's quorum state to the others, unless they have it. */
   static Step<RingGroupState, RingGroupEffect> claim(RingGroupState state) {
     Optional<QuorumState> news =
         state
@@ -159,7 +159,8 @@ final class SyncedMember {
     if (sender.equals(state.self())) {
       return Step.refuse(state, RingGroupRefusal.NOT_FOR_US);
     }
-    // One that asks again has not heard what was said since it asked before, and so was gone.
+    // A process that asks again has missed the messages since its last question, so it counts as
+    // having left.
     Step<RingGroupState, RingGroupEffect> gone = present(state, knowledge, sender, false);
     Step<RingGroupState, RingGroupEffect> back =
         present(gone.state(), known(gone.state()), sender, true);
@@ -203,7 +204,7 @@ final class SyncedMember {
         agreed.isPresent() ? agreed : knowledge.agreed());
   }
 
-  /** Tells the view that follows, if enough is known and it differs from the last. */
+  /** Reports the next view, if it is complete and differs from the last. */
   private static Step<RingGroupState, RingGroupEffect> complete(RingGroupState state) {
     if (state.turning()
         || state.ring().isEmpty()
@@ -224,7 +225,10 @@ final class SyncedMember {
     return Step.to(after, effects.build());
   }
 
-  /** Tells a view, before it that some were gone meanwhile, and says what has waited for it. */
+  /**
+   * Reports a view and sends the messages that waited for it. If nodes left and returned, a view
+   * without them comes first.
+   */
   private static RingGroupState told(
       RingGroupState state, View view, ImmutableList.Builder<RingGroupEffect> effects) {
     ImmutableSortedSet<NodeName> returned =

@@ -35,7 +35,7 @@ import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 
-/** Listens for clients. The first bytes of a connection tell gRPC from the JSON gateway. */
+/** Listens for clients. The first bytes of a connection distinguish gRPC from the JSON gateway. */
 public final class EtcdServer implements AutoCloseable {
   private static final int MAX_CONNECTIONS = 4096;
   private static final int MAX_STREAMS = 1024;

@@ -8,7 +8,7 @@ import io.systole.coordination.wire.ReplicaWire.Position;
 import io.systole.coordination.wire.ReplicaWire.StoreCommand;
 import java.util.function.BiConsumer;
 
-/** What a replica keeps on its disk. */
+/** The persistent state of a replica. */
 public record Copy(Position position, Store store) {
   public static final Copy EMPTY = new Copy(Position.getDefaultInstance(), Store.EMPTY);
 

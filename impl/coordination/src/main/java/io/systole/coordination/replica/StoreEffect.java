@@ -7,7 +7,7 @@ import io.systole.coordination.wire.ReplicaWire.JournalRecord;
 import io.systole.coordination.wire.ReplicaWire.ReplicaMessage;
 import io.systole.kernel.Durable;
 
-/** What a replica asks of the world. */
+/** The commands of a replica to its shell. */
 public sealed interface StoreEffect {
   record Multicast(ReplicaMessage message) implements StoreEffect {}
 

@@ -6,7 +6,7 @@ import io.systole.coordination.wire.ReplicaWire.StoreCommand;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.View;
 
-/** What happens to a replica. */
+/** The inputs of a replica. */
 public sealed interface StoreEvent {
   record ViewChanged(View view) implements StoreEvent {}
 

@@ -44,7 +44,7 @@ public record ViewRound(
         TreePMap.empty());
   }
 
-  /** Who numbers the entries. */
+  /** Returns the node that numbers the entries. */
   public NodeName leader() {
     return view.members().first();
   }

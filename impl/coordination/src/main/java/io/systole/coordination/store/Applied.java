@@ -9,7 +9,7 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * What a command has made of the store. One that fails changes nothing.
+ * The result of a command. A failed command leaves the store unchanged.
  *
  * @param answer of a transaction
  */

@@ -29,7 +29,7 @@ public record Store(
       new Store(
           1, TreePMap.empty(KeyRange.ORDER), TreePMap.empty(), TreePMap.empty(), Revisions.NONE, 0);
 
-  /** What a key or a lease counts besides its bytes. */
+  /** The bytes added to the size of each key and lease. */
   private static final int OVERHEAD = 128;
 
   public static Store of(StoreImage image) {

@@ -20,7 +20,7 @@ import java.util.Collection;
 
 /** Changes of keys that make one revision. Comparisons see the store as it was before. */
 final class Transaction {
-  /** What the reads of one transaction may return together. */
+  /** The maximum total size that the reads of one transaction may return. */
   private static final long MAX_READ_BYTES = 64 << 20;
 
   private final Store before;

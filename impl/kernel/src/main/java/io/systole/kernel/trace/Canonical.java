@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Canonical {
 
-  /** 64 bits are enough to tell the states of one run apart, and short enough to read. */
+  /** 64 bits are enough to distinguish the states of one run, and short enough to read. */
   private static final int DIGEST_DIGITS = 16;
 
   private final StringBuilder out;

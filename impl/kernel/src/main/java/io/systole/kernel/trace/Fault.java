@@ -4,7 +4,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedSet;
 import io.systole.kernel.NodeName;
 
-/** What the world did to a run. Each is a line of its own in the trace. */
+/** A fault that was injected into a run. Each has its own line in the trace. */
 public sealed interface Fault {
 
   /**

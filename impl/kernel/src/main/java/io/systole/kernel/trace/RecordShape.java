@@ -9,7 +9,7 @@ import java.util.Arrays;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** What the writer has to know of a record class; found once for each class. */
+/** The reflection data that the writer needs for a record class. It is computed once per class. */
 final class RecordShape {
 
   private static final ClassValue<RecordShape> SHAPES =
@@ -96,7 +96,7 @@ final class RecordShape {
         && components[index].isAnnotationPresent(OmittedIfEmpty.class);
   }
 
-  /** Whether it is one of a sealed interface's records, which only its name tells apart. */
+  /** Whether the record is a variant of a sealed interface, so that its name must be written. */
   boolean isVariant() {
     return variant;
   }

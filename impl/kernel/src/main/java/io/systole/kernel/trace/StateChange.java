@@ -6,7 +6,7 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 
 /**
- * What is different between two states of a machine, as a trace has them.
+ * One difference between two states of a machine in a trace.
  *
  * @param path from the whole to the part, such as {@code round.phases.n2}; empty for the whole
  * @param before {@link Json#MISSING} if there was nothing

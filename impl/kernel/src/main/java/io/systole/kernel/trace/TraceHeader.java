@@ -25,7 +25,7 @@ public record TraceHeader(
   /** The version that this code writes and reads. */
   public static final int VERSION = 1;
 
-  /** The constant that says that other processes of the run have traces of their own. */
+  /** The constant that marks a partial trace: other processes of the run have their own traces. */
   public static final String PART = "part";
 
   /** The constant that names the configured nodes, with spaces between them. */

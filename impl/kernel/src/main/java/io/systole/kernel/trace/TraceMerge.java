@@ -18,9 +18,9 @@ import java.util.regex.Pattern;
  * the order of each and in which no message is received before it was sent. Where that leaves a
  * choice, the traces go on by turns.
  *
- * <p>What makes no sense is left as it is, for {@link TraceReader} to say so. Traces of processes
- * that still run were read one after another, so that one may have received what another had not
- * yet sent when it was read: from there on the former is left out.
+ * <p>Invalid lines are kept, so that {@link TraceReader} reports them. Traces of processes that
+ * still run were read one after another, so that one may have received what another had not yet
+ * sent when it was read: from there on the former is left out.
  */
 public final class TraceMerge {
 
@@ -162,7 +162,7 @@ public final class TraceMerge {
     if (parts.stream().noneMatch(part -> part.cut)) {
       return waiting;
     }
-    // What they wait for was sent by a step that is left out.
+    // The remaining steps wait for messages from a step that was left out.
     parts.forEach(part -> part.cut = true);
     return Optional.empty();
   }

@@ -19,7 +19,7 @@ import java.util.TreeSet;
  */
 public final class TraceReader {
 
-  /** After so many problems the rest says nothing new. */
+  /** Further problems would add no information. */
   public static final int MAX_PROBLEMS = 100;
 
   private final List<TraceProblem> problems = new ArrayList<>();
@@ -172,7 +172,7 @@ public final class TraceReader {
     }
   }
 
-  /** What came from processes that this part of a trace does not have may be known there. */
+  /** Reports received messages that nobody sent. A partial trace may lack the sending process. */
   private void judgeUnknown() {
     for (Unknown received : unknown) {
       String[] id = received.message().split("/", -1);

@@ -53,7 +53,7 @@ record TraceShape(ImmutableMap<String, Kind> fields, ImmutableList<String> optio
               .buildOrThrow(),
           ImmutableList.of("initial", "refused", "digest"));
 
-  /** What a field has to be. */
+  /** The required type of a field. */
   enum Kind {
     ANY,
     TEXT,

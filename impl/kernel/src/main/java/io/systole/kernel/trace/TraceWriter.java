@@ -10,8 +10,8 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /**
- * Writes steps and faults as lines of JSON, in the order in which they are told. Not thread-safe:
- * who traces several event loops into one file gives it one line at a time.
+ * Writes steps and faults as JSON lines, in the order of the calls. Not thread-safe: callers that
+ * trace several event loops into one file must pass one line at a time.
  */
 public final class TraceWriter implements Trace {
 
