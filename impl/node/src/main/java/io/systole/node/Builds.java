@@ -6,9 +6,9 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * Which build of the program runs, and which is installed. The image has a file that was made from
- * the digests of all that it consists of; a process reads it when it starts, so that it can be told
- * later whether the image has been replaced under it.
+ * Identifies the running build and the installed build. The image has a file with an id computed
+ * from the digests of its contents. A process reads it at startup, so it can later detect that the
+ * image was replaced.
  */
 public final class Builds {
 
@@ -18,7 +18,7 @@ public final class Builds {
   /** The file in the image. */
   public static final String FILE = "build-id";
 
-  /** What a program without an image calls itself. */
+  /** The build id of a program that runs without an image. */
   public static final String DEVELOPMENT = "development";
 
   /** Read once, when the process begins. */
@@ -59,7 +59,7 @@ public final class Builds {
     var _ = ClassLoader.getSystemResource("in-no-jar");
   }
 
-  /** A build for people: the beginning of its digest tells it from others. */
+  /** Shortens a build id for display. The first digits of its digest identify it. */
   public static String brief(String build) {
     return build.replaceFirst("(-\\p{XDigit}{8})\\p{XDigit}+$", "$1");
   }

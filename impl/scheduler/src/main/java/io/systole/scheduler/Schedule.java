@@ -4,7 +4,7 @@ import io.systole.cib.graph.GraphDocument;
 import io.systole.xml.Element;
 
 /**
- * What one run of the scheduler decided.
+ * The result of one run of the scheduler.
  *
  * @param graph the actions that must run and what each waits for
  */

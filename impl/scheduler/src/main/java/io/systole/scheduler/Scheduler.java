@@ -5,9 +5,8 @@ import io.systole.xml.Element;
 /**
  * Decides what the cluster has to do. Pure: the same CIB and time give the same schedule.
  *
- * <p>A pipeline of phases, each a value that no one changes later: what the CIB says, what that
- * asks for, where resources go, what might be done, what of it must and can be done in which order,
- * and the graph of that.
+ * <p>A pipeline of phases, each a value that no one changes later: cluster state, preferences,
+ * assignment, possible actions, their ordering, and the graph.
  */
 public final class Scheduler {
 

@@ -13,7 +13,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** Brings faults about, until it is told to stop and to mend everything. */
+/** Injects faults until it is stopped, and then repairs them all. */
 final class Chaos {
 
   /** How far clocks are set: by what a time server mends, a wrong time zone, a wrong date. */
@@ -26,7 +26,7 @@ final class Chaos {
           Duration.ofDays(1),
           Duration.ofDays(-1));
 
-  /** Who is parted from whom. */
+  /** The shapes of a network partition. */
   private enum Parting {
     /** Any from any others. */
     TWO_SIDES,
@@ -34,7 +34,7 @@ final class Chaos {
     ONE_ALONE,
     /** Each from each. */
     ALL_ALONE,
-    /** One side does not hear the other, which hears it. */
+    /** Messages between the two sides are lost in one direction. */
     ONE_DIRECTION
   }
 

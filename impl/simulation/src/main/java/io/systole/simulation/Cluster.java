@@ -6,7 +6,7 @@ import io.systole.kernel.Trace;
 import java.util.SortedMap;
 
 /**
- * What all parts of one run share.
+ * The objects that all parts of one run share.
  *
  * @param chances decide everything but the network, which draws for itself
  * @param remotes filled once, before the run begins

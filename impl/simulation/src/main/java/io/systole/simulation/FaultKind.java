@@ -8,17 +8,17 @@ public enum FaultKind {
   NODE_PAUSE,
   /** Nodes are parted. */
   PARTITION,
-  /** One node does not hear another. */
+  /** One node does not receive the messages of another. */
   LINK_CUT,
-  /** What a node sends and hears is late for a while. */
+  /** Messages from and to a node are delayed for a while. */
   CLOG,
-  /** What a node has just sent is lost. */
+  /** The messages that a node has just sent are lost. */
   MESSAGE_LOSS,
   /** A daemon is killed. */
   DAEMON_KILL,
   /** All daemons but the executor are killed, as when they share a process. */
   CORE_KILL,
-  /** What a node's daemons send to each other is late for a while. */
+  /** Messages between a node's daemons are delayed for a while. */
   SOCKETS_SLOW,
   /** An executor or a fencer receives no epochs for a while. */
   EPOCHS_MISSED,

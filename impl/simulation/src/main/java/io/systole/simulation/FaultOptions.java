@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What may go wrong in a run.
+ * The faults that a run may have.
  *
  * @param kinds faults are drawn from these
  * @param between the average time between two faults

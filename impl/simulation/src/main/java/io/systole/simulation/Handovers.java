@@ -26,9 +26,10 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What the machines of a node hand to each other. An event that comes from another machine must be
- * one that this machine has asked for, with the same epoch and the same arguments. The
- * specifications assume that; the shells, the codecs and the sockets in between have to make it so.
+ * Checks the events that the machines of a node pass to each other. An event that comes from
+ * another machine must be one that this machine has asked for, with the same epoch and the same
+ * arguments. The specifications assume that; the shells, the codecs and the sockets in between have
+ * to make it so.
  */
 final class Handovers {
 

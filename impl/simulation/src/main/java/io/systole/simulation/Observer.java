@@ -141,8 +141,8 @@ final class Observer implements Trace {
   }
 
   /**
-   * Under this name it is checked whose devices are taken. A fencer that was restarted has heard of
-   * no epoch yet, and has to take its own node's devices even so; to fence is another matter.
+   * The name under which the epoch of device updates is checked. A restarted fencer has no epoch
+   * yet but must accept its own node's devices. Fencing requests are checked separately.
    */
   private String devices() {
     return name + " devices";

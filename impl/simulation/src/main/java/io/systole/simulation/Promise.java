@@ -1,6 +1,6 @@
 package io.systole.simulation;
 
-/** What must never be broken; the promises of ARCHITECTURE.md, by their numbers there. */
+/** The promises of ARCHITECTURE.md, with their numbers there. */
 public enum Promise {
   /** 1: a resource that may run once never runs on two nodes. */
   RUNS_ONCE,
@@ -12,7 +12,7 @@ public enum Promise {
   REPLICAS_AGREE,
   /** 4: a coordinator that has been replaced decides nothing. */
   NO_STALE_COORDINATOR,
-  /** 5: a finished fencing operation stays finished, and every client hears the same of it. */
+  /** 5: a finished fencing operation stays finished, and every client receives the same result. */
   FENCING_STAYS_FINISHED,
   /** 6: no input crashes a daemon. */
   NOTHING_CRASHES,
@@ -24,7 +24,7 @@ public enum Promise {
   UNFENCED_BEFORE_START,
   /** The simulator's own duty: a fault that stays has an effect. */
   FAULTS_TAKE_EFFECT,
-  /** What the specifications assume: a shell passes on events and effects, and adds none. */
+  /** The assumption of the specifications: a shell passes on events and effects, and adds none. */
   SHELLS_ARE_FAITHFUL,
 
   /** Once faults have stopped, the cluster comes to rest with all of its resources running. */

@@ -23,8 +23,8 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /**
- * Checks the promises with an eye that sees all nodes at once. It is told of every step and of
- * every thing that really happens, and never asks a machine what it thinks of itself.
+ * Checks the promises with a global view of all nodes. It receives every step and every real event,
+ * and never relies on a machine's own state.
  */
 final class Promises {
 
@@ -124,7 +124,7 @@ final class Promises {
         .forEach((of, changes) -> changes.forEach(change -> isIn(change, of, epoch, present)));
   }
 
-  /** A client was told that its change is done. */
+  /** Records that a change was acknowledged to a client. */
   void changeAcknowledged(String change, Epoch epoch) {
     handle(ClusterStep.of(ClusterStep.Kind.ACKNOWLEDGE, "", change).in(epoch));
     acknowledged.computeIfAbsent(epoch, e -> new TreeSet<>()).add(change);
@@ -177,7 +177,7 @@ final class Promises {
     openings.add(epoch);
   }
 
-  /** A process heard of an epoch, by whatever way. */
+  /** Records that a process has learned of an epoch, by any route. */
   void epochHeard(String process, Epoch epoch) {
     handle(ClusterStep.of(ClusterStep.Kind.HEAR, process, "").in(epoch));
     highestHeard.merge(process, epoch, (a, b) -> a.compareTo(b) >= 0 ? a : b);
@@ -206,7 +206,7 @@ final class Promises {
     epochHeard(process, epoch);
   }
 
-  /** A node has booted: what its daemons had heard is gone with the life before. */
+  /** Records a boot, which erases the epochs that the node's daemons had seen. */
   void forgot(String process) {
     handle(ClusterStep.of(ClusterStep.Kind.FORGET, process, ""));
     highestHeard.remove(process);
@@ -226,7 +226,7 @@ final class Promises {
     }
   }
 
-  /** A fencer begins without a history; what it had finished it will hear of from the others. */
+  /** A fencer starts without a history. It receives its finished operations from the others. */
   void fencerStarted(String process) {
     finished.remove(process);
   }
@@ -246,7 +246,7 @@ final class Promises {
     }
   }
 
-  /** A client was told how an operation ended. */
+  /** Records that a client has received the result of an operation. */
   void fencingTold(String to, FencingRecord record) {
     record.conclusion().ifPresent(c -> fencingTold(to, record, c));
   }

@@ -1,6 +1,6 @@
 package io.systole.simulation;
 
-/** What is left to chance; each draws for itself, so that one draw more moves no others. */
+/** The independent random streams. An extra draw from one does not shift the others. */
 enum RandomStream {
   /** Which faults strike, and when. */
   CHAOS,
@@ -8,11 +8,11 @@ enum RandomStream {
   POWER,
   /** How long daemons take. */
   DAEMONS,
-  /** What agents do. */
+  /** The behaviour of agents. */
   AGENTS,
   /** How long disks take. */
   DISKS,
-  /** What administrators want. */
+  /** The requests of administrators. */
   CLIENTS,
   /** Which fault stays, and where. */
   SICKNESS

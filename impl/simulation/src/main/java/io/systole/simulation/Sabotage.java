@@ -22,12 +22,12 @@ public interface Sabotage {
     return request;
   }
 
-  /** Whether power switches say that they did what they did not. */
+  /** Whether power switches report success without switching. */
   default boolean switchesLie() {
     return false;
   }
 
-  /** Whether disks say that they have stored what a crash then shows they have not. */
+  /** Whether disks confirm writes that a crash then loses. */
   default boolean disksLie() {
     return false;
   }

@@ -20,8 +20,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What a specification assumes of the shell around one machine: timers run as they were asked to,
- * "stored" comes after the disk has it, and nothing acts before the journal is written.
+ * Checks the assumptions that a specification makes about a machine's shell: timers fire as
+ * requested, "stored" follows the write to disk, and nothing acts before the journal is written.
  */
 final class ShellContract {
 
@@ -46,7 +46,7 @@ final class ShellContract {
     this.time = time;
   }
 
-  /** What is wrong with the event of this step, if anything is. */
+  /** Returns the violation by this step's event, if any. */
   Optional<String> stepped(Trace.TracedStep step) {
     Optional<String> fault =
         switch (step.event()) {
@@ -68,7 +68,7 @@ final class ShellContract {
     return fault;
   }
 
-  /** What is wrong with the start of an agent now, if anything is. */
+  /** Returns the violation by starting an agent now, if any. */
   Optional<String> agentStarted(boolean activates) {
     if (disk.appends() == appendsWhenAsked) {
       return Optional.of("runs an agent before the journal is written");

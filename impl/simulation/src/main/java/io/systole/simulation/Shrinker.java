@@ -24,7 +24,7 @@ final class Shrinker<T> {
     this.attempts = attempts;
   }
 
-  /** What is left of items that fail all together. */
+  /** Reduces a failing list of items to a smaller list that still fails. */
   ImmutableList<T> shrink(ImmutableList<T> all) {
     ImmutableList<T> left = stillFails(ImmutableList.of()) ? ImmutableList.of() : all;
     int parts = 2;

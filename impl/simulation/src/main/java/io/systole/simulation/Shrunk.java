@@ -38,7 +38,7 @@ public record Shrunk(
     return new Shrunk(all, left, breaks(options, left).orElse(broken));
   }
 
-  /** What a schedule breaks if nothing strikes but these. */
+  /** Returns the promise that a schedule breaks with only these faults, if any. */
   static Optional<BrokenPromise> breaks(
       SimulationOptions options, ImmutableList<ScheduledFault> strikes) {
     ImmutableSortedSet<Integer> kept =

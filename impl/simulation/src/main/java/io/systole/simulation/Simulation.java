@@ -160,7 +160,7 @@ public final class Simulation {
   }
 
   /**
-   * Runs until the cluster is at rest and tells how long that took.
+   * Runs until the cluster has converged, and returns the time taken.
    *
    * @throws BrokenPromise if it takes longer than {@code longest}
    */

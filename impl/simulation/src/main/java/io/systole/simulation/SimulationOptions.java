@@ -18,7 +18,7 @@ import java.time.Duration;
  * @param spared the numbers of the strikes that do not come
  * @param hashed whether the run is hashed, so that it can be compared with another
  * @param sabotage what is broken on purpose
- * @param trace where every step is told
+ * @param trace receives every step
  */
 public record SimulationOptions(
     long seed,

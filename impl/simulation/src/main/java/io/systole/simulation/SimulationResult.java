@@ -14,7 +14,7 @@ public record SimulationResult(
     long seed, long events, Activity activity, Duration converged, String hash) {
 
   /**
-   * What the cluster had to do in a run.
+   * The amount of work that the cluster did in a run.
    *
    * @param acknowledged changes of the configuration that were acknowledged
    * @param starts of resources that were begun

@@ -16,10 +16,7 @@ import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 import java.util.logging.SimpleFormatter;
 
-/**
- * What happened last, for a person to read, and a hash over all that happened, by which two runs
- * are compared.
- */
+/** Keeps the latest events as readable text, and a hash of all events to compare two runs. */
 final class Story {
 
   private static final int LONGEST_LINE = 400;

@@ -12,13 +12,13 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * What is really true of nodes and resources, which no daemon can look at but through agents.
+ * The true state of nodes and resources. Daemons see it only through agents.
  *
  * <p>A node <em>holds</em> a resource from the moment its start begins until a stop has succeeded,
  * the power was cut, or the resource has gone without leaving anything behind; whether it really
- * runs is another matter. An agent that looks says "not running" where nothing is held and nowhere
- * else, which is what Pacemaker asks of agents. After a crash the node holds nothing, but nobody
- * knows: it is <em>suspected</em> until it was fenced or has booted again.
+ * runs is another matter. A monitor reports "not running" where nothing is held and nowhere else,
+ * which is what Pacemaker asks of agents. After a crash the node holds nothing, but nobody knows:
+ * it is <em>suspected</em> until it was fenced or has booted again.
  */
 final class World {
 
@@ -138,7 +138,7 @@ final class World {
     off(node);
   }
 
-  /** Power was cut by a switch that says so. */
+  /** A switch has cut the power and reported success. */
   void fenced(NodeName node) {
     promises.handle(ClusterStep.of(ClusterStep.Kind.FENCE, node, ""));
     story.told("power of " + node + " is cut; it held " + of(held, node));
@@ -153,7 +153,7 @@ final class World {
     return fencings;
   }
 
-  /** The node runs again and holds nothing, which it can say itself. */
+  /** The node has booted. It holds nothing, and can report that itself. */
   void booted(NodeName node) {
     promises.handle(ClusterStep.of(ClusterStep.Kind.BOOT, node, ""));
     of(suspected, node).clear();

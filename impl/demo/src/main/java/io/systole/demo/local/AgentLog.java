@@ -13,9 +13,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * What agents did, as they logged it themselves: a line is the time in milliseconds since 1970, the
- * node, the resource and the event. A start is logged before the resource becomes active and a stop
- * after it has ended, so that what is never seen to overlap did not overlap.
+ * The log that the agents write. A line has the time in milliseconds since 1970, the node, the
+ * resource and the event. A start is logged before the resource becomes active, and a stop after it
+ * has ended. So two runs that do not overlap in the log did not overlap.
  */
 public record AgentLog(ImmutableList<Entry> entries) {
 
@@ -45,7 +45,7 @@ public record AgentLog(ImmutableList<Entry> entries) {
     return new AgentLog(entries.build());
   }
 
-  /** The line that says that a node's power was cut, so that nothing runs there any more. */
+  /** Returns the line that records a power cut, after which nothing runs on the node. */
   public static String powerOffLine(String node, long wallMillis) {
     return wallMillis + " " + node + " " + EVERY + " power-off\n";
   }
@@ -81,7 +81,7 @@ public record AgentLog(ImmutableList<Entry> entries) {
             active.computeIfAbsent(entry.resource(), r -> new TreeSet<>()).remove(entry.node());
         case "power-off" -> active.values().forEach(nodes -> nodes.remove(entry.node()));
         default -> {
-          // Other events say nothing about where a resource is active.
+          // Other events do not change where a resource is active.
         }
       }
     }

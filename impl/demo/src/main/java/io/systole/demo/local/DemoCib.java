@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * What a cluster on one machine is to run: a group of a resource and an HTTP service, a clone on
+ * The configuration of the demo cluster: a group of a resource and an HTTP service, a clone on
  * every node, agents of Pacemaker where they are installed, and a fence device for each node.
  */
 public final class DemoCib {
@@ -18,7 +18,7 @@ public final class DemoCib {
   public static final String GROUP = "shop";
   public static final String CLONE = "everywhere";
 
-  /** What may run on many nodes at once. */
+  /** The resources that may run on several nodes at once. */
   public static final ImmutableSet<String> EVERYWHERE = ImmutableSet.of("probe");
 
   private static final Path FIELD_DUMMY = Path.of("/usr/lib/ocf/resource.d/heartbeat/Dummy");

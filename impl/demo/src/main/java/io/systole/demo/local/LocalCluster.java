@@ -31,7 +31,7 @@ public final class LocalCluster implements AutoCloseable {
 
   private static final Duration LOOK_AGAIN = Duration.ofMillis(50);
 
-  /** What a role's log has of each. */
+  /** The text that marks a schema violation in a role's log. */
   private static final String WRONG_WORD = "schema-violation: ";
 
   private static final Duration ORDERLY_STOP = Duration.ofSeconds(20);
@@ -137,7 +137,7 @@ public final class LocalCluster implements AutoCloseable {
     return new ClusterClient(node.folder().resolve("run"));
   }
 
-  /** What daemons have said so far that their grammars do not allow, as their logs tell it. */
+  /** Returns the schema violations that the daemons have logged so far. */
   public ImmutableList<String> wrongWords() throws IOException {
     ImmutableList.Builder<String> found = ImmutableList.builder();
     for (LocalNode node : layout.nodes()) {

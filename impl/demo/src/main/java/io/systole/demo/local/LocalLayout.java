@@ -140,10 +140,10 @@ public record LocalLayout(
   }
 
   /**
-   * What powers a node on, or with the word {@code again} starts its supervisor again, while its
-   * daemons and what they started may still be there. All that runs on the node, agents and
-   * services included, carries the cluster's and the node's name and this boot's mark in its
-   * environment, by which it is found when power is cut.
+   * Returns the script that powers a node on. With the argument {@code again} it restarts only the
+   * supervisor, while the daemons may still run. Every process of the node, including agents and
+   * services, has the cluster name, node name and boot mark in its environment. A power cut finds
+   * the processes by these.
    */
   private String startScript(LocalNode node) {
     return String.format(

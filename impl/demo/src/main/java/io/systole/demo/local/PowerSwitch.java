@@ -28,7 +28,7 @@ public final class PowerSwitch {
     this.cluster = cluster;
   }
 
-  /** What the mark of any boot of a node begins with. */
+  /** Returns the prefix that all boot marks of a node share. */
   static String markOf(String cluster, String node) {
     return cluster + "/" + node + "/";
   }

@@ -52,7 +52,7 @@ public final class LoginRules {
     OTHER
   }
 
-  /** What is remembered of an address. */
+  /** The login state of one client address. */
   private static final class Address {
     final Semaphore turn = new Semaphore(1, true);
     int connections;
@@ -151,7 +151,7 @@ public final class LoginRules {
       }
     }
 
-    /** The password was right; tells whether there is room for one more session. */
+    /** Records a correct password. Returns whether the session limit admits this session. */
     public boolean succeeded() {
       synchronized (LoginRules.this) {
         address.failures = 0;

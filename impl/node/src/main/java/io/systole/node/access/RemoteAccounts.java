@@ -21,19 +21,19 @@ import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.PBEKeySpec;
 
 /**
- * Who may log in from other machines: a file of lines {@code USER:ITERATIONS:SALT:HASH}, the last
- * two in base64, by PBKDF2 with HMAC-SHA-256. It is read at each login, so that a change counts at
- * once. What a user may do then, the ACLs of the CIB say.
+ * The accounts that may log in from other machines: a file of lines {@code
+ * USER:ITERATIONS:SALT:HASH}, the last two in base64, by PBKDF2 with HMAC-SHA-256. It is read at
+ * each login, so that a change counts at once. The ACLs of the CIB decide what a user may do.
  */
 public final class RemoteAccounts {
 
-  /** Of new accounts; a line says how many its own hash has. */
+  /** The iteration count for new accounts. Each line records the count of its own hash. */
   private static final int ITERATIONS = 600_000;
 
   private static final int MAX_ITERATIONS = 10_000_000;
   private static final int BYTES = 32;
 
-  /** What is compared with where there is no account at all. */
+  /** The dummy entry that passwords are compared with when no account exists. */
   private static final String NOBODY = "nobody:" + ITERATIONS + ":AAAA:AAAA";
 
   private static final int MAX_REMEMBERED = 1024;

@@ -33,9 +33,9 @@ import javax.net.ssl.SSLServerSocket;
 import javax.net.ssl.TrustManagerFactory;
 
 /**
- * TLS by certificates in both directions: a client without one that the node's authority has signed
- * does not come to the login. Or, where the node's configuration says so, without any: that keeps
- * what is said from those who listen, and not from those who stand in between.
+ * TLS with certificates in both directions: a client needs one signed by the node's authority to
+ * reach the login. The configuration can also select TLS without certificates. That protects
+ * against eavesdropping, but not against a man in the middle.
  */
 public final class RemoteTls {
 

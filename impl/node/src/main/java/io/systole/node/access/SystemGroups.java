@@ -18,7 +18,7 @@ public final class SystemGroups {
   /**
    * A user with his groups. Waits if the system has to be asked.
    *
-   * @throws IpcException if the lists are about groups, and the system can't tell who is in them
+   * @throws IpcException if the lists are about groups, and the lookup of their members fails
    */
   public static CibUser user(String name, Cib cib) throws IpcException {
     return user(name, "", cib, Memberships.system().of(name));

@@ -35,7 +35,7 @@ final class ConfigurationReader {
 
   private static final int MAX_PORT = 65_535;
 
-  /** Most faults that are told besides the first one. */
+  /** The maximum number of faults reported after the first. */
   private static final int MAX_OTHERS = 5;
 
   private final Path file;
@@ -66,8 +66,7 @@ final class ConfigurationReader {
   }
 
   private static String words(Finding fault) {
-    // A regular expression tells an administrator nothing; the reference page has the type in
-    // words.
+    // A regular expression does not help an administrator. The reference page describes the type.
     boolean plain = !fault.remedy().isEmpty() && !fault.remedy().contains("regular expression");
     return "line "
         + fault.line()
@@ -159,7 +158,7 @@ final class ConfigurationReader {
         EngineType.JGROUPS, votes, engine.flag("two-node"), engine.path("key-file"), members);
   }
 
-  /** Corosync's own file says all there is to say of the nodes and of the quorum. */
+  /** Reads the nodes and the quorum settings, which come only from {@code corosync.conf}. */
   private static Engine corosync(ConfigurationElement engine) throws ConfigurationException {
     engine.allowAttributes("type", "corosync-conf");
     engine.allowChildren();

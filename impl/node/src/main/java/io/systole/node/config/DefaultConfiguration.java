@@ -42,7 +42,7 @@ public final class DefaultConfiguration {
     }
   }
 
-  /** What stands in for a file that does not exist; empty if nothing does. */
+  /** Returns the default configuration for a missing file, or empty if there is none. */
   static Optional<Element> inPlaceOf(Path file) throws ConfigurationException {
     if (!file.equals(FILE) || !Files.exists(CorosyncConf.DEFAULT)) {
       return Optional.empty();

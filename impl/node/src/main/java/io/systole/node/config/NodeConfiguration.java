@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * What a node is told at its start, by {@code systole.xml}. All paths are absolute.
+ * The startup settings of a node, from {@code systole.xml}. All paths are absolute.
  *
  * @param file where it was read
  * @param cluster the cluster's name

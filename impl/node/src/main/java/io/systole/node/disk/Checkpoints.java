@@ -21,8 +21,9 @@ import java.util.stream.Stream;
 
 /**
  * Copies of the configuration where Pacemaker's front ends look for them: {@code cib.xml}, and
- * those before it as {@code cib-N.raw}. Front ends also replace and delete {@code cib.xml}. To tell
- * that, a record lists the digests that the file may have; it is true at each moment of a write.
+ * those before it as {@code cib-N.raw}. Front ends also replace and delete {@code cib.xml}. To
+ * detect that, a record lists the digests that the file may have; it is true at each moment of a
+ * write.
  */
 public final class Checkpoints {
   /** Where Pacemaker keeps its CIB. */
@@ -38,7 +39,7 @@ public final class Checkpoints {
   private final Path record;
   private Optional<Written> written = Optional.empty();
 
-  /** What has become of {@code cib.xml}. */
+  /** The state in which {@code cib.xml} was found. */
   public enum Finding {
     /** Nothing is written without the folder. */
     NO_FOLDER,

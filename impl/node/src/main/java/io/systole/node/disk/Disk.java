@@ -39,7 +39,7 @@ public interface Disk {
   /** A file that stays the same when it is renamed. */
   interface OpenFile extends Closeable {
 
-    /** What was appended outlives the process, but not a loss of power. */
+    /** Appends bytes. They survive the end of the process, but not a power loss. */
     void append(byte[] bytes) throws IOException;
 
     long size() throws IOException;

@@ -20,7 +20,7 @@ public final class NodeFolders {
 
   public static final String TRACE_SUFFIX = ".ndjson";
 
-  /** What the daemons keep in the state folder. */
+  /** The entries that the daemons keep in the state folder. */
   private static final ImmutableSet<String> OURS =
       ImmutableSet.of("cib", "cib-history", "executor", "secrets");
 

@@ -65,7 +65,7 @@ public final class HiddenSecrets {
   }
 
   /**
-   * @param secret whether the values in it are secrets, as something around it says
+   * @param secret whether the values in it are secrets, because of an enclosing element
    */
   private static Element element(Element element, boolean secret) {
     boolean here = secret || isSecretPair(element) || isSecretChange(element);
@@ -88,7 +88,9 @@ public final class HiddenSecrets {
             element.child("change-result").flatMap(all -> all.children().stream().findFirst()));
   }
 
-  /** Only the path, or what the element is afterwards, says whose value changes. */
+  /**
+   * Whether a change affects a secret. Only its path or its resulting element names the parameter.
+   */
   private static boolean isSecretChange(String path, Optional<Element> result) {
     return SecretNames.isSecret(path)
         || result

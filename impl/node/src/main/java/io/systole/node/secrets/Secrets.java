@@ -21,10 +21,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Values of parameters that are not for the CIB, which everybody may read who may read the CIB. The
- * CIB says {@link #ELSEWHERE} in their place, and each node has them in files of its own: {@code
- * secrets/RESOURCE/PARAMETER}, with {@code PARAMETER.sign} beside it, the MD5 digest of the value
- * in hexadecimal, as Pacemaker has them.
+ * Parameter values that are kept out of the CIB, where every reader of the CIB would see them. The
+ * CIB has {@link #ELSEWHERE} in their place. Each node stores them as Pacemaker does: the value in
+ * {@code secrets/RESOURCE/PARAMETER}, and its hexadecimal MD5 digest in {@code PARAMETER.sign}.
  *
  * <p>Source: cibsecret(8) of Pacemaker.
  */
@@ -86,7 +85,7 @@ public final class Secrets {
     return folder;
   }
 
-  /** The parameters with the values in place of what says that they are elsewhere. */
+  /** Returns the parameters with each {@link #ELSEWHERE} replaced by the secret value. */
   public ImmutableSortedMap<String, String> reveal(
       String resource, ImmutableSortedMap<String, String> parameters) throws SecretException {
     if (!parameters.containsValue(ELSEWHERE)) {

@@ -65,7 +65,7 @@ public record AttributeTable(
     return new AttributeTable(values, marks, SortedCollections.with(boots, node, boot));
   }
 
-  /** What both know together. Commutative, associative and idempotent. */
+  /** Merges two tables. The operation is commutative, associative and idempotent. */
   public AttributeTable merge(AttributeTable other) {
     return new AttributeTable(
         merge(values, other.values, AttributeValue::merge),

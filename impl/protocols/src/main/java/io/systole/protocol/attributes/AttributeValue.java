@@ -5,7 +5,7 @@ import java.util.Comparator;
 import java.util.Optional;
 
 /**
- * What an attribute is, or that it was deleted.
+ * The value of an attribute, or a record of its deletion.
  *
  * @param text absent for one that was deleted; it is remembered so that an older value on another
  *     node does not come back

@@ -3,7 +3,7 @@ package io.systole.protocol.attributes;
 import io.systole.kernel.Sends;
 import java.util.Optional;
 
-/** What an attribute manager asks of the world. */
+/** The commands of an attribute manager to its shell. */
 public sealed interface AttributesEffect {
 
   /** Send to all members, this one included. */
@@ -17,6 +17,6 @@ public sealed interface AttributesEffect {
   record ReplyToClient(long handle, Optional<AttributesRefusal> refusal)
       implements AttributesEffect {}
 
-  /** Tell all who have subscribed of a value, or that there is none any more. */
+  /** Notify all subscribers of a new value or a deletion. */
   record NotifySubscribers(AttributeKey key, Optional<String> text) implements AttributesEffect {}
 }

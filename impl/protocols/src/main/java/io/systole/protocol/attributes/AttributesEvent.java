@@ -3,7 +3,7 @@ package io.systole.protocol.attributes;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.View;
 
-/** What happens to an attribute manager. */
+/** The inputs of an attribute manager. */
 public sealed interface AttributesEvent {
 
   /** The engine gave a view of the group {@code attributes}. */

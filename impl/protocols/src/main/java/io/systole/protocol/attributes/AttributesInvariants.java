@@ -5,7 +5,7 @@ import static io.systole.kernel.Invariants.invariant;
 import io.systole.kernel.Invariants;
 import io.systole.protocol.attributes.AttributesState.Gathering;
 
-/** What is true of every attribute manager at any time. */
+/** The invariants of an attribute manager. */
 public final class AttributesInvariants {
 
   public static final Invariants<AttributesState> ALL =

@@ -28,10 +28,10 @@ import java.util.Optional;
  * then on each change is applied where it is delivered, in agreed order, so they stay the same. A
  * change of a client is applied once, however many views it takes to be delivered.
  *
- * <p>Promised: members of a view that have heard the same have the same values; a change that was
- * answered is in them as long as one node lives that has applied it; within a partition an
- * increment counts once; a member has no values of an earlier boot. The specification is in {@code
- * spec/attributes}.
+ * <p>Promised: members of a view that have received the same messages have the same values; a
+ * change that was answered is in them as long as one node lives that has applied it; within a
+ * partition an increment counts once; a member has no values of an earlier boot. The specification
+ * is in {@code spec/attributes}.
  */
 public final class AttributesMachine
     implements Machine<AttributesState, AttributesEvent, AttributesEffect> {
@@ -49,7 +49,7 @@ public final class AttributesMachine
     };
   }
 
-  /** Own changes that may be lost are said again. */
+  /** Begins a view. This node's pending changes may have been lost, so they are sent again. */
   private static Step<AttributesState, AttributesEffect> beginView(
       AttributesState state, View view) {
     Gathering gathering = Gathering.of(Optional.of(view), view.members());
@@ -205,7 +205,7 @@ public final class AttributesMachine
         : state;
   }
 
-  /** Tells what has changed, and those whose changes are in it. */
+  /** Notifies subscribers of changed values, and answers the clients whose changes were applied. */
   private static ImmutableList<AttributesEffect> effects(
       AttributesState before, AttributesState after, Optional<AttributesRefusal> refusal) {
     ImmutableList.Builder<AttributesEffect> effects = ImmutableList.builder();

@@ -2,7 +2,7 @@ package io.systole.protocol.attributes;
 
 import io.systole.kernel.ViewId;
 
-/** What attribute managers say to each other in the group {@code attributes}. */
+/** The messages between attribute managers, in the group {@code attributes}. */
 public sealed interface AttributesMessage {
 
   /**
@@ -13,7 +13,7 @@ public sealed interface AttributesMessage {
   record Change(ChangeMark mark, AttributeEdit edit) implements AttributesMessage {}
 
   /**
-   * What the sender knew when a view began.
+   * The sender's table at the beginning of a view.
    *
    * @param view the one that is meant: a late snapshot for another view is none for this one
    */

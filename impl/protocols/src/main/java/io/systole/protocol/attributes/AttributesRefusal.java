@@ -12,6 +12,6 @@ public enum AttributesRefusal implements Refusal {
   NOT_A_MEMBER,
   /** The snapshot is of another view, or the second of its sender. */
   STALE_SNAPSHOT,
-  /** The change was applied before, or one before it is missing and will be said again with it. */
+  /** The change was already applied, or an earlier one is missing. The sender then repeats both. */
   OUT_OF_TURN
 }

@@ -9,7 +9,7 @@ import io.systole.protocol.attributes.AttributesEvent.ChangeRequested;
 import java.util.Optional;
 
 /**
- * What one attribute manager knows.
+ * The state of one attribute manager.
  *
  * @param self this node
  * @param incarnation of this process; it is raised above those before it when a view begins
@@ -30,7 +30,7 @@ public record AttributesState(
   public static final int MAX_PENDING = 4096;
 
   /**
-   * The beginning of a view, until all have said what they know. Changes wait for it, so that all
+   * The beginning of a view, until all snapshots have arrived. Changes wait for it, so that all
    * apply them to the same values.
    *
    * @param view absent before the first

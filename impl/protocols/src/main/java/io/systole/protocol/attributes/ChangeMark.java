@@ -22,8 +22,8 @@ public record ChangeMark(long incarnation, long sequence) implements Comparable<
   }
 
   /**
-   * Whether {@code change} is the next to be applied. One that leaves a gap is not: what it skips
-   * was lost with a view, and its sender says all of it again in the next.
+   * Whether {@code change} is the next to be applied. One that leaves a gap is not: the missing
+   * changes were lost with a view, and the sender repeats them all in the next.
    */
   boolean isFollowedBy(ChangeMark change) {
     return change.incarnation == incarnation

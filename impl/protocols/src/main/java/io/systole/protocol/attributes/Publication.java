@@ -8,7 +8,7 @@ import java.util.Optional;
  * Whether and when the changes of an attribute go into the CIB.
  *
  * @param isPrivate whether they never do
- * @param delayMillis how long they are gathered first (dampening); empty if nobody has said
+ * @param delayMillis how long they are gathered first (dampening); empty if no client has set it
  */
 public record Publication(boolean isPrivate, Optional<Long> delayMillis)
     implements Comparable<Publication> {
@@ -44,7 +44,9 @@ public record Publication(boolean isPrivate, Optional<Long> delayMillis)
     return message.attribute("delay", delayMillis.map(String::valueOf));
   }
 
-  /** What holds after this was asked for an attribute that had {@code old}. */
+  /**
+   * Returns the settings that result when this is requested for an attribute that had {@code old}.
+   */
   Publication after(Publication old) {
     return new Publication(isPrivate || old.isPrivate, delayMillis.or(old::delayMillis));
   }

@@ -8,22 +8,22 @@ import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.Sends;
 
-/** What a replica wants done. */
+/** The commands of a replica to its shell. */
 public sealed interface CibEffect {
 
   /** Send to all members of the group. */
   record Multicast(CibMessage message) implements CibEffect, Sends {}
 
   /**
-   * Put this on stable storage and say so by {@link CibEvent.Stored} or {@link
-   * CibEvent.StoringFailed}. One is under way at a time.
+   * Write this to stable storage, and answer with {@link CibEvent.Stored} or {@link
+   * CibEvent.StoringFailed}. Only one write runs at a time.
    *
-   * <p>It does not carry the mark of a durable effect: nothing has to wait for it but what the
-   * replica itself holds back until it hears of it. So many changes share one write.
+   * <p>This effect is not marked as durable. The replica itself holds back the effects that depend
+   * on the write, until the answer arrives. So many changes can share one write.
    */
   record Store(StoredCib stored) implements CibEffect {}
 
-  /** Storing failed; say {@link CibEvent.StoringRetried} after a while. */
+  /** Storing failed; report {@link CibEvent.StoringRetried} after a while. */
   record RetryStoring() implements CibEffect {}
 
   /** The change is done: in the CIB of all, and if it is about the configuration, to stay. */
@@ -32,7 +32,7 @@ public sealed interface CibEffect {
   /**
    * The change is not done and will not be.
    *
-   * @param cause for programs; with {@link CibRefusal#EDIT_REFUSED} the rest says more
+   * @param cause for programs; with {@link CibRefusal#EDIT_REFUSED} {@code why} has the details
    */
   record TellRefused(long request, CibRefusal cause, EditResult.Refused why) implements CibEffect {
 

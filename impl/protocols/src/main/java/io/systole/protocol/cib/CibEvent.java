@@ -9,10 +9,10 @@ import io.systole.kernel.View;
 import io.systole.kernel.ViewId;
 import java.util.Optional;
 
-/** What happens to a replica. */
+/** The inputs of a replica. */
 public sealed interface CibEvent {
 
-  /** The engine tells who is there. Whatever was under way has ended. */
+  /** The engine reports a new view. Any round in progress has ended. */
   record ViewChanged(View view) implements CibEvent {}
 
   /** The engine is gone. */
@@ -50,10 +50,10 @@ public sealed interface CibEvent {
    */
   record ChangeProposed(long request, CibChange change) implements CibEvent {}
 
-  /** What {@link CibEffect.Store} asked for is on stable storage. */
+  /** The CIB of {@link CibEffect.Store} is on stable storage. */
   record Stored(StoredCib stored) implements CibEvent {}
 
-  /** What {@link CibEffect.Store} asked for is not on stable storage; the old is still there. */
+  /** The write of {@link CibEffect.Store} failed. The previous CIB is still stored. */
   record StoringFailed(String reason) implements CibEvent {}
 
   /**

@@ -6,7 +6,7 @@ import io.systole.kernel.Epoch;
 import io.systole.kernel.Invariants;
 import io.systole.protocol.cib.CibState.Mode;
 
-/** What must be true of every state of a replica. */
+/** The invariants of a replica. */
 public final class CibInvariants {
 
   public static final Invariants<CibState> ALL =

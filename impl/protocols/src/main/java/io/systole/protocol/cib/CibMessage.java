@@ -10,7 +10,7 @@ import io.systole.kernel.ViewId;
 import io.systole.xml.Digest;
 import java.util.Optional;
 
-/** What replicas say to each other, in agreed order. */
+/** The messages between replicas, which are delivered in agreed order. */
 public sealed interface CibMessage {
 
   /** The epoch that the message belongs to. An epoch belongs to one view. */
@@ -39,7 +39,7 @@ public sealed interface CibMessage {
   }
 
   /**
-   * The sender takes no changes until the round has ended, and says what it has.
+   * The summary of the sender's CIB. The sender accepts no changes until the round has ended.
    *
    * @param promised whether the epoch is on its stable storage, so that it will take part in no
    *     older one whatever happens; only who has promised counts for the quorum

@@ -12,7 +12,7 @@ import io.systole.kernel.Epoch;
 import io.systole.xml.Digest;
 import io.systole.xml.Element;
 
-/** What replicas say to each other as XML. */
+/** Converts the messages between replicas to and from XML. */
 public final class CibMessageCodec {
 
   private CibMessageCodec() {}

@@ -117,7 +117,7 @@ final class CibProposals {
     return Step.to(reported, effects.build());
   }
 
-  /** Tells the clients whose changes are stored by enough replicas. */
+  /** Acknowledges the changes that enough replicas have stored. */
   private static CibState acknowledge(CibState state, ImmutableList.Builder<CibEffect> effects) {
     CibState rest = state;
     for (Map.Entry<Long, Proposal> proposal : state.proposals().entrySet()) {
@@ -144,7 +144,9 @@ final class CibProposals {
     return Step.to(state.inView(state.view()), effects);
   }
 
-  /** Ends the wait for a quorum that will not report: nobody can say what becomes of the change. */
+  /**
+   * Stops waiting for a quorum that will not report. The outcome of the applied changes is unknown.
+   */
   static CibState giveUpApplied(CibState state, ImmutableList.Builder<CibEffect> effects) {
     CibState rest = state;
     for (Map.Entry<Long, Proposal> proposal : state.proposals().entrySet()) {

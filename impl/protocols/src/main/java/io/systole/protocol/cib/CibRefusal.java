@@ -43,7 +43,7 @@ public enum CibRefusal implements Refusal {
     return reason;
   }
 
-  /** What to do about it. */
+  /** Returns the remedy for the administrator. */
   public String remedy() {
     return remedy;
   }

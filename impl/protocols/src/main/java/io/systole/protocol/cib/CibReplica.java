@@ -62,7 +62,7 @@ public final class CibReplica implements Machine<CibState, CibEvent, CibEffect> 
     return Step.to(state.inView(view), ended(state, reason));
   }
 
-  /** What clients and the controller hear when that which they await will not come. */
+  /** Returns the answers to clients and the controller whose requests can no longer complete. */
   static ImmutableList<CibEffect> ended(CibState state, CibRefusal reason) {
     ImmutableList.Builder<CibEffect> effects = ImmutableList.builder();
     state.proposals().keySet().forEach(request -> effects.add(new CibEffect.TellUnknown(request)));

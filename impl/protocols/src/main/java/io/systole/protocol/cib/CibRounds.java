@@ -91,7 +91,7 @@ final class CibRounds {
         : Step.to(next);
   }
 
-  /** Whose CIB is everybody's, as soon as all members have said what they have. */
+  /** Returns the node whose CIB all adopt, once all members have sent their summaries. */
   private static Optional<NodeName> source(View view, Mode.Collecting collecting) {
     return collecting.summaries().keySet().containsAll(view.members())
         ? BestCib.choose(

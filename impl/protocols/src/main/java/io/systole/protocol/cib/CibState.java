@@ -52,15 +52,15 @@ public record CibState(
   }
 
   /**
-   * What a replica has.
+   * A replica's copy of the CIB.
    *
    * @param live whether the status is in it
    * @param term the epoch in which the configuration was last changed or made everybody's
-   * @param seen the greatest epoch that the replica has heard of
+   * @param seen the greatest epoch that the replica has seen
    */
   public record Copy(Cib cib, boolean live, Epoch term, Epoch seen) {
 
-    /** What has to be on stable storage for this copy to outlast a crash. */
+    /** Returns the mark that stable storage must reach for this copy to survive a crash. */
     public Mark mark() {
       return new Mark(new ConfigurationVersion(term, cib.version()), seen);
     }
@@ -90,7 +90,7 @@ public record CibState(
      * @param source whose CIB is taken if none is better
      * @param quorate whether the coordinator acts for the whole cluster
      * @param said whether this replica has sent its summary
-     * @param summaries what the members have
+     * @param summaries of the members' CIBs
      */
     record Collecting(
         Epoch epoch,
@@ -110,7 +110,7 @@ public record CibState(
   }
 
   /**
-   * What stable storage has to hold, in short.
+   * Summarises the state that stable storage must hold.
    *
    * @param seen the greatest epoch that the replica has promised to
    */
@@ -128,8 +128,8 @@ public record CibState(
   /**
    * A change that a client of this node has asked for.
    *
-   * @param applied the version of the configuration that has to be stored before the client hears
-   *     that it is done; empty while the change has not come back in agreed order
+   * @param applied the version of the configuration that has to be stored before the change is
+   *     acknowledged; empty while the change has not come back in agreed order
    */
   public record Proposal(Optional<CibVersion> applied) {}
 

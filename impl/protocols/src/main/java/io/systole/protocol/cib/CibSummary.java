@@ -6,7 +6,7 @@ import io.systole.xml.Digest;
 import java.util.Comparator;
 
 /**
- * What a replica has, in short.
+ * The summary of a replica's CIB.
  *
  * @param term the epoch in which it was last changed or made everybody's
  * @param live whether the status is in it; a replica that was just started has none

@@ -1,10 +1,10 @@
 /**
- * The replication of the CIB: one replica a node, changes in agreed order, acknowledged when a
+ * The replication of the CIB: one replica per node, changes in agreed order, acknowledged when a
  * quorum has them on stable storage.
  *
  * <p>Each view begins with replicas that take no changes. A coordinator's order opens a round under
- * its epoch: every member promises, on stable storage, to take part in no older one, and says what
- * it has; the best of that becomes everybody's, and from there on all apply the same changes in the
+ * its epoch: every member promises, on stable storage, to take part in no older one, and sends a
+ * summary of its CIB. All adopt the best CIB, and from there on all apply the same changes in the
  * same order. If a quorum has promised, the epoch becomes the CIB's term, and the configuration may
  * be changed; else only the status may be.
  *

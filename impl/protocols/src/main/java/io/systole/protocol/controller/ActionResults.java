@@ -10,8 +10,7 @@ import java.util.Optional;
 import java.util.TreeSet;
 
 /**
- * What a DC learns from a new CIB: which of its orders have ended, and what happened that it did
- * not order.
+ * Extracts from a new CIB the DC's orders that have ended, and the events that it did not order.
  */
 final class ActionResults {
 

@@ -21,7 +21,10 @@ import java.util.Optional;
 final class CertainFencing {
   private CertainFencing() {}
 
-  /** What the scheduler is going to request in the round that this node has just opened. */
+  /**
+   * Predicts the fencing that the scheduler will request in the round that this node has just
+   * opened.
+   */
   static Optional<ControllerEffect.Fence> of(ControllerState state, Epoch round) {
     Optional<View> view = state.join().view().filter(View::quorate);
     LocalDaemons daemons = state.daemons();

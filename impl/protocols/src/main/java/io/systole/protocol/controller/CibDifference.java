@@ -15,7 +15,7 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
- * What is different in a newer CIB, as far as it matters to a DC.
+ * The differences in a newer CIB that matter to a DC.
  *
  * @param configuration whether the configuration is another
  * @param tickets whether the state of a ticket is another

@@ -46,7 +46,7 @@ final class CibProposer {
     put(step, proposals(step).reaching(new CibVersion(0, 0, 0)));
   }
 
-  /** Forgets what this node said of itself, since its whole history is proposed instead. */
+  /** Drops this node's waiting results, because its whole history is proposed instead. */
   static void dropResults(StepContext step) {
     keep(step, batch -> batch.purpose().isOfDc());
   }
@@ -129,7 +129,7 @@ final class CibProposer {
     }
   }
 
-  /** It is time to try again, or the CIB manager says that it takes changes now. */
+  /** Resumes proposals: the retry delay has ended, or the CIB manager accepts changes again. */
   static void rested(StepContext step) {
     put(step, proposals(step).resting(false));
   }

@@ -284,7 +284,7 @@ public final class Controller
     EarlyFencing.settle(step);
     remember(step);
     VoteHandover.settle(step);
-    // This may open an epoch, which the election hears of like any other.
+    // This may open an epoch, which the election receives like any other.
     LeadershipRules.beginAnew(step);
     LeadershipRules.failRoundWithoutDisks(step);
     if (step.state().election().seen().compareTo(step.state().seen()) < 0) {

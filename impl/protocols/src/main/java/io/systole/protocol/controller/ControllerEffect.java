@@ -11,7 +11,7 @@ import io.systole.xml.Element;
 import java.time.Duration;
 import java.util.Optional;
 
-/** What a node's controller asks of the world. */
+/** The commands of a node's controller to its shell. */
 public sealed interface ControllerEffect {
 
   /** Send to all members of the group {@code controller}, this one included. */
@@ -37,7 +37,7 @@ public sealed interface ControllerEffect {
    *
    * @param number names the proposal
    * @param epoch under which a DC proposes; replicas that were synchronised under a greater one
-   *     refuse. Empty for what a node says of itself.
+   *     refuse. Empty for a node's edits of its own status.
    */
   record ProposeEdits(long number, Optional<Epoch> epoch, ImmutableList<CibEdit> edits)
       implements ControllerEffect {}
@@ -99,7 +99,7 @@ public sealed interface ControllerEffect {
   record AskHistory() implements ControllerEffect {}
 
   /**
-   * Tell this node's fencer its devices.
+   * Send this node's devices to its fencer.
    *
    * @param devices the body of the fencer's request of that name, without the epoch
    */

@@ -13,7 +13,7 @@ import io.systole.xml.Element;
 import java.time.Duration;
 import java.util.Optional;
 
-/** What happens to a node's controller. */
+/** The inputs of a node's controller. */
 public sealed interface ControllerEvent {
 
   // From the engine.
@@ -48,7 +48,7 @@ public sealed interface ControllerEvent {
   record CibChanged(Cib cib, long nowSeconds) implements ControllerEvent {}
 
   /**
-   * What this node's CIB manager says of its CIB.
+   * This node's CIB manager reports the state of its CIB.
    *
    * @param seen the greatest epoch that it has seen, in this run or an earlier one
    * @param synchronised whether it accepts changes; false after each change of the replicas' view
@@ -100,7 +100,7 @@ public sealed interface ControllerEvent {
   /**
    * The scheduler answered {@link ControllerEffect.AskScheduler} with this number.
    *
-   * @param nowSeconds what it was told the time is, since 1970
+   * @param nowSeconds the time that was sent with the request, since 1970
    */
   record Scheduled(long number, Element graph, long nowSeconds) implements ControllerEvent {}
 
@@ -134,7 +134,7 @@ public sealed interface ControllerEvent {
   /**
    * The answer to {@link ControllerEffect.Fence}.
    *
-   * @param nowSeconds since 1970, for the attribute that says when a node was let in
+   * @param nowSeconds since 1970, for the attribute that records when a node was unfenced
    */
   record FenceEnded(
       Epoch epoch,
@@ -153,7 +153,7 @@ public sealed interface ControllerEvent {
   }
 
   /**
-   * This node's fencer heard the result of a fencing, whoever asked for it.
+   * This node's fencer has received the result of a fencing, whoever requested it.
    *
    * @param asOf the greatest epoch that its originator had seen when it was asked for, if known
    * @param own whether this controller has asked for it, so that {@link FenceEnded} follows
@@ -190,7 +190,7 @@ public sealed interface ControllerEvent {
   /**
    * This node is to leave the cluster in order.
    *
-   * @param nowSeconds since 1970, for the attribute that says so
+   * @param nowSeconds since 1970, the value of the shutdown attribute
    */
   record LeaveRequested(long nowSeconds) implements ControllerEvent {}
 

@@ -11,7 +11,7 @@ import io.systole.protocol.join.JoinState;
 import io.systole.protocol.transition.TransitionInvariants;
 import java.util.function.Predicate;
 
-/** What is true of every state of a controller. */
+/** The invariants of a controller. */
 public final class ControllerInvariants {
 
   private ControllerInvariants() {}

@@ -9,7 +9,10 @@ import io.systole.protocol.join.JoinMessage;
 import io.systole.xml.Element;
 import java.util.Optional;
 
-/** What controllers say to each other in the group {@code controller}; all hear all of it. */
+/**
+ * The messages between controllers, in the group {@code controller}. All members receive all of
+ * them.
+ */
 public sealed interface ControllerMessage {
 
   record ElectionSaid(Vote vote) implements ControllerMessage {}
@@ -48,6 +51,6 @@ public sealed interface ControllerMessage {
    */
   record OrderEnded(Epoch epoch, TransitionKey key, int rc) implements ControllerMessage {}
 
-  /** The DC tells {@code to} that nothing runs there any more and that it may leave. */
+  /** The DC notifies {@code to} that nothing runs there any more and that it may leave. */
   record ShutdownOrdered(Epoch epoch, NodeName to) implements ControllerMessage {}
 }

@@ -8,7 +8,7 @@ public enum ControllerRefusal implements Refusal {
   LEFT,
   /** The epoch is less than one that this node has seen. */
   OLD_EPOCH,
-  /** Only the coordinator of the epoch may say this. */
+  /** Only the coordinator of the epoch may send this message. */
   NOT_FROM_DC,
   /** The message is for another node. */
   NOT_ADDRESSED,
@@ -20,7 +20,7 @@ public enum ControllerRefusal implements Refusal {
   NOT_ASKED,
   /** The timer is about something that is over. */
   TIMER_OVER,
-  /** A fencing that ended is too old to say anything about the node now. */
+  /** The fencing is too old to prove anything about the node's current state. */
   STALE_FENCING,
   /** Nothing follows from it. */
   NOTHING_TO_DO

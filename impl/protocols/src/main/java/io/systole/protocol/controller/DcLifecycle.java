@@ -26,7 +26,7 @@ final class DcLifecycle {
 
   private DcLifecycle() {}
 
-  /** What a cluster has in its options from the beginning, as Pacemaker's tools expect. */
+  /** Returns the option {@code have-watchdog}, which Pacemaker's tools expect in every cluster. */
   static Element haveWatchdog(boolean any) {
     return inSet(BOOTSTRAP, ClusterOption.HAVE_WATCHDOG, Boolean.toString(any));
   }
@@ -75,7 +75,7 @@ final class DcLifecycle {
     step.cancel(Timer.Kind.RECHECK);
   }
 
-  /** All members are confirmed: says so in the CIB, and asks the scheduler after that. */
+  /** All members have confirmed the join. Records that in the CIB, and then asks the scheduler. */
   static void begin(StepContext step, JoinEffect.CompleteJoin complete) {
     View view = step.state().join().view().orElseThrow();
     MissingControllers.roundCompleted(step, view);
@@ -194,8 +194,8 @@ final class DcLifecycle {
             ? NodeStates.lost(state.id(), node)
             : NodeStates.withoutController(state.id(), node));
     NodeStates.presumedMember(cib, state.id(), node).ifPresent(edits::add);
-    // One that was about to leave has said so by an attribute. Nobody knows whether it still would
-    // have done what it takes to leave in order, so the word does not count while it is away.
+    // A node that was about to leave has set the shutdown attribute. It is unknown whether it would
+    // have completed an orderly shutdown, so the attribute must not count while it is away.
     edits.add(NodeStates.forgetAttributes(state.id()));
     if (NodeStates.isOnline(state) && isDownWithoutFencing(step, view, node)) {
       step.emit(new ControllerEffect.PurgeAttributes(node));

@@ -8,12 +8,12 @@ import io.systole.kernel.NodeName;
 import java.util.TreeMap;
 
 /**
- * What the DC of a complete round is at.
+ * The state of the DC after a complete join round.
  *
  * @param epoch of the round
  * @param members the nodes that take orders
  * @param quorate whether it acts for the whole cluster
- * @param stage of asking the scheduler and doing as it says
+ * @param stage of asking the scheduler and running its transition
  * @param wanted why the scheduler has to be asked once that is possible; empty if it has not
  * @param asked the number of the last question
  * @param held whether scheduling waits for controllers that are being restarted

@@ -109,7 +109,10 @@ final class FailureCounter {
     };
   }
 
-  /** The scheduler says what a failed start or stop counts; without its word it is fatal. */
+  /**
+   * Returns the increment for a failed start or stop. The graph sets it; otherwise {@code
+   * start-failure-is-fatal} decides.
+   */
   private static String offset(Optional<String> asked, StepContext step) {
     boolean fatal = step.state().daemons().options().flag(ClusterOption.START_FAILURE_IS_FATAL);
     return asked.orElse(fatal ? INFINITY : "1").equals(INFINITY) ? INFINITY : "value++";

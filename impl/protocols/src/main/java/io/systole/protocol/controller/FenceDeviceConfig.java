@@ -59,7 +59,10 @@ public final class FenceDeviceConfig {
     }
   }
 
-  /** Most changes of a CIB are results that say nothing of this node's devices. */
+  /**
+   * Whether the pushed devices are still current. Most CIB changes are results that do not affect
+   * them.
+   */
   private static boolean stillHolds(
       LocalDaemons.Pushed pushed, LocalDaemons daemons, NodeName self) {
     Cib then = pushed.from();

@@ -20,7 +20,10 @@ final class FencingEffectHandler {
 
   private static final String ON = "on";
 
-  /** What the scheduler reads to know whether a node was let in, and by which devices. */
+  /**
+   * The attributes from which the scheduler reads whether a node was unfenced, and by which
+   * devices.
+   */
   private static final String UNFENCED = "#node-unfenced";
 
   private static final ImmutableMap<String, String> DIGESTS =
@@ -107,7 +110,9 @@ final class FencingEffectHandler {
         .orElse(Duration.ZERO);
   }
 
-  /** What this node had asked for as the DC has ended; it may have been replaced since. */
+  /**
+   * Handles the end of a fencing that this node requested as DC. It may have been replaced since.
+   */
   static void ended(StepContext step, ControllerEvent.FenceEnded ended) {
     NodeName target = ended.target();
     long asOf = ended.epoch().number();
@@ -185,7 +190,7 @@ final class FencingEffectHandler {
     }
     succeeded(step, target, asOf.get());
     if (action.isPresent()) {
-      // What the DC itself has asked for may go on for long, and is not needed any more.
+      // The DC's own request may take much longer, and is no longer needed.
       step.state().dc().ifPresent(dc -> step.set(step.state().withDc(dc.notFencing(target))));
       step.stepTransition(
           new TransitionEvent.ActionEnded(step.state().transition().number(), action.get(), true));
@@ -195,8 +200,8 @@ final class FencingEffectHandler {
   }
 
   /**
-   * The epoch in which it was asked for. If nobody says, it is taken for the present one as long as
-   * the node takes no part in that.
+   * Returns the epoch in which the fencing was requested. If the result has none, it is the current
+   * epoch, unless the target takes part in that.
    */
   private static Optional<Long> asOf(StepContext step, ControllerEvent.FencingHeard heard) {
     if (heard.asOf().isPresent()) {

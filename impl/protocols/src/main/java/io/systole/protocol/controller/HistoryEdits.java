@@ -154,8 +154,9 @@ final class HistoryEdits {
   }
 
   /**
-   * An executor tells a recurring operation's result only when it changes. If the operation has not
-   * been ordered since its failure, its good result goes too, so that the scheduler orders it anew.
+   * An executor reports a recurring operation's result only when it changes. If the operation has
+   * not been ordered since its failure, its good result goes too, so that the scheduler orders it
+   * anew.
    */
   static Predicate<Element> goesWithFailure(String resource, List<Element> entries) {
     Predicate<Element> isFailure = entry -> entry.id().equals(resource + "_last_failure_0");

@@ -29,7 +29,7 @@ import java.util.Set;
  * two nodes quorate; were that enough, both halves of a partition would begin terms, and the term
  * of the one that is about to be fenced may be the greater one. That a node was in step means that
  * it is not the loser of the time before, which came back, met the winner, and lost it again before
- * it heard what the winner had done.
+ * it learned what the winner had done.
  *
  * <p>Where the engine may call a minority quorate, the DC counts votes instead of nodes. A node
  * that leaves in order hands its vote to the rest ({@link VoteHandover}).
@@ -183,8 +183,9 @@ public final class LeadershipRules {
   }
 
   /**
-   * This node's CIB manager told how it is. It takes changes of the configuration if its CIB's term
-   * is the round that it was last synchronised in, which is the greatest epoch that it has seen.
+   * Handles a state report of this node's CIB manager. The manager accepts configuration changes if
+   * its CIB's term is the round in which it was last synchronised, which is the greatest epoch that
+   * it has seen.
    */
   static void told(StepContext step, ControllerEvent.CibStateChanged told) {
     if (told.synchronised() && told.held().summary().term().equals(told.seen())) {

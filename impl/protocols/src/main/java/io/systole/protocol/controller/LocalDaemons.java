@@ -12,14 +12,14 @@ import java.util.Comparator;
 import java.util.Optional;
 
 /**
- * What a controller knows of and from the daemons of its node.
+ * The controller's knowledge of the daemons on its node.
  *
  * @param connected those that answer
- * @param cib the newest that the CIB manager told
- * @param cibAtSeconds when it was told, since 1970
+ * @param cib the newest that the CIB manager sent
+ * @param cibAtSeconds when it arrived, since 1970
  * @param synchronised whether the CIB manager takes changes
- * @param attributes all node attributes; empty while the attribute manager has not told them
- * @param pushed what the fencer was last told, and under which epoch
+ * @param attributes all node attributes; empty while the attribute manager has not sent them
+ * @param pushed the devices last sent to the fencer, and under which epoch
  * @param questions how often the scheduler was asked
  * @param held the configuration as it would be after the changes that wait for a fencing
  */
@@ -34,7 +34,7 @@ public record LocalDaemons(
     Optional<Cib> held) {
 
   /**
-   * What the fencer was told.
+   * The devices that were sent to the fencer.
    *
    * @param from the CIB in which the devices were last looked up
    * @param atSeconds the time for which its rules were evaluated
@@ -55,7 +55,7 @@ public record LocalDaemons(
           0,
           Optional.empty());
 
-  /** The cluster options when the CIB was told. */
+  /** Returns the cluster options, evaluated at the time when the CIB arrived. */
   OptionValues options() {
     return cib.options(cibAtSeconds);
   }

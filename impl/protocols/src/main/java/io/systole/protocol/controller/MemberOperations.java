@@ -14,7 +14,7 @@ import io.systole.protocol.join.MemberPhase;
 import io.systole.xml.Element;
 import java.util.Optional;
 
-/** What a member does with the DC's orders, and how their results come into the CIB. */
+/** Runs the DC's orders on a member, and writes their results into the CIB. */
 final class MemberOperations {
 
   private MemberOperations() {}
@@ -26,7 +26,7 @@ final class MemberOperations {
     }
   }
 
-  /** Whether this node takes an order; if not, says why. */
+  /** Whether this node accepts an order. If not, the step is refused with the reason. */
   static boolean mayOrder(StepContext step, NodeName sender, Epoch epoch, NodeName to) {
     if (!to.equals(step.self())) {
       step.refuse(ControllerRefusal.NOT_ADDRESSED);
@@ -175,7 +175,7 @@ final class MemberOperations {
         .orElse(step.self());
   }
 
-  /** Writes results, or tells the whole history later if more wait than is sensible. */
+  /** Proposes results. If too many edits wait, it proposes the whole history later instead. */
   private static void results(StepContext step, ImmutableList<CibEdit> edits) {
     if (step.state().proposals().waiting().size() < ProposalQueue.MAX_WAITING) {
       CibProposer.want(step, Purpose.RESULTS, edits);
@@ -184,7 +184,7 @@ final class MemberOperations {
     }
   }
 
-  /** Tells the DC of an end that leaves no entry. */
+  /** Reports to the DC the end of an order that leaves no history entry. */
   private static void end(StepContext step, TransitionKey key, int rc) {
     step.multicast(new ControllerMessage.OrderEnded(step.state().seen(), key, rc));
   }

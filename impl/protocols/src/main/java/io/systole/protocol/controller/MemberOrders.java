@@ -8,13 +8,13 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * What this node was told to do.
+ * The orders that this node has received.
  *
  * @param outstanding the DC's orders that have not ended on this node's executor
  * @param historyFor the round for whose confirmation the executor's history is awaited
- * @param holding whether the executor had a resource that is not stopped when it last told its
+ * @param holding whether the executor had a resource that is not stopped when it last reported its
  *     history
- * @param leavingSince when this node was told to leave, in seconds since 1970
+ * @param leavingSince when this node was asked to leave, in seconds since 1970
  * @param left whether it may leave, or has left: it takes part in nothing any more
  */
 public record MemberOrders(

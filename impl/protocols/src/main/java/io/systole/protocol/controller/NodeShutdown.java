@@ -11,9 +11,9 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * How a node leaves in order: it says so by the attribute {@code shutdown}, the scheduler has all
- * stopped that runs there, the DC notes that the node is expected to go, and tells it to. The node
- * hands its vote over if the rest needs it, and goes.
+ * The orderly shutdown of a node. The node sets the attribute {@code shutdown}, and the scheduler
+ * stops its resources. The DC records that the node is expected to go, and orders it to leave. The
+ * node hands over its vote if the others need it, and leaves.
  */
 final class NodeShutdown {
 
@@ -47,7 +47,10 @@ final class NodeShutdown {
     }
   }
 
-  /** A node that is back before a DC has noticed its absence would be told to leave again. */
+  /**
+   * Clears a stale shutdown attribute. Otherwise a node that returns before a DC has noticed its
+   * absence would be ordered to leave again.
+   */
   static void withdraw(StepContext step, ControllerEvent.AttributesTold told) {
     if (step.state().orders().leavingSince().isEmpty()
         && told.values()
@@ -66,7 +69,10 @@ final class NodeShutdown {
     step.emit(new ControllerEffect.LeaveCompleted(reason));
   }
 
-  /** The graph lets a node go. It is told once the CIB says that its absence is expected. */
+  /**
+   * The graph lets a node leave. The order is sent once the CIB records that its absence is
+   * expected.
+   */
   static void order(StepContext step, NodeName node) {
     if (waitsForItsTurn(step, node)) {
       return;
@@ -122,7 +128,7 @@ final class NodeShutdown {
     step.multicast(new ControllerMessage.ShutdownOrdered(step.state().seen(), node));
   }
 
-  /** The DC tells this node to go. */
+  /** Handles the DC's order to leave. */
   static void ordered(StepContext step, NodeName sender, ControllerMessage.ShutdownOrdered order) {
     if (MemberOperations.mayOrder(step, sender, order.epoch(), order.to())
         && !VoteHandover.leave(step)) {

@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What the CIB says of nodes: {@code <node_state>} with Pacemaker's words. A node that was expected
- * to be a member and is not online has to be fenced; one that was expected to be down does not.
+ * Reads and writes {@code <node_state>}, with Pacemaker's values. A node that was expected to be a
+ * member and is not online has to be fenced; one that was expected to be down does not.
  */
 final class NodeStates {
 
@@ -44,8 +44,9 @@ final class NodeStates {
   }
 
   /**
-   * Nothing, if the CIB says what is expected of a node. Otherwise the status was lost or never
-   * written, and the scheduler would take the node for one that has left in order.
+   * Marks a node as an expected member, unless the CIB already has an expected state for it. If the
+   * status was lost or never written, the scheduler would otherwise assume that the node left in
+   * order.
    */
   static Optional<CibEdit> presumedMember(Cib cib, String id, NodeName node) {
     return cib.nodeState(node).filter(state -> state.has("expected")).isPresent()
@@ -60,7 +61,9 @@ final class NodeStates {
     return modify(Element.of("node_state", "id", id, "uname", node.value(), "expected", "down"));
   }
 
-  /** A node that was fenced: it runs nothing, and what it had said of itself is void. */
+  /**
+   * Returns the edits for a fenced node: it is down, and its history and attributes are deleted.
+   */
   static ImmutableList<CibEdit> fenced(String id, NodeName node) {
     return ImmutableList.of(
         state(id, node, "false", "offline", "down", "down"),

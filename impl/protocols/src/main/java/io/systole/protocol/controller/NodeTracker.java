@@ -10,11 +10,11 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * What a controller remembers of the other nodes from round to round.
+ * The controller's knowledge of the other nodes, kept from round to round.
  *
  * @param since the number of the first epoch that this controller was a member of; 0 before
  * @param lastMember the number of the last epoch in which each node was a member. A fencing that
- *     was asked for before it says nothing about what the node may have started since.
+ *     was asked for before it proves nothing about what the node may have started since.
  * @param fencings the number of the last epoch in which a fencing of each node was asked for that
  *     has succeeded
  * @param awaited nodes whose controller was missed, while their time to confirm a join runs

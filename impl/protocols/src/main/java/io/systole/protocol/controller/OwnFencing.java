@@ -7,7 +7,7 @@ import io.systole.xml.Element;
 import java.util.Optional;
 
 /**
- * What a node does that learns of its own fencing, and yet runs. The others may already have
+ * The reaction of a running node to a report of its own fencing. The others may already have
  * started its resources, so it ends all that it runs at once. This happens when a fence device
  * reports a success that was none, when it cuts the node off from storage and not from power, and
  * when an administrator confirms by mistake that the node is down.
@@ -46,7 +46,7 @@ final class OwnFencing {
 
   /**
    * Whether the fencing was asked for since this node's present run began. A node that was
-   * restarted by a fence device may hear of the success only when it is back.
+   * restarted by a fence device may learn of the success only when it is back.
    */
   private static boolean isOfThisRun(ControllerState state, Optional<Epoch> asOf) {
     long since = state.nodes().since();

@@ -25,13 +25,15 @@ public record ProposalQueue(
     boolean resting,
     CibVersion reached) {
 
-  /** More edits than this do not wait: a node's history is told as a whole instead. */
+  /**
+   * The maximum number of waiting edits. Beyond it, the node's whole history is proposed instead.
+   */
   static final int MAX_WAITING = 4096;
 
   static final ProposalQueue NONE =
       new ProposalQueue(0, Optional.empty(), ImmutableList.of(), false, new CibVersion(0, 0, 0));
 
-  /** What edits are for. */
+  /** The purpose of a batch of edits. */
   public enum Purpose {
     /** Results of this node's operations. */
     RESULTS(false),
@@ -39,11 +41,13 @@ public record ProposalQueue(
     HISTORY(false),
     /** Nodes that are new in the configuration; refused without quorum. */
     CONFIGURATION(true),
-    /** Who is a member, when a round is complete. */
+    /** The node states after a complete round. */
     STATES(true),
-    /** A node may go: its state says so before it is told. */
+    /**
+     * The expected state of a leaving node, which is written before the node is ordered to leave.
+     */
     SHUTDOWN(true),
-    /** What else the DC keeps true in the status. */
+    /** Other status entries that the DC keeps up to date. */
     UPKEEP(true);
 
     private final boolean ofDc;

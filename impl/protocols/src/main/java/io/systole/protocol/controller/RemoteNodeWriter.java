@@ -11,7 +11,7 @@ import io.systole.xml.Element;
 import java.util.List;
 import java.util.Optional;
 
-/** What the node that holds a connection writes into the remote node's {@code <node_state>}. */
+/** Writes a remote node's {@code <node_state>}, on the node that holds the connection. */
 final class RemoteNodeWriter {
   /** The cluster node that has connected last. */
   static final String HOST = "connection_host";

@@ -70,9 +70,9 @@ final class SchedulerRequests {
   }
 
   /**
-   * The CIB with what the DC knows of quorum and of itself, whoever wrote it last. {@code
-   * no-quorum-panic} tells the scheduler that quorum was lost, rather than not reached yet: only
-   * then may the policy {@code fence} act.
+   * Returns the CIB for the scheduler, with the DC's own quorum state and id, whatever the CIB had.
+   * {@code no-quorum-panic} marks a quorum that was lost rather than not yet reached. Only then may
+   * the policy {@code fence} act.
    */
   private static Element question(StepContext step, DcState dc) {
     Cib cib = step.state().daemons().cib();
@@ -110,9 +110,9 @@ final class SchedulerRequests {
   }
 
   /**
-   * When the answer has to be asked for anew although nothing happens: when the scheduler says that
-   * time alone changes it, and after the cluster's interval at the latest. Both times of the
-   * scheduler's are by one clock, so that it does not matter whether that is right.
+   * Returns the delay until the next plan if nothing happens: until the graph's recheck time, and
+   * at most the cluster's recheck interval. Both times of the scheduler come from one clock, so a
+   * wrong clock does not matter.
    */
   private static Optional<Duration> recheckAfter(StepContext step, ControllerEvent.Scheduled answer)
       throws GraphException {
@@ -197,7 +197,7 @@ final class SchedulerRequests {
     }
   }
 
-  /** A timer says that it is time to ask again. */
+  /** A timer requests a new plan. */
   static void due(StepContext step, String reason) {
     Optional<DcState> dc = step.state().dc();
     if (dc.isEmpty()) {

@@ -33,7 +33,7 @@ record SeenResult(NodeName node, String resource, Element operation) {
     return results.build();
   }
 
-  /** What a {@code <node_state>} has of each resource, by id. */
+  /** Returns the resource histories in a {@code <node_state>}, by id. */
   static ImmutableMap<String, Element> resources(Optional<Element> state) {
     ImmutableMap.Builder<String, Element> resources = ImmutableMap.builder();
     state
@@ -42,7 +42,7 @@ record SeenResult(NodeName node, String resource, Element operation) {
     return resources.buildKeepingLast();
   }
 
-  /** What a {@code <node_state>} has of one resource. */
+  /** Returns the history of one resource in a {@code <node_state>}. */
   static Optional<Element> resource(Optional<Element> state, String id) {
     return state
         .flatMap(element -> element.at("lrm", "lrm_resources"))

@@ -10,8 +10,9 @@ import java.util.stream.Stream;
 
 /**
  * Notes in a node's history which resources wait for it after it was shut down in order (Pacemaker
- * Explained, cluster options, {@code shutdown-lock}). The scheduler says since when, with the order
- * to stop the resource. The lock ends when the resource does anything else on the node.
+ * Explained, cluster options, {@code shutdown-lock}). The scheduler sends the start time of the
+ * lock with the order to stop the resource. The lock ends when the resource does anything else on
+ * the node.
  */
 final class ShutdownLockWriter {
 

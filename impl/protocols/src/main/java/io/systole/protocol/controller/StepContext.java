@@ -75,7 +75,7 @@ final class StepContext {
     emit(new ControllerEffect.Multicast(message));
   }
 
-  /** Starts a timer for as long as the cluster's options say. */
+  /** Starts a timer with the duration that the cluster options give. */
   void startTimer(Timer timer) {
     Duration after = TimerDurations.of(timer.kind(), state.daemons().options());
     emit(new ControllerEffect.StartTimer(timer, after));
@@ -125,7 +125,7 @@ final class StepContext {
     step.effects().forEach(effect -> TransitionEffectHandler.carryOut(this, effect));
   }
 
-  /** What the step came to. */
+  /** Returns the result of the step. */
   Step<ControllerState, ControllerEffect> end() {
     return !anyEffect && state.equals(before)
         ? Step.refuse(before, refusal.orElse(ControllerRefusal.NOTHING_TO_DO))

@@ -8,11 +8,11 @@ package io.systole.protocol.controller;
  */
 public record Timer(Kind kind, String subject) implements Comparable<Timer> {
 
-  /** What a timer is for. */
+  /** The purposes of timers. */
   public enum Kind {
     /** How long nodes that start together wait for each other before they elect a DC. */
     DEADTIME,
-    /** How long to wait for votes before one's own is said again. */
+    /** The wait for votes, after which this node sends its own again. */
     VOTES,
     /** How long to wait for an offer before one announces oneself. */
     OFFER,

@@ -18,7 +18,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** Keeps the CIB's {@code <transient_attributes>} equal to what the attribute managers say. */
+/** Keeps the CIB's {@code <transient_attributes>} equal to the values of the attribute managers. */
 final class TransientAttributesWriter {
 
   private TransientAttributesWriter() {}

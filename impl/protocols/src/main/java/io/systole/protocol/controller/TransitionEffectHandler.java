@@ -81,7 +81,7 @@ final class TransitionEffectHandler {
             action.element().with("transition-key", key.toString())));
   }
 
-  /** What nobody can do has failed; the scheduler is asked anew. */
+  /** Fails an action that no node can run. The scheduler is then asked again. */
   private static void fail(StepContext step, long transition, GraphAction action) {
     step.stepTransition(new TransitionEvent.ActionEnded(transition, action.id(), false));
   }

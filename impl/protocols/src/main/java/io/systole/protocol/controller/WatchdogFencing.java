@@ -187,7 +187,9 @@ final class WatchdogFencing {
                 + "s or more, or watchdog-timeout in systole.xml to half of the option or less");
   }
 
-  /** The DC writes down what members have told, once all earlier changes can be seen. */
+  /**
+   * The DC records the members' watchdog reports in the CIB, once all earlier changes are visible.
+   */
   static void record(StepContext step, DcState dc) {
     if (!LeadershipRules.mayLead(step)) {
       return;

@@ -11,7 +11,7 @@ import java.util.Collections;
 
 /**
  * Elects the DC of a view: each member votes once in a round, and with the last vote all know the
- * winner, since all have heard the same votes.
+ * winner, since all have received the same votes.
  *
  * <pre>
  * OUTSIDE  --view, nodes missing-->  HOLDING  --dead time or a vote-->  VOTING

@@ -4,7 +4,7 @@ import com.google.common.collect.ImmutableSortedSet;
 import io.systole.kernel.NodeName;
 
 /**
- * What an election machine is told once.
+ * The fixed settings of an election machine.
  *
  * @param expected all nodes that the cluster is configured to have
  */

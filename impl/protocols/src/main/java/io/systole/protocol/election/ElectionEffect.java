@@ -4,7 +4,7 @@ import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.Sends;
 
-/** What an election asks of the world. */
+/** The commands of an election to its shell. */
 public sealed interface ElectionEffect {
 
   /** Send the vote to all members, this one included. */

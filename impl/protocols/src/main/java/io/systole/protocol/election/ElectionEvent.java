@@ -4,7 +4,7 @@ import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.View;
 
-/** What happens in an election. */
+/** The inputs of an election. */
 public sealed interface ElectionEvent {
 
   /** The engine gave a view of the controllers. */

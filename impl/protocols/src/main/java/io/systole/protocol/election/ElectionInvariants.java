@@ -4,7 +4,7 @@ import static io.systole.kernel.Invariants.invariant;
 
 import io.systole.kernel.Invariants;
 
-/** What is true of every state of an election. */
+/** The invariants of an election. */
 public final class ElectionInvariants {
 
   public static final Invariants<ElectionState> ALL =

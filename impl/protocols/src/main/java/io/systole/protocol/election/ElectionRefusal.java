@@ -10,7 +10,7 @@ public enum ElectionRefusal implements Refusal {
   OTHER_VIEW,
   /** The vote is of a round that another one has replaced. */
   OLD_ROUND,
-  /** Who votes is not a member of the view. */
+  /** The voter is not a member of the view. */
   NOT_A_MEMBER,
   /** This member's vote in this round has been counted. */
   ALREADY_VOTED,

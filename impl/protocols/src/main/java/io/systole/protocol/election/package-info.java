@@ -1,4 +1,4 @@
-/** Who is the DC: one vote a member in each view of the controllers. */
+/** The election of the DC: one vote per member in each view of the controllers. */
 @NullMarked
 package io.systole.protocol.election;
 

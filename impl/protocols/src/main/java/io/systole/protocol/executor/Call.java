@@ -8,7 +8,8 @@ import io.systole.kernel.Epoch;
  * @param id from 1, grows with each order that this node takes
  * @param epoch under which it was ordered
  * @param orderedMillis when, since 1970
- * @param again whether this run repeats one whose result was told, so that only a change is news
+ * @param again whether this run repeats one whose result was reported, so that only a change is
+ *     news
  */
 public record Call(long id, OperationOrder order, Epoch epoch, long orderedMillis, boolean again) {
 

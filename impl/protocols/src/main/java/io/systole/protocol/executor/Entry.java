@@ -3,7 +3,7 @@ package io.systole.protocol.executor;
 import java.util.Optional;
 
 /**
- * What is remembered of a call that ended.
+ * The record of a call that has ended.
  *
  * @param callId of the {@link Call}
  * @param outcome how it ended

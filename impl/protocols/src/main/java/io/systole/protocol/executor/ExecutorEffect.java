@@ -5,13 +5,13 @@ import io.systole.kernel.Durable;
 import io.systole.kernel.Epoch;
 import java.util.Optional;
 
-/** What a node's executor asks of the world. */
+/** The commands of a node's executor to its shell. */
 public sealed interface ExecutorEffect {
 
   /**
-   * Remember what is known of a resource; empty to forget it. It has to outlive this process before
-   * an agent runs, since an order must not be carried out twice, and before a result is told, since
-   * the coordinator counts on it.
+   * Store the state of a resource, or delete it if empty. It must be durable before an agent runs,
+   * because an order must not run twice. It must also be durable before a result is reported,
+   * because the coordinator relies on it.
    */
   record RememberResource(String id, Optional<ManagedResource> resource)
       implements ExecutorEffect, Durable {}
@@ -31,7 +31,7 @@ public sealed interface ExecutorEffect {
       implements ExecutorEffect, Durable {}
 
   /**
-   * Run the agent; {@link ExecutorEvent.Ended} tells how it ended.
+   * Run the agent; {@link ExecutorEvent.Ended} reports how it ended.
    *
    * @param startedFenceDevice whether the resource is a fence device that was started
    */
@@ -40,14 +40,14 @@ public sealed interface ExecutorEffect {
   /** Kill the agent of a call; {@link ExecutorEvent.Ended} still comes. */
   record Kill(long callId) implements ExecutorEffect {}
 
-  /** Tell when it is time to repeat a recurring call. */
+  /** Start the timer for the next run of a recurring call. */
   record SetTimer(long callId, long delayMillis) implements ExecutorEffect {}
 
   record CancelTimer(long callId) implements ExecutorEffect {}
 
-  /** Tell whoever listens how an operation ended. */
+  /** Report the result of an operation to the subscribers. */
   record Tell(Entry entry) implements ExecutorEffect {}
 
-  /** Tell whoever listens that a resource's history is gone. */
+  /** Report to the subscribers that a resource's history was deleted. */
   record TellForgotten(String resource, String transitionKey) implements ExecutorEffect {}
 }

@@ -3,7 +3,7 @@ package io.systole.protocol.executor;
 import io.systole.cib.graph.TransitionKey;
 import io.systole.kernel.Epoch;
 
-/** What happens to a node's executor. */
+/** The inputs of a node's executor. */
 public sealed interface ExecutorEvent {
 
   /** A coordinator has made an epoch known in the group {@code epoch}. */

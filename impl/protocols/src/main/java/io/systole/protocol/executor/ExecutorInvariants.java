@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 
-/** What is true of every state of an executor. Without streams: each monitor pays for them. */
+/** The invariants of an executor. They use no streams, because they run for every monitor. */
 public final class ExecutorInvariants {
 
   private ExecutorInvariants() {}

@@ -21,8 +21,8 @@ import io.systole.xml.XmlException;
 import java.util.Optional;
 
 /**
- * What an executor remembers, as elements. {@link #recall} undoes {@link #of(RememberResource)} and
- * {@link #of(RememberOrders)}.
+ * Converts the executor's journal entries to and from XML. {@link #recall} undoes {@link
+ * #of(RememberResource)} and {@link #of(RememberOrders)}.
  */
 public final class ExecutorJournalCodec {
 
@@ -31,7 +31,7 @@ public final class ExecutorJournalCodec {
 
   private ExecutorJournalCodec() {}
 
-  /** What is to be kept of a resource, or that nothing is. */
+  /** Encodes the state of a resource, or its deletion. */
   public static Element of(RememberResource effect) {
     return effect
         .resource()
@@ -139,7 +139,7 @@ public final class ExecutorJournalCodec {
     resource.history().recurring().values().forEach(e -> element.child(entry("result", e)));
     resource.history().failure().ifPresent(e -> element.child(entry("failure", e)));
     resource.started().ifPresent(order -> element.child(started(order)));
-    // An element without children says that there is nothing to remember.
+    // An element without children means a deletion, so there is always at least this child.
     return element.child(Element.of("end")).build();
   }
 
@@ -174,7 +174,7 @@ public final class ExecutorJournalCodec {
     return element.attribute("unwanted", "").equals("true") ? resource.disown() : resource;
   }
 
-  /** The first format has no {@code <started>}. The last operation tells what was started. */
+  /** The first format has no {@code <started>}. The last operation shows what was started. */
   private static ManagedResource withStartFromHistory(ManagedResource resource) {
     Optional<OperationOrder> last = resource.history().last().map(Entry::order);
     boolean runs =

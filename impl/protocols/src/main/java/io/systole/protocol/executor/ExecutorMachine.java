@@ -26,12 +26,12 @@ import java.util.Optional;
  * ordered first before others.
  *
  * <ul>
- *   <li>An order is taken once, and only from the newest coordinator that was heard of. What an
- *       older one had ordered and what has not begun is given up.
+ *   <li>An order is taken once, and only from the newest coordinator that is known. Orders of an
+ *       older one that have not begun are dropped.
  *   <li>A recurring call is repeated until it is cancelled or the resource is ordered into another
- *       role. Its result is told once, and then whenever it changes.
- *   <li>What ended is remembered before it is told, and what was taken before it runs, so that an
- *       executor that is killed and comes back knows what it had promised.
+ *       role. Its result is reported once, and then whenever it changes.
+ *   <li>A result is stored before it is reported, and an order before it runs, so that an executor
+ *       that is killed and comes back knows what it had promised.
  *   <li>A new process does not trust the journal about the state of a resource: see {@link
  *       Reprobes}.
  * </ul>
@@ -241,7 +241,7 @@ public final class ExecutorMachine
     return draft.step();
   }
 
-  /** What becomes of the call that ran when the earlier process ended. */
+  /** Handles the call that was running when the previous process ended. */
   private static ManagedResource interrupted(
       ExecutorStepBuilder draft, ManagedResource resource, long atMillis) {
     if (resource.running().isEmpty()) {

@@ -4,7 +4,7 @@ import io.systole.kernel.Refusal;
 
 /** Why an executor did not act on an event. */
 public enum ExecutorRefusal implements Refusal {
-  /** A coordinator with a greater epoch has been heard of. */
+  /** A coordinator with a greater epoch is known. */
   STALE_EPOCH,
 
   /** The coordinator itself has begun a later transition since. */

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What a node remembers of a resource, as the CIB shows it.
+ * The history of a resource on a node, as the CIB shows it.
  *
  * @param last what was last done once
  * @param recurring the last good result of each operation that recurs
@@ -43,9 +43,9 @@ public record History(
   }
 
   /**
-   * A result of a call that is repeated, as it is told and remembered: changed later than the
-   * call's results before it. Readers tell results of one call apart by these times alone, in whole
-   * seconds, while the node's clock may have been set back between them.
+   * Gives the result of a recurring call a change time later than its earlier results. Readers
+   * distinguish the results of one call only by this time, in whole seconds, and the node's clock
+   * may have been set back between them.
    */
   Entry dated(Entry entry) {
     long notBefore =

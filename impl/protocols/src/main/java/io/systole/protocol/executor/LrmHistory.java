@@ -116,7 +116,7 @@ public final class LrmHistory {
     return operations(resource.id(), shown, node);
   }
 
-  /** Calls of which nobody has heard a result yet. */
+  /** Returns the calls that have not reported a result yet. */
   private static Stream<Call> pending(ManagedResource resource) {
     return Stream.concat(
         resource.running().stream().filter(call -> !resource.unwanted() && !call.again()),

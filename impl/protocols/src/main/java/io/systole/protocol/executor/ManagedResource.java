@@ -15,7 +15,7 @@ import java.util.function.Predicate;
  * @param unwanted whether the running call's result is of no interest any more
  * @param recurring the calls that recur, whether they run, wait, or rest until their time
  * @param started the order that started what runs now. A stop has to use its agent and parameters,
- *     whatever the configuration says by then: only they name the address or mount that is up.
+ *     whatever the configuration has by then: only they name the address or mount that is up.
  */
 public record ManagedResource(
     String id,
@@ -105,14 +105,14 @@ public record ManagedResource(
     return changing || history.last().filter(entry -> !entry.showsStopped()).isPresent();
   }
 
-  /** The order that says how to reach what the node holds. */
+  /** Returns the order whose agent and parameters identify the resource that the node holds. */
   public Optional<OperationOrder> holdingOrder() {
     return started.or(() -> running.map(Call::order)).or(() -> history.last().map(Entry::order));
   }
 
   /**
-   * What has to be remembered: all but a reprobe and the repetition of a recurring operation. These
-   * change with every monitor, and the next executor runs them anew.
+   * Returns the state to store. It omits reprobes and repetitions of recurring operations, which
+   * change with every monitor. The next executor runs them again.
    */
   ManagedResource lasting() {
     ManagedResource lasting = waiting.isEmpty() ? this : withWaiting(only(call -> !call.again()));
@@ -161,7 +161,10 @@ public record ManagedResource(
         operation.isStart() ? Optional.of(call.order()) : started);
   }
 
-  /** What the history has of a result. A reload takes the place of what led to the present role. */
+  /**
+   * Returns the history entry for a result. A reload is recorded as the start or promotion that led
+   * to the current role.
+   */
   Entry recorded(Entry entry) {
     return entry.order().operation().isReload() && !entry.isFailure()
         ? entry.as(history.last().filter(Entry::showsPromoted).isPresent() ? "promote" : "start")

@@ -19,7 +19,7 @@ public record OperationKey(String name, long intervalMillis) implements Comparab
     }
   }
 
-  /** What is done once. */
+  /** Returns the key of a non-recurring operation. */
   public static OperationKey once(String name) {
     return new OperationKey(name, 0);
   }

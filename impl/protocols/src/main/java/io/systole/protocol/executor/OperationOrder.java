@@ -9,7 +9,7 @@ import io.systole.xml.XmlException;
 import java.util.TreeMap;
 
 /**
- * What a coordinator wants done with a resource, once or again and again.
+ * A coordinator's order to run an operation on a resource, once or repeatedly.
  *
  * @param key names the order; the same key is the same order, however often it is delivered
  * @param resource the id under which the resource is known on this node
@@ -22,7 +22,7 @@ public record OperationOrder(
     OperationKey operation,
     ImmutableSortedMap<String, String> parameters) {
 
-  /** How long an agent may take if the order does not say. Source: the reference's default. */
+  /** The timeout of an agent if the order has none. Source: the default in the reference. */
   public static final long DEFAULT_TIMEOUT_MILLIS = 20_000;
 
   /** The parameter of {@link #lastRemoteCall}. The controller adds it. */

@@ -7,8 +7,8 @@ import java.util.Optional;
 /**
  * How an operation ended, in the numbers of the CIB.
  *
- * @param rcCode what the agent said
- * @param opStatus whether it could say anything; 0 is that it could
+ * @param rcCode the agent's exit code
+ * @param opStatus the execution status; 0 if the agent ran to its end
  * @param exitReason in words, for the administrator, or empty
  * @param restartParameters those that no reload can change; empty if no reload is known
  */

@@ -6,7 +6,7 @@ import java.util.Optional;
  * A call that is repeated.
  *
  * @param call its next run, or the one under way
- * @param told the result that was told last, so that only another one is news
+ * @param told the result that was reported last; only a different one is reported again
  */
 public record Recurrence(Call call, Optional<Outcome> told) {
 

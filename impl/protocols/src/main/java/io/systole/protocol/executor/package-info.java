@@ -1,4 +1,7 @@
-/** What a node's executor decides: which agent runs when, and what is remembered and told of it. */
+/**
+ * The decisions of a node's executor: which agent runs when, and which results are stored and
+ * reported.
+ */
 @NullMarked
 package io.systole.protocol.executor;
 

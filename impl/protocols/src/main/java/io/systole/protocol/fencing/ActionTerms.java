@@ -13,7 +13,7 @@ import java.util.Optional;
  */
 public record ActionTerms(Duration timeout, int attempts, boolean configured) {
 
-  /** More attempts are not made, whatever the configuration says. */
+  /** The upper limit on attempts, regardless of the configuration. */
   public static final int MAX_ATTEMPTS = 10;
 
   /** Terms whose timeout counts for every operation. */
@@ -37,7 +37,7 @@ public record ActionTerms(Duration timeout, int attempts, boolean configured) {
     return configured ? this : new ActionTerms(operation.orElse(timeout), attempts, false);
   }
 
-  /** What is left after an attempt that took some time. */
+  /** Returns the terms that remain after an attempt that took {@code spent}. */
   ActionTerms after(Duration spent) {
     return new ActionTerms(timeout.minus(spent), attempts, configured);
   }

@@ -4,8 +4,8 @@ import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
 
 /**
- * What agents can do, as their metadata says. An agent whose metadata is unknown is taken to be
- * able to do all: to fence matters more than to know.
+ * The abilities of agents, according to their metadata. An agent with unknown metadata is assumed
+ * to support all actions, so that fencing is still attempted.
  *
  * @param actions by the agent's name
  * @param unfencing the agents whose {@code on} the metadata calls automatic. They cut a node off

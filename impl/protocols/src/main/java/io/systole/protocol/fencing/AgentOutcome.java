@@ -1,10 +1,10 @@
 package io.systole.protocol.fencing;
 
-/** What came of one run of an agent. */
+/** The outcome of one run of an agent. */
 public enum AgentOutcome {
-  /** It said that the action was done. */
+  /** The agent reported success. */
   SUCCEEDED,
-  /** It said that the action failed, or could not be run at all. */
+  /** The agent reported a failure, or could not be run. */
   FAILED,
   /** It was stopped when its time was over. The action may have been done. */
   TIMED_OUT

@@ -4,7 +4,8 @@ import io.systole.kernel.NodeName;
 import java.util.Comparator;
 
 /**
- * What an operation is for. Two requests of one aim at one time can be served by one execution.
+ * The target and action of an operation. One execution can serve concurrent requests that have both
+ * in common.
  *
  * @param target the node that is fenced
  * @param action what is done to it

@@ -3,7 +3,7 @@ package io.systole.protocol.fencing;
 import io.systole.kernel.NodeName;
 import java.util.Comparator;
 
-/** A peer, one of its devices, and what the device is told to do. */
+/** A peer, one of its devices, and the action that the device runs. */
 public record Attempt(NodeName peer, String device, FencingAction action)
     implements Comparable<Attempt> {
 

@@ -9,7 +9,7 @@ import java.util.Optional;
  *
  * @param executor the peer whose agent was asked last, if it came to that
  * @param reason in words, for the administrator; empty for a plain success
- * @param finishedMillis by the clock of who says so, since 1970
+ * @param finishedMillis by the clock of the reporting node, since 1970
  */
 public record Conclusion(
     FencingStatus status, Optional<NodeName> executor, String reason, long finishedMillis)
@@ -24,7 +24,10 @@ public record Conclusion(
   /** Longer reasons are cut. */
   public static final int MAX_REASON = 500;
 
-  /** What the originator says counts more than what others presume; the rest makes it total. */
+  /**
+   * The originator's decision outranks the presumptions of others. The other keys make the order
+   * total.
+   */
   private static final Comparator<Conclusion> ORDER =
       Comparator.comparing(Conclusion::status)
           .thenComparingLong(Conclusion::finishedMillis)
@@ -43,7 +46,7 @@ public record Conclusion(
     return ORDER.compare(this, other);
   }
 
-  /** Whichever of the two says more. */
+  /** Returns the conclusion that ranks higher. */
   Conclusion merge(Conclusion other) {
     return compareTo(other) >= 0 ? this : other;
   }

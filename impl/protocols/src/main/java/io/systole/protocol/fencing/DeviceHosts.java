@@ -21,7 +21,7 @@ public record DeviceHosts(
         HostCheck.STATIC_LIST, ImmutableSortedSet.copyOf(nodes), ImmutableSortedMap.of());
   }
 
-  /** What the device calls {@code node}. */
+  /** Returns the device's name for {@code node}. */
   public String port(NodeName node) {
     return node.lookUp(ports).orElse(node.value());
   }
@@ -34,7 +34,7 @@ public record DeviceHosts(
     };
   }
 
-  /** Whether the configuration alone says that {@code node} can be fenced. */
+  /** Whether the configuration alone shows that the device can fence {@code node}. */
   public boolean include(NodeName node) {
     return switch (check) {
       case STATIC_LIST ->

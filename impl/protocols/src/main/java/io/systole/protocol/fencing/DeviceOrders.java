@@ -25,7 +25,7 @@ final class DeviceOrders {
 
   private DeviceOrders() {}
 
-  /** Who can do what is known: begins with the first level. */
+  /** Begins with the first level, once the peers' offers are known. */
   static PartialStep begin(
       FencingState state, Round round, ImmutableSortedMap<NodeName, ImmutableList<Offer>> offers) {
     ImmutableList<FencingLevel> levels = state.configuration().levels(round.aim().target());
@@ -115,7 +115,7 @@ final class DeviceOrders {
         .orElseGet(() -> Step.refuse(state, FencingRefusal.UNKNOWN_OPERATION));
   }
 
-  /** What follows from a peer's answer, if a round waits for it. */
+  /** Handles a peer's result, if a round waits for it. */
   static Optional<PartialStep> answered(FencingState state, NodeName sender, Executed executed) {
     Optional<Round> known = state.round(executed.call().operation());
     if (known.isEmpty()
@@ -156,7 +156,10 @@ final class DeviceOrders {
         : next(state, round, progress);
   }
 
-  /** What is said of a round when its time is over. A node that has been off is safe by then. */
+  /**
+   * Returns the verdict on a round that has timed out. It is a success if the node was already
+   * switched off.
+   */
   static Verdict timeOver(FencingState state, Round round, String reason) {
     return round.phase() instanceof Executing executing && !executing.progress().step().required()
         ? success(state, round, executing.progress().failed(executing.attempt(), reason))

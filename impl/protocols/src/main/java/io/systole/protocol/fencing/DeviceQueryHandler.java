@@ -15,7 +15,7 @@ import java.util.Comparator;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** How a peer hears of an operation and says what it could do for it. */
+/** Handles the query for an operation on a peer, and replies with the peer's usable devices. */
 final class DeviceQueryHandler {
 
   private DeviceQueryHandler() {}

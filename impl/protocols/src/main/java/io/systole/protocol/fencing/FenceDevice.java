@@ -38,7 +38,7 @@ public record FenceDevice(
     boolean restores,
     Unfencing unfencing) {
 
-  /** Unless the configuration says otherwise. */
+  /** The terms that apply unless the configuration sets others. */
   public static final ActionTerms DEFAULT_TERMS =
       new ActionTerms(
           OptionValues.NONE.duration(FencingOption.OFF_TIMEOUT),

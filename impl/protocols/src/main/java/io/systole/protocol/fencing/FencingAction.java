@@ -3,7 +3,7 @@ package io.systole.protocol.fencing;
 import java.util.Locale;
 import java.util.Optional;
 
-/** What is to be done to a node. */
+/** The actions that fencing can apply to a node. */
 public enum FencingAction {
   /** Cut power or whatever else keeps the node from doing harm. */
   OFF,
@@ -27,8 +27,8 @@ public enum FencingAction {
   }
 
   /**
-   * Whether the target may execute this on itself. Not where it would stop itself: it could not
-   * tell anybody that it has succeeded.
+   * Whether the target may execute this on itself. It may not stop itself, because it could not
+   * report the success.
    */
   public boolean byTargetItself() {
     return this == ON;

@@ -6,7 +6,8 @@ import io.systole.kernel.NodeName;
 import java.util.Optional;
 
 /**
- * What the controller tells its fencer: the devices that this node may use, and the topology.
+ * The configuration that the controller sends to its fencer: the devices that this node may use,
+ * and the topology.
  *
  * @param devices by id
  * @param topology the levels of each node that has some, first to be tried first

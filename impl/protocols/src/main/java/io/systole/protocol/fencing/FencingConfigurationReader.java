@@ -12,7 +12,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * Reads what a controller tells its fencer:
+ * Reads the configuration that a controller sends to its fencer:
  *
  * <pre>{@code
  * <devices>

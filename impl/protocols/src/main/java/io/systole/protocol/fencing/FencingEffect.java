@@ -4,7 +4,7 @@ import io.systole.kernel.NodeName;
 import io.systole.kernel.Sends;
 import java.time.Duration;
 
-/** What a fencer asks of the world. */
+/** The commands of a fencer to its shell. */
 public sealed interface FencingEffect {
 
   /** Send to all members, this one included. */
@@ -36,6 +36,6 @@ public sealed interface FencingEffect {
   /** Answer the client that made the request {@code handle}. */
   record ReplyToClient(long handle, FencingRecord record) implements FencingEffect {}
 
-  /** Tell all who have subscribed that an operation has ended. */
+  /** Notify all subscribers that an operation has ended. */
   record NotifySubscribers(FencingRecord record) implements FencingEffect {}
 }

@@ -5,10 +5,10 @@ import io.systole.kernel.NodeName;
 import io.systole.kernel.View;
 import java.time.Duration;
 
-/** What happens to a fencer. */
+/** The inputs of a fencer. */
 public sealed interface FencingEvent {
 
-  /** The local controller told the devices of this node. */
+  /** The local controller has sent this node's devices. */
   record DevicesConfigured(Epoch epoch, FencingConfiguration configuration)
       implements FencingEvent {}
 
@@ -41,7 +41,7 @@ public sealed interface FencingEvent {
     }
   }
 
-  /** An agent has said whether its device can fence the target of an operation. */
+  /** An agent has reported whether its device can fence the target of an operation. */
   record DeviceAnswered(OperationId operation, String device, boolean capable)
       implements FencingEvent {}
 

@@ -44,7 +44,7 @@ public record FencingHistory(ImmutableSortedMap<OperationId, FencingRecord> reco
     return other.records.isEmpty() ? this : merge(other.records.values());
   }
 
-  /** This history with what one more record says. */
+  /** Returns this history merged with one more record. */
   public FencingHistory plus(FencingRecord record) {
     return merge(ImmutableList.of(record));
   }
@@ -57,7 +57,7 @@ public record FencingHistory(ImmutableSortedMap<OperationId, FencingRecord> reco
         .collect(ImmutableList.toImmutableList());
   }
 
-  /** What is said of an operation whose originator is gone. */
+  /** Returns the conclusion for an operation whose originator is gone. */
   static Conclusion lost(NodeName originator, long nowMillis) {
     return new Conclusion(
         FencingStatus.LOST,

@@ -15,7 +15,7 @@ import io.systole.protocol.fencing.RoundPhase.Concluding;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** How a fencer keeps its history, and whom it tells that an operation has ended. */
+/** Maintains a fencer's history, and reports the operations that have ended. */
 final class FencingHistoryHandler {
 
   private FencingHistoryHandler() {}
@@ -72,18 +72,18 @@ final class FencingHistoryHandler {
   }
 
   /**
-   * Whether an operation of the process before this one is still pending in the histories of
-   * others. One that hears of it only now, and has heard this fencer before, would wait for its end
-   * as long as the view lasts; so it has to be told again.
+   * Whether an operation of this node's previous process is still pending in the histories of
+   * others. A peer that learns of it only after this fencer's history has arrived would wait for
+   * its end for the whole view. So the history must be sent again.
    */
   private static boolean hasOldOfOurs(FencingState state) {
     return !state.history().pending(r -> isOf(r, state.self(), state.incarnation())).isEmpty();
   }
 
   /**
-   * What others know of our own operations. A decision of ours that has come back by their history
-   * is as good as our own result. What they have taken for lost while they were parted from us is
-   * given up, so that their clients and ours hear the same.
+   * Settles our own operations from the history of others. A decision of ours that returns in their
+   * history counts as our own result. An operation that they presumed lost during a partition is
+   * given up, so that their clients and ours receive the same result.
    */
   private static PartialStep settleOwn(FencingState state) {
     return PartialStep.to(state)
@@ -107,8 +107,8 @@ final class FencingHistoryHandler {
   }
 
   /**
-   * What has been pending or presumed lost and is more than that now. That others presumed it at
-   * another time is no news.
+   * Returns the records that were pending or presumed lost and now have a better conclusion. A
+   * presumption that differs only in its time does not count.
    */
   private static ImmutableList<FencingRecord> news(FencingHistory before, FencingHistory after) {
     return after.records().values().stream()
@@ -137,7 +137,10 @@ final class FencingHistoryHandler {
         .step();
   }
 
-  /** All is said in each view: whoever came along from the last one may have missed its end. */
+  /**
+   * Sends the whole history in each view, because a member of the last view may have missed its
+   * final messages.
+   */
   private static Multicast sendHistory(FencingState state) {
     return new Multicast(
         new History(

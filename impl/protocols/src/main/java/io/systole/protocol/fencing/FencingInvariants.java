@@ -12,7 +12,7 @@ import io.systole.protocol.fencing.RoundPhase.Querying;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 
-/** What is true of every fencer at any time. Spec: {@code Fencing}, {@code History}. */
+/** The invariants of a fencer. Spec: {@code Fencing}, {@code History}. */
 public final class FencingInvariants {
 
   public static final Invariants<FencingState> ALL =

@@ -31,16 +31,16 @@ import io.systole.protocol.fencing.FencingTimer.RoundTimer;
  *   <li>A client asks; its fencer, the originator, asks all peers but the target who can do it.
  *   <li>Each replies with the devices that it could use.
  *   <li>The originator orders the best peer to use its best device, and after a failure the next.
- *   <li>The peer runs the agent and says what came of it.
- *   <li>The originator decides and tells all; each fencer tells its own clients. An administrator
- *       hears of a success before that.
+ *   <li>The peer runs the agent and reports the result.
+ *   <li>The originator decides and sends the result to all; each fencer notifies its own clients.
+ *       An administrator is notified of a success before that.
  * </ol>
  *
  * <p>If a node is lost and the coordinator's own fencer has the best device, that is tried first,
  * without steps 2 and 3 ({@link OwnAttempt}).
  *
- * <p>Promised (spec: {@code Fencing}): a success means that an agent said so after the request was
- * made; every round ends; each client is answered once; a decision never changes.
+ * <p>Promised (spec: {@code Fencing}): a success means that an agent reported it after the request
+ * was made; every round ends; each client is answered once; a decision never changes.
  *
  * <p>The specification has no confirmation by an administrator. That takes the place of the agent's
  * success, for the operations alone that were asked for before it.

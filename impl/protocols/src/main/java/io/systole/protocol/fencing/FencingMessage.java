@@ -6,11 +6,11 @@ import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
 import java.util.Optional;
 
-/** What fencers say to each other in the group {@code fencing}; all hear all of it. */
+/** The messages between fencers, in the group {@code fencing}. All members receive all of them. */
 public sealed interface FencingMessage {
 
   /**
-   * Who can do this? Also: this operation is pending.
+   * Asks which peers can run an operation, and announces it as pending.
    *
    * @param operation a pending record, made by the sender
    * @param expected who is to reply
@@ -33,13 +33,13 @@ public sealed interface FencingMessage {
   /**
    * The order to use a device.
    *
-   * @param aim what the device is told to do, which for a reboot may be off or on
+   * @param aim the target and the device's action, which for a reboot may be off or on
    */
   record Execute(CallId call, NodeName executor, String device, Aim aim, Optional<Epoch> epoch)
       implements FencingMessage {}
 
   /**
-   * What came of an order.
+   * The result of an order.
    *
    * @param covered other pending operations of the round's aim of which the executor knew when its
    *     agent ended; an agent's success came after their requests, too
@@ -52,8 +52,8 @@ public sealed interface FencingMessage {
    * An operation has ended, by its originator's decision.
    *
    * @param covered other operations that the same success serves
-   * @param byHand whether no device did it, but an administrator who says so: the covered
-   *     operations need not go on
+   * @param byHand whether an administrator confirmed it instead of a device: the covered operations
+   *     need not go on
    */
   record Result(FencingRecord record, ImmutableSortedSet<OperationId> covered, boolean byHand)
       implements FencingMessage {
@@ -71,7 +71,7 @@ public sealed interface FencingMessage {
   }
 
   /**
-   * What the sender knows, said at the beginning of each view.
+   * The sender's history, sent at the beginning of each view.
    *
    * @param incarnation of the sender: its operations of any other one are lost
    * @param epoch the greatest that the sender has seen, for those who have just started

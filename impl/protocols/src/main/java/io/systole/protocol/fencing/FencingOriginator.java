@@ -72,7 +72,9 @@ final class FencingOriginator {
         .step();
   }
 
-  /** Runs the device and tells the peers, who need not reply. Spec: {@code FencingNode!TryOwn}. */
+  /**
+   * Runs the device and notifies the peers, who need not reply. Spec: {@code FencingNode!TryOwn}.
+   */
   private static PartialStep beginAlone(FencingState state, Round round, FenceDevice device) {
     FencingRecord operation = round.operation();
     Offer offer = Offer.of(device, operation, state.self());
@@ -220,7 +222,10 @@ final class FencingOriginator {
     return conclude(state, round, DeviceOrders.timeOver(state, round, reason)).step();
   }
 
-  /** Decides, and tells all. The client hears of it at once, or when the others do. */
+  /**
+   * Decides, and sends the result to all. The client is answered at once, or when the result is
+   * delivered.
+   */
   static PartialStep conclude(FencingState state, Round round, Verdict verdict) {
     Result result =
         new Result(
@@ -250,7 +255,7 @@ final class FencingOriginator {
         ImmutableSortedSet.of());
   }
 
-  /** What becomes of the rounds that followed an operation which has ended. */
+  /** Continues the rounds that followed an operation which has now ended. */
   static PartialStep leaderEnded(FencingState state, Result result) {
     OperationId leader = result.record().id();
     return PartialStep.to(state)
@@ -294,8 +299,8 @@ final class FencingOriginator {
   }
 
   /**
-   * Goes on in a new view. What was sent in the old one may not have arrived, and no order holds
-   * between the two, so all that is still open is said again.
+   * Continues in a new view. Messages of the old view may be lost, and the two views have no common
+   * order, so all open messages are sent again.
    */
   static PartialStep viewChanged(FencingState state) {
     return PartialStep.to(state).thenForEach(state.rounds().values(), FencingOriginator::resume);

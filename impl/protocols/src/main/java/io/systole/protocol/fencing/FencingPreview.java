@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * What a fencing operation would do, by the rules that a real one follows. Nothing is sent and no
+ * Predicts the steps of a fencing operation, by the rules of a real one. Nothing is sent and no
  * agent runs.
  */
 public final class FencingPreview {
@@ -25,7 +25,7 @@ public final class FencingPreview {
   public record Order(Attempt attempt, Duration longest, boolean required) {}
 
   /**
-   * What one level would do if each order succeeded.
+   * The orders of one level, assuming that each succeeds.
    *
    * @param devices that the level names; none if any device may do it
    * @param missing the first device that nobody could use for a required step
@@ -40,7 +40,7 @@ public final class FencingPreview {
   }
 
   /**
-   * What this peer would answer if it were asked now who can do {@code aim}.
+   * Returns the offer that this peer would make now for {@code aim}.
    *
    * @param timeout the operation's own
    */

@@ -6,12 +6,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What is known of an operation.
+ * The record of a fencing operation.
  *
  * @param client the name of who asked
  * @param startedMillis when it was asked, by the originator's clock, since 1970
- * @param asOf the greatest epoch that the originator had seen by then: what it says of the target
- *     counts for nothing once the target has taken part in a greater one
+ * @param asOf the greatest epoch that the originator had seen by then: the result proves nothing
+ *     once the target has taken part in a greater one
  * @param timeout of each device that is configured with none, if the client gave one
  * @param conclusion absent while the operation is pending
  */
@@ -68,7 +68,8 @@ public record FencingRecord(
   }
 
   /**
-   * What both together say. The rest of a record is as the originator made it and never changes.
+   * Merges the conclusions of two records. The other fields are set by the originator and never
+   * change.
    */
   FencingRecord merge(FencingRecord other) {
     Optional<Conclusion> merged =

@@ -8,15 +8,15 @@ import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Records of operations as XML: exactly between fencers, and as clients are told of them. */
+/** Converts operation records to XML: losslessly for other fencers, and in the form for clients. */
 public final class FencingRecords {
 
   private FencingRecords() {}
 
   /**
-   * What a client is told, in answers, events and histories: {@code <fenced id="" target=""
-   * action="" status="ok|failed|pending" reason="" executor="" client-node="" client="" started=""
-   * finished="" epoch="" coordinator=""/>}, times in seconds since 1970.
+   * Returns the form for clients, used in answers, events and histories: {@code <fenced id=""
+   * target="" action="" status="ok|failed|pending" reason="" executor="" client-node="" client=""
+   * started="" finished="" epoch="" coordinator=""/>}, times in seconds since 1970.
    */
   public static Element told(FencingRecord record) {
     Element.Builder builder =

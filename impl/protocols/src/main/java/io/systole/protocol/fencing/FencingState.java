@@ -8,11 +8,11 @@ import io.systole.kernel.View;
 import java.util.Optional;
 
 /**
- * What one fencer knows.
+ * The state of one fencer.
  *
  * @param self this node
  * @param incarnation of this process
- * @param surroundings what others told
+ * @param surroundings the view, epoch and time
  * @param configuration this node's devices
  * @param counter the greatest of any operation that was seen
  * @param rounds of this node's clients
@@ -40,11 +40,11 @@ public record FencingState(
   public static final int MAX_CALLS = 4096;
 
   /**
-   * What comes from outside of the group's messages.
+   * The inputs that come from outside the group's messages.
    *
    * @param view the present one, once there is any
    * @param epoch the greatest that was seen
-   * @param nowMillis the latest time that was told, since 1970
+   * @param nowMillis the latest time that was reported, since 1970
    */
   public record Surroundings(Optional<View> view, Optional<Epoch> epoch, long nowMillis) {}
 
@@ -84,7 +84,10 @@ public record FencingState(
     return Optional.ofNullable(calls.get(id));
   }
 
-  /** The history, with the decisions that a client has heard and the peers have not yet. */
+  /**
+   * Returns the history, plus the decisions that were reported to a client but not yet to the
+   * peers.
+   */
   public FencingHistory historyAsTold() {
     FencingHistory told = history;
     for (Round round : rounds.values()) {

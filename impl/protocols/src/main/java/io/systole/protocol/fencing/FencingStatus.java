@@ -8,7 +8,7 @@ package io.systole.protocol.fencing;
  * originator turn up again with a decision, that decision is what stands.
  */
 public enum FencingStatus {
-  /** The originator was lost before its decision was heard. Counts as failed. */
+  /** The originator was lost before its decision was delivered. Counts as failed. */
   LOST("failed"),
   /** No device did it in time. The target may be in any state. */
   FAILED("failed"),

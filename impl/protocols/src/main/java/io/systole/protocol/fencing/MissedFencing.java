@@ -7,7 +7,7 @@ import java.util.Optional;
 /**
  * Finds out that a node was fenced while it was parted from the others, and runs nevertheless: a
  * fence device has reported a success that was none, or has only cut the node off from its storage.
- * Such a node was no member when the operation was announced and when it ended. It hears of both
+ * Such a node was no member when the operation was announced and when it ended. It learns of both
  * for the first time from the others' history.
  *
  * @param first the first epoch that this fencer has seen. What was asked for up to then concerns an
@@ -18,7 +18,7 @@ public record MissedFencing(Optional<Epoch> first) {
   /** A fencer that has just started. */
   public static final MissedFencing NONE = new MissedFencing(Optional.empty());
 
-  /** What is to be remembered in this state. */
+  /** Records the first epoch, once the fencer has seen one. */
   public MissedFencing in(FencingState state) {
     return first.isPresent() ? this : new MissedFencing(state.surroundings().epoch());
   }

@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.Map;
 
 /**
- * What a peer says of one of its devices when it is asked who can fence a node.
+ * A peer's offer of one of its devices, in reply to a query.
  *
  * @param device the id
  * @param priority greater is preferred
@@ -38,7 +38,7 @@ public record Offer(
   }
 
   /**
-   * What a device can do for an operation. Only a request for {@code on} lets a node use its
+   * Builds a device's offer for an operation. Only a request for {@code on} lets a node use its
    * storage again; a reboot does not.
    *
    * @param self the peer that makes the offer
@@ -73,7 +73,10 @@ public record Offer(
         || (action == FencingAction.REBOOT && budgets.containsKey(FencingAction.OFF));
   }
 
-  /** What the device is told to do when {@code action} is wanted. */
+  /**
+   * Returns the action that the device runs for {@code action}. It is off if the device lacks that
+   * action.
+   */
   FencingAction mapped(FencingAction action) {
     return budgets.containsKey(action) ? action : FencingAction.OFF;
   }

@@ -10,7 +10,7 @@ import java.util.Optional;
  * @param counter greater than any that the originator had seen when the request came, so that newer
  *     operations have greater ids on whichever node they began
  * @param originator the node whose client asked
- * @param incarnation of the originating process, which tells it apart from the one before it
+ * @param incarnation of the originating process, which distinguishes it from the one before it
  */
 public record OperationId(long counter, NodeName originator, long incarnation)
     implements Comparable<OperationId> {

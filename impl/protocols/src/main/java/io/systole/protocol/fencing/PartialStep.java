@@ -40,7 +40,7 @@ record PartialStep(FencingState state, ImmutableList<FencingEffect> effects) {
     return moves;
   }
 
-  /** What is done for one of many. */
+  /** A partial step for one element of a collection. */
   @FunctionalInterface
   interface Each<T> {
     PartialStep moves(FencingState state, T one);

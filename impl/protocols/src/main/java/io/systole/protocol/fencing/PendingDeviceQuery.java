@@ -3,7 +3,7 @@ package io.systole.protocol.fencing;
 import com.google.common.collect.ImmutableSortedSet;
 
 /**
- * A query that cannot be replied to before agents have said whom their devices can fence.
+ * A query whose reply waits until agents have reported which nodes their devices can fence.
  *
  * @param aim of the operation that is asked about
  * @param unanswered devices whose agents have been asked

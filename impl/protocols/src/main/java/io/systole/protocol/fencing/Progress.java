@@ -10,7 +10,7 @@ import java.util.Optional;
 /**
  * How far the execution of a round has come.
  *
- * @param offers what each peer has said that it can use
+ * @param offers the devices that each peer has offered
  * @param levels that are left, the present one first
  * @param steps that are left of the present level, the present one first
  * @param tried what has been tried for the present level without success

@@ -20,10 +20,11 @@ public record Round(
   }
 
   /**
-   * Whether the client hears the decision before the peers do. Messages wait until the engine has a
-   * view without the target, which takes seconds. A success is true whoever hears of it, so an
-   * administrator does not wait for that. A coordinator does, for it acts on what all know; and a
-   * confirmation has no effect until all know it. Spec: {@code FencingNode!IsToldAtOnce}.
+   * Whether the client receives the decision before the peers do. Messages wait until the engine
+   * has a view without the target, which takes seconds. A success is true whoever knows of it, so
+   * an administrator does not wait for that. A coordinator waits, because it acts on what all know.
+   * A confirmation also waits, because it has no effect until all know it. Spec: {@code
+   * FencingNode!IsToldAtOnce}.
    */
   boolean isToldAtOnce() {
     return phase instanceof RoundPhase.Concluding concluding

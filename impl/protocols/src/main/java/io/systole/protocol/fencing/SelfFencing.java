@@ -7,8 +7,8 @@ import java.util.Comparator;
 import java.util.Optional;
 
 /**
- * How a node fences itself that is alone. As long as there are others, they do it, because a node
- * that has lost its power cannot tell anybody. So this is no operation of the group.
+ * Lets a node that is alone fence itself. While there are other nodes, they do it, because a node
+ * without power cannot report the result. So this is not an operation of the group.
  *
  * <p>Source: Pacemaker Explained, chapter "Fencing", "Fencing and Quorum".
  */
@@ -17,7 +17,7 @@ public final class SelfFencing {
   private SelfFencing() {}
 
   /**
-   * What one device is told to do.
+   * The action that one device runs.
    *
    * @param terms how long it may take
    */

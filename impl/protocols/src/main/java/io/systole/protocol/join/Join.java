@@ -7,8 +7,8 @@ import io.systole.kernel.Step;
 import io.systole.kernel.View;
 
 /**
- * The join sequence: before the DC decides anything, all members have one CIB and have said what
- * runs on them.
+ * The join sequence: before the DC decides anything, all members have one CIB and have reported
+ * their resources.
  *
  * <pre>
  * DC                              member
@@ -59,7 +59,7 @@ public final class Join implements Machine<JoinState, JoinEvent, JoinEffect> {
     };
   }
 
-  /** Spec: Join!ViewChanged. All phases fall back to none; the election says what comes next. */
+  /** Spec: Join!ViewChanged. All phases fall back to none; the election decides what comes next. */
   private static Step<JoinState, JoinEffect> viewChanged(JoinState state, View view) {
     return Step.to(
         state.inView(view),

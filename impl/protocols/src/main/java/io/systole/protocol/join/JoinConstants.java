@@ -3,7 +3,7 @@ package io.systole.protocol.join;
 import io.systole.kernel.NodeName;
 
 /**
- * What a join machine is told once.
+ * The fixed settings of a join machine.
  *
  * @param version of the controllers' messages that this node speaks
  */

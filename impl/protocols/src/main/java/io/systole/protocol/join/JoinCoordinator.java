@@ -14,7 +14,7 @@ import io.systole.protocol.cib.CibSummary;
 import java.util.Comparator;
 import java.util.Optional;
 
-/** What the DC does in the join sequence. */
+/** The DC's side of the join sequence. */
 final class JoinCoordinator {
 
   private final JoinConstants constants;

@@ -6,7 +6,7 @@ import io.systole.kernel.NodeName;
 import io.systole.kernel.Sends;
 import io.systole.kernel.ViewId;
 
-/** What the join sequence asks of the world. */
+/** The commands of the join sequence to its shell. */
 public sealed interface JoinEffect {
 
   /** Send to all controllers, this one included. */

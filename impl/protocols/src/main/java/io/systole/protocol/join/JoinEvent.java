@@ -4,7 +4,7 @@ import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.View;
 
-/** What happens in the join sequence. */
+/** The inputs of the join sequence. */
 public sealed interface JoinEvent {
 
   /** The engine gave a view of the controllers: whoever joined has to join again. */
@@ -20,7 +20,7 @@ public sealed interface JoinEvent {
   /** An epoch became known in some other way than by an offer. */
   record EpochSeen(Epoch epoch) implements JoinEvent {}
 
-  /** This node's CIB manager said what its CIB is like. */
+  /** This node's CIB manager has reported the summary of its CIB. */
   record CibTold(HeldCib held) implements JoinEvent {}
 
   /** This node's CIB manager can't be asked. */

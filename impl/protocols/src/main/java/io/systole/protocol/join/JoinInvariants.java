@@ -7,7 +7,7 @@ import io.systole.kernel.NodeName;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** What is true of every state of the join sequence. */
+/** The invariants of the join sequence. */
 public final class JoinInvariants {
 
   private JoinInvariants() {}

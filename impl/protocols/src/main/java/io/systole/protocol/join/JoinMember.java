@@ -6,7 +6,7 @@ import io.systole.kernel.NodeName;
 import io.systole.kernel.Step;
 import java.util.Optional;
 
-/** What a node does in the join sequence as a member; the DC is one, too. */
+/** The member's side of the join sequence. The DC is a member too. */
 final class JoinMember {
 
   private final JoinConstants constants;
@@ -74,8 +74,8 @@ final class JoinMember {
   }
 
   /**
-   * Spec: Join!CibLost. What was last said stays known where a round depends on it: when the CIB
-   * manager is back, it is in another view, and that is a reason to leave the round.
+   * Spec: Join!CibLost. The last summary is kept where a round depends on it: when the CIB manager
+   * is back, it is in another view, and that is a reason to leave the round.
    */
   Step<JoinState, JoinEffect> cibLost(JoinState state) {
     return switch (state.phase()) {

@@ -4,7 +4,7 @@ import com.google.common.collect.ImmutableSortedSet;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
 
-/** What controllers say to each other to join; all hear all of it, in one order. */
+/** The join messages between controllers. All members receive all of them, in one order. */
 public sealed interface JoinMessage {
 
   /**

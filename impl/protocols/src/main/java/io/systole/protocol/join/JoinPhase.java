@@ -9,7 +9,7 @@ public enum JoinPhase {
   NONE,
   /** The DC has sent an offer. */
   WELCOMED,
-  /** Its request has come, with what it says of its CIB. */
+  /** Its request has arrived, with the summary of its CIB. */
   INTEGRATED,
   /** It has the CIB that the DC chose, and the DC's acknowledgement is on its way. */
   FINALIZED,

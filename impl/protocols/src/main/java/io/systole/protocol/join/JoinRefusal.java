@@ -6,7 +6,7 @@ import io.systole.kernel.Refusal;
 public enum JoinRefusal implements Refusal {
   /** The message or answer is of another round than the current one. */
   OTHER_ROUND,
-  /** Only the coordinator of an epoch may say this, and only while it is the DC. */
+  /** Only the coordinator of an epoch may send this, and only while it is the DC. */
   NOT_FROM_DC,
   /** This is for the DC, and this node is not the DC. */
   NOT_DC,
@@ -22,6 +22,6 @@ public enum JoinRefusal implements Refusal {
   NOT_ASKED,
   /** The round is not at the point at which this means something. */
   OTHER_STAGE,
-  /** Nothing new is said. */
+  /** The event has no new information. */
   NOTHING_NEW
 }

@@ -12,7 +12,7 @@ import java.util.Optional;
  *
  * @param epoch the round's name
  * @param phases of all members of the view
- * @param held what each node whose request was accepted said of its CIB
+ * @param held the CIB summary of each node whose request was accepted
  * @param source whose CIB was chosen, once it was
  */
 public record JoinRound(

@@ -1,6 +1,6 @@
 package io.systole.protocol.transition;
 
-/** What has become of an action. One that is not mentioned waits for its inputs. */
+/** The status of an action. An action without a status waits for its inputs. */
 public enum ActionStatus {
   /** Begun; its end is awaited. */
   STARTED,

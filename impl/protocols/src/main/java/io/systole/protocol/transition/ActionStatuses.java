@@ -25,7 +25,7 @@ public final class ActionStatuses extends ForwardingSortedMap<Integer, ActionSta
   private final PSortedMap<Integer, ActionStatus> status;
   private final Indexes indexes;
 
-  /** What decides whether a synapse with confirmed inputs may begin. */
+  /** The classes of synapse that decide whether one with confirmed inputs may begin. */
   enum Lane {
     POINT,
     WORK,
@@ -65,7 +65,7 @@ public final class ActionStatuses extends ForwardingSortedMap<Integer, ActionSta
   }
 
   /**
-   * What follows from the status.
+   * The indexes derived from the statuses.
    *
    * @param ready the ranks of the synapses that have all inputs and have not begun
    * @param arrived by place, how many inputs are confirmed

@@ -3,7 +3,7 @@ package io.systole.protocol.transition;
 import io.systole.cib.graph.GraphAction;
 import java.time.Duration;
 
-/** What a transition asks of the world. */
+/** The commands of a transition to its shell. */
 public sealed interface TransitionEffect {
 
   /**

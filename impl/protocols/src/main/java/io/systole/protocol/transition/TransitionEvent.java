@@ -2,7 +2,7 @@ package io.systole.protocol.transition;
 
 import io.systole.cib.graph.TransitionGraph;
 
-/** What happens to a transition. */
+/** The inputs of a transition. */
 public sealed interface TransitionEvent {
 
   /** The scheduler wants this; nothing may be under way. */

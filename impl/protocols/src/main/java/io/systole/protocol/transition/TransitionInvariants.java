@@ -5,7 +5,7 @@ import static io.systole.kernel.Invariants.invariant;
 import io.systole.kernel.Invariants;
 import java.util.function.Predicate;
 
-/** What is true of every state of a transition. */
+/** The invariants of a transition. */
 public final class TransitionInvariants {
 
   public static final Invariants<TransitionState> ALL =

@@ -46,7 +46,7 @@ public record TransitionRun(
     return new TransitionRun(graph, newStatus, end, reason);
   }
 
-  /** The first reason to end counts, except that a failure says more than an abort. */
+  /** The first reason to end counts, except that a failure overrides an abort. */
   TransitionRun ending(TransitionOutcome outcome, String why) {
     boolean known = end.isPresent() && outcome != TransitionOutcome.FAILED;
     return known ? this : new TransitionRun(graph, status, Optional.of(outcome), why);

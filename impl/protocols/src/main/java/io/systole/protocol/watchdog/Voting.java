@@ -8,7 +8,7 @@ import java.util.Optional;
 
 /**
  * How the engine counts votes. A watchdog can fence only if a part with quorum proves that no other
- * part has it. The CIB has no say here: remote and former nodes have entries there, but no votes.
+ * part has it. The CIB is not used here: remote and former nodes have entries there, but no votes.
  *
  * <p>Source: votequorum(5), corosync-qdevice(8).
  *

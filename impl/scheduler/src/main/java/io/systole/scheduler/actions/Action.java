@@ -192,7 +192,9 @@ public final class Action {
     return configuredTask;
   }
 
-  /** What is told to those who run it, beside the operation's options. */
+  /**
+   * Returns the meta-attributes that are passed with the action, besides the operation's options.
+   */
   public Map<String, String> meta() {
     return meta;
   }

@@ -45,7 +45,7 @@ public final class Actions {
     ResourceActions resources = new ResourceActions(actions);
     new Probes(actions).add();
     cluster.topLevel().forEach(resources::add);
-    // What cannot be reached any more is one more reason to fence a node.
+    // Resources on an unreachable remote node can require more fencing, so these orders come first.
     new RemoteOrders(actions).add();
     new FencingActions(actions).add();
     new MigrationOrders(actions).add();

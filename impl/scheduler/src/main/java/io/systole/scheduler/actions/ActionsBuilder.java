@@ -170,7 +170,7 @@ final class ActionsBuilder {
       action.runnable = false;
     } else if (action.needs == Resource.Requires.NOTHING) {
       action.reason = "";
-      // What is on a guest is over with the guest only if that can be made sure of.
+      // An action on a guest node is runnable only if the guest can be fenced.
       action.runnable = !node.isGuest() || cluster.canFence(node);
     } else {
       action.runnable = quorumAllows(resource);

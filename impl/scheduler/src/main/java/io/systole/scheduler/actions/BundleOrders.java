@@ -29,7 +29,7 @@ final class BundleOrders {
   void add(Resource bundle) {
     Resource content = bundle.content();
     if (content != null) {
-      // What only starts again does so without its bundle, unless a container starts.
+      // A mere restart of the content does not involve the bundle, unless a container starts.
       actions.order(
           bundle, "start", content, "start", anyNew(content) ? SHOWS_FIRST : Order.bits(ORDERED));
       actions.order(bundle, "stop", content, "stop", SHOWS_FIRST);

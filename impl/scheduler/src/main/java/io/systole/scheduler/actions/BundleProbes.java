@@ -39,7 +39,7 @@ final class BundleProbes {
     if (connection != null && probes.addPrimitive(connection, node)) {
       Action probe = actions.table.first(connection, "monitor", 0, node);
       if (probe != null) {
-        // Where the container is only its start will tell.
+        // The container's location is known only after its start.
         actions.order(
             Order.End.of(replica.container(), "start_0"), Order.End.of(probe), NESTED_REMOTE_PROBE);
       }

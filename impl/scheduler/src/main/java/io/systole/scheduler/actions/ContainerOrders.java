@@ -7,7 +7,7 @@ import static io.systole.scheduler.preferences.Relation.UNRUNNABLE_FIRST_BLOCKS;
 
 import io.systole.scheduler.state.Resource;
 
-/** What is in a container is there no sooner and no longer than the container. */
+/** Orders a contained resource: it starts after its container, and stops before it. */
 final class ContainerOrders {
 
   private final ActionsBuilder actions;

@@ -8,7 +8,7 @@ import com.google.common.collect.ImmutableList;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 
-/** What the fencing of a node does to what runs there, and what waits for it. */
+/** Orders the starts and stops of resources relative to the fencing of a node. */
 final class FencingOrders {
 
   /** A migration makes a resource active on its target, as a start does. */
@@ -26,7 +26,7 @@ final class FencingOrders {
   void add(Node node, Action fencing) {
     Resource connection = node.isRemote() ? node.connection() : null;
     if (connection != null && connection.reconnectMillis() > 0) {
-      // What failed counts until the node has been fenced.
+      // Keep the connection's fail count until the node is fenced.
       for (Action clear : actions.table.of(connection, "clear_failcount", 0)) {
         orderDirectly(fencing, clear, Order.bits(ORDERED));
       }

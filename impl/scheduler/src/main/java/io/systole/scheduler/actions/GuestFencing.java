@@ -44,7 +44,10 @@ final class GuestFencing {
     orders.add(guest, fencing);
   }
 
-  /** What ends a container: its stop, or the fencing of its host if that takes the stop's place. */
+  /**
+   * Returns the action that ends a container: its stop, or the fencing of its host if that implies
+   * the stop.
+   */
   private Action fencedWith(Action stop) {
     Node host = stop.node;
     @Nullable Action fencing = stop.pseudo && host != null ? fencing(host) : null;

@@ -47,7 +47,7 @@ final class HistoryChecks {
       // It changes nothing that runs, so that nothing follows if it fails.
       delete.addMeta("on-fail", "ignore");
     }
-    // What was not reached before is not known to be as its history says.
+    // The history of a node that was unreachable may be out of date.
     NodeConditions present = NodeConditions.of(actions.cluster.nodes());
     for (Resource owner : actions.cluster.resources()) {
       for (Map.Entry<Node, ResourceStatus.History> entry : byNode(owner.status().histories())) {
@@ -66,7 +66,8 @@ final class HistoryChecks {
   }
 
   /**
-   * A history that was laid to another instance still tells of the agent that its name once had.
+   * Checks the agent of the instance that a history names, even if the history was assigned to
+   * another instance.
    */
   private void checkNamesakes(Resource owner, Node node, ResourceStatus.History history) {
     if (!owner.anonymousInstance()) {
@@ -82,7 +83,7 @@ final class HistoryChecks {
     }
   }
 
-  /** What the status made necessary, and which recurring operations run. */
+  /** Adds the actions that the status requires, and records the running recurring operations. */
   private void noteRequired() {
     for (Resource resource : actions.cluster.resources()) {
       ResourceStatus status = resource.status();
@@ -226,7 +227,10 @@ final class HistoryChecks {
     return true;
   }
 
-  /** What is done anew. A probe, a promotion and a migration stand for the start in a history. */
+  /**
+   * Returns the action to repeat. In a history, a probe, a promotion or a migration stands for the
+   * start.
+   */
   private static Action.Name name(Resource resource, HistoryEntry entry) {
     return Action.Name.of(
         resource, entry.intervalMillis() > 0 ? entry.task() : "start", entry.intervalMillis());

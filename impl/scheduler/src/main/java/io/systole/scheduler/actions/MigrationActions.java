@@ -23,9 +23,10 @@ final class MigrationActions {
   boolean possible(Resource resource, Node current) {
     ResourceStatus status = resource.status();
     Node next = actions.assignment.node(resource);
-    // Peers are told of stops before starts, and a migration stops last: each would wait for the
-    // other. So what is notified moves by a stop and a start. So does an instance of an ordered
-    // clone: it waits for the start of the one before, which waits for all stops.
+    // Stop notifications precede start notifications, but a migration stops last, which would
+    // deadlock. So a resource with notifications moves by a stop and a start. So does an instance
+    // of an ordered clone: it waits for the start of the previous instance, which waits for all
+    // stops.
     return resource.allowsMigration()
         && !resource.top().notifies()
         && !(resource.top().isClone() && resource.top().ordered())

@@ -6,7 +6,7 @@ import static io.systole.scheduler.preferences.Relation.ORDERED;
 import io.systole.scheduler.state.Resource;
 import java.util.List;
 
-/** What is ordered for starts and stops is ordered for migrations, which stand for them. */
+/** Copies the orderings of starts and stops to the migrations that replace them. */
 final class MigrationOrders {
 
   private final ActionsBuilder actions;

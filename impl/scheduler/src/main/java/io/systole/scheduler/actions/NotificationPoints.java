@@ -9,8 +9,8 @@ import io.systole.scheduler.state.Resource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The points in time between which a clone's instances are told what is about to happen to the
- * others and what has happened (Pacemaker Explained, "Clone notifications").
+ * The pseudo-actions between which a clone's instances are notified, before and after an action on
+ * other instances (Pacemaker Explained, "Clone notifications").
  */
 final class NotificationPoints {
 
@@ -45,7 +45,7 @@ final class NotificationPoints {
     }
   }
 
-  /** Others are told as well that an instance was stopped by the fencing of its node. */
+  /** Also notifies the other instances when fencing has stopped an instance. */
   void addFenced(Resource resource, Action stop, Action fencing) {
     if (!resource.asksForNotifications()) {
       return;

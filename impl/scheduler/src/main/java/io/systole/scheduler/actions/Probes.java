@@ -235,7 +235,10 @@ final class Probes {
     return guests.needed(resource, node);
   }
 
-  /** What needs a cluster node is not looked for on others; no guest holds a guest. */
+  /**
+   * Whether a resource can be probed on a remote or guest node. Fence devices and connections need
+   * a cluster node, and guests cannot be nested.
+   */
   private static boolean possibleBehindConnection(Resource resource, Node node) {
     return !resource.isFenceDevice()
         && !resource.isConnection()

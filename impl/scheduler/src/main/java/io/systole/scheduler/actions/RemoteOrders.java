@@ -13,8 +13,8 @@ import io.systole.scheduler.state.Role;
 import java.util.List;
 
 /**
- * What is done on a remote or guest node is done while the connection to it is there. Where it
- * turns out that something there can neither be stopped nor looked at, the node must be fenced.
+ * Orders the actions on a remote or guest node so that they run while its connection is up. The
+ * node must be fenced if a resource there can be neither stopped nor monitored.
  */
 final class RemoteOrders {
 
@@ -52,7 +52,10 @@ final class RemoteOrders {
     }
   }
 
-  /** What moves onto the node runs on where it is until the node can be reached. */
+  /**
+   * A resource that moves to the node keeps running at its old location until the node is
+   * reachable.
+   */
   private void keepUntilReached(Action start, Node node, Resource connection) {
     Resource resource = start.resource;
     if (!start.is("start") || resource == null) {
@@ -87,15 +90,15 @@ final class RemoteOrders {
         }
       }
       case "cancel" -> {
-        // What is ended with its watcher need not be ended beside.
+        // The end of the connection also ends this operation, so it needs no ordering.
       }
       default -> afterConnection(action, connection);
     }
   }
 
   /**
-   * What was on a guest is gone with its container. The last link gives the reason if both block: a
-   * connection without a node is a cause, one with a node only passes on that of its container.
+   * The resources of a guest end with its container. The last link gives the reason if both block:
+   * a connection without a node is a cause, one with a node only passes on that of its container.
    */
   private void afterGuest(Action action, Resource connection, Resource container) {
     boolean placed = actions.assignment.node(connection) != null;
@@ -110,7 +113,7 @@ final class RemoteOrders {
 
   private void afterConnection(Action action, Resource connection) {
     if (action.interval > 0 && !isCancelled(action)) {
-      // What watches over a resource is begun anew with the connection.
+      // Recurring monitors restart with the connection.
       after(connection, action, FIRST_IMPLIES_THEN);
     } else {
       after(connection, action);
@@ -131,7 +134,7 @@ final class RemoteOrders {
     switch (action.task) {
       case "start", "promote", "migrate_from" -> {
         if (reach == RemoteReach.BROKEN) {
-          // What ran there may have to be recovered before.
+          // The resources that ran there may need recovery first.
           after(connection, action, FIRST_IMPLIES_THEN);
         } else {
           after(connection, action);

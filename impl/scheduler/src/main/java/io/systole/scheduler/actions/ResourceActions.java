@@ -12,7 +12,9 @@ import io.systole.scheduler.state.Role;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What takes each resource from where and what it is to where and what it shall be. */
+/**
+ * Creates the actions that take each resource from its current node and role to the assigned ones.
+ */
 final class ResourceActions {
 
   private final ActionsBuilder actions;
@@ -130,7 +132,7 @@ final class ResourceActions {
 
   // Primitives
 
-  /** What one primitive's way is decided by. */
+  /** The inputs that decide the actions of one primitive. */
   private record Way(
       @Nullable Node current,
       @Nullable Node next,

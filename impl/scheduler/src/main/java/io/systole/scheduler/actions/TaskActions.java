@@ -33,7 +33,10 @@ final class TaskActions {
     this.nodes = nodes;
   }
 
-  /** What an action is found by. Notifications of one clone differ in their keys alone. */
+  /**
+   * Returns the lookup key of an action's task. Notifications of one clone differ only in their
+   * keys.
+   */
   static String task(Action.Name name, Resource resource) {
     return name.task().startsWith("notif")
         ? name.key().substring(resource.id().length() + 1, name.key().lastIndexOf('_'))

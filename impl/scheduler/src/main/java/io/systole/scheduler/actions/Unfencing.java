@@ -15,10 +15,10 @@ import java.util.Map;
 /** Fence and unfence actions of a node (Pacemaker Explained, "Unfencing"). */
 final class Unfencing {
 
-  /** What is told of a device that is of another kind now. */
+  /** The reason shown if a device has another agent now. */
   static final String DEFINITION_CHANGED = "Device definition changed";
 
-  /** What is told of a device that is given something else now. */
+  /** The reason shown if a device has other parameters now. */
   static final String PARAMETERS_CHANGED = "Device parameters changed";
 
   private final ActionsBuilder actions;
@@ -38,7 +38,7 @@ final class Unfencing {
     return fence(node, "on");
   }
 
-  /** The action that fences a node; not needed until someone says so. */
+  /** Returns the action that fences a node. It is optional until a caller requires it. */
   Action fence(Node node, String how) {
     String key = ActionTable.fencingKey(node, how);
     Action known = actions.table.point(key);
@@ -53,9 +53,11 @@ final class Unfencing {
     return action;
   }
 
-  // What the devices are
+  // Device digests
 
-  /** Tells the fencer what each device is like now, so that it is seen when one has changed. */
+  /**
+   * Passes the current digests of all devices with the action, so that a later change is detected.
+   */
   private void addDeviceDigests(Action action, Node node) {
     StringBuilder all = new StringBuilder();
     StringBuilder open = new StringBuilder();
@@ -90,7 +92,7 @@ final class Unfencing {
     return devices;
   }
 
-  /** The first to ask for it is the one that is told of. */
+  /** Makes the unfencing required. The first reason is the one that is shown. */
   private void require(Action unfence, Node node, String reason) {
     if (actions.cluster.canFence(node)) {
       unfence.optional = false;
@@ -98,7 +100,7 @@ final class Unfencing {
     }
   }
 
-  // What makes it necessary
+  // Reasons for unfencing
 
   static boolean unfenced(Node node) {
     String value = node.attribute("#node-unfenced").orElse("0");
@@ -127,7 +129,7 @@ final class Unfencing {
     }
   }
 
-  /** What needs an unfenced node, and the devices themselves, come after the unfencing. */
+  /** Orders fence devices, and resources that require unfencing, after the unfencing. */
   void order(Resource resource, Node node, Action action, Relation relation) {
     boolean needs =
         counts()

@@ -209,7 +209,7 @@ final class Assigner {
     }
   }
 
-  /** What a colocation says about where its primary is. */
+  /** Describes a colocation and the location of its primary. */
   private String with(Colocation colocation) {
     Resource primary = colocation.primary();
     Node place = assignment.location(primary);
@@ -252,7 +252,7 @@ final class Assigner {
               && prefer.held() == best.held();
       chosen = preferable ? prefer : settle(resource, table, best);
     }
-    // What runs in a container ends with it, and is not first moved out of it.
+    // A resource in a container stops with the container. It is not moved out first.
     boolean forced = resource.inReplica() && (chosen == null || table.get(chosen.index()) >= 0);
     assignment.assign(resource, chosen, forced, stopIfNone);
   }

@@ -100,7 +100,7 @@ public final class Assignment {
     return HeldNodes.assign(cluster, preferences, true);
   }
 
-  /** What decided the role of an instance of a promotable clone that has a node. */
+  /** Returns the reason for the role of an assigned instance of a promotable clone. */
   public Optional<Promotion> promotion(Resource instance) {
     return Optional.ofNullable(promotions.get(instance));
   }
@@ -161,17 +161,20 @@ public final class Assignment {
     return resourcesOn[node.index()];
   }
 
-  /** What a node has left of each thing that resources take up. */
+  /** Returns the remaining capacity of a node. */
   public ImmutableMap<String, Integer> left(Node node) {
     return capacity.left(node);
   }
 
-  /** What a resource takes up. */
+  /** Returns the utilization of a resource. */
   public ImmutableMap<String, Integer> needs(Resource resource) {
     return ImmutableMap.copyOf(capacity.needs(resource));
   }
 
-  /** What the assignment added to the preferences' scores; empty unless it is explained. */
+  /**
+   * Returns the scores that the assignment added to the preferences. Empty unless the plan is
+   * explained.
+   */
   public ImmutableList<Contribution> contributions() {
     return contributions;
   }

@@ -161,7 +161,9 @@ final class AssignmentBuilder {
     return container == null ? node : location(container);
   }
 
-  /** What has the role that counts: of a bundle's container what runs in it. */
+  /**
+   * Returns the resource whose role counts. For a bundle's container, this is the instance inside.
+   */
   Resource roleBearer(Resource resource) {
     Resource parent = resource.parent();
     if (parent != null && parent.isBundle()) {

@@ -117,7 +117,7 @@ final class BundleAssigner {
     }
   }
 
-  /** What runs in the containers runs in them alone. */
+  /** Restricts a bundle's content to the bundle's own nodes. */
   private void openReplicas(Resource bundle, Resource content) {
     List<Node> inside =
         bundle.replicas().stream()

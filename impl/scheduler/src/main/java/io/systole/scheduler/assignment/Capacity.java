@@ -10,7 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 
-/** What nodes have and resources need (Pacemaker Explained, "Utilization"). */
+/** The capacity of nodes and the needs of resources (Pacemaker Explained, "Utilization"). */
 final class Capacity {
 
   private final ClusterState cluster;
@@ -45,7 +45,7 @@ final class Capacity {
     return read;
   }
 
-  /** What a node has left. */
+  /** Returns the remaining capacity of a node. */
   ImmutableMap<String, Integer> left(Node node) {
     return ImmutableMap.copyOf(free(node));
   }

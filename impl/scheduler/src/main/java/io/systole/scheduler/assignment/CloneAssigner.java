@@ -16,7 +16,7 @@ final class CloneAssigner {
   private final Spreading spreading;
   private final PromotionRule promotion;
 
-  /** What the scores of an instance take from colocated resources. */
+  /** The helpers that apply colocations to the scores of an instance. */
   record ColocationInputs(
       Colocations colocations, ColocationScores colocationScores, ColocationEffect effect) {}
 

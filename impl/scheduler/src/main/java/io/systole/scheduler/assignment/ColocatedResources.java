@@ -24,7 +24,7 @@ final class ColocatedResources {
     this.colocations = colocations;
   }
 
-  /** What a resource and all its companions need that have no node yet. */
+  /** Returns the total utilization of a resource and its unassigned colocated resources. */
   Map<String, Integer> needs(Resource resource) {
     Set<Resource> all = new LinkedHashSet<>();
     Deque<Resource> found = new ArrayDeque<>(List.of(resource));
@@ -64,7 +64,7 @@ final class ColocatedResources {
     }
     for (Colocation colocation : colocations.withThis(resource)) {
       Resource dependent = colocation.dependent();
-      // Beside which instance of a clone something else will be cannot be told.
+      // It is unknown which instance of a clone another resource will join.
       boolean vague = resource.isClone() && !dependent.isClone();
       if (!vague && dependent != asked && binds(colocation, dependent, resource)) {
         into.add(dependent);

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** What it means for a dependent where its primary has been put. */
+/** Applies the location of a primary to its dependent. */
 final class ColocationEffect {
 
   private final AssignmentBuilder assignment;

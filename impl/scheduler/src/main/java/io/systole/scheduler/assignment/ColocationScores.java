@@ -14,8 +14,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets a table of scores hear what resources wish that are colocated with it, and what others wish
- * that are colocated with those, each the fainter the weaker the colocation.
+ * Adds the preferences of colocated resources to a score table, transitively. Each is weighted by
+ * the strength of its colocation.
  */
 final class ColocationScores {
 
@@ -164,7 +164,7 @@ final class ColocationScores {
     }
   }
 
-  /** A resource that has been heard, and its colocations that are still to be followed. */
+  /** A visited resource, and its colocations that remain to be followed. */
   private record Visit(Resource source, double factor, Iterator<Colocation> next) {}
 
   /** Asked for itself a group speaks by its last member, who depends on all others. */

@@ -173,7 +173,10 @@ final class Colocations {
     }
   }
 
-  /** An unmanaged member stays where it is, so those after it do not hear of the group's wishes. */
+  /**
+   * An unmanaged member stays where it is, so the group's colocations do not apply to later
+   * members.
+   */
   private void collectPastUnmanaged(Resource group, Resource asked, Set<Colocation> into) {
     // Members are numbered in the order of their group.
     int first =

@@ -56,7 +56,7 @@ final class Instances {
         if (assignment.managed(part)) {
           return assignment.scores(part).get(node.index());
         }
-        // What is not managed stays where it is, whatever its own score is there.
+        // An unmanaged resource stays where it is, regardless of its own score there.
         return node.shutdown() ? -Score.INFINITY : 0;
       }
     }

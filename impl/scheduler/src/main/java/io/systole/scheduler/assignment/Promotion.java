@@ -1,7 +1,7 @@
 package io.systole.scheduler.assignment;
 
 /**
- * What decided whether an instance of a promotable clone is promoted.
+ * The reason why an instance of a promotable clone is promoted or not.
  *
  * @param score its claim, constraints included
  * @param colocation the id of the constraint that forbids it; else empty

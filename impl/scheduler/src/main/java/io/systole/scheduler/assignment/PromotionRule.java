@@ -124,7 +124,10 @@ final class PromotionRule {
         .orElse(OptionalInt.empty());
   }
 
-  /** What is in a container may keep its attributes with the host, where they outlive it. */
+  /**
+   * A resource in a container may keep its attributes on the host, where they outlive the
+   * container.
+   */
   private @Nullable Node attributeTarget(Resource resource, Node node) {
     boolean byHost =
         resource.meta("container-attribute-target").filter(t -> t.equals("host")).isPresent();

@@ -59,7 +59,7 @@ final class BundleText {
         + PrimitiveText.inBrackets(flags);
   }
 
-  /** The element that says of which kind the containers are. */
+  /** Returns the element that names the container engine. */
   static io.systole.xml.Element container(Resource bundle) {
     return bundle.xml().children().stream()
         .filter(child -> child.has("image"))
@@ -67,7 +67,7 @@ final class BundleText {
         .orElse(bundle.xml());
   }
 
-  /** What runs in a container is told of where the container is. */
+  /** Formats a replica. Its instance is shown on the node that runs the container. */
   private String replica(Replica replica) {
     Resource named = replica.connection() == null ? replica.container() : replica.connection();
     Resource told = replica.instance() == null ? replica.container() : replica.instance();

@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** A clone's lines: instances of which there is no more to tell are told of together. */
+/** Formats a clone. Instances without further details are listed together. */
 final class CloneText {
 
   private final View view;
@@ -90,7 +90,7 @@ final class CloneText {
     return wanted ? "Unpromoted (target-role)" : "Unpromoted";
   }
 
-  /** Whether an instance has more to tell than on which node it is. */
+  /** Whether an instance has more to show than its node. */
   private boolean printedWhole(Resource clone, Resource instance) {
     if (view.has(Detail.FULL)) {
       return true;
@@ -119,7 +119,7 @@ final class CloneText {
     return place == null || (!place.online() && place.unclean());
   }
 
-  /** The nodes on which no instance is, by what is to be said of that. */
+  /** Lists the nodes without an instance, grouped by their state. */
   private void stopped(Resource clone) {
     boolean disabled = shallStop(clone) || clone.children().stream().anyMatch(CloneText::shallStop);
     Map<String, List<String>> nodes = new TreeMap<>();

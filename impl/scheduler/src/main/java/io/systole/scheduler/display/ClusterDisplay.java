@@ -15,7 +15,7 @@ public final class ClusterDisplay {
   private final Source source;
 
   /**
-   * What is to be shown.
+   * Selects the content of the display.
    *
    * @param node the node or tag of nodes to which it is limited; empty for all
    * @param resource the resource or tag of resources to which it is limited; empty for all

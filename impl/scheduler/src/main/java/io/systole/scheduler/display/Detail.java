@@ -1,6 +1,6 @@
 package io.systole.scheduler.display;
 
-/** How much is told of each thing that is shown. */
+/** The optional details of a display. */
 public enum Detail {
   /** Resources that are not active, too. */
   INACTIVE,
@@ -12,8 +12,8 @@ public enum Detail {
   FULL,
   /** Times and results of operations. */
   TIMING,
-  /** What the administrator wrote about a resource. */
+  /** The resource's description from the configuration. */
   DESCRIPTION,
-  /** What is under way. */
+  /** Pending operations. */
   PENDING
 }

@@ -8,7 +8,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** What was fenced. Of operations alike the last one is shown, unless all are asked for. */
+/**
+ * Shows the fencing history. Of similar operations only the last is shown, unless all are
+ * requested.
+ */
 final class FencingSection {
 
   private final View view;

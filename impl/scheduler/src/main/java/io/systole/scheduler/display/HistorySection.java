@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** What each node has done with its resources, or only how often they failed there. */
+/** Shows each node's operation history, or only its fail counts. */
 final class HistorySection {
 
   private static final int NOT_RUNNING = 7;
@@ -26,7 +26,7 @@ final class HistorySection {
   }
 
   /**
-   * What a node remembers of a resource.
+   * The history of a resource on one node.
    *
    * @param resource null if the configuration does not know it
    * @param failures how often it failed there; may be infinite
@@ -108,7 +108,7 @@ final class HistorySection {
         : view.resources().hides(resource, true);
   }
 
-  /** The oldest first. That a resource was not there when it was looked for is nothing to tell. */
+  /** Returns the entries, oldest first. Probes that found the resource stopped are omitted. */
   private static List<HistoryEntry> entries(Element history) {
     return history.children("lrm_rsc_op").stream()
         .map(HistoryEntry::of)

@@ -9,7 +9,7 @@ public final class HtmlOutline implements Outline {
 
   private final StringBuilder body = new StringBuilder();
 
-  /** What closes each list that is open. */
+  /** The closing tag of each open list. */
   private final Deque<String> open = new ArrayDeque<>();
 
   @Override

@@ -31,7 +31,7 @@ final class LazyList {
     return out;
   }
 
-  /** Ends the list and tells whether it had begun. */
+  /** Ends the list. Returns whether it had begun. */
   boolean end() {
     if (open) {
       out.end();

@@ -28,7 +28,7 @@ final class PrimitiveText {
     return line(ResourceDisplay.name(resource), resource, null, true);
   }
 
-  /** By another name, and told of another node. */
+  /** Formats a resource with the given name and node in place of its own. */
   String line(String name, Resource resource, @Nullable Node node) {
     return line(name, resource, node, false);
   }

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** What a status display says of nodes and resources, in whatever form. */
+/** Facts about nodes and resources that all formats of the status display share. */
 final class ResourceDisplay {
 
   private ResourceDisplay() {}
@@ -42,7 +42,7 @@ final class ResourceDisplay {
     return worst;
   }
 
-  /** The name that a display gives a resource: instances that cannot be told apart share one. */
+  /** Returns the display name of a resource. Instances of an anonymous clone share one. */
   static String name(Resource resource) {
     return resource.anonymousInstance() && resource.isPrimitive()
         ? resource.configId()
@@ -174,7 +174,7 @@ final class ResourceDisplay {
             });
   }
 
-  /** What is under way, as a display says it; the empty string if nothing is. */
+  /** Returns the label of the pending operation, or the empty string if there is none. */
   static String pendingState(Resource resource) {
     return switch (resource.status().pendingTask()) {
       case "start" -> "Starting";

@@ -12,7 +12,7 @@ record ResourceFilter(Names names) {
 
   static final ResourceFilter NONE = new ResourceFilter(Names.ALL);
 
-  /** The name that a resource is asked for by: instances that cannot be told apart share one. */
+  /** Returns the name that selects a resource. Instances of an anonymous clone share one. */
   static String name(Resource resource) {
     return resource.anonymousInstance() ? resource.configId() : resource.id();
   }

@@ -45,7 +45,7 @@ final class ResourceText {
     return true;
   }
 
-  /** What nobody configured is shown in full detail only. */
+  /** Implicit resources are shown only in full detail. */
   private boolean isListed(Resource primitive) {
     return !primitive.implicit() || view.has(Detail.FULL);
   }

@@ -4,7 +4,7 @@ import io.systole.scheduler.state.Resource;
 import io.systole.xml.Element;
 import java.util.Optional;
 
-/** What runs where, by resource. */
+/** Lists the resources and the nodes that run them. */
 final class ResourcesSection {
 
   private final View view;

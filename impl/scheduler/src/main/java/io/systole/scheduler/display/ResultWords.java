@@ -2,7 +2,7 @@ package io.systole.scheduler.display;
 
 import io.systole.scheduler.state.HistoryEntry;
 
-/** What results of operations are called for people. */
+/** The display texts for operation results. */
 public final class ResultWords {
 
   private static final long SECOND = 1000;
@@ -12,7 +12,7 @@ public final class ResultWords {
 
   private ResultWords() {}
 
-  /** What an agent's exit status means. */
+  /** Describes an agent's exit code. */
   public static String ofExit(int code) {
     return switch (code) {
       case 0 -> "OK";

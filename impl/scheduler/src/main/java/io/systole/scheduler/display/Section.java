@@ -38,7 +38,7 @@ public enum Section {
     this.word = word;
   }
 
-  /** What a word on a command line stands for; empty if it is not known. */
+  /** Returns the sections that a command line word names, or an empty set for an unknown word. */
   public static ImmutableSet<Section> named(String word) {
     if (word.equals("summary")) {
       return SUMMARY;

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Who coordinates, how current the status is, and how much there is. */
+/** Shows the DC, the age of the status, and the numbers of nodes and resources. */
 final class SummarySection {
 
   private final View view;
@@ -54,7 +54,7 @@ final class SummarySection {
     return any || warned;
   }
 
-  /** That there is none is always told. */
+  /** A missing DC is always shown. */
   private boolean showsCoordinator() {
     return sections.contains(Section.DC) || coordinator().isEmpty();
   }

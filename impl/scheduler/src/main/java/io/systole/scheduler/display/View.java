@@ -15,7 +15,7 @@ import java.util.Optional;
 record View(
     ClusterState cluster, ImmutableSet<Detail> details, Names nodes, ResourceFilter resources) {
 
-  /** What a node is taken for that does not tell: it is older than the telling. */
+  /** The feature set shown for a node that is too old to report one. */
   private static final String OLD_FEATURES = "<3.15.1";
 
   /** All nodes and all resources. */
@@ -68,7 +68,7 @@ record View(
         : Optional.empty();
   }
 
-  /** What the administrator wrote about a resource, if that is to be shown. */
+  /** Returns the description of a resource, if descriptions are requested. */
   Optional<String> description(Resource resource) {
     return has(Detail.DESCRIPTION) || has(Detail.FULL)
         ? resource.xml().attribute("description")

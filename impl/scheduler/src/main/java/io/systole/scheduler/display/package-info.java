@@ -1,6 +1,6 @@
 /**
- * What {@code crm_mon} and {@code crm_simulate} show of a cluster, as text and as XML. Both read
- * the same {@link io.systole.scheduler.state.ClusterState}.
+ * The status display of {@code crm_mon} and {@code crm_simulate}, as text and as XML. Both read the
+ * same {@link io.systole.scheduler.state.ClusterState}.
  */
 @NullMarked
 package io.systole.scheduler.display;

@@ -21,7 +21,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** What is told to those who run an action: parameters, options, and how the resource is built. */
+/** Builds the attributes of an action: parameters, options, and the structure of the resource. */
 final class ActionAttributes {
 
   private static final String META = "CRM_meta_";
@@ -197,7 +197,7 @@ final class ActionAttributes {
     return found;
   }
 
-  /** What an agent may have to know of how its resource is built. */
+  /** Adds the meta-attributes that describe the structure of a resource to its agent. */
   private static void addNature(Resource resource, Map<String, String> into) {
     if (resource.instance() >= 0 && resource.isPrimitive()) {
       into.put(META + "clone", Integer.toString(resource.instance()));

@@ -28,7 +28,7 @@ final class ActionWriter {
   Element write(Action action, int id) {
     boolean pseudo = ordered.pseudo(action);
     Resource resource = action.resource();
-    // A fencing that is a mere point in time still tells of which node.
+    // A fencing names its node even if it is a pseudo-action.
     Node node = pseudo && !action.is("stonith") ? null : action.node();
     Element.Builder element = Element.builder(tag(action, pseudo)).attribute("id", id);
     element.attribute("operation", action.task());

@@ -24,7 +24,7 @@ public final class Inputs {
 
   private final OrderedActions ordered;
 
-  /** What is not waited for, because in a circle nobody could ever begin. */
+  /** The links that are dropped to break a cycle. */
   private final Set<Link> dropped;
 
   public Inputs(OrderedActions ordered) {
@@ -84,7 +84,7 @@ public final class Inputs {
       return false;
     }
     if (isMerelyOrdered(link) && first.is("stop") && ordered.migratable(first)) {
-      // What only has an order need not wait for the end of a live migration.
+      // A plain ordering need not wait for the end of a live migration.
       return false;
     }
     if (flags == HERE_OR_TARGET && link.then().node() == null) {
@@ -101,7 +101,7 @@ public final class Inputs {
     return !stuckBeforeClone(link);
   }
 
-  /** Whether a link says nothing but what comes first. */
+  /** Whether a link only orders its actions, with no other effect. */
   static boolean isMerelyOrdered(Link link) {
     return link.flags() == MERELY_ORDERED;
   }

@@ -31,7 +31,9 @@ final class RemoteRouting {
     return goesBeforeMove(action, connection) ? before : after;
   }
 
-  /** What is left behind is taken down before the connection moves, all else comes after. */
+  /**
+   * Actions that take resources down run before the connection moves. All others run afterwards.
+   */
   private static boolean goesBeforeMove(Action action, Resource connection) {
     boolean halfMoved =
         connection.container() == null && connection.status().partialMigrationTarget() != null;
@@ -51,7 +53,7 @@ final class RemoteRouting {
     };
   }
 
-  /** The node on which a guest's container is while the action is done; null if it does not say. */
+  /** Returns the node that runs a guest's container during the action, or null if it is unknown. */
   @Nullable Node host(Action action) {
     Node node = action.node();
     Resource connection = node == null || !node.isGuest() ? null : node.connection();

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * Who waits for whom, directly or through others.
+ * Finds the actions that wait for each other, directly or transitively.
  *
  * @param awaited whether a link is in the graph
  */

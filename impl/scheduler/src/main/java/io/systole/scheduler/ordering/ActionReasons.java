@@ -42,7 +42,7 @@ final class ActionReasons {
   }
 
   private void note(Action action, int flag, Action cause) {
-    // That it cannot be migrated says more than that it is needed, which every move is.
+    // Every move is required, so "cannot migrate" is the more useful reason.
     boolean tellsMore = flag == Flags.MIGRATABLE || reasons.get(action.index()).isEmpty();
     // That a resource's own start asks for its stop is no news.
     boolean ownDoing = cause.resource() != null && cause.resource() == action.resource();

@@ -24,7 +24,7 @@ final class Blocking {
     this.propagation = propagation;
   }
 
-  /** What must be where something is that cannot be started, cannot be started either. */
+  /** Blocks the start of resources that must be colocated with a resource that cannot start. */
   void blockDependents(Action action) {
     if (depth == DEEPEST) {
       putOff.add(action);
@@ -77,7 +77,7 @@ final class Blocking {
         propagation.enqueueAround(action);
       }
     }
-    // What is in a container follows from that, unless no container has a node to be blocked on.
+    // Blocking a container also blocks its content, unless no container is assigned to a node.
     boolean follows = task.equals("start") && graph.actions.assignment().location(resource) != null;
     (follows ? resource.located() : resource.children())
         .forEach(child -> block(child, task, primary));

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** What groups' and clones' actions are worth, which follows from those of their parts. */
+/** Derives the flags of a group's or clone's actions from those of its members. */
 final class CollectiveActions {
 
   private static final int ALL = Flags.OPTIONAL | Flags.RUNNABLE | Flags.PSEUDO;
@@ -33,7 +33,7 @@ final class CollectiveActions {
   }
 
   /**
-   * What the parts of a collective do for one of its actions: primitives counted, groups listed.
+   * The members' actions for one action of a collective. Primitives are counted, groups are listed.
    */
   private record Parts(Tally anywhere, Map<Node, Tally> byNode, List<Action> groups) {}
 
@@ -170,7 +170,9 @@ final class CollectiveActions {
     };
   }
 
-  /** What a part of a collective does for the collective's action: a primitive knows no ends. */
+  /**
+   * Returns a member's task for an action of its collective. A primitive has no completion actions.
+   */
   static String partTask(Action action, Resource part) {
     String task = taskTold(action);
     if (!part.isPrimitive()) {
@@ -185,7 +187,7 @@ final class CollectiveActions {
     };
   }
 
-  /** The task, or for a notification the one that is told of. */
+  /** Returns the task, or for a notification the task that it reports. */
   static String taskTold(Action action) {
     if (!action.task().startsWith("notif")) {
       return action.task();
@@ -206,7 +208,9 @@ final class CollectiveActions {
     };
   }
 
-  /** What to wait for where something comes after a collective: not its start, but its end. */
+  /**
+   * Returns the action to wait for. After a collective this is its completion, not its beginning.
+   */
   Action awaited(Action first) {
     Resource resource = first.resource();
     if (resource == null || resource.isPrimitive() || first.interval() > 0) {

@@ -8,7 +8,7 @@ import io.systole.scheduler.state.Role;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What each relation makes of two plain actions. */
+/** Applies each relation to two plain actions. */
 final class Effects {
 
   private static final RelationRule.Facts NO_FACTS = new RelationRule.Facts(false, false, false);
@@ -31,7 +31,7 @@ final class Effects {
    */
   void apply(Relation relation, Action first, Action then, int firstFlags, int thenFlags) {
     if (relation == Relation.ORDERED) {
-      // Most links say no more, and it changes no flag.
+      // Most links have only this relation, which changes no flag.
       return;
     }
     RelationRule.Pair after =
@@ -46,7 +46,7 @@ final class Effects {
     flags.put(then, after.then());
   }
 
-  /** What the relation asks for; the rest does not matter to it. */
+  /** Computes only the facts that the relation uses. */
   private RelationRule.Facts facts(Relation relation, Action first, Action then) {
     Resource resource = then.resource();
     return switch (relation) {

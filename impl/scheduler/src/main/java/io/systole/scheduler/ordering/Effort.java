@@ -1,8 +1,8 @@
 package io.systole.scheduler.ordering;
 
 /**
- * What it took to order the actions, in steps that are the same on every machine and in every run,
- * so that a test can tell how the work grows with the cluster.
+ * The cost of ordering the actions, in steps that are the same on every machine and in every run.
+ * Tests use it to measure how the work grows with the cluster.
  *
  * @param actions all that might be done
  * @param links between two of them

@@ -6,8 +6,8 @@ import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 
 /**
- * Drops what was asked for and cannot be: that a guest's machine waits for what runs on the guest.
- * Only the orderings that follow from how guests are built may say so.
+ * Drops impossible orderings, in which a guest's machine waits for a resource on that guest. Only
+ * the implicit orderings of guests may have that direction.
  */
 final class GuestLinks {
 

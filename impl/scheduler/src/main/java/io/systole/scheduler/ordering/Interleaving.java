@@ -101,7 +101,7 @@ final class Interleaving {
       }
       Resource waitedFor = waitedFor(pair.first(), a, match);
       Resource waiting = waiting(pair.then(), b, instance);
-      // What is in a container is not on the node that its container is on.
+      // A resource in a container runs on another node than the container itself.
       Action first =
           graph.first(
               waitedFor,

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Who of a clone is what where at present, and who will be started, stopped and so on. */
+/** Lists the current role and node of a clone's instances, and their planned actions. */
 final class NotificationLists {
 
   private final ActionGraph graph;
@@ -123,7 +123,7 @@ final class NotificationLists {
         note("active", entry);
       }
       case UNKNOWN -> {
-        // Of what is unknown nothing can be told.
+        // Instances with an unknown role are in no list.
       }
     }
     for (Action action : graph.of(resource)) {

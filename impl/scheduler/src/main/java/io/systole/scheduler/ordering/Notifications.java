@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Has a clone's instances told of what happens, when it is clear what does. */
+/** Adds the notifications of clones, after the actions are decided. */
 final class Notifications {
 
   private static final int ORDERED = Order.bits(Relation.ORDERED);
@@ -34,7 +34,7 @@ final class Notifications {
     this.metas = new OperationMeta(graph.actions.cluster());
   }
 
-  /** Adds the notifications. What actions are told beside their own options is returned. */
+  /** Adds the notifications. Returns the extra meta-attributes of each action. */
   Map<Action, Map<String, String>> add() {
     for (Resource resource : graph.actions.cluster().resources()) {
       if (!resource.notifies()) {
@@ -51,7 +51,7 @@ final class Notifications {
     return told;
   }
 
-  /** One task of one clone: its points in time and what is told. */
+  /** One task of one clone: its pseudo-actions and its notification variables. */
   private record Round(
       String task,
       @Nullable Action before,
@@ -82,7 +82,7 @@ final class Notifications {
     clone.children().forEach(instance -> notifyInstance(instance, round, some));
   }
 
-  /** Others are told once more of an instance that was stopped by the fencing of its node. */
+  /** Adds another notification for an instance that was stopped by the fencing of its node. */
   private void addFenced(Resource clone, Resource part) {
     part.children().forEach(child -> addFenced(clone, child));
     Action after = point(part, "post", "stonith");
@@ -187,7 +187,7 @@ final class Notifications {
     }
   }
 
-  /** Whether it can be told: a member must have joined. */
+  /** Whether a node can be notified. A member must have joined first. */
   private boolean reachable(Node node) {
     return graph.actions.conditions().online(node) && !node.pending();
   }
@@ -203,7 +203,7 @@ final class Notifications {
     String key = resource.id() + "_" + kind + "_notify_" + round.task + "_0";
     Action earlier = notifications.get(key, node);
     if (earlier != null) {
-      // Told of several things at once it is told of the last.
+      // If a notification is added twice, the later values win.
       told.computeIfAbsent(earlier, a -> new LinkedHashMap<>()).putAll(meta);
       return earlier;
     }

@@ -73,7 +73,9 @@ public final class OrderedActions {
     return Collections.unmodifiableList(graph.before(action));
   }
 
-  /** What an action is told of its clone's other instances. */
+  /**
+   * Returns the notification variables of an action, which describe its clone's other instances.
+   */
   public Map<String, String> told(Action action) {
     return told.getOrDefault(action, ImmutableMap.of());
   }

@@ -38,7 +38,7 @@ final class ProbeLinks {
     return graph.actions.table().of(resource, "monitor", 0);
   }
 
-  // What waits for a start
+  // Actions that wait for a start
 
   private void addForStarts(Resource resource) {
     if (!resource.isPrimitive()) {
@@ -85,7 +85,7 @@ final class ProbeLinks {
     return resource == null ? null : resource.top();
   }
 
-  // What waits for a stop
+  // Actions that wait for a stop
 
   /** A container that stops need not wait for a look at what is in it, which may come later. */
   private static boolean endsWithContainer(Order order, Resource first, @Nullable Resource then) {

@@ -14,10 +14,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Follows links until no action becomes needed or impossible any more on account of another.
  *
- * <p>What that ends in does not depend on the order in which links are followed, but which cause is
- * seen first, and is told as the reason, does. A change is followed to its end before the next link
- * is looked at, and of the links before an action the latest comes first: so the nearest cause in a
- * chain of orderings is the one that is told.
+ * <p>The result does not depend on the order of the links, but the reported reason does: it is the
+ * first cause found. A change is followed to its end before the next link is examined, and the
+ * latest link before an action comes first. So the nearest cause in a chain of orderings is
+ * reported.
  */
 final class Propagation {
 
@@ -144,7 +144,8 @@ final class Propagation {
   }
 
   /**
-   * Has those hear of it that an action's change concerns: itself first, for it may be restarted.
+   * Propagates a change of an action. The action itself is visited first, because it may be
+   * restarted.
    */
   private void spread(Action then, int was) {
     visit(then);
@@ -306,7 +307,7 @@ final class Propagation {
       return new Pair(first, other, firstFlags, thenFlags, link);
     }
 
-    /** What the link says of what resources do. */
+    /** Returns the link's relations that affect resource actions. */
     int relations() {
       return link.flags & ALL_ON_RESOURCES;
     }

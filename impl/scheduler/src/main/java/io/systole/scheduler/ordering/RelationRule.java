@@ -3,7 +3,7 @@ package io.systole.scheduler.ordering;
 import io.systole.scheduler.preferences.Relation;
 
 /**
- * What a relation makes of the flags of two plain actions: a pure function, the same as {@code
+ * Applies a relation to the flags of two plain actions: a pure function, the same as {@code
  * spec/alloy/ordering.als}, which shows when the order of application matters.
  */
 public final class RelationRule {
@@ -24,7 +24,7 @@ public final class RelationRule {
   public record Pair(int first, int then) {}
 
   /**
-   * What two actions are worth, which for a collective's action is more than its own flags.
+   * The effective flags of two actions. Those of a collective's action depend on its members.
    *
    * @param first flags
    * @param then flags
@@ -32,7 +32,7 @@ public final class RelationRule {
   public record Worth(int first, int then) {}
 
   /**
-   * What is so as long as orderings are worked out.
+   * The facts that stay constant while orderings are applied.
    *
    * @param promoted whether then's resource is promoted
    * @param managed whether then's resource is managed
@@ -99,7 +99,7 @@ public final class RelationRule {
           THEN_CANCELS_FIRST,
           MIN_RUNNABLE,
           SERIALIZE -> {
-        // These say when an ordering counts, or are dealt with where links are followed.
+        // These are conditions of an ordering, or are handled where links are followed.
       }
     }
   }
@@ -146,7 +146,7 @@ public final class RelationRule {
     return (flags & flag) != 0;
   }
 
-  /** What was made pointless stays optional. */
+  /** Clears flags. A cancelled action stays optional. */
   private static int without(int flags, int some) {
     boolean pointless = some == Flags.OPTIONAL && has(flags, Flags.CANCELLED);
     return pointless ? flags : flags & ~some;

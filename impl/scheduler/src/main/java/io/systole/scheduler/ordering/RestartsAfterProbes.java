@@ -14,8 +14,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is restarted after a start waits with its stop for the probe before that start. The probe
- * may show that no start is needed.
+ * If a start causes a restart, the stop of that restart waits for the probe before the start. The
+ * probe may show that no start is needed.
  *
  * <p>The paths are noted before links are followed, since that changes links. They are walked
  * afterwards, and only towards stops that will happen. So a long chain without stops costs nothing.
@@ -93,7 +93,9 @@ final class RestartsAfterProbes {
     return whole != null && part != null && !part.isClone() && part.parent() == whole;
   }
 
-  /** What comes first if a start or promotion is one of a resource that runs already. */
+  /**
+   * Returns the stops or demotions before the start or promotion of a resource that already runs.
+   */
   private List<Action> stopsBefore(Action action) {
     Resource resource = action.resource();
     String down = action.is("start") ? "stop" : action.is("promote") ? "demote" : "";

@@ -123,7 +123,7 @@ final class UnchangedResources {
     return index(action == null ? end.resource() : action.resource());
   }
 
-  /** What belongs to no resource, such as a fencing, counts as unrest. */
+  /** An action without a resource, such as a fencing, counts as a change. */
   private int index(@Nullable Resource resource) {
     return resource == null ? unrest : resource.index();
   }

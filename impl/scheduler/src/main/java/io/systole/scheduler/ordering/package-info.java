@@ -1,4 +1,4 @@
-/** What must come before what, and what that makes necessary or impossible. */
+/** Orders the actions, and derives which of them are required or impossible. */
 @NullMarked
 package io.systole.scheduler.ordering;
 

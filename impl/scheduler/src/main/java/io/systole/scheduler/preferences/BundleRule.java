@@ -8,8 +8,8 @@ import io.systole.scheduler.state.Role;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What belongs to one replica of a bundle keeps together (Pacemaker Explained, "Bundles"): the
- * address where the container is, and what runs in it on the node that the container is.
+ * Keeps the parts of a bundle's replica together (Pacemaker Explained, "Bundles"). The address runs
+ * with the container, and the instance runs on the container's guest node.
  */
 final class BundleRule {
 

@@ -28,7 +28,7 @@ final class ColocationReader {
     String rsc = constraint.attribute("rsc", "");
     if (builder.lookup.severalBy(rsc)
         && builder.lookup.severalBy(constraint.attribute("with-rsc", ""))) {
-      // All of many with all of many has no meaning of its own; sets say what is meant.
+      // A colocation between two templates or tags is ambiguous. It needs resource sets.
       return;
     }
     for (Resource dependent : builder.lookup.resources(rsc)) {

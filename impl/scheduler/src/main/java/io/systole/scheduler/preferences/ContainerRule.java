@@ -7,8 +7,8 @@ import io.systole.scheduler.state.Role;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is in a container goes where the container is; if the container is a guest node, it goes
- * onto that node.
+ * A contained resource runs on the same node as its container. If the container is a guest node, it
+ * runs on that node.
  */
 final class ContainerRule {
 

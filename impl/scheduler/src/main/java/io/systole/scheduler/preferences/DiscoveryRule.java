@@ -6,8 +6,8 @@ import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 
 /**
- * What is looked for only where a constraint says so runs nowhere else (Pacemaker Explained, {@code
- * resource-discovery}).
+ * A resource with exclusive discovery runs only on the nodes that its exclusive constraints name
+ * (Pacemaker Explained, {@code resource-discovery}).
  */
 final class DiscoveryRule {
 

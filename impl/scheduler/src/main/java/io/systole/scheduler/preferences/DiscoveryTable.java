@@ -32,7 +32,7 @@ public final class DiscoveryTable {
     return mode == null ? Discovery.ALWAYS : mode;
   }
 
-  /** Whether the resource is looked for only where a constraint says so. */
+  /** Whether the resource is probed only on the nodes that its exclusive constraints name. */
   public boolean isExclusive(Resource resource) {
     return exclusive.get(resource.index());
   }

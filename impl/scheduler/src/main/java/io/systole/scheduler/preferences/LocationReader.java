@@ -62,7 +62,9 @@ final class LocationReader {
     }
   }
 
-  /** What is to be promoted is unpromoted first, so that only that role can be asked for alone. */
+  /**
+   * Only the promoted role can be constrained alone, because every instance is unpromoted first.
+   */
   private static Role role(String text) {
     Role role = Role.parse(text).orElse(Role.UNKNOWN);
     return role == Role.UNPROMOTED || role == Role.STARTED ? Role.UNKNOWN : role;
@@ -106,7 +108,10 @@ final class LocationReader {
     }
   }
 
-  /** What runs in a bundle's containers has a place by them, and only a role for itself. */
+  /**
+   * The containers decide the location of a bundle's content. Only a constraint with a role applies
+   * to the content itself.
+   */
   private static List<Resource> parts(Resource resource, Role role) {
     Resource content = resource.isBundle() ? resource.content() : null;
     if (content == null || role == Role.UNKNOWN) {

@@ -6,7 +6,10 @@ import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.state.Role;
 
-/** What follows from how resources are built: group members keep together, devices to members. */
+/**
+ * The implicit constraints: members of a group stay together, and fence devices run on cluster
+ * nodes.
+ */
 final class MembershipRule {
 
   private final PreferenceBuilder builder;

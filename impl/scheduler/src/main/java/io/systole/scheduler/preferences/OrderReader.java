@@ -52,7 +52,7 @@ final class OrderReader {
       case "optional" -> Kind.OPTIONAL;
       case "serialize" -> Kind.SERIALIZE;
       case "" -> {
-        // Before there were kinds a score of 0 said the same.
+        // Old schemas have no kind. There a score of 0 means optional.
         boolean weak = Score.parse(element.attribute("score", "INFINITY"), 1) == 0;
         yield weak ? Kind.OPTIONAL : Kind.MANDATORY;
       }

@@ -7,7 +7,10 @@ import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.state.Role;
 
-/** What configuration and history ask for, as scores and constraints. The second phase's value. */
+/**
+ * The scores and constraints that follow from configuration and history. The result of the second
+ * phase.
+ */
 public final class Preferences {
 
   /** Whether a resource is looked for on a node where it is not known to be. */

@@ -24,7 +24,7 @@ final class RecheckTime {
     this.dated = cluster.dated();
   }
 
-  /** Notes when a rule will say otherwise. */
+  /** Records the next time at which the result of a rule changes. */
   void note(Element rule, RuleInput input) {
     if (dated) {
       Rules.nextChange(rule, input).ifPresent(this::note);

@@ -1,6 +1,9 @@
 package io.systole.scheduler.preferences;
 
-/** What an ordering of two actions, first and then, makes of one when the other changes. */
+/**
+ * The ways in which an ordering of two actions, first and then, passes a change of one to the
+ * other.
+ */
 public enum Relation {
   /** Only an order: neither action is made necessary or impossible. */
   ORDERED(0),

@@ -3,7 +3,7 @@ package io.systole.scheduler.preferences;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 
-/** What runs on one node likes to stay there. */
+/** A resource that runs on one node prefers to stay there. */
 final class StickinessRule {
 
   private final PreferenceBuilder builder;

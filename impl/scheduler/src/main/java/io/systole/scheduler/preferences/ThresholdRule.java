@@ -49,7 +49,7 @@ final class ThresholdRule {
     }
   }
 
-  /** What fails in a container is a failure of the container. */
+  /** Failures of the resources in a container count as failures of the container. */
   private int count(Resource resource, Node node) {
     int count = builder.cluster.failCounts().effective(resource, node);
     for (Resource inside : resource.contents()) {

@@ -1,4 +1,4 @@
-/** What the configuration asks for: where, beside what, before what. */
+/** The preferences of the configuration: locations, colocations and orderings. */
 @NullMarked
 package io.systole.scheduler.preferences;
 

@@ -34,7 +34,7 @@ sealed interface Change {
     }
   }
 
-  /** What is done to a node: it is fenced. */
+  /** The fencing of a node. */
   record OfNode(String task, String node, String reason) implements Change {
 
     @Override
@@ -50,7 +50,7 @@ sealed interface Change {
   }
 
   /**
-   * What becomes of a resource.
+   * A planned change of a resource.
    *
    * @param from the node on which it is, or the empty string
    * @param to the node on which it shall be, or the empty string

@@ -77,7 +77,7 @@ final class Changes {
     }
   }
 
-  /** What becomes of one primitive. */
+  /** Finds the planned changes of one primitive. */
   private final class OfPrimitive {
 
     private final Resource resource;

@@ -70,7 +70,7 @@ final class Dot {
     String key =
         known.isEmpty() ? action.key() : known + action.key().substring(resource.id().length());
     if (action.is("notify") && !known.isEmpty()) {
-      // An executor knows the notification by what it is told of.
+      // An executor identifies a notification by the operation that it reports.
       String name = "notify_key_operation";
       String first = action.meta().getOrDefault(name, "");
       String told = ordered.told(action).getOrDefault(name, first);

@@ -29,7 +29,7 @@ final class Execution {
   private final long now;
 
   /**
-   * What an execution did.
+   * The result of an execution.
    *
    * @param cib the state that it left
    */

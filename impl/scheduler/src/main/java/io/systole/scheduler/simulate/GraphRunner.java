@@ -85,7 +85,7 @@ final class GraphRunner {
     return done == synapses.size() || aborted ? End.COMPLETE : End.STUCK;
   }
 
-  /** What waited for an action that failed goes on only if it must be done in any case. */
+  /** After a failed action, only followers with infinite priority continue. */
   private void confirm(int position, boolean succeeded) {
     for (int follower : followers.get(position)) {
       if (!succeeded && synapses.get(follower).priority() < Score.INFINITY) {

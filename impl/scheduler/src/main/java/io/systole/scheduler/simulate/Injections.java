@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What is changed in a cluster's state before the scheduler is asked.
+ * The changes made to a cluster's state before the scheduler runs.
  *
  * @param quorum whether there is one, as it stands in the CIB; the empty string leaves it
  * @param watchdog likewise
@@ -38,7 +38,7 @@ public record Injections(
   }
 
   /**
-   * What became of a state.
+   * The state after the injections.
    *
    * @param complaints about what could not be changed
    */

@@ -104,7 +104,7 @@ public sealed interface Modification {
     }
   }
 
-  /** What can be done to a ticket. */
+  /** The changes that can be made to a ticket. */
   enum TicketChange {
     GRANT("Granting", "granted", "true"),
     REVOKE("Revoking", "granted", "false"),

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** Tells what a plan would do, and how that differs from another one. */
+/** Describes a plan, and its differences from another plan. */
 public final class PlanDifference {
 
   private final Bullets out = new Bullets();
@@ -29,7 +29,7 @@ public final class PlanDifference {
         .toList();
   }
 
-  /** What the cluster is about to do. */
+  /** Describes the actions that the cluster is about to take. */
   public static String of(Plan plan) {
     PlanDifference outlook = new PlanDifference();
     outlook.list(
@@ -41,7 +41,7 @@ public final class PlanDifference {
   }
 
   /**
-   * What would be done on account of a change.
+   * Describes the actions that a change would cause.
    *
    * @param before the plan without the change
    * @param after the plan with it

@@ -24,7 +24,7 @@ import java.util.function.Predicate;
 public record Playthrough(ClusterState cluster, ImmutableList<Timed> steps, boolean atRest) {
   private static final int MAX_TRANSITIONS = 16;
 
-  /** What the world does to a transition. */
+  /** The environment in which a transition is played. */
   public interface Conditions {
     /** The operations that fail each time. */
     ImmutableList<OperationSpec> failures();

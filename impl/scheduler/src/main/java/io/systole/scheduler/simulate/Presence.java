@@ -1,6 +1,6 @@
 package io.systole.scheduler.simulate;
 
-/** Whether a node's state says that it is there. */
+/** The values that mark a node as present or absent in its state. */
 public enum Presence {
   UP("true", "online", "member", "member"),
   DOWN("false", "offline", "down", "down"),

@@ -3,7 +3,7 @@ package io.systole.scheduler.simulate;
 import io.systole.scheduler.state.ClusterState;
 import java.util.List;
 
-/** Tells how a simulation went, in the order in which it goes. */
+/** Receives the results of a simulation, in the order of its stages. */
 interface Report {
 
   /** The time that the simulation takes to be now, if it is not the clock's. */
@@ -14,7 +14,7 @@ interface Report {
   void modifications(List<Modification> modifications);
 
   /**
-   * What the assignment was made from.
+   * Shows the scores or capacities on which the assignment is based.
    *
    * @param title what kind of figures these are; the empty string if nothing else is shown
    */

@@ -7,7 +7,7 @@ import io.systole.scheduler.display.Section;
 import java.util.OptionalLong;
 
 /**
- * What a simulation shall do and show.
+ * The steps and output of a simulation.
  *
  * @param plan whether a transition is planned
  * @param execute whether it is executed as well
@@ -19,7 +19,7 @@ import java.util.OptionalLong;
  * @param time the time at which rules are evaluated, instead of the CIB's own or the clock's
  * @param timeText that time as it was given
  * @param origin where the CIB comes from
- * @param clock what the clock says, in seconds since the epoch
+ * @param clock the current time, in seconds since the epoch
  * @param failures operations that shall fail
  */
 public record Request(

@@ -58,7 +58,7 @@ sealed interface ScoreLine {
   }
 
   /**
-   * What a node has room for.
+   * The capacity of a node.
    *
    * @param stage {@code Original} or {@code Remaining}
    */
@@ -76,7 +76,7 @@ sealed interface ScoreLine {
     }
   }
 
-  /** What a resource takes up on the node that it gets. */
+  /** The utilization of a resource on its assigned node. */
   record ResourceUtilization(String step, String resource, String node, Map<String, String> amounts)
       implements ScoreLine {
 

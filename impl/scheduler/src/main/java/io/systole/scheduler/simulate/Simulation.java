@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Shows a cluster's state, changes it, plans a transition, executes it on a copy of the state, and
- * shows what came of it; how far, its request says.
+ * shows the result. The request selects the steps.
  */
 public final class Simulation {
 
@@ -42,7 +42,7 @@ public final class Simulation {
   }
 
   /**
-   * What came of a simulation.
+   * The result of a simulation.
    *
    * @param report what is to be shown
    * @param complaints about what could not be done as asked, for standard error

@@ -12,7 +12,7 @@ public final class SimulationException extends Exception {
     this.remedy = remedy;
   }
 
-  /** What to do about it. */
+  /** Returns the remedy for the administrator. */
   public String remedy() {
     return remedy;
   }

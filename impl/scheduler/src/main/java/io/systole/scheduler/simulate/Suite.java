@@ -43,9 +43,9 @@ public final class Suite {
   public record Case(String name, String group, ImmutableList<String> arguments) {}
 
   /**
-   * What one case results in, as the files have it.
+   * The results of one case, in the form of the suite's files.
    *
-   * @param summary what is shown, and before it what standard error is told
+   * @param summary standard error, followed by standard output
    */
   public record Results(String graph, String summary, String scores, String dot) {}
 

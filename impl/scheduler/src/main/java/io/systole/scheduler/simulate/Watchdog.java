@@ -5,7 +5,7 @@ import io.systole.xml.Element;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Sets the option that tells whether the nodes have a watchdog. */
+/** Sets the option that records whether the nodes have a watchdog. */
 final class Watchdog {
 
   private static final String OPTION = ClusterOption.HAVE_WATCHDOG.word();

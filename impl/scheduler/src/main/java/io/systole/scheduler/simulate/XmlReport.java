@@ -30,7 +30,7 @@ final class XmlReport implements Report {
 
   @Override
   public void time(String words) {
-    // What time it is taken to be is told to people; a program has given or read it itself.
+    // Only the text report shows the assumed time. A program has supplied or read it itself.
   }
 
   @Override

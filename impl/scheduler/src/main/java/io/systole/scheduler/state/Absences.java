@@ -62,7 +62,7 @@ final class Absences {
   }
 
   /**
-   * Notes an absence if that is all it takes, and says whether it is.
+   * Records an absence if it needs no further processing. Returns whether it did.
    *
    * @param failures whether the node has fail counts, which any history of theirs may let expire
    */
@@ -78,8 +78,8 @@ final class Absences {
   }
 
   /**
-   * Tells the resources which nodes know them. A migration may have made one active where it was
-   * absent; there its history counts after all.
+   * Records for each resource the nodes on which its state is known. If a migration has made it
+   * active where it was absent, that history is read after all.
    */
   void conclude(Map<Node, NodeHistories> read) {
     for (int number = 0; number < subjects.length; number++) {

@@ -29,7 +29,7 @@ public record ActiveSpan(int start, int stop, ImmutableList<HistoryEntry> recurr
           }
         }
         default -> {
-          // Other tasks say nothing about whether the resource is active.
+          // Other tasks do not change whether the resource is active.
         }
       }
     }

@@ -60,7 +60,7 @@ final class Activity {
     }
   }
 
-  /** What is active on a node that cannot be reached may still run there. */
+  /** A resource that was active on an unreachable node may still run there. */
   private void lose(Resource resource, Node node) {
     if (node.isGuest()) {
       resource.status.failed = true;
@@ -219,7 +219,7 @@ final class Activity {
         }
       }
       case STOP_START, STOP_UNEXPECTED -> {
-        // Which instance survives is for the assignment to say.
+        // The assignment decides which instance survives.
       }
     }
   }

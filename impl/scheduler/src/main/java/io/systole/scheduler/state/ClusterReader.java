@@ -38,7 +38,7 @@ final class ClusterReader {
   final Options options;
   final List<Node> nodes = new ArrayList<>();
 
-  /** How many nodes the configuration knows, those left out that only histories tell of. */
+  /** The number of configured nodes, without those that appear only in histories. */
   int configuredNodes;
 
   /** By the bundle's id: the nodes that are known by the bundle alone. */
@@ -161,7 +161,7 @@ final class ClusterReader {
     }
     Resource connection = node.connection;
     if (node.isRemote() && (connection == null || connection.status.managed)) {
-      // That it can be reached again does not tell what was lost with it.
+      // The node is reachable again, but the state of its resources is still unknown.
       node.remoteRequiresReset = true;
     }
     if (!node.unclean) {

@@ -13,7 +13,7 @@ import io.systole.xml.Element;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Everything that the CIB says, understood. The first phase's value. */
+/** The parsed content of the CIB. The result of the first phase. */
 public final class ClusterState {
 
   final Element cib;

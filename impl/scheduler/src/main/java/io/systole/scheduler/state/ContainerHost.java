@@ -6,8 +6,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The address of a container that shares its host's network: the host's name, which no
- * configuration can tell.
+ * The address of a container that shares its host's network: the host's name, which is known only
+ * after placement.
  */
 public final class ContainerHost {
 

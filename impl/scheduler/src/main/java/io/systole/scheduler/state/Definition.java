@@ -14,9 +14,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the configuration says of a resource, whatever the status is. All instances of a clone share
- * one, and so do successive plans ({@link Definitions}). What few plans need is read at its first
- * use, and kept here. For one thread.
+ * The configuration of a resource, independent of the status. All instances of a clone share one,
+ * and so do successive plans ({@link Definitions}). Rarely needed parts are read at first use and
+ * cached. Not thread-safe.
  */
 final class Definition {
 
@@ -34,7 +34,9 @@ final class Definition {
   /** The members of a group, or the content of a clone. */
   ImmutableList<Definition> parts = ImmutableList.of();
 
-  /** Whether a clone's instances were to be told apart, and cannot be as there are services. */
+  /**
+   * Whether a clone was configured as unique but is anonymous, because it contains system services.
+   */
   boolean madeAnonymous;
 
   /** The parameters, if no rule makes them differ from node to node. */
@@ -43,7 +45,7 @@ final class Definition {
   private final Map<ResourceOption, Boolean> flags = new EnumMap<>(ResourceOption.class);
   private final List<Task> tasks = new ArrayList<>(0);
 
-  /** What is known of one task of the resource, which need not be among its operations. */
+  /** The settings of one task of the resource, which need not be among its operations. */
   static final class Task {
     private final String name;
     private final long interval;

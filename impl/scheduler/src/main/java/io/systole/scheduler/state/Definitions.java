@@ -9,15 +9,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the configuration that was read last defines. It is read again when it changes, and each
- * time if anything in it depends on the time. For one thread.
+ * Caches the definitions of the last configuration. They are read again when it changes, and for
+ * every plan if it depends on the time. Not thread-safe.
  */
 public final class Definitions {
 
   private @Nullable Known known;
 
   /**
-   * What takes a walk through the whole configuration.
+   * The results that require a walk through the whole configuration.
    *
    * @param dated whether it has a {@code date_expression}
    * @param timed whether anything in it depends on the time

@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Tells by digests whether parameters changed since an operation ran. */
+/** Compares digests to find whether parameters have changed since an operation ran. */
 public final class Digests {
 
   private final AttributeSets sets;
@@ -83,7 +83,7 @@ public final class Digests {
     if (entry.intervalMillis() > 0) {
       return Change.RESCHEDULED;
     }
-    // What only this operation is given cannot be brought in by a reload.
+    // A reload cannot apply parameters that belong to this operation alone.
     boolean special = !own(resource, node, entry.task(), 0).isEmpty();
     return restart.isEmpty() || special ? Change.RESTART : Change.RELOADABLE;
   }
@@ -104,7 +104,10 @@ public final class Digests {
     return expected;
   }
 
-  /** The same as far as it can be told: a CIB that was saved may have had its secrets taken out. */
+  /**
+   * Compares like {@link #compare}, but ignores changed secrets in a saved CIB, where they may be
+   * masked.
+   */
   public Change compareOpenly(Resource resource, Node node, HistoryEntry entry) {
     Change change = compare(resource, node, entry);
     boolean excused =
@@ -125,7 +128,10 @@ public final class Digests {
     return digestOnce(withoutSecrets(open, secrets, resource)).equals(digest.get());
   }
 
-  /** What of a resource's parameters may be told, and what of a device's its agent is given. */
+  /**
+   * Returns the parameters without secrets and meta-attributes. For a device it also omits those
+   * meant for the fencer.
+   */
   public static Map<String, String> withoutSecrets(
       Map<String, String> parameters, List<String> secrets, Resource resource) {
     Map<String, String> open = new TreeMap<>(parameters);
@@ -169,7 +175,7 @@ public final class Digests {
     return all;
   }
 
-  /** What the operation is given beside the resource's parameters. */
+  /** Returns the operation's own parameters, which add to those of the resource. */
   private Map<String, String> own(Resource resource, Node node, String task, long interval) {
     Map<String, String> own = new LinkedHashMap<>();
     Operation operation = OperationMeta.find(resource, task, interval, true);

@@ -1,6 +1,6 @@
 package io.systole.scheduler.state;
 
-/** Tells whether a result is so old that it no longer counts as a failure. */
+/** Decides whether a result is so old that it no longer counts as a failure. */
 final class Expiry {
 
   private final ClusterReader cluster;

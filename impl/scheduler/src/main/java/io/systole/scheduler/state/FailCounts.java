@@ -13,7 +13,7 @@ final class FailCounts {
   private final Map<String, Tally> stripped = new LinkedHashMap<>();
 
   /**
-   * What is remembered of failures.
+   * The recorded failures of a resource.
    *
    * @param count may be infinite
    * @param last when the last one was, in seconds since the epoch; 0 if unknown

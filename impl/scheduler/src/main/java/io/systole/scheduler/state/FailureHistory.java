@@ -39,7 +39,7 @@ public final class FailureHistory {
     int count = total(resource, node, entry);
     long timeout = timeoutSeconds(resource);
     long last = last(resource, node);
-    // Of a failure that has no time it cannot be told that it is long past.
+    // A failure without a time cannot expire.
     return timeout > 0 && last > 0 && now > last + timeout ? 0 : count;
   }
 

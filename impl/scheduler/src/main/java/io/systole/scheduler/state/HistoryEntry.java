@@ -101,7 +101,9 @@ public record HistoryEntry(
     return key(xml).map(TransitionKey::transition).orElse(NO_TRANSITION);
   }
 
-  /** Whether both tell of one order: one that it was given, the other what came of it. */
+  /**
+   * Whether both entries have the same transition key, such as a pending operation and its result.
+   */
   boolean isOfSameOrder(HistoryEntry other) {
     String order = transitionKey(xml);
     return !order.isEmpty() && order.equals(transitionKey(other.xml));

@@ -68,7 +68,7 @@ final class HistoryOwners {
     return named.anonymousInstance() ? instance(node, named) : named;
   }
 
-  /** What runs in the replica that a node is. */
+  /** Returns the instance in the replica whose guest node is {@code node}. */
   private static @Nullable Resource inReplica(Resource bundle, Node node) {
     for (Replica replica : bundle.replicas) {
       if (replica.connection() != null && replica.connection() == node.connection) {

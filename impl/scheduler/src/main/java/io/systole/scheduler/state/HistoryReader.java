@@ -57,7 +57,7 @@ final class HistoryReader {
     absences.conclude(byNode);
   }
 
-  /** What is no longer configured was in a container, which may be read after it. */
+  /** Links a resource that is no longer configured to its container, which may be read after it. */
   private void linkRemovedGuest(RecordedHistory history) {
     Resource resource = cluster.resourcesById.get(history.name());
     if (resource != null && resource.orphan) {

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Tells where a resource is whose migration began. */
+/** Finds the location of a resource whose migration has begun. */
 final class Migrations {
 
   private final ClusterReader cluster;
@@ -78,7 +78,7 @@ final class Migrations {
     }
     outcome.role(Role.STARTED);
     if (!changedSince(outcome.resource, target, to)) {
-      // Where nothing is known of it a probe will tell.
+      // If its state on the target is unknown, a probe will find it.
       if (target.online && !unknown(outcome.resource, target)) {
         activity.addRunning(outcome.resource, target, false);
       }
@@ -140,7 +140,7 @@ final class Migrations {
         .anyMatch(e -> !e.task().equals("monitor") && newer(e, since, node));
   }
 
-  /** Whether anything on the node since says that the migration is no longer what counts. */
+  /** Whether a later result on the node supersedes the migration. */
   private boolean changedSince(Resource resource, Node node, HistoryEntry since) {
     return entries(resource, node).stream()
         .anyMatch(e ->

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** A node as configuration and status tell it. Only this package's readers ever change one. */
+/** A node, as configuration and status describe it. Only this package's readers change it. */
 public final class Node {
 
   final int index;
@@ -106,7 +106,7 @@ public final class Node {
     return configured;
   }
 
-  /** What every resource's score on this node starts from. */
+  /** Returns the initial score of every resource on this node. */
   public int score() {
     return score;
   }
@@ -119,7 +119,10 @@ public final class Node {
     return unclean;
   }
 
-  /** Whether the status section says nothing of it, so that only start-up fencing would hit it. */
+  /**
+   * Whether the node is missing from the status section, so that only startup fencing applies to
+   * it.
+   */
   public boolean unseen() {
     return unseen;
   }

@@ -4,9 +4,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How the nodes will be in a transition. A cluster node is what the status says of it; a remote or
- * guest node is what will become of the connection to it, so that each phase may know more than the
- * one before. A value: every change gives another one.
+ * The condition of each node during a transition. For a cluster node it comes from the status. For
+ * a remote or guest node it depends on the plan for its connection, so each phase may refine it.
+ * Immutable: every change returns a new value.
  */
 public final class NodeConditions {
 
@@ -29,7 +29,7 @@ public final class NodeConditions {
     this.fenceReasons = other.fenceReasons.clone();
   }
 
-  /** What the status says. */
+  /** Returns the conditions that the status records. */
   public static NodeConditions of(List<Node> nodes) {
     NodeConditions conditions = new NodeConditions(nodes.size());
     for (Node node : nodes) {

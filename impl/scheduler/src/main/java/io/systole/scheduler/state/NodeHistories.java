@@ -8,12 +8,12 @@ import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one node has recorded. In a large cluster nearly all of that is <em>absences</em>: histories
- * that say nothing but that a probe did not find the resource. These are read only on demand.
+ * The histories of one node. In a large cluster nearly all of that is <em>absences</em>: histories
+ * that record only that a probe did not find the resource. These are read only on demand.
  */
 final class NodeHistories {
 
-  /** In place of the number of an absence: the history says more. */
+  /** Replaces the number of an absence if the history has other entries. */
   static final int EVENTFUL = -1;
 
   private final Element from;

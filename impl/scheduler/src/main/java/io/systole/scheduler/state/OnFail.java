@@ -1,6 +1,6 @@
 package io.systole.scheduler.state;
 
-/** What follows from an operation's failure, from lenient to severe. */
+/** The responses to a failed operation, from lenient to severe. */
 public enum OnFail {
   IGNORE,
   DEMOTE,

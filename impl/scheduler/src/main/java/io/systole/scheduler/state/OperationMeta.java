@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
-/** The options of an operation, with everything that has a say in them. */
+/** Resolves the options of an operation from all their sources. */
 public final class OperationMeta {
 
   private static final long STANDARD_TIMEOUT =
@@ -177,7 +177,7 @@ public final class OperationMeta {
         || (task.equals("stop") && needsAStop && resource.isPrimitive());
   }
 
-  /** What follows when the operation fails. */
+  /** Returns the response to a failure of the operation. */
   public OnFail onFail(Resource resource, String task, long interval, Map<String, String> meta) {
     String value = meta.getOrDefault("on-fail", "").toLowerCase(Locale.ROOT);
     // Neither a start nor a probe that fails has lost a connection that was there.
@@ -205,7 +205,7 @@ public final class OperationMeta {
 
   private OnFail byDefault(Resource resource, String task) {
     if (resource.container != null) {
-      // What failed in a container is best started in a new one.
+      // A resource that failed in a container is restarted in a new container.
       return OnFail.RESTART_CONTAINER;
     }
     if (task.equals("stop")) {

@@ -14,7 +14,7 @@ public final class Options {
   /** Some are asked for once per resource. */
   private final Map<ClusterOption, Boolean> flags = new EnumMap<>(ClusterOption.class);
 
-  /** What is done with resources in a part of the cluster that has no quorum. */
+  /** The treatment of resources in a partition without quorum. */
   public enum NoQuorumPolicy {
     STOP,
     FREEZE,
@@ -41,7 +41,7 @@ public final class Options {
     return values;
   }
 
-  /** What is set as it is written, or the default. */
+  /** Returns the configured text, or the default. */
   public String text(ClusterOption option) {
     return values.text(option);
   }

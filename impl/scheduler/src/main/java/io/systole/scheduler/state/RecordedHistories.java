@@ -20,7 +20,7 @@ public final class RecordedHistories {
   private Map<String, NodeHistories> present = new LinkedHashMap<>();
   private final Map<Subject, Integer> numbers = new LinkedHashMap<>();
 
-  /** What an absence is about. */
+  /** The resource that an absence refers to. */
   private record Subject(String name, RuleInput.Agent agent) {}
 
   /** Another CIB is read from now on. What it does not have is forgotten at the next call. */
@@ -34,7 +34,7 @@ public final class RecordedHistories {
     }
   }
 
-  /** What a {@code node_state} has. */
+  /** Returns the histories in a {@code node_state}. */
   NodeHistories of(Element state) {
     Element resources = state.at("lrm", "lrm_resources").orElse(NONE);
     NodeHistories known = present.getOrDefault(state.id(), before.remove(state.id()));

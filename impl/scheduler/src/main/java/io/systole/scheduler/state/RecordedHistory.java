@@ -8,8 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What a node has recorded of one resource ({@code lrm_resource}). It depends on nothing else in
- * the CIB, nor on the time.
+ * The history of one resource on one node ({@code lrm_resource}). It depends on nothing else in the
+ * CIB, nor on the time.
  *
  * @param entries oldest first
  * @param lockedSince when the node was shut down, if the resource is kept for it; else 0

@@ -30,7 +30,7 @@ public final class Resource {
     BUNDLE
   }
 
-  /** What a start needs besides an available node. */
+  /** The conditions that a start needs besides an available node. */
   public enum Requires {
     NOTHING,
     QUORUM,
@@ -38,7 +38,7 @@ public final class Resource {
     UNFENCING
   }
 
-  /** What is done when a resource is found active on more nodes than one. */
+  /** The responses to a resource that is active on more than one node. */
   public enum MultipleActive {
     STOP_START,
     BLOCK,
@@ -75,7 +75,7 @@ public final class Resource {
   boolean isConnection;
   boolean nestable;
 
-  /** Whether named by its number in a clone whose instances are not told apart otherwise. */
+  /** Whether the instance of an anonymous clone is still named with its number. */
   boolean keepsNumber;
 
   long reconnectMillis;
@@ -101,7 +101,7 @@ public final class Resource {
     this.promotable = clone && (metaIs(ResourceOption.PROMOTABLE) || xml.is("master"));
   }
 
-  /** What a resource is made from. */
+  /** The inputs from which a resource is built. */
   record Draft(Definition definition, @Nullable Resource parent, int instance, boolean orphan) {}
 
   /** All has been read. */
@@ -169,7 +169,7 @@ public final class Resource {
     return metaUsable(option).isPresent() ? definition.flag(option) : otherwise;
   }
 
-  /** What is set, if it can be used. */
+  /** Returns the configured value of a meta-attribute if it is valid. */
   public Optional<String> metaUsable(ResourceOption option) {
     return options.usable(option);
   }
@@ -217,7 +217,10 @@ public final class Resource {
     return kind == Kind.BUNDLE;
   }
 
-  /** What stands for a collective resource on the nodes: of a bundle its containers. */
+  /**
+   * Returns the resources that are placed on nodes for a collective. For a bundle these are its
+   * containers.
+   */
   public List<Resource> instances() {
     return isBundle() ? replicas.stream().map(Replica::container).toList() : children();
   }
@@ -245,8 +248,8 @@ public final class Resource {
   }
 
   /**
-   * What says how much it takes up: what runs in a container takes it up where the container is,
-   * and nothing by itself.
+   * Returns the resource whose utilization counts for this one. A bundle's instance counts on the
+   * node of its container, and not on its own node.
    */
   public Resource loaded() {
     if (parent != null && parent.isBundle()) {
@@ -276,7 +279,7 @@ public final class Resource {
     return nestable;
   }
 
-  /** What runs in this one, if it is a container: the connection to a guest node, for one. */
+  /** Returns the resources that run in this container, such as the connection to a guest node. */
   public List<Resource> contents() {
     return Collections.unmodifiableList(contents);
   }
@@ -347,7 +350,7 @@ public final class Resource {
     };
   }
 
-  /** For a clone: whether its instances are told apart. */
+  /** Whether a clone's instances are distinct ({@code globally-unique}). */
   public boolean unique() {
     return unique;
   }

@@ -117,7 +117,8 @@ final class ResourceReader {
     BundleElements elements = new BundleElements(spec);
     Optional<Element> content = spec.connected() ? spec.content() : Optional.empty();
     Resource clone = content.map(c -> readPart(elements.clone(c), bundle)).orElse(null);
-    // What is cloned without a number has an instance for each node that is known by then.
+    // A clone without a maximum gets one instance per node known at that point, so count these
+    // nodes.
     cluster.configuredNodes += cluster.newReplicas.get(bundle.id).size();
     ImmutableList.Builder<Replica> replicas = ImmutableList.builder();
     for (int i = 0; i < spec.replicas(); i++) {
@@ -150,7 +151,7 @@ final class ResourceReader {
     return instance;
   }
 
-  /** Adds a primitive for what the history tells of and the configuration does not. */
+  /** Adds a primitive for a resource that has a history but is not configured. */
   Resource addOrphan(Element history) {
     Element xml =
         Element.builder("primitive")

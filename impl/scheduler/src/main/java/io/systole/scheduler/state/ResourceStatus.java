@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** What a resource does at present, as the nodes' histories tell. */
+/** The current state of a resource, according to the nodes' histories. */
 public final class ResourceStatus {
 
   Role role = Role.STOPPED;
@@ -52,7 +52,7 @@ public final class ResourceStatus {
   private Set<String> expiredMonitors = ImmutableSet.of();
 
   /**
-   * What one node remembers.
+   * The history of the resource on one node.
    *
    * @param recurring the recurring operations that run
    */
@@ -202,7 +202,7 @@ public final class ResourceStatus {
     return danglingMigrations;
   }
 
-  /** Whether the node's history tells whether it is active there. */
+  /** Whether the node's history shows if the resource is active there. */
   public boolean knownOn(Node node) {
     return known.get(node.index);
   }
@@ -235,7 +235,10 @@ public final class ResourceStatus {
     return mustStopOn;
   }
 
-  /** The nodes on which it was to be stopped until they said that it is: a restart still does. */
+  /**
+   * Returns the nodes on which a required stop was already reported. A restart still stops it
+   * there.
+   */
   public Set<Node> mayStopOn() {
     return mayStopOn;
   }
@@ -254,7 +257,7 @@ public final class ResourceStatus {
     return unmigratable;
   }
 
-  /** What the nodes remember. Of those that only did not find it, most are left out. */
+  /** Returns the histories by node. Most that record only an absence are omitted. */
   public Map<Node, History> histories() {
     return histories;
   }

@@ -5,7 +5,7 @@ import io.systole.scheduler.state.ResourceStatus.Unusable;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Judges one result after another: what it says of the resource, and what follows if it failed. */
+/** Evaluates results in order: the state that each implies, and the response if it failed. */
 final class ResultReader {
 
   private static final int OK = 0;
@@ -27,7 +27,7 @@ final class ResultReader {
     this.migrations = new Migrations(cluster, activity);
   }
 
-  /** What is concluded so far from one resource's history on one node. */
+  /** The conclusions so far from one resource's history on one node. */
   static final class Outcome {
     final Resource resource;
     final Node node;
@@ -102,7 +102,7 @@ final class ResultReader {
     };
   }
 
-  // What the result means
+  // Meaning of the result
 
   private HistoryEntry judged(Outcome outcome, HistoryEntry entry, boolean expired) {
     if (entry.status() != HistoryEntry.DONE && entry.status() != HistoryEntry.ERROR) {
@@ -148,7 +148,7 @@ final class ResultReader {
     };
   }
 
-  /** What no repetition on this node can mend. */
+  /** Marks a failure that a retry on this node cannot fix. */
   private HistoryEntry hard(Outcome outcome, HistoryEntry entry, boolean expired) {
     if (entry.task().equals("stop") && !expired && !cluster.canFence(outcome.node)) {
       outcome.resource.status.managed = false;
@@ -286,7 +286,8 @@ final class ResultReader {
     Resource resource = outcome.resource;
     outcome.lastFailure = entry;
     cluster.noteFailure(resource, outcome.node, entry);
-    // What is in a replica has no other node to go to, so a wrong parameter is its failure.
+    // A resource in a replica cannot move to another node, so an invalid parameter is an ordinary
+    // failure.
     boolean unusable = entry.foundUnusable() && !(entry.rc() == 2 && resource.inReplica());
     if (unusable) {
       resource.status.addUnusable(
@@ -308,7 +309,7 @@ final class ResultReader {
         }
       }
       default -> {
-        // A start or monitor says nothing more than that it failed.
+        // A failed start or monitor implies nothing more.
       }
     }
     if (unusable) {

@@ -3,7 +3,7 @@ package io.systole.scheduler.state;
 import java.util.Locale;
 import java.util.Optional;
 
-/** What a resource does on a node, from less to more. */
+/** The role of a resource on a node, in ascending order. */
 public enum Role {
   UNKNOWN,
   STOPPED,

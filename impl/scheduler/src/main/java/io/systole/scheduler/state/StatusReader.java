@@ -9,7 +9,7 @@ import io.systole.xml.Element;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** Reads the status section: tickets, the nodes' conditions, and what their histories say. */
+/** Reads the status section: tickets, the nodes' conditions, and their histories. */
 final class StatusReader {
 
   private final ClusterReader cluster;
@@ -236,7 +236,7 @@ final class StatusReader {
             || (connection != null && !connection.status.managed);
     boolean off =
         !Values.isTrue(node.attributes.getOrDefault("resource-discovery-enabled", "true"));
-    // Where nothing is looked for, only fencing can tell that nothing runs.
+    // Without probes, only fencing can ensure that nothing runs on the node.
     node.probesAllowed &= !off || (node.isRemote() && !cluster.options.fencing());
   }
 

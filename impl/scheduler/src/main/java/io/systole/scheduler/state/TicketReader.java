@@ -8,7 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** What resources may not do because a ticket that they need is not granted. */
+/** Restricts the resources whose ticket is not granted. */
 final class TicketReader {
 
   private final ClusterReader cluster;
@@ -18,7 +18,7 @@ final class TicketReader {
     this.cluster = cluster;
   }
 
-  /** What is done with what runs without its ticket. */
+  /** The responses to a resource that runs without its ticket. */
   private enum LossPolicy {
     STOP,
     DEMOTE,
@@ -67,7 +67,7 @@ final class TicketReader {
   }
 
   private Need need(Element constraint, ClusterState.Ticket ticket, String roleText) {
-    // What is promoted or unpromoted is started, too.
+    // The role Started includes Promoted and Unpromoted.
     Role role = Role.parse(roleText).filter(named -> named != Role.STARTED).orElse(Role.UNKNOWN);
     LossPolicy policy =
         switch (constraint.attribute("loss-policy", "")) {

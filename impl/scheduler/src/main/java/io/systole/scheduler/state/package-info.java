@@ -1,4 +1,4 @@
-/** The cluster as the CIB tells it: what is configured, and what runs. */
+/** The cluster as the CIB describes it: its configuration and its running resources. */
 @NullMarked
 package io.systole.scheduler.state;
 

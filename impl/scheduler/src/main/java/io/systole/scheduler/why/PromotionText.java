@@ -4,7 +4,7 @@ import io.systole.cib.values.Score;
 import io.systole.scheduler.assignment.Promotion;
 import io.systole.scheduler.state.Resource;
 
-/** Says why an instance is promoted, or is not. */
+/** Explains why an instance is promoted or not. */
 final class PromotionText {
 
   private PromotionText() {}

@@ -3,7 +3,7 @@ package io.systole.scheduler.why;
 import com.google.common.base.Splitter;
 import java.util.List;
 
-/** Says in plain words what Pacemaker's short reasons mean. */
+/** Translates Pacemaker's short reasons into plain sentences. */
 final class ReasonText {
 
   private ReasonText() {}

@@ -11,7 +11,7 @@ import io.systole.scheduler.state.Role;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What becomes of one primitive, and what stands for or against it beside scores. */
+/** Describes the plan for one primitive, and the reasons other than scores. */
 final class Verdict {
 
   private static final List<String> TASKS =

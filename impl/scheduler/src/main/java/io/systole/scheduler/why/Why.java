@@ -225,7 +225,7 @@ public final class Why {
         + ".";
   }
 
-  /** What counts most against a node. */
+  /** Describes the strongest reason against a node. */
   private static String forbidden(Explanation.Row row) {
     Contribution worst = null;
     for (Contribution contribution : row.contributions()) {
