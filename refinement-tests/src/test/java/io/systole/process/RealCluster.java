@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.fail;
 
 import io.systole.admin.AdminException;
 import io.systole.admin.access.ClusterClient;
+import io.systole.admin.status.ClusterStatus;
 import io.systole.demo.local.AgentLog;
 import io.systole.demo.local.DemoCib;
 import io.systole.demo.local.LocalCluster;
@@ -13,7 +14,6 @@ import io.systole.demo.local.LocalLayout;
 import io.systole.demo.local.LocalLayout.LocalNode;
 import io.systole.demo.local.Placement;
 import io.systole.demo.local.StatusWatch;
-import io.systole.tools.status.ClusterStatus;
 import io.systole.xml.Element;
 import java.io.IOException;
 import java.nio.file.Files;

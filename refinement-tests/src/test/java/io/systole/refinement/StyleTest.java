@@ -32,7 +32,7 @@ class StyleTest {
           "/protocol/controller/TransientAttributesWriter.java",
           "/protocol/controller/WatchdogFencing.java",
           "/scheduler/simulate/Watchdog.java",
-          "/tools/rules/RuleCheck.java");
+          "/admin/rules/RuleCheck.java");
 
   private static final ImmutableList<SourceFile> SOURCES = sources();
 

@@ -92,6 +92,11 @@ public class Session implements AutoCloseable {
         .findFirst();
   }
 
+  /** The names of the cluster's nodes in this node's configuration. */
+  public List<String> members() throws AdminException {
+    return configuration().engine().members().stream().map(one -> one.node().value()).toList();
+  }
+
   public AgentCatalog agentCatalog() {
     return new AgentCatalog(this::agents);
   }

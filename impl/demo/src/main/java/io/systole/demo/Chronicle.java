@@ -1,12 +1,12 @@
 package io.systole.demo;
 
+import io.systole.admin.status.ClusterStatus;
+import io.systole.admin.status.ClusterStatus.Condition;
+import io.systole.admin.status.ClusterStatus.Node;
+import io.systole.admin.status.ClusterStatus.Resource;
+import io.systole.admin.status.ClusterStatus.Role;
 import io.systole.demo.local.StatusWatch;
 import io.systole.tools.Terminal;
-import io.systole.tools.status.ClusterStatus;
-import io.systole.tools.status.ClusterStatus.Condition;
-import io.systole.tools.status.ClusterStatus.Node;
-import io.systole.tools.status.ClusterStatus.Resource;
-import io.systole.tools.status.ClusterStatus.Role;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;

@@ -1,6 +1,7 @@
 package io.systole.tools;
 
 import io.systole.admin.AdminException;
+import io.systole.cib.rules.RuleStatus;
 import java.util.Arrays;
 
 /** The exit statuses of Pacemaker's tools, so that scripts keep working. */
@@ -80,6 +81,16 @@ public enum ExitCode {
   /** The status with which a command ends after this failure. */
   public static ExitCode of(AdminException failure) {
     return failure instanceof ToolException own ? own.code() : valueOf(failure.kind().name());
+  }
+
+  /** The status of a command that checks a rule. */
+  public static ExitCode of(RuleStatus status) {
+    return switch (status) {
+      case IN_EFFECT -> OK;
+      case NOT_YET -> NOT_YET_IN_EFFECT;
+      case EXPIRED -> EXPIRED;
+      case UNSATISFIED -> UNSATISFIED;
+    };
   }
 
   public int status() {

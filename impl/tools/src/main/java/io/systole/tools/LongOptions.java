@@ -1,5 +1,7 @@
 package io.systole.tools;
 
+import java.util.List;
+import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Option;
 
 /** Options without a letter. */
@@ -12,5 +14,10 @@ public final class LongOptions {
 
   public static Option value(String name, String argument, String description) {
     return Option.builder().longOpt(name).hasArg().argName(argument).desc(description).get();
+  }
+
+  /** The values of an option that may be repeated. */
+  public static List<String> values(CommandLine line, String name) {
+    return line.hasOption(name) ? List.of(line.getOptionValues(name)) : List.of();
   }
 }

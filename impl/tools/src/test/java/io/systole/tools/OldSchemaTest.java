@@ -3,8 +3,8 @@ package io.systole.tools;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import io.systole.admin.verify.Verdict;
 import io.systole.cib.upgrade.CibUpgrade;
-import io.systole.tools.verify.Verdict;
 import io.systole.xml.Xml;
 import java.nio.file.Files;
 import java.nio.file.Path;

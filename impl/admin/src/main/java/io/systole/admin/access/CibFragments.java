@@ -83,6 +83,12 @@ public final class CibFragments {
             element -> element.is("nvpair") && element.attribute("name", "").equals(attribute));
   }
 
+  /** All location constraints of a CIB. */
+  public static Stream<Element> locations(Element cib) {
+    return cib.at("configuration", "constraints").stream()
+        .flatMap(all -> all.children("rsc_location").stream());
+  }
+
   /** The resource of that id. */
   public static Optional<Element> resource(Element cib, String id) {
     return resources(cib)

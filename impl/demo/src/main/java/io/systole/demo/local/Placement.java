@@ -1,10 +1,10 @@
 package io.systole.demo.local;
 
 import com.google.common.collect.ImmutableList;
-import io.systole.tools.status.ClusterStatus;
-import io.systole.tools.status.ClusterStatus.Condition;
-import io.systole.tools.status.ClusterStatus.Resource;
-import io.systole.tools.status.ClusterStatus.Role;
+import io.systole.admin.status.ClusterStatus;
+import io.systole.admin.status.ClusterStatus.Condition;
+import io.systole.admin.status.ClusterStatus.Resource;
+import io.systole.admin.status.ClusterStatus.Role;
 
 /** Whether everything runs exactly where it should: once, or on every node, groups together. */
 public final class Placement {

@@ -1,6 +1,6 @@
 package io.systole.demo.local;
 
-import io.systole.tools.status.ClusterStatus;
+import io.systole.admin.status.ClusterStatus;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

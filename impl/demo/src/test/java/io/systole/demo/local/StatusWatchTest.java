@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.systole.tools.status.ClusterStatus;
+import io.systole.admin.status.ClusterStatus;
 import io.systole.xml.Element;
 import java.time.Duration;
 import java.util.Optional;

@@ -6,6 +6,8 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.primitives.Ints;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
+import io.systole.admin.nodes.NodeProcess;
+import io.systole.admin.nodes.Setup;
 import io.systole.cluster.corosync.CorosyncConf;
 import io.systole.kernel.NodeName;
 import io.systole.node.config.DefaultConfiguration;
@@ -13,7 +15,6 @@ import io.systole.posix.PrivateFiles;
 import io.systole.tools.Command;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
-import io.systole.tools.node.NodeProcess;
 import io.systole.tools.preflight.CheckCommand;
 import io.systole.xml.Xml;
 import java.io.IOException;
@@ -231,7 +232,7 @@ public final class ClusterCommands {
         return;
       }
       if (node.isRunning()) {
-        node.stop(context.terminal());
+        node.stop(context.caller().notices());
       }
     }
 

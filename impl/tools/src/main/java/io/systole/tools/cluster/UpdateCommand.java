@@ -4,17 +4,18 @@ import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.access.CibAccess;
-import io.systole.admin.status.Services;
+import io.systole.admin.nodes.Drain;
+import io.systole.admin.nodes.NodePackage;
+import io.systole.admin.shell.NodeShell;
+import io.systole.admin.shell.Steps;
 import io.systole.kernel.NodeName;
+import io.systole.scheduler.simulate.Services;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
 import io.systole.tools.Command;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
 import io.systole.tools.LongOptions;
-import io.systole.tools.node.Drain;
-import io.systole.tools.shell.NodeShell;
-import io.systole.tools.shell.Steps;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -57,7 +58,7 @@ final class UpdateCommand implements Command {
     NodePackage software = NodePackage.read(line.getOptionValue("with", ""));
     String self = context.configuration().node().value();
     // An earlier run may have been killed while this node was being updated.
-    Steps steps = new Steps(context.terminal());
+    Steps steps = new Steps(context.terminal()::line);
     steps.run(NodeShell.local(NodeShell.LONG), "true");
     List<Node> open =
         Services.present(context.cluster().query("")).nodes().stream()
@@ -72,6 +73,7 @@ final class UpdateCommand implements Command {
     }
     for (Node node : open) {
       update(
+          context,
           new Drain(context, node.name(), context.seconds(line, "timeout", Drain.DEFAULT_LIMIT)),
           node,
           software,
@@ -81,9 +83,9 @@ final class UpdateCommand implements Command {
     return ExitCode.OK;
   }
 
-  private static void update(Drain drain, Node node, NodePackage software, boolean force)
+  private static void update(
+      Context context, Drain drain, Node node, NodePackage software, boolean force)
       throws AdminException {
-    Context context = drain.context();
     // A standby of the administrator's own stays.
     boolean returns = is(node, DRAINED) || !node.standby();
     context.terminal().line(node.name() + ": draining");
@@ -99,7 +101,7 @@ final class UpdateCommand implements Command {
     }
     context.terminal().line(node.name() + ": installing");
     software.install(
-        new Steps(context.terminal()),
+        new Steps(context.terminal()::line),
         NodeShell.of(node.name(), context.configuration().node().value(), NodeShell.LONG));
     context.terminal().line(node.name() + ": returning");
     ClusterState _ = drain.await(state -> state.online() && !state.pending() && !state.shutdown());
@@ -114,7 +116,7 @@ final class UpdateCommand implements Command {
   }
 
   private static void note(Drain drain, String progress) throws AdminException {
-    CibAccess access = drain.context().cib();
+    CibAccess access = drain.session().cib();
     access.modify("nodes", drain.attribute(access.query(""), PROGRESS, progress));
   }
 }

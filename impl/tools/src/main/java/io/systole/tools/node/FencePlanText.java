@@ -2,6 +2,7 @@ package io.systole.tools.node;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedSet;
+import io.systole.admin.nodes.DeviceTests;
 import io.systole.protocol.fencing.FencingPreview.Level;
 import io.systole.protocol.fencing.FencingPreview.Order;
 import java.time.Duration;

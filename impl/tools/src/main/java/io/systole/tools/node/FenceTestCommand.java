@@ -5,6 +5,8 @@ import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.access.CibFragments;
 import io.systole.admin.access.ClusterClient;
+import io.systole.admin.nodes.DeviceTests;
+import io.systole.admin.nodes.NodeReturn;
 import io.systole.cib.ClusterOptions;
 import io.systole.cib.options.ClusterOption;
 import io.systole.kernel.NodeName;

@@ -4,10 +4,11 @@ import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.access.CibAccess;
 import io.systole.admin.access.CibFragments;
+import io.systole.admin.nodes.NodeProcess;
+import io.systole.admin.status.ClusterStatus;
 import io.systole.tools.Command;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
-import io.systole.tools.status.ClusterStatus;
 import io.systole.xml.Element;
 import java.util.Optional;
 import org.apache.commons.cli.CommandLine;
@@ -105,7 +106,7 @@ public final class NodeCommands {
         context.terminal().line(node.name() + " is not running");
         return ExitCode.OK;
       }
-      node.stop(context.terminal());
+      node.stop(context.caller().notices());
       context.terminal().line(node.name() + " has stopped");
       return ExitCode.OK;
     }

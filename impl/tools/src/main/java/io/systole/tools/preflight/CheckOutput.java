@@ -2,6 +2,7 @@ package io.systole.tools.preflight;
 
 import static com.google.common.base.Strings.lenientFormat;
 
+import io.systole.admin.checks.Check;
 import io.systole.tools.Terminal;
 import io.systole.xml.Element;
 import java.util.ArrayList;

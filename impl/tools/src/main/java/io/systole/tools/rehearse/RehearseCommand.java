@@ -6,6 +6,10 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.primitives.Ints;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
+import io.systole.admin.access.SavedCib;
+import io.systole.admin.rehearse.Group;
+import io.systole.admin.rehearse.Picture;
+import io.systole.admin.rehearse.Rehearsal;
 import io.systole.cib.Cib;
 import io.systole.cib.CibException;
 import io.systole.kernel.trace.Canonical;
@@ -92,8 +96,8 @@ public final class RehearseCommand implements Command {
     Element cib =
         line.getArgList().isEmpty()
             ? CibSource.named(context, line)
-            : CibSource.file(context.oneArgument(line, "CIB"));
-    Optional<String> refusal = CibSource.refusal(cib);
+            : SavedCib.read(context.oneArgument(line, "CIB"));
+    Optional<String> refusal = SavedCib.refusal(cib);
     if (refusal.isPresent()) {
       throw new AdminException(Kind.CONFIGURATION, refusal.get(), "See systole verify.");
     }

@@ -3,37 +3,23 @@ package io.systole.tools.report;
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
-import io.systole.posix.PrivateFiles;
+import io.systole.admin.report.ClusterReport;
+import io.systole.admin.report.ReportFiles;
 import io.systole.tools.Command;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
 import io.systole.tools.LongOptions;
 import io.systole.tools.pacemaker.PacemakerCommand;
-import io.systole.xml.Element;
 import io.systole.xml.Xml;
-import java.io.BufferedOutputStream;
 import java.io.IOException;
-import java.io.OutputStream;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.FileAlreadyExistsException;
-import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.Instant;
-import java.util.LinkedHashMap;
-import java.util.Map;
-import java.util.Objects;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Option;
 import org.apache.commons.cli.Options;
-import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
-import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
-import org.apache.commons.compress.compressors.bzip2.BZip2CompressorOutputStream;
 
 /** {@code systole report}, which is also {@code crm_report}. */
 public final class ReportCommand implements Command, PacemakerCommand {
-  private static final String SUFFIX = ".tar.bz2";
   private static final String NO_EFFECT = "Accepted, and without effect.";
 
   @Override
@@ -58,7 +44,7 @@ public final class ReportCommand implements Command, PacemakerCommand {
   }
 
   private static Options ownOptions() {
-    return ClusterReport.options()
+    return ReportOptions.all("1h")
         .addOption(
             Option.builder("d")
                 .longOpt("as-directory")
@@ -94,18 +80,19 @@ public final class ReportCommand implements Command, PacemakerCommand {
         line.getArgList().isEmpty()
             ? line.getOptionValue("dest", "systole-report-" + Instant.now().getEpochSecond())
             : context.oneArgument(line, "NAME");
-    ClusterReport report = ClusterReport.collect(context, line);
+    ClusterReport report = ClusterReport.collect(context, ReportOptions.read(context, line, "1h"));
     if (line.hasOption("part")) {
       report.nodes().values().forEach(part -> context.terminal().document(Xml.writeIndented(part)));
       return ExitCode.OK;
     }
     boolean folder = line.hasOption("as-directory");
-    Path file = Path.of(folder || name.endsWith(SUFFIX) ? name : name + SUFFIX);
+    Path file =
+        Path.of(folder || name.endsWith(ReportFiles.SUFFIX) ? name : name + ReportFiles.SUFFIX);
     try {
       if (folder) {
-        writeFolder(files(report), file);
+        ReportFiles.writeFolder(report, file);
       } else {
-        writeArchive(files(report), file);
+        ReportFiles.writeArchive(report, file);
       }
     } catch (IOException e) {
       throw new AdminException(
@@ -115,56 +102,5 @@ public final class ReportCommand implements Command, PacemakerCommand {
     }
     context.terminal().line("Collected results are available in " + file.toAbsolutePath());
     return ExitCode.OK;
-  }
-
-  /** The texts by their paths within the report. */
-  private static Map<String, String> files(ClusterReport report) {
-    Map<String, String> files = new LinkedHashMap<>();
-    files.put("timeline.txt", report.timeline());
-    for (Map.Entry<String, Element> node : report.nodes().entrySet()) {
-      for (Element part : node.getValue().children()) {
-        files.put(plain(node.getKey()) + "/" + plain(part.attribute("name", "")), part.text());
-      }
-    }
-    return files;
-  }
-
-  private static void writeFolder(Map<String, String> files, Path folder) throws IOException {
-    if (Files.exists(folder, LinkOption.NOFOLLOW_LINKS)) {
-      throw new FileAlreadyExistsException(folder.toString());
-    }
-    for (Map.Entry<String, String> file : files.entrySet()) {
-      Path path = folder.resolve(file.getKey());
-      Path _ = PrivateFiles.folder(Objects.requireNonNull(path.getParent()));
-      PrivateFiles.write(path, file.getValue());
-    }
-  }
-
-  private static void writeArchive(Map<String, String> files, Path file) throws IOException {
-    String top = plain(String.valueOf(file.getFileName()).replace(SUFFIX, "")) + "/";
-    try (OutputStream out =
-            PrivateFiles.stream(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
-        TarArchiveOutputStream tar =
-            new TarArchiveOutputStream(
-                new BZip2CompressorOutputStream(new BufferedOutputStream(out)))) {
-      tar.setLongFileMode(TarArchiveOutputStream.LONGFILE_POSIX);
-      for (Map.Entry<String, String> part : files.entrySet()) {
-        add(tar, top + part.getKey(), part.getValue());
-      }
-    }
-  }
-
-  /** No name from another node leads out of the archive's folder. */
-  private static String plain(String name) {
-    return name.replaceAll("^\\.|^$|[^\\w.-]", "_");
-  }
-
-  private static void add(TarArchiveOutputStream tar, String name, String text) throws IOException {
-    byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-    TarArchiveEntry entry = new TarArchiveEntry(name);
-    entry.setSize(bytes.length);
-    tar.putArchiveEntry(entry);
-    tar.write(bytes);
-    tar.closeArchiveEntry();
   }
 }

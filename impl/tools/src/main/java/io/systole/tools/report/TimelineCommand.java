@@ -2,6 +2,7 @@ package io.systole.tools.report;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
+import io.systole.admin.report.ClusterReport;
 import io.systole.tools.Command;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
@@ -20,13 +21,16 @@ public final class TimelineCommand implements Command {
             + " stops. Times are in UTC. Other nodes are asked by ssh.",
         ImmutableList.of(
             new Command.Example("systole timeline --from 10min", "shows the last ten minutes")),
-        ClusterReport.options());
+        ReportOptions.all("1h"));
   }
 
   @Override
   public ExitCode run(Context context, CommandLine line) throws AdminException {
     context.noArguments(line);
-    ClusterReport.collect(context, line).timeline().lines().forEach(context.terminal()::line);
+    ClusterReport.collect(context, ReportOptions.read(context, line, "1h"))
+        .timeline()
+        .lines()
+        .forEach(context.terminal()::line);
     return ExitCode.OK;
   }
 }

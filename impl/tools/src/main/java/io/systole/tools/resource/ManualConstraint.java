@@ -2,6 +2,7 @@ package io.systole.tools.resource;
 
 import io.systole.admin.AdminException;
 import io.systole.admin.access.CibAccess;
+import io.systole.admin.access.CibFragments;
 import io.systole.xml.Element;
 import java.util.Optional;
 
@@ -46,7 +47,7 @@ public record ManualConstraint(
   }
 
   private static boolean isThere(Element cib, String id) {
-    return Placements.locations(cib).anyMatch(known -> known.id().equals(id));
+    return CibFragments.locations(cib).anyMatch(known -> known.id().equals(id));
   }
 
   private Element element() {

@@ -13,7 +13,6 @@ import io.systole.scheduler.why.Why;
 import io.systole.tools.Context;
 import io.systole.xml.Element;
 import java.time.Instant;
-import java.util.stream.Stream;
 
 /** Location constraints that are made by hand, under the ids that Pacemaker gives them. */
 public final class Placements {
@@ -37,7 +36,7 @@ public final class Placements {
     Element cib = access.query("");
     ResourceCommands.resource(context, cib, resource);
     ImmutableList<Element> made =
-        locations(cib)
+        CibFragments.locations(cib)
             .filter(c -> c.id().startsWith("cli-") && c.attribute("rsc", "").equals(resource))
             .collect(ImmutableList.toImmutableList());
     if (made.isEmpty()) {
@@ -49,12 +48,6 @@ public final class Placements {
     access.edit(
         made.stream().map(Element::id).map(ManualConstraint::removal).toArray(Element[]::new));
     made.forEach(constraint -> context.terminal().line("removed " + constraint.id()));
-  }
-
-  /** All location constraints of a CIB. */
-  public static Stream<Element> locations(Element cib) {
-    return cib.at("configuration", "constraints").stream()
-        .flatMap(all -> all.children("rsc_location").stream());
   }
 
   private static void make(Context context, boolean ban, String resource, String node)

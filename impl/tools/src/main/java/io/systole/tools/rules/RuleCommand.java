@@ -4,6 +4,7 @@ import static com.google.common.base.Strings.lenientFormat;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
+import io.systole.admin.rules.RuleCheck;
 import io.systole.cib.rules.RuleInput;
 import io.systole.cib.values.Values;
 import io.systole.scheduler.state.Node;
@@ -68,7 +69,7 @@ public final class RuleCommand implements Command {
     ExitCode exit = ExitCode.OK;
     for (Element rule : rules) {
       for (RuleCheck.Answer answer : check.answers(rule, asked)) {
-        ExitCode code = RuleCheck.exit(answer.explanation().status());
+        ExitCode code = ExitCode.of(answer.explanation().status());
         exit = exit == ExitCode.OK ? code : exit;
         tell(answer, rule, text);
         result.child(xml(answer, rule));
@@ -92,7 +93,7 @@ public final class RuleCommand implements Command {
     return Element.builder("rule-check")
         .attribute("rule-id", rule.id())
         .attribute("node", answer.node().map(Node::name))
-        .attribute("rc", RuleCheck.exit(answer.explanation().status()).status())
+        .attribute("rc", ExitCode.of(answer.explanation().status()).status())
         .child(answer.explanation().toXml())
         .build();
   }

@@ -2,6 +2,7 @@ package io.systole.tools.simulate;
 
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
+import io.systole.admin.access.SavedCib;
 import io.systole.cib.upgrade.EffectiveCib;
 import io.systole.scheduler.Origin;
 import io.systole.scheduler.Plan;
@@ -32,7 +33,7 @@ final class Profile {
       terminal.line("Timings:");
     }
     for (Path file : files(line.getOptionValue("profile"))) {
-      Element cib = CibSource.file(file.toString());
+      Element cib = SavedCib.read(file.toString());
       long start = System.nanoTime();
       for (int i = 0; i < repetitions; i++) {
         Plan.of(EffectiveCib.of(cib), clock, Origin.SAVED);

@@ -3,6 +3,7 @@ package io.systole.tools.simulate;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.access.CibAccess;
+import io.systole.admin.access.SavedCib;
 import io.systole.posix.PrivateFiles;
 import io.systole.scheduler.Origin;
 import io.systole.scheduler.Plan;
@@ -44,7 +45,7 @@ final class SimulateRun {
     Request request = SimulateOptions.request(line, words, clock);
     Element cib = CibSource.of(context, line);
     if (CibSource.origin(line) == Origin.SAVED || context.isOfFile()) {
-      Optional<String> refusal = CibSource.refusal(cib);
+      Optional<String> refusal = SavedCib.refusal(cib);
       if (refusal.isPresent()) {
         context.terminal().err().println(refusal.get());
         return ExitCode.CONFIGURATION;

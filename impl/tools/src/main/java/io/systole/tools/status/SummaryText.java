@@ -2,11 +2,13 @@ package io.systole.tools.status;
 
 import com.google.common.base.Strings;
 import com.google.common.collect.ImmutableList;
+import io.systole.admin.status.ClusterStatus;
+import io.systole.admin.status.ClusterStatus.Condition;
+import io.systole.admin.status.ClusterStatus.Node;
+import io.systole.admin.status.ClusterStatus.Resource;
+import io.systole.admin.status.ClusterStatus.Role;
+import io.systole.admin.status.FenceDeviceTest;
 import io.systole.tools.Terminal;
-import io.systole.tools.status.ClusterStatus.Condition;
-import io.systole.tools.status.ClusterStatus.Node;
-import io.systole.tools.status.ClusterStatus.Resource;
-import io.systole.tools.status.ClusterStatus.Role;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;

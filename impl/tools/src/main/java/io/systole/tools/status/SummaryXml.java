@@ -1,10 +1,12 @@
 package io.systole.tools.status;
 
 import com.google.common.collect.ImmutableList;
-import io.systole.tools.status.ClusterStatus.Condition;
-import io.systole.tools.status.ClusterStatus.Node;
-import io.systole.tools.status.ClusterStatus.Resource;
-import io.systole.tools.status.ClusterStatus.Role;
+import io.systole.admin.status.ClusterStatus;
+import io.systole.admin.status.ClusterStatus.Condition;
+import io.systole.admin.status.ClusterStatus.Node;
+import io.systole.admin.status.ClusterStatus.Resource;
+import io.systole.admin.status.ClusterStatus.Role;
+import io.systole.admin.status.FenceDeviceTest;
 import io.systole.xml.Element;
 import java.util.Map;
 

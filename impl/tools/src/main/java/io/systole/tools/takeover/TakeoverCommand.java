@@ -4,18 +4,24 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
-import io.systole.admin.status.Services;
+import io.systole.admin.access.SavedCib;
+import io.systole.admin.shell.NodeShell;
+import io.systole.admin.shell.Shell;
+import io.systole.admin.takeover.Journal;
+import io.systole.admin.takeover.Manager;
+import io.systole.admin.takeover.NodeTrial;
+import io.systole.admin.takeover.Takeover;
+import io.systole.admin.takeover.TakeoverChecks;
+import io.systole.admin.takeover.TrialResult;
 import io.systole.cib.options.ClusterOption;
 import io.systole.node.Builds;
+import io.systole.scheduler.simulate.Services;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
 import io.systole.tools.Command;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
 import io.systole.tools.LongOptions;
-import io.systole.tools.shell.NodeShell;
-import io.systole.tools.shell.Shell;
-import io.systole.tools.simulate.CibSource;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import java.time.Instant;
@@ -80,7 +86,7 @@ public final class TakeoverCommand implements Command {
         || here.ask("systemctl is-active systole").isPresent() != (to == Manager.SYSTOLE)) {
       Element cib = begun.isPresent() ? begun.get().cib() : here.document(Takeover.QUERY);
       Takeover takeover =
-          new Takeover(context.terminal(), here, nodes(here, cib), line.hasOption("force"));
+          new Takeover(context.terminal()::line, here, nodes(here, cib), line.hasOption("force"));
       Journal journal = begun.isPresent() ? begun.get() : checked(takeover, cib, to);
       if (line.hasOption("check")) {
         context.terminal().line("Systole can take this cluster over: systole takeover --go");
@@ -94,7 +100,7 @@ public final class TakeoverCommand implements Command {
   }
 
   private static void tryAgents(Context context, String name) throws AdminException {
-    ClusterState cluster = Services.present(CibSource.file("-"));
+    ClusterState cluster = Services.present(SavedCib.read("-"));
     Node node = cluster.node(name);
     if (node == null) {
       throw AdminException.noSuch("node", name, cluster.nodes().stream().map(Node::name).toList());
@@ -111,7 +117,7 @@ public final class TakeoverCommand implements Command {
       if (TrialResult.OBSTACLE.is(found) || (TrialResult.PROBLEM.is(found) && !takeover.force())) {
         problems.add(text);
       } else if (!TrialResult.ADVICE.is(found)) {
-        takeover.terminal().line("warning: " + text);
+        takeover.progress().accept("warning: " + text);
       }
     }
     return problems;
@@ -127,8 +133,8 @@ public final class TakeoverCommand implements Command {
                 .ask("systemctl is-active systole-remote || true");
         if (state.isEmpty()) {
           takeover
-              .terminal()
-              .line("warning: " + node.name() + " has no ssh; it must run pacemaker-remoted");
+              .progress()
+              .accept("warning: " + node.name() + " has no ssh; it must run pacemaker-remoted");
         } else if (state.get().equals("active")) {
           found.add(node.name() + " runs systole-remote, and Pacemaker needs pacemaker-remoted");
         }
@@ -142,9 +148,8 @@ public final class TakeoverCommand implements Command {
       takeover.run(journal);
     } catch (AdminException e) {
       takeover
-          .terminal()
-          .err()
-          .println(
+          .progress()
+          .accept(
               "Resources run, but nothing is recovered until you repeat the command"
                   + " with --go or --back.");
       throw e;
@@ -192,8 +197,8 @@ public final class TakeoverCommand implements Command {
                 + "; set validate-with to an older one");
       }
     }
-    obstacles.forEach(obstacle -> takeover.terminal().line("problem: " + obstacle));
-    advice.forEach(step -> takeover.terminal().line(step.attribute("text", "")));
+    obstacles.forEach(obstacle -> takeover.progress().accept("problem: " + obstacle));
+    advice.forEach(step -> takeover.progress().accept(step.attribute("text", "")));
     if (!obstacles.isEmpty()) {
       throw new AdminException(
           Kind.UNSAFE, "the cluster cannot be handed over now", "Nothing was changed.");

@@ -2,6 +2,7 @@ package io.systole.tools.verify;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
+import io.systole.admin.verify.Verdict;
 import io.systole.cib.Finding;
 import io.systole.tools.Command;
 import io.systole.tools.Context;

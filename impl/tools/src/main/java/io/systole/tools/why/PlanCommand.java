@@ -3,6 +3,7 @@ package io.systole.tools.why;
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
+import io.systole.admin.access.SavedCib;
 import io.systole.cib.Cib;
 import io.systole.cib.CibEdit;
 import io.systole.cib.CibEditCodec;
@@ -66,7 +67,7 @@ public final class PlanCommand implements Command {
     }
     Plan after =
         Plan.of(
-            EffectiveCib.of(changed(cib, CibSource.file(file), file)), now, CibSource.origin(line));
+            EffectiveCib.of(changed(cib, SavedCib.read(file), file)), now, CibSource.origin(line));
     context.terminal().out().print(PlanDifference.of(before, after));
     return ExitCode.OK;
   }

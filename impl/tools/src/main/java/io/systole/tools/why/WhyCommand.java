@@ -2,6 +2,7 @@ package io.systole.tools.why;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
+import io.systole.admin.status.ClusterStatus.Failure;
 import io.systole.cib.upgrade.EffectiveCib;
 import io.systole.scheduler.Plan;
 import io.systole.scheduler.state.Node;
@@ -12,7 +13,6 @@ import io.systole.tools.Command;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
 import io.systole.tools.simulate.CibSource;
-import io.systole.tools.status.ClusterStatus.Failure;
 import io.systole.xml.Element;
 import java.util.ArrayList;
 import java.util.List;
@@ -62,9 +62,9 @@ public final class WhyCommand implements Command {
     Element cib = CibSource.named(context, line);
     Plan plan = Plan.explained(EffectiveCib.of(cib), Clocks.now(cib), CibSource.origin(line));
     String name = words.getFirst();
-    Node on = onNode ? node(context, plan, words.get(2)) : null;
+    Node on = onNode ? node(plan, words.get(2)) : null;
     Resource resource = Why.find(plan, name);
-    Explanation explanation = explain(context, plan, name, resource, on);
+    Explanation explanation = explain(plan, name, resource, on);
     List<Failure> failures =
         plan.cluster().failedOperations().stream()
             .filter(failed ->
@@ -87,7 +87,7 @@ public final class WhyCommand implements Command {
   }
 
   private static Explanation explain(
-      Context context, Plan plan, String name, @Nullable Resource resource, @Nullable Node on)
+      Plan plan, String name, @Nullable Resource resource, @Nullable Node on)
       throws AdminException {
     if (resource != null) {
       return Why.of(plan, resource, on);
@@ -102,7 +102,7 @@ public final class WhyCommand implements Command {
     return Why.ofNode(plan, node);
   }
 
-  private static Node node(Context context, Plan plan, String name) throws AdminException {
+  private static Node node(Plan plan, String name) throws AdminException {
     Node node = plan.cluster().node(name);
     if (node == null) {
       List<String> known = plan.cluster().nodes().stream().map(Node::name).toList();

@@ -1,12 +1,12 @@
 package io.systole.tools.why;
 
 import com.google.common.base.Strings;
+import io.systole.admin.status.ClusterStatus.Failure;
 import io.systole.cib.values.Score;
 import io.systole.scheduler.preferences.Contribution;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.why.Explanation;
 import io.systole.tools.Terminal;
-import io.systole.tools.status.ClusterStatus.Failure;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import java.util.List;

@@ -4,9 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.systole.admin.AdminException;
+import io.systole.admin.nodes.NodePackage;
+import io.systole.admin.shell.NodeShell;
+import io.systole.admin.shell.Shell;
 import io.systole.tools.ExitCode;
-import io.systole.tools.shell.NodeShell;
-import io.systole.tools.shell.Shell;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

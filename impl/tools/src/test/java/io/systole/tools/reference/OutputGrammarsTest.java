@@ -3,10 +3,10 @@ package io.systole.tools.reference;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.admin.status.ClusterStatus;
 import io.systole.cib.Finding;
 import io.systole.cib.schema.MessageGrammars;
 import io.systole.tools.Invocation;
-import io.systole.tools.status.ClusterStatus;
 import io.systole.tools.status.SummaryXml;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;

@@ -4,10 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.systole.admin.status.ClusterStatus;
+import io.systole.admin.status.ClusterStatus.Condition;
+import io.systole.admin.status.ClusterStatus.Resource;
+import io.systole.admin.status.ClusterStatus.Role;
 import io.systole.tools.Terminal;
-import io.systole.tools.status.ClusterStatus.Condition;
-import io.systole.tools.status.ClusterStatus.Resource;
-import io.systole.tools.status.ClusterStatus.Role;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import io.systole.xml.XmlException;

@@ -2,6 +2,7 @@ package io.systole.tools.status;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.systole.admin.status.ClusterStatus;
 import io.systole.xml.Xml;
 import io.systole.xml.XmlException;
 import java.util.List;

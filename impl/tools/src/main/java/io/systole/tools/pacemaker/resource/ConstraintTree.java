@@ -6,6 +6,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableListMultimap;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
+import io.systole.admin.access.CibFragments;
 import io.systole.cib.values.Score;
 import io.systole.scheduler.display.Bullets;
 import io.systole.scheduler.preferences.Colocation;
@@ -14,7 +15,6 @@ import io.systole.scheduler.preferences.Preferences;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.state.Role;
-import io.systole.tools.resource.Placements;
 import io.systole.xml.Element;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -47,7 +47,9 @@ final class ConstraintTree {
     this.recursive = recursive;
     this.preferences = Preferences.of(request.cluster());
     Set<String> ids =
-        Placements.locations(request.cluster().cib()).map(Element::id).collect(Collectors.toSet());
+        CibFragments.locations(request.cluster().cib())
+            .map(Element::id)
+            .collect(Collectors.toSet());
     this.locations =
         preferences.contributions().stream()
             .filter(part -> ids.contains(part.element()))

@@ -5,6 +5,7 @@ import static com.google.common.base.Strings.lenientFormat;
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
+import io.systole.admin.access.CibFragments;
 import io.systole.cib.rules.Dates;
 import io.systole.cib.rules.Moment;
 import io.systole.cib.values.Span;
@@ -15,7 +16,6 @@ import io.systole.tools.ExitCode;
 import io.systole.tools.ToolException;
 import io.systole.tools.pacemaker.FailureTexts;
 import io.systole.tools.resource.ManualConstraint;
-import io.systole.tools.resource.Placements;
 import io.systole.xml.Element;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
@@ -72,7 +72,7 @@ record ResourceMoves(ResourceRequest request) {
             : Optional.of(request.wholeResource().configId());
     Optional<Node> node = request.node();
     List<String> ids =
-        Placements.locations(request.cluster().cib())
+        CibFragments.locations(request.cluster().cib())
             .filter(location -> location.id().startsWith("cli-"))
             .filter(location -> resource.isEmpty() || resource.equals(location.attribute("rsc")))
             .filter(location -> node.isEmpty() || isAbout(location, node.get()))

@@ -3,6 +3,7 @@ package io.systole.tools.pacemaker.rule;
 import static com.google.common.base.Strings.lenientFormat;
 
 import io.systole.admin.AdminException;
+import io.systole.admin.rules.RuleCheck;
 import io.systole.cib.rules.RuleStatus;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
@@ -11,7 +12,6 @@ import io.systole.tools.pacemaker.Answer;
 import io.systole.tools.pacemaker.Documents;
 import io.systole.tools.pacemaker.PacemakerCommand;
 import io.systole.tools.pacemaker.PacemakerOptions;
-import io.systole.tools.rules.RuleCheck;
 import io.systole.xml.Element;
 import java.util.List;
 import java.util.Optional;
@@ -59,8 +59,7 @@ public final class RuleTool implements PacemakerCommand {
       Optional<Element> rule = check.rule(id);
       String obstacle = rule.map(RuleTool::obstacle).orElse("not found");
       ExitCode code =
-          rule.map(r ->
-                  obstacle.isEmpty() ? RuleCheck.exit(status(check, r)) : ExitCode.UNIMPLEMENTED)
+          rule.map(r -> obstacle.isEmpty() ? ExitCode.of(status(check, r)) : ExitCode.UNIMPLEMENTED)
               .orElse(ExitCode.NO_SUCH);
       exit = code == ExitCode.OK ? exit : code;
       answer.add(

@@ -5,6 +5,7 @@ import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.access.CibFragments;
 import io.systole.admin.access.WaitForIdle;
+import io.systole.admin.secrets.SecretCopies;
 import io.systole.node.config.NodeConfiguration;
 import io.systole.node.secrets.Secrets;
 import io.systole.tools.Context;

@@ -1,0 +1,87 @@
+package io.systole.admin.checks;
+
+import com.google.common.collect.Multimaps;
+import io.systole.admin.AdminException;
+import io.systole.admin.agents.AgentCatalog;
+import io.systole.agents.AgentMetadata;
+import io.systole.cib.values.Values;
+import io.systole.kernel.AgentName;
+import io.systole.scheduler.Plan;
+import io.systole.scheduler.preferences.Preferences;
+import io.systole.scheduler.state.ClusterState;
+import io.systole.scheduler.state.Node;
+import io.systole.scheduler.state.Operation;
+import io.systole.scheduler.state.Resource;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Whether a node has the agents of what may run there, and they get the time that they ask for. */
+record AgentChecks(AgentChecks.Catalog agents, ClusterState cluster, Findings out) {
+  /** The agents of the node. */
+  @FunctionalInterface
+  interface Catalog {
+    AgentMetadata describe(AgentName agent) throws AdminException;
+  }
+
+  void check(String self) {
+    Node node = cluster.node(self);
+    Preferences preferences = Plan.of(cluster).preferences();
+    // A node in standby allows nothing now, and will need its agents later.
+    List<Resource> allowed =
+        Findings.primitives(cluster).stream()
+            .filter(resource ->
+                node == null
+                    || node.standby()
+                    || (preferences.scores(resource).has(node.index())
+                        && preferences.scores(resource).get(node.index()) >= 0)
+                    || resource.status().lacksAgentOn(node))
+            .toList();
+    Multimaps.index(allowed, resource -> AgentCatalog.nameOf(resource.xml()))
+        .asMap()
+        .forEach((agent, users) -> {
+          try {
+            AgentMetadata metadata = agents.describe(agent);
+            users.stream()
+                .filter(user -> user.standard().equals("ocf"))
+                .forEach(user -> timeouts(user, metadata));
+          } catch (AdminException e) {
+            out.add(
+                Check.AGENT_MISSING,
+                agent + " cannot be used: " + e.getMessage(),
+                "installed",
+                "install it, or: systole resource ban "
+                    + users.iterator().next().top().id()
+                    + " "
+                    + self);
+          }
+        });
+    allowed.stream()
+        .filter(resource -> node != null && resource.status().lacksAgentOn(node))
+        .forEach(resource ->
+            out.add(
+                Check.AGENT_MISSING,
+                "the probe of " + resource.configId() + " has missed a program",
+                "installed",
+                "crm_resource --validate --resource " + resource.configId()));
+  }
+
+  private void timeouts(Resource resource, AgentMetadata metadata) {
+    for (AgentMetadata.Action action : metadata.actions()) {
+      String task = action.name();
+      long advised = Values.millis(action.timeout()).orElse(0);
+      Stream.concat(
+              resource.operations().stream()
+                  .filter(op -> op.name().equals(task))
+                  .map(Operation::intervalMillis),
+              Stream.of(0L).filter(_ -> task.matches("start|stop")))
+          .map(interval -> UnitChecks.timeoutMillis(cluster, resource, task, interval))
+          .filter(given -> given < advised)
+          .forEach(given ->
+              out.add(
+                  Check.SHORT_TIMEOUT,
+                  "the " + task + " of " + resource.configId() + " has " + given / 1000 + " s",
+                  advised / 1000 + " s, as its agent advises",
+                  UnitChecks.raise(resource, task, advised)));
+    }
+  }
+}

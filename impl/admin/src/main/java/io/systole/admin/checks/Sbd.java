@@ -1,0 +1,64 @@
+package io.systole.admin.checks;
+
+import com.google.common.base.Splitter;
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
+import io.systole.admin.AdminException;
+import io.systole.admin.shell.Shell;
+import io.systole.cib.values.Values;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** The configuration of the daemon {@code sbd} on one node; empty if it is not installed. */
+public record Sbd(Shell shell, ImmutableMap<String, String> settings) {
+
+  private static final Pattern HEADER =
+      Pattern.compile("(?s)\\(watchdog\\)\\s*: (\\d{1,9}).*\\(msgwait\\)\\s*: (\\d{1,9})");
+
+  /**
+   * The times in the header of a disk, in seconds. They override those of the settings.
+   *
+   * @param watchdog after which a node is reset that cannot read its messages
+   * @param msgwait after which a sender takes its message for obeyed
+   */
+  public record Header(int watchdog, int msgwait) {
+
+    /** The {@code msgwait} that SBD's manual asks for. */
+    public int advisedMsgwait() {
+      return 2 * watchdog;
+    }
+
+    /** The timeout of a fencing that SBD's manual asks for: a fifth more than {@code msgwait}. */
+    public long advisedFencingSeconds() {
+      return Math.ceilDiv(6L * msgwait, 5);
+    }
+  }
+
+  public static Sbd of(Shell shell) throws AdminException {
+    String file = shell.ask("cat /etc/sysconfig/sbd || cat /etc/default/sbd").orElse("");
+    return new Sbd(shell, ImmutableMap.copyOf(UnitChecks.settings(file)));
+  }
+
+  public String setting(String name) {
+    return settings.getOrDefault(name, "");
+  }
+
+  public String watchdogDevice() {
+    return settings.getOrDefault("SBD_WATCHDOG_DEV", "/dev/watchdog");
+  }
+
+  public ImmutableList<String> disks() {
+    return ImmutableList.copyOf(
+        Splitter.onPattern("[;\\s]").omitEmptyStrings().split(setting("SBD_DEVICE")));
+  }
+
+  /** Empty if the disk cannot be read. */
+  public Optional<Header> header(String disk) throws AdminException {
+    Matcher times = HEADER.matcher(shell.ask("sbd -d " + Shell.quoted(disk) + " dump").orElse(""));
+    return times.find()
+        ? Optional.of(
+            new Header(Values.integer(times.group(1), 0), Values.integer(times.group(2), 0)))
+        : Optional.empty();
+  }
+}

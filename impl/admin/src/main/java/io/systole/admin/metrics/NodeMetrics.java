@@ -1,0 +1,126 @@
+package io.systole.admin.metrics;
+
+import com.google.common.collect.Multimaps;
+import io.systole.admin.AdminException;
+import io.systole.admin.access.ClusterClient;
+import io.systole.admin.shell.NodeShell;
+import io.systole.cib.values.Values;
+import io.systole.cluster.corosync.CorosyncConf;
+import io.systole.node.config.NodeConfiguration;
+import io.systole.scheduler.simulate.Services;
+import io.systole.scheduler.state.ClusterState;
+import io.systole.xml.Element;
+import java.time.Duration;
+import java.util.List;
+
+/** Collects all metrics of a node. A part that does not answer is a metric, too. */
+public final class NodeMetrics implements AutoCloseable {
+  private final NodeConfiguration node;
+  private final Availability availability = new Availability();
+  private final long begun = System.nanoTime();
+  private final ClusterClient watcher;
+  private volatile boolean watching;
+
+  @FunctionalInterface
+  private interface Collector {
+    boolean collect(Exposition out) throws AdminException, CorosyncConf.MalformedException;
+  }
+
+  public NodeMetrics(NodeConfiguration node) {
+    this.node = node;
+    this.watcher = new ClusterClient(node.run());
+  }
+
+  public synchronized String scrape() {
+    Exposition out = new Exposition();
+    collect("pacemaker", this::ofCib, out);
+    collect("systole", this::ofDaemons, out);
+    if (node.engine().type() == NodeConfiguration.EngineType.COROSYNC) {
+      collect("corosync", NodeMetrics::ofCorosync, out);
+    }
+    availability.write(out, now());
+    return out.toString();
+  }
+
+  @Override
+  public void close() {
+    watcher.close();
+  }
+
+  private void collect(String name, Collector collector, Exposition out) {
+    double begin = now();
+    boolean success;
+    try {
+      success = collector.collect(out);
+    } catch (AdminException | CorosyncConf.MalformedException e) {
+      success = false;
+    }
+    out.flag("ha_cluster_scrape_success", success, "collector", name);
+    out.add("ha_cluster_scrape_duration_seconds", now() - begin, "collector", name);
+  }
+
+  private boolean ofCib(Exposition out) throws AdminException {
+    try (ClusterClient client = new ClusterClient(node.run())) {
+      ClusterState cluster = Services.present(client.query(""));
+      new CibMetrics(cluster, out).write();
+    }
+    if (!watching) {
+      watcher.close();
+      watcher.watchCib(
+          cib -> {
+            watching = true;
+            availability.observe(Services.present(cib), now());
+          },
+          () -> {
+            watching = false;
+            availability.blind(now());
+          });
+    }
+    return true;
+  }
+
+  private boolean ofDaemons(Exposition out) throws AdminException {
+    try (ClusterClient client = new ClusterClient(node.run())) {
+      for (Element role : client.supervisorState().children("role")) {
+        String name = role.attribute("name", "");
+        out.flag("systole_role_up", role.attribute("phase", "").equals("running"), "role", name);
+        out.add(
+            "systole_role_restarts_total",
+            Values.integer(role.attribute("restarts"), 0),
+            "role",
+            name);
+      }
+      Multimaps.index(
+              client.fenceHistory().children(),
+              one -> List.of(one.attribute("target", ""), one.attribute("status", "")))
+          .asMap()
+          .forEach((key, all) ->
+              out.add(
+                  "systole_fencings",
+                  all.size(),
+                  "target",
+                  key.getFirst(),
+                  "result",
+                  key.getLast()));
+      return true;
+    }
+  }
+
+  private static boolean ofCorosync(Exposition out)
+      throws AdminException, CorosyncConf.MalformedException {
+    boolean answered =
+        CorosyncMetrics.write(
+            NodeShell.local(Duration.ofSeconds(5)).must(CorosyncMetrics.SCRIPT), out);
+    CorosyncConf conf = CorosyncConf.read(CorosyncConf.DEFAULT);
+    out.add(
+        "systole_failover_seconds",
+        (conf.tokenMillis() + conf.consensusMillis()) / 1e3,
+        "phase",
+        "noticed");
+    return answered;
+  }
+
+  private double now() {
+    return (System.nanoTime() - begun) / 1e9;
+  }
+}

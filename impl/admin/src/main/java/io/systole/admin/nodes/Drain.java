@@ -1,0 +1,130 @@
+package io.systole.admin.nodes;
+
+import static com.google.common.base.Strings.lenientFormat;
+
+import com.google.common.collect.ImmutableList;
+import io.systole.admin.AdminException;
+import io.systole.admin.AdminException.Kind;
+import io.systole.admin.Session;
+import io.systole.admin.access.CibFragments;
+import io.systole.admin.access.ClusterClient;
+import io.systole.admin.access.WaitForIdle;
+import io.systole.node.config.NodeConfiguration;
+import io.systole.scheduler.simulate.PlanDifference;
+import io.systole.scheduler.simulate.Request;
+import io.systole.scheduler.simulate.Services;
+import io.systole.scheduler.simulate.Simulation;
+import io.systole.scheduler.state.ClusterState;
+import io.systole.scheduler.state.Node;
+import io.systole.scheduler.state.Resource;
+import io.systole.xml.Element;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * Takes a node out of service and puts it back. Each call connects anew: the node may be this one.
+ */
+public record Drain(Session session, String node, Duration limit) {
+  public static final Duration DEFAULT_LIMIT = Duration.ofMinutes(10);
+
+  /**
+   * What it means to take the node down.
+   *
+   * @param obstacles why that must not be done now
+   */
+  public record Outlook(List<String> moves, List<String> obstacles) {}
+
+  public Outlook outlook() throws AdminException {
+    Element cib = session.cluster().query("");
+    return outlook(cib, standby(cib, true), node, session.configuration().engine());
+  }
+
+  static Outlook outlook(Element cib, Element standby, String node, NodeConfiguration.Engine engine)
+      throws AdminException {
+    ClusterState now = Services.present(cib);
+    Element drained = CibFragments.merged(cib, "nodes", standby);
+    Simulation.Outcome first = Simulation.run(drained, Request.execution(now.now()));
+    ClusterState then = Services.present(Objects.requireNonNull(first.output()));
+    List<String> obstacles = new ArrayList<>();
+    long others =
+        now.nodes().stream()
+            .filter(other -> other.isMember() && other.online() && !other.name().equals(node))
+            .count();
+    if (others < (engine.twoNode() ? 1 : engine.expectedVotes() / 2 + 1)) {
+      obstacles.add(
+          lenientFormat(
+              "the other nodes would have no quorum: %s of %s are left",
+              others, engine.expectedVotes()));
+    }
+    now.nodes().stream()
+        .filter(Node::unclean)
+        .forEach(lost -> obstacles.add(lost.name() + " has to be fenced first"));
+    Services.lost(now, then)
+        .forEach(id -> obstacles.add(id + " would run nowhere; see: systole why " + id));
+    held(then, node).forEach(id -> obstacles.add(id + " would stay: it is unmanaged or blocked"));
+    return new Outlook(
+        PlanDifference.lines(Objects.requireNonNull(first.plan()), _ -> true), obstacles);
+  }
+
+  /** Puts the node in standby or ends that, waits, and fails if a service has stopped working. */
+  public void set(boolean drained, boolean force) throws AdminException {
+    Element cib = session.cluster().query("");
+    session.cib().modify("nodes", standby(cib, drained));
+    if (CibFragments.isSetUntilReboot(cib, listed(cib).id(), "standby")) {
+      session.cluster().clearAttribute(node, "standby");
+    }
+    ClusterState after = await(state -> state.standby() == drained);
+    List<String> troubled = new ArrayList<>(Services.lost(Services.present(cib), after));
+    troubled.addAll(drained ? held(after, node) : List.of());
+    if (!troubled.isEmpty() && !force) {
+      throw new AdminException(
+          Kind.ERROR,
+          String.join(", ", troubled) + " did not move as planned",
+          "See: systole why " + troubled.getFirst());
+    }
+  }
+
+  /** Waits until the cluster is idle and the node is as wanted. */
+  public ClusterState await(Predicate<Node> wanted) throws AdminException {
+    try (ClusterClient cluster = session.cluster()) {
+      return Services.present(
+          WaitForIdle.until(
+              cluster,
+              limit,
+              cib ->
+                  Optional.ofNullable(Services.present(cib).node(node))
+                      .filter(wanted)
+                      .isPresent()));
+    }
+  }
+
+  /** The fragment that sets a lasting attribute of the node. */
+  public Element attribute(Element cib, String name, String value) throws AdminException {
+    Element listed = listed(cib);
+    return listed
+        .withChildren(ImmutableList.of())
+        .plus(
+            CibFragments.attribute(
+                listed.with("id", "nodes-" + listed.id()), "instance_attributes", name, value));
+  }
+
+  private Element standby(Element cib, boolean on) throws AdminException {
+    return attribute(cib, "standby", Boolean.toString(on));
+  }
+
+  private Element listed(Element cib) throws AdminException {
+    return CibFragments.node(cib, node)
+        .orElseThrow(() -> AdminException.noSuch("node", node, CibFragments.nodeNames(cib)));
+  }
+
+  private static List<String> held(ClusterState cluster, String node) {
+    return Optional.ofNullable(cluster.node(node)).stream()
+        .flatMap(known -> known.running().stream())
+        .map(Resource::id)
+        .toList();
+  }
+}

@@ -1,0 +1,55 @@
+package io.systole.admin.rehearse;
+
+import com.google.common.collect.ImmutableList;
+import io.systole.scheduler.state.ClusterState;
+import io.systole.scheduler.state.Resource;
+import java.util.LinkedHashSet;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * One thing that goes wrong, and stays wrong.
+ *
+ * @param subject a node or a primitive
+ */
+record Failure(Kind kind, String subject) {
+  enum Kind {
+    NODE_LOST,
+    DEVICE_BROKEN,
+    CRASHES,
+    BROKEN_THERE,
+    CANNOT_STOP
+  }
+
+  /**
+   * All that can go wrong in a cluster. Of a clone, the promoted or else the first instance fails.
+   */
+  static ImmutableList<Failure> all(ClusterState cluster) {
+    Set<Failure> all = new LinkedHashSet<>();
+    cluster.nodes().stream()
+        .filter(node -> node.online() && !node.isGuest())
+        .forEach(node -> all.add(new Failure(Kind.NODE_LOST, node.name())));
+    for (Resource resource : cluster.resources()) {
+      if (resource.isPrimitive() && resource.isFenceDevice()) {
+        all.add(new Failure(Kind.DEVICE_BROKEN, resource.configId()));
+      } else if (resource.isPrimitive()
+          && !resource.isConnection()
+          && !resource.status().running().isEmpty()) {
+        Stream.of(Kind.CRASHES, Kind.BROKEN_THERE, Kind.CANNOT_STOP)
+            .forEach(kind -> all.add(new Failure(kind, resource.configId())));
+      }
+    }
+    return ImmutableList.copyOf(all);
+  }
+
+  String text() {
+    return subject
+        + switch (kind) {
+          case NODE_LOST -> " is lost";
+          case DEVICE_BROKEN -> " cannot fence";
+          case CRASHES -> " crashes";
+          case BROKEN_THERE -> " crashes and cannot start on that node";
+          case CANNOT_STOP -> " fails and cannot be stopped";
+        };
+  }
+}

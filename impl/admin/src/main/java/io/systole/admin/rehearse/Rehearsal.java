@@ -1,0 +1,211 @@
+package io.systole.admin.rehearse;
+
+import com.google.common.base.Suppliers;
+import com.google.common.collect.HashMultimap;
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Lists;
+import com.google.common.collect.Maps;
+import com.google.common.collect.SetMultimap;
+import io.systole.cib.CibEdit;
+import io.systole.scheduler.simulate.Services;
+import io.systole.xml.Element;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.IntConsumer;
+import java.util.function.Supplier;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+/** Plays each failure alone, then pairs of them, and tests what would help. */
+public final class Rehearsal {
+  /** Per stopped service. Each costs one more course of the failures. */
+  private static final int MAX_CANDIDATES = 60;
+
+  private final Element cib;
+  private final SettledCluster stage;
+  private final Map<Remedy, Optional<SettledCluster>> changed = new HashMap<>();
+  private final SetMultimap<Failure, String> stoppedAlone = HashMultimap.create();
+  private final Map<List<Object>, Stoppage> stoppages = new LinkedHashMap<>();
+  private final Map<String, Outage> outages = new TreeMap<>();
+  private final Groups groups = new Groups();
+  private final Supplier<SettledCluster> complete;
+  private Optional<Worst> worst = Optional.empty();
+
+  /**
+   * A service that stays down.
+   *
+   * @param similar how many other pairs stop it for the same causes
+   * @param remedies each of them has kept the service alive through these failures
+   */
+  record Stoppage(
+      String service,
+      List<String> failures,
+      int similar,
+      List<String> causes,
+      List<String> remedies) {}
+
+  /** The longest time after which a service is back. */
+  public record Outage(String service, long millis, List<String> failures) {}
+
+  /** All that was found. */
+  public record Findings(
+      int played,
+      long possible,
+      List<String> warnings,
+      List<Stoppage> stoppages,
+      List<Outage> outages,
+      List<String> absent,
+      List<Group> groups) {
+    public boolean hasSinglePoint() {
+      return stoppages.stream().anyMatch(one -> one.failures().size() == 1);
+    }
+  }
+
+  /** The single failure that stops most services, or else has the longest outage. */
+  public record Worst(Failure failure, Trial.Result result) {
+    static final Comparator<Worst> ORDER =
+        Comparator.<Worst>comparingInt(one -> one.result.stopped().size())
+            .thenComparingLong(one -> one.result.outages().values().stream().reduce(0L, Math::max));
+  }
+
+  public Rehearsal(Element cib, long now) {
+    this.cib = cib;
+    this.stage = new SettledCluster(cib, now);
+    this.complete = Suppliers.memoize(stage::complete);
+  }
+
+  /**
+   * Plays at most {@code pairs} pairs, the same ones in each run. {@code progress} receives the
+   * percentage.
+   */
+  public Findings run(int pairs, IntConsumer progress) {
+    ImmutableList<Failure> all = Failure.all(stage.cluster());
+    long possible = (long) all.size() * all.size();
+    List<List<Failure>> courses = new ArrayList<>(Lists.partition(all, 1));
+    (possible <= pairs
+            ? LongStream.range(0, possible)
+            : new Random(1).longs(0, possible).distinct().limit(pairs).sorted())
+        .forEach(number ->
+            courses.add(
+                List.of(
+                    all.get((int) (number / all.size())), all.get((int) (number % all.size())))));
+    for (int done = 0; done < courses.size(); done++) {
+      play(courses.get(done));
+      progress.accept((int) (100L * (done + 1) / courses.size()));
+    }
+    return new Findings(
+        courses.size(),
+        possible + all.size(),
+        warnings(),
+        List.copyOf(stoppages.values()),
+        List.copyOf(outages.values()),
+        stage.absent(),
+        groups.all());
+  }
+
+  public Optional<Worst> worst() {
+    return worst;
+  }
+
+  private void play(List<Failure> failures) {
+    Trial.Result result = stage.play(failures);
+    List<String> words = failures.stream().map(Failure::text).toList();
+    boolean single = failures.size() == 1;
+    List<String> stopped =
+        result.stopped().stream()
+            .filter(service ->
+                failures.stream().noneMatch(one -> stoppedAlone.containsEntry(one, service)))
+            .toList();
+    Set<String> evenWithAllNodes =
+        stopped.isEmpty() || stage.absent().isEmpty()
+            ? result.stopped()
+            : complete.get().play(failures).stopped();
+    for (String service : stopped) {
+      Stoppage stoppage =
+          stoppages.compute(
+              List.of(service, single ? failures : result.causes()),
+              (_, known) ->
+                  known == null
+                      ? new Stoppage(
+                          service, words, 0, result.causes(), remedies(service, failures))
+                      : new Stoppage(
+                          service,
+                          known.failures,
+                          known.similar + 1,
+                          known.causes,
+                          known.remedies));
+      if (evenWithAllNodes.contains(service)) {
+        groups.add(stoppage, words);
+      } else {
+        groups.addForAbsence(stoppage, words, stage.absent());
+      }
+    }
+    result
+        .outages()
+        .forEach((service, millis) ->
+            outages.merge(
+                service,
+                new Outage(service, millis, words),
+                (old, next) -> next.millis > old.millis ? next : old));
+    if (single) {
+      stoppedAlone.putAll(failures.getFirst(), result.stopped());
+      worst =
+          Stream.concat(worst.stream(), Stream.of(new Worst(failures.getFirst(), result)))
+              .max(Worst.ORDER);
+    }
+  }
+
+  /**
+   * The failures come right after the change, so that the service cannot just move out of their
+   * way.
+   */
+  private List<String> remedies(String service, List<Failure> failures) {
+    Element settled = stage.cluster().cib();
+    return Remedy.candidates(cib, service).stream()
+        .limit(MAX_CANDIDATES)
+        .filter(remedy ->
+            changed
+                .computeIfAbsent(
+                    remedy,
+                    _ ->
+                        Remedy.edited(settled, remedy.edits().toArray(CibEdit[]::new))
+                            .map(stage::with))
+                .filter(other -> !other.play(failures).stopped().contains(service))
+                .isPresent())
+        .map(Remedy::text)
+        .toList();
+  }
+
+  private List<String> warnings() {
+    List<String> warnings = new ArrayList<>();
+    if (!stage.cluster().options().fencing()) {
+      warnings.add(
+          "fencing is disabled: a node that is cut off goes on, and its services" + " run twice");
+    }
+    if (!stage.isAtRest()) {
+      warnings.add("the cluster does not come to rest; look for a cycle in the constraints");
+    }
+    List<String> down =
+        List.copyOf(Maps.filterValues(Services.working(stage.cluster()), works -> !works).keySet());
+    if (!down.isEmpty()) {
+      warnings.add(
+          String.join(", ", down)
+              + (down.size() == 1 ? " does" : " do")
+              + " not run even without a failure"
+              + (stage.cluster().quorate() || stage.absent().isEmpty()
+                  ? ""
+                  : ", and there is no quorum without " + String.join(", ", stage.absent()))
+              + "; see systole why "
+              + down.getFirst());
+    }
+    return warnings;
+  }
+}

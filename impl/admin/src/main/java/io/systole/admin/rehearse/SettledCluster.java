@@ -1,0 +1,160 @@
+package io.systole.admin.rehearse;
+
+import com.google.common.collect.ImmutableList;
+import io.systole.admin.access.CibFragments;
+import io.systole.cib.CibEdit;
+import io.systole.cib.upgrade.EffectiveCib;
+import io.systole.cib.values.Values;
+import io.systole.scheduler.Origin;
+import io.systole.scheduler.simulate.Injections;
+import io.systole.scheduler.simulate.Modification;
+import io.systole.scheduler.simulate.Playthrough;
+import io.systole.scheduler.simulate.Presence;
+import io.systole.scheduler.state.ClusterState;
+import io.systole.scheduler.state.Node;
+import io.systole.xml.Element;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** A cluster at rest, on which failures are played. */
+final class SettledCluster {
+  private static final long OPERATION_MILLIS = 1_000;
+  private static final long FENCING_MILLIS = 10_000;
+
+  private final Equipment equipment;
+  private final Map<String, Long> recorded = new HashMap<>();
+  private final Playthrough settled;
+
+  /** A configuration without a status gets all its nodes and tickets. */
+  SettledCluster(Element cib, long now) {
+    this(cib, now, true);
+  }
+
+  private SettledCluster(Element cib, long now, boolean settle) {
+    cib.descendants()
+        .filter(entry -> entry.is("lrm_rsc_op"))
+        .forEach(entry ->
+            Values.leadingNumber(entry.attribute("exec-time", "")).stream()
+                .filter(millis -> millis > 0)
+                .forEach(millis ->
+                    recorded.merge(entry.attribute("operation_key", ""), millis, Math::max)));
+    ClusterState given = ClusterState.read(withoutPending(EffectiveCib.of(cib)), now, Origin.LIVE);
+    boolean cold = given.nodes().stream().noneMatch(Node::online);
+    Injections up =
+        new Injections(
+            cold ? "1" : "",
+            "",
+            given.nodes().stream()
+                .filter(node -> node.isMember() && (cold || node.unseen()))
+                .map(node -> new Injections.NodeChange(Presence.UP, node.name()))
+                .collect(ImmutableList.toImmutableList()),
+            cib.descendants()
+                .filter(element -> cold && element.is("rsc_ticket"))
+                .map(ticket ->
+                    new Modification.OfTicket(
+                        Modification.TicketChange.GRANT, ticket.attribute("ticket", "")))
+                .collect(ImmutableList.toImmutableList()),
+            ImmutableList.of());
+    equipment = new Equipment(given);
+    ClusterState begun = withPromotionScores(Playthrough.inject(given, up));
+    settled =
+        settle
+            ? Playthrough.from(begun, new Trial(this, given))
+            : new Playthrough(begun, ImmutableList.of(), true);
+  }
+
+  /** The cluster right after a change of its configuration. */
+  SettledCluster with(Element changed) {
+    return new SettledCluster(changed, cluster().now(), false);
+  }
+
+  /** The names of the cluster nodes that are away before any failure. */
+  List<String> absent() {
+    return cluster().nodes().stream()
+        .filter(node -> node.isMember() && !node.online())
+        .map(Node::name)
+        .toList();
+  }
+
+  /** The cluster right after the return of its absent nodes. */
+  SettledCluster complete() {
+    ImmutableList<Injections.NodeChange> up =
+        absent().stream()
+            .map(name -> new Injections.NodeChange(Presence.UP, name))
+            .collect(ImmutableList.toImmutableList());
+    return with(
+        Playthrough.inject(
+                cluster(), new Injections("1", "", up, ImmutableList.of(), ImmutableList.of()))
+            .cib());
+  }
+
+  ClusterState cluster() {
+    return settled.cluster();
+  }
+
+  boolean isAtRest() {
+    return settled.atRest();
+  }
+
+  Equipment equipment() {
+    return equipment;
+  }
+
+  /** As long as the history says, where it does. */
+  long millis(Element action) {
+    return action.is("rsc_op")
+        ? recorded.getOrDefault(action.attribute("operation_key", ""), OPERATION_MILLIS)
+        : FENCING_MILLIS;
+  }
+
+  /** Each failure comes when the cluster has done what it can about the one before. */
+  Trial.Result play(List<Failure> failures) {
+    Trial trial = new Trial(this, cluster());
+    failures.subList(0, failures.size() - 1).forEach(trial::inject);
+    return trial.inject(failures.getLast());
+  }
+
+  /** No executor will end these operations here. The scheduler plans them anew. */
+  private static Element withoutPending(Element element) {
+    return element.is("lrm_resource")
+        ? element.withoutChildren(entry -> entry.attribute("op-status", "").equals("-1"))
+        : element.withChildren(
+            element.children().stream()
+                .map(child -> child.is("configuration") ? child : withoutPending(child))
+                .toList());
+  }
+
+  /** Agents set these. Where none has, each instance may be promoted. */
+  private static ClusterState withPromotionScores(ClusterState cluster) {
+    Element cib = cluster.cib();
+    List<String> names =
+        cluster.resources().stream()
+            .filter(resource -> resource.isPrimitive() && resource.top().promotable())
+            .map(resource -> "master-" + resource.configId())
+            .distinct()
+            .toList();
+    for (Element node : CibFragments.nodes(cib).toList()) {
+      Node known = cluster.node(node.attribute("uname", ""));
+      for (String name : names) {
+        if (known != null && known.running().isEmpty() && known.attribute(name).isEmpty()) {
+          cib =
+              Remedy.edited(
+                      cib,
+                      new CibEdit.Modify(
+                          "nodes",
+                          node.withChildren(
+                              List.of(
+                                  CibFragments.attribute(
+                                      node.with("id", "nodes-" + node.id()),
+                                      "instance_attributes",
+                                      name,
+                                      "1"))),
+                          true))
+                  .orElse(cib);
+        }
+      }
+    }
+    return ClusterState.read(cib, cluster.now(), cluster.origin());
+  }
+}

@@ -1,0 +1,5 @@
+/** Plays failures on a copy of the CIB, and finds those that stop a service. */
+@NullMarked
+package io.systole.admin.rehearse;
+
+import org.jspecify.annotations.NullMarked;

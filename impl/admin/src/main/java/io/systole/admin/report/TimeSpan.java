@@ -1,0 +1,57 @@
+package io.systole.admin.report;
+
+import com.google.common.base.Ascii;
+import io.systole.admin.AdminException;
+import io.systole.cib.rules.Dates;
+import io.systole.cib.values.Values;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
+import java.time.temporal.ChronoUnit;
+import java.util.Optional;
+
+/** The time that a report is about. */
+public record TimeSpan(Instant from, Instant to) {
+  /** Reads both ends; see {@link #time}. */
+  public static TimeSpan of(String from, String to, ZonedDateTime now) throws AdminException {
+    TimeSpan span = new TimeSpan(time(from, now), time(to, now));
+    if (span.from.isAfter(span.to)) {
+      throw AdminException.usage("--from is after --to", "Exchange them.");
+    }
+    return span;
+  }
+
+  /** A time without an offset is local, as people read it from their clock. */
+  public static Instant time(String text, ZonedDateTime now) throws AdminException {
+    Optional<Duration> ago =
+        Values.strictDuration(text.replaceFirst("(?i) ago$", ""))
+            .filter(time -> !time.isNegative() && time.toDays() < 36_500);
+    if (ago.isPresent()) {
+      return now.toInstant().minus(ago.get());
+    }
+    String whole =
+        Ascii.toUpperCase(text.strip())
+            .replaceFirst("^(?=\\d:)", "0")
+            .replaceFirst("^(?=\\d\\d:)", now.toLocalDate() + " ")
+            .replaceFirst("([ T]\\d\\d:\\d\\d)(?![:\\d])", "$1:00");
+    Instant read =
+        Instant.ofEpochSecond(
+            Dates.parse(whole)
+                .orElseThrow(() ->
+                    AdminException.usage(
+                        "'" + text + "' is no time",
+                        "Write it as 30min, 14:05 or 2026-12-24 14:05:00.")));
+    return whole.matches(".*:.*[Z+-].*")
+        ? read
+        : read.atZone(ZoneOffset.UTC).withZoneSameLocal(now.getZone()).toInstant();
+  }
+
+  /** The options that name it, in whole seconds. */
+  String arguments() {
+    return "--from "
+        + from.truncatedTo(ChronoUnit.SECONDS)
+        + " --to "
+        + to.plusSeconds(1).truncatedTo(ChronoUnit.SECONDS);
+  }
+}

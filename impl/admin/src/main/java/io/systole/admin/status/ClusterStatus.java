@@ -1,0 +1,183 @@
+package io.systole.admin.status;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSortedMap;
+import io.systole.agents.AgentResult;
+import io.systole.kernel.PlainText;
+import io.systole.scheduler.state.ClusterState.FailedOperation;
+import io.systole.scheduler.state.HistoryEntry;
+import io.systole.xml.Element;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The state of a cluster as its CIB tells it, ready to be shown.
+ *
+ * @param version the CIB's version, three numbers with dots between
+ * @param maintenanceMode whether the cluster option of that name is set
+ * @param dc the name of the coordinator, if there is one
+ * @param nodes by name
+ * @param resources in the order of the configuration
+ * @param failures operations that failed, in the order of nodes
+ * @param deviceTests of all fence devices, in the order of the configuration
+ */
+public record ClusterStatus(
+    String version,
+    boolean quorate,
+    boolean maintenanceMode,
+    Optional<String> dc,
+    ImmutableSortedMap<String, Node> nodes,
+    ImmutableList<Resource> resources,
+    ImmutableList<Failure> failures,
+    ImmutableList<FenceDeviceTest> deviceTests) {
+
+  /** What can be said of a node in one word. */
+  public enum Condition {
+    ONLINE("online"),
+    STANDBY("standby"),
+    MAINTENANCE("maintenance"),
+    PENDING("pending"),
+    UNCLEAN("UNCLEAN"),
+    OFFLINE("OFFLINE");
+
+    private final String word;
+
+    Condition(String word) {
+      this.word = word;
+    }
+
+    public String word() {
+      return word;
+    }
+  }
+
+  /**
+   * A node.
+   *
+   * @param id the CIB's id of the node
+   * @param online whether it is a member, be it clean or not
+   * @param heldBack how often it was fenced, if that is why it is in standby
+   * @param fault why it is sick
+   */
+  public record Node(
+      String id,
+      String name,
+      Condition condition,
+      boolean online,
+      Optional<String> heldBack,
+      Optional<String> fault) {}
+
+  /**
+   * A resource with all below it.
+   *
+   * @param kind {@code primitive}, {@code group}, {@code clone} or {@code bundle}
+   * @param agent such as {@code ocf:systole:Dummy}; empty for all but primitives
+   * @param active where it is active, with its role there; empty for all but primitives
+   * @param wanted the role that its meta-attribute {@code target-role} asks for, if any
+   */
+  public record Resource(
+      String id,
+      String kind,
+      String agent,
+      ImmutableSortedMap<String, Role> active,
+      Optional<String> wanted,
+      ImmutableList<Resource> children) {
+
+    /** This resource and all below it. */
+    Stream<Resource> all() {
+      return Stream.concat(Stream.of(this), children.stream().flatMap(Resource::all));
+    }
+
+    /** This resource and all below it that are primitives. */
+    public ImmutableList<Resource> primitives() {
+      if (kind.equals("primitive")) {
+        return ImmutableList.of(this);
+      }
+      return children.stream()
+          .flatMap(child -> child.primitives().stream())
+          .collect(ImmutableList.toImmutableList());
+    }
+  }
+
+  /** What a resource is where it is active. */
+  public enum Role {
+    STARTED("Started"),
+    PROMOTED("Promoted"),
+    UNPROMOTED("Unpromoted"),
+    FAILED("FAILED");
+
+    private final String word;
+
+    Role(String word) {
+      this.word = word;
+    }
+
+    public String word() {
+      return word;
+    }
+  }
+
+  /**
+   * An operation that failed.
+   *
+   * @param returnCode what the agent returned
+   * @param result that code in words, or why the agent returned none
+   * @param reason the agent's own words, or the empty string
+   */
+  public record Failure(
+      String resource,
+      String operation,
+      String node,
+      int returnCode,
+      String result,
+      String reason) {
+
+    /** The result that counts if an operation returned nothing readable. */
+    private static final int OCF_ERROR = 1;
+
+    /** A failure as the scheduler has read it. */
+    public static Failure of(FailedOperation failed) {
+      HistoryEntry entry = failed.entry();
+      int code = entry.rc() < 0 ? OCF_ERROR : entry.rc();
+      io.systole.scheduler.state.Resource resource = failed.resource();
+      return new Failure(
+          resource.uniqueInstance() ? resource.id() : resource.configId(),
+          entry.task(),
+          failed.node().name(),
+          code,
+          AgentResult.describe(entry.status(), code),
+          entry.xml().attribute("exit-reason", ""));
+    }
+
+    /** The failure on one line, for people. */
+    public String text() {
+      return PlainText.line(
+          String.format(
+              Locale.ROOT,
+              "%s %s on %s returned %d (%s)%s",
+              resource,
+              operation,
+              node,
+              returnCode,
+              result,
+              reason.isEmpty() ? "" : ": " + reason));
+    }
+  }
+
+  /** Whether the node of that name is configured and online. */
+  public boolean online(String name) {
+    Node node = nodes.get(name);
+    return node != null && node.online();
+  }
+
+  /** The resource of that id, wherever it stands. */
+  public Optional<Resource> resource(String id) {
+    return resources.stream().flatMap(Resource::all).filter(r -> r.id().equals(id)).findFirst();
+  }
+
+  /** Reads the present status out of a CIB. */
+  public static ClusterStatus of(Element cib) {
+    return new StatusSummary(cib, System.currentTimeMillis() / 1000).read();
+  }
+}

@@ -1,0 +1,177 @@
+package io.systole.admin.status;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableListMultimap;
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableSortedMap;
+import com.google.common.collect.Multimaps;
+import io.systole.admin.status.ClusterStatus.Condition;
+import io.systole.admin.status.ClusterStatus.Failure;
+import io.systole.admin.status.ClusterStatus.Node;
+import io.systole.admin.status.ClusterStatus.Resource;
+import io.systole.admin.status.ClusterStatus.Role;
+import io.systole.cib.options.ClusterOption;
+import io.systole.cib.upgrade.EffectiveCib;
+import io.systole.scheduler.Origin;
+import io.systole.scheduler.state.ClusterState;
+import io.systole.xml.Element;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** Sums up the state of a cluster, as the scheduler understands it, for a short display. */
+final class StatusSummary {
+
+  private final Element cib;
+  private final ClusterState cluster;
+
+  /** By the id in the configuration: a resource, or all its instances if it is cloned. */
+  private final ImmutableListMultimap<String, io.systole.scheduler.state.Resource> instances;
+
+  StatusSummary(Element cib, long nowEpochSeconds) {
+    this.cib = cib;
+    this.cluster = ClusterState.readPresent(EffectiveCib.of(cib), nowEpochSeconds, Origin.LIVE);
+    this.instances =
+        Multimaps.index(cluster.resources(), io.systole.scheduler.state.Resource::configId);
+  }
+
+  ClusterStatus read() {
+    return new ClusterStatus(
+        cib.attribute("admin_epoch", "0")
+            + "."
+            + cib.attribute("epoch", "0")
+            + "."
+            + cib.attribute("num_updates", "0"),
+        cluster.quorate(),
+        cluster.options().is(ClusterOption.MAINTENANCE_MODE),
+        cluster.nodes().stream()
+            .filter(node -> node.coordinator() && node.online())
+            .map(io.systole.scheduler.state.Node::name)
+            .findFirst(),
+        nodes(),
+        cib.at("configuration", "resources").stream()
+            .flatMap(resources -> resources.children().stream())
+            .flatMap(element -> resource(element).stream())
+            .collect(ImmutableList.toImmutableList()),
+        failures(),
+        deviceTests());
+  }
+
+  private ImmutableList<FenceDeviceTest> deviceTests() {
+    ImmutableMap.Builder<String, Map<String, String>> attributes = ImmutableMap.builder();
+    for (io.systole.scheduler.state.Node node : cluster.nodes()) {
+      attributes.put(node.name(), node.attributes());
+    }
+    return FenceDeviceTest.read(
+        cluster.resources().stream()
+            .filter(resource -> resource.agent().standard().equals("stonith"))
+            .map(io.systole.scheduler.state.Resource::configId)
+            .distinct()
+            .toList(),
+        attributes.buildKeepingLast());
+  }
+
+  private ImmutableSortedMap<String, Node> nodes() {
+    TreeMap<String, Node> nodes = new TreeMap<>();
+    for (io.systole.scheduler.state.Node node : cluster.nodes()) {
+      Condition condition = condition(node);
+      Optional<String> heldBack =
+          node.attribute("fencing-hold").filter(_ -> condition == Condition.STANDBY);
+      nodes.put(
+          node.name(),
+          new Node(node.id(), node.name(), condition, node.online(), heldBack, node.fault()));
+    }
+    return ImmutableSortedMap.copyOfSorted(nodes);
+  }
+
+  private static Condition condition(io.systole.scheduler.state.Node node) {
+    if (node.unclean() && !node.unseen()) {
+      return Condition.UNCLEAN;
+    }
+    if (!node.online()) {
+      return Condition.OFFLINE;
+    }
+    if (node.pending()) {
+      return Condition.PENDING;
+    }
+    if (node.maintenance()) {
+      return Condition.MAINTENANCE;
+    }
+    return node.standby() || node.standbyOnFail() ? Condition.STANDBY : Condition.ONLINE;
+  }
+
+  private Optional<Resource> resource(Element element) {
+    return switch (element.name()) {
+      case "primitive" ->
+          Optional.of(
+              new Resource(
+                  element.id(),
+                  "primitive",
+                  agent(element.id()),
+                  active(element.id()),
+                  wanted(element.id()),
+                  ImmutableList.of()));
+      case "group", "clone", "bundle", "master" ->
+          Optional.of(
+              new Resource(
+                  element.id(),
+                  element.name(),
+                  "",
+                  ImmutableSortedMap.of(),
+                  wanted(element.id()),
+                  element.children().stream()
+                      .flatMap(child -> resource(child).stream())
+                      .collect(ImmutableList.toImmutableList())));
+      default -> Optional.empty();
+    };
+  }
+
+  private String agent(String id) {
+    return instances.get(id).stream()
+        .findFirst()
+        .map(io.systole.scheduler.state.Resource::agent)
+        .map(agent ->
+            agent.standard()
+                + ":"
+                + (agent.provider().isEmpty() ? "" : agent.provider() + ":")
+                + agent.type())
+        .orElse("");
+  }
+
+  private Optional<String> wanted(String id) {
+    return instances.get(id).stream().findFirst().flatMap(found -> found.meta("target-role"));
+  }
+
+  /** Where a primitive is active, instances of a clone included; not on nodes that are lost. */
+  private ImmutableSortedMap<String, Role> active(String id) {
+    TreeMap<String, Role> active = new TreeMap<>();
+    for (io.systole.scheduler.state.Resource instance : instances.get(id)) {
+      for (io.systole.scheduler.state.Node node : instance.status().running()) {
+        if (node.online()) {
+          active.put(node.name(), role(instance));
+        }
+      }
+    }
+    return ImmutableSortedMap.copyOfSorted(active);
+  }
+
+  private static Role role(io.systole.scheduler.state.Resource instance) {
+    if (instance.status().failed()) {
+      return Role.FAILED;
+    }
+    return switch (instance.status().role()) {
+      case PROMOTED -> Role.PROMOTED;
+      case UNPROMOTED -> Role.UNPROMOTED;
+      case UNKNOWN, STOPPED, STARTED ->
+          instance.top().promotable() ? Role.UNPROMOTED : Role.STARTED;
+    };
+  }
+
+  private ImmutableList<Failure> failures() {
+    return cluster.failedOperations().stream()
+        .map(Failure::of)
+        .sorted(Comparator.comparing(Failure::node))
+        .collect(ImmutableList.toImmutableList());
+  }
+}

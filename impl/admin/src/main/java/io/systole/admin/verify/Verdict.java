@@ -1,0 +1,110 @@
+package io.systole.admin.verify;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Iterables;
+import io.systole.admin.InputFiles;
+import io.systole.cib.Finding;
+import io.systole.cib.check.ConfigurationLinter;
+import io.systole.cib.schema.CibSchemas;
+import io.systole.cib.upgrade.EffectiveCib;
+import io.systole.xml.Element;
+import io.systole.xml.Xml;
+import io.systole.xml.XmlException;
+import io.systole.xml.XmlLimits;
+import java.io.IOException;
+import java.io.InputStream;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * What is to be said of one file.
+ *
+ * @param file as it was named, or {@code -} for standard input
+ * @param schema that the document asks for; empty if it is none that could be read
+ * @param findings in the order of the document, and then the hints
+ */
+public record Verdict(String file, String schema, ImmutableList<Finding> findings) {
+
+  /** Judges a file; what can't be read or parsed is an error like any other. */
+  public static Verdict of(String file, boolean schemaOnly) {
+    try (InputStream in = InputFiles.open(file)) {
+      Element document = Xml.parse(in, XmlLimits.FILE);
+      Verdict verdict = of(file, document, schemaOnly);
+      return schemaOnly ? verdict : verdict.withHints(document);
+    } catch (XmlException e) {
+      return unreadable(file, e.line(), e.column(), e.reason(), "mend the XML first");
+    } catch (IOException e) {
+      return unreadable(
+          file, 0, 0, "it can't be read: " + InputFiles.reason(e), "name a file that is there");
+    }
+  }
+
+  /** Judges a document. */
+  public static Verdict of(String file, Element document, boolean schemaOnly) {
+    String schema = document.attribute("validate-with", "");
+    ImmutableList<Finding> byGrammar = CibSchemas.shared().judge(document);
+    if (schemaOnly || byGrammar.stream().anyMatch(Finding::isError)) {
+      // Of what is not a CIB no more can be said.
+      return new Verdict(file, schema, byGrammar);
+    }
+    return new Verdict(
+        file,
+        schema,
+        ImmutableList.<Finding>builder().addAll(byGrammar).addAll(lint(document)).build());
+  }
+
+  private Verdict withHints(Element document) {
+    return new Verdict(
+        file,
+        schema,
+        ImmutableList.copyOf(
+            Iterables.concat(
+                findings, ConfigurationLinter.hints(document, ZoneId.systemDefault()))));
+  }
+
+  /** An old configuration is judged as it is planned, with the lines of the document itself. */
+  private static List<Finding> lint(Element document) {
+    List<Finding> written = ConfigurationLinter.check(document);
+    Element effective = EffectiveCib.of(document);
+    if (effective.equals(document)) {
+      return written;
+    }
+    return Stream.concat(
+            CibSchemas.shared().judge(effective).stream(),
+            ConfigurationLinter.check(effective).stream())
+        .map(found ->
+            written.stream()
+                .filter(
+                    own -> own.where().equals(found.where()) && own.reason().equals(found.reason()))
+                .findFirst()
+                .orElse(
+                    new Finding(
+                        found.severity(),
+                        0,
+                        0,
+                        found.where(),
+                        found.reason() + " (after the upgrade of its schema)",
+                        found.remedy())))
+        .toList();
+  }
+
+  private static Verdict unreadable(
+      String file, int line, int column, String reason, String remedy) {
+    Finding finding =
+        new Finding(Finding.Severity.ERROR, line, column, "the document", reason, remedy);
+    return new Verdict(file, "", ImmutableList.of(finding));
+  }
+
+  public boolean hasErrors() {
+    return findings.stream().anyMatch(Finding::isError);
+  }
+
+  public long errors() {
+    return findings.stream().filter(Finding::isError).count();
+  }
+
+  public long warnings() {
+    return findings.size() - errors();
+  }
+}
