@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What is measured.
+ * The options of the benchmark.
  *
  * @param suite a folder with a suite's cases, whose CIBs lie in {@code xml}
  * @param generator the program that makes the ladder's rungs

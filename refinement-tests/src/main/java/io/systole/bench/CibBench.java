@@ -38,7 +38,7 @@ public final class CibBench {
 
   private CibBench() {}
 
-  /** What is changed in turn. */
+  /** The parts of the CIB that are changed in turn. */
   enum What {
     STATUS("a node's attribute in the status"),
     CONFIGURATION("a value in the configuration");
@@ -157,7 +157,7 @@ public final class CibBench {
     return spent / 1e3 / (BATCH * (rounds / 2));
   }
 
-  /** What the whole process has used, so that garbage and compiling count and others do not. */
+  /** Returns the CPU time of the whole process. It includes garbage collection and compilation. */
   private static long cpuNanos() {
     return ProcessHandle.current().info().totalCpuDuration().orElseThrow().toNanos();
   }
@@ -188,7 +188,7 @@ public final class CibBench {
 
     static final int NODES = 32;
 
-    /** What a resource takes in the XML, with its history. */
+    /** The size of a resource in XML, including its history. */
     private static final int BYTES = 705;
 
     private BenchCib() {}

@@ -46,7 +46,7 @@ public final class CompressionBench {
       }
     }
 
-    /** What Pacemaker compresses its messages with. */
+    /** Bzip2, with which Pacemaker compresses its messages. */
     record Bzip2() implements Way {
       @Override
       public byte[] pack(byte[] plain) throws IOException {
@@ -63,7 +63,7 @@ public final class CompressionBench {
       }
     }
 
-    /** What our hello negotiates. */
+    /** Zstandard, which our hello negotiates. */
     record Zstandards(Zstandard zstandard) implements Way {
       @Override
       public byte[] pack(byte[] plain) {
@@ -77,7 +77,7 @@ public final class CompressionBench {
     }
   }
 
-  /** Exit status 64 says that the arguments are wrong. */
+  /** Exits with status 64 if the arguments are wrong. */
   public static void main(String[] args) throws IOException {
     if (args.length != 2 && args.length != 3) {
       System.err.println("arguments: MESSAGES CIBS [PAGE]");

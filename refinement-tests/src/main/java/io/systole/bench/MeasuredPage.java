@@ -7,7 +7,7 @@ import java.nio.file.Path;
 /** A page in Markdown that ends with what was measured. */
 final class MeasuredPage {
 
-  /** What stands before what is measured. */
+  /** The marker that precedes the measured part of a page. */
   private static final String MARK = "<!-- measured -->";
 
   private MeasuredPage() {}

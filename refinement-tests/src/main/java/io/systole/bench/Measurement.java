@@ -3,7 +3,7 @@ package io.systole.bench;
 import java.util.Optional;
 
 /**
- * What one workload took. All times are CPU seconds.
+ * The measurements of one workload. All times are CPU seconds.
  *
  * @param parseSeconds ours for parsing, once and cold, apart from all else
  * @param firstSeconds ours for the first run, in which the JVM compiles what is new to it

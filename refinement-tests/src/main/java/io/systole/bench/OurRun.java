@@ -70,7 +70,7 @@ final class OurRun {
     return seconds(used().minus(before)) / repeat;
   }
 
-  /** What the heap holds when it has been collected, in MB. */
+  /** Returns the heap usage after a garbage collection, in MB. */
   static long usedMegabytes() {
     System.gc();
     return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed() / 1_000_000;

@@ -38,7 +38,7 @@ final class PeerRun {
   }
 
   /**
-   * What it took.
+   * The cost of a run.
    *
    * @param seconds of CPU, for all inputs once
    * @param megabytes the most that was resident
@@ -66,7 +66,8 @@ final class PeerRun {
   /**
    * Schedules the workload.
    *
-   * @param repeat how often, so that the tool's own clock, which has 10 ms, can tell
+   * @param repeat how often, so that the tool's own clock, with its resolution of 10 ms, can
+   *     measure it
    * @return empty if the limit was reached
    */
   Optional<Result> schedule(Workload workload, int repeat)

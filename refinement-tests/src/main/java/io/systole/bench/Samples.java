@@ -3,7 +3,7 @@ package io.systole.bench;
 import com.google.common.collect.ImmutableList;
 
 /**
- * What several runs of the same thing took, in seconds.
+ * The times of several runs of the same workload, in seconds.
  *
  * @param sorted from the least to the most; at least one
  */

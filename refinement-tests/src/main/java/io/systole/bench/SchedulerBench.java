@@ -51,7 +51,7 @@ public final class SchedulerBench {
     this.peer = PeerRun.find().map(tool -> new PeerRun(tool, options.peerLimitSeconds()));
   }
 
-  /** Exit status 64 says that an option is wrong. */
+  /** Exits with status 64 if an option is wrong. */
   public static void main(String... arguments) throws Exception {
     BenchOptions options;
     try {
@@ -157,7 +157,7 @@ public final class SchedulerBench {
     return (int) Math.clamp(Math.ceil(SAMPLE_SECONDS / Math.max(once, 0.001)), 1, 50);
   }
 
-  /** What the tool takes for one workload. */
+  /** The measurements of Pacemaker's tool for one workload. */
   private final class PeerSamples {
     private final Workload workload;
     private final List<Double> seconds = new ArrayList<>();

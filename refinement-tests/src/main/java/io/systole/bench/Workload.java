@@ -4,7 +4,7 @@ import com.google.common.collect.ImmutableList;
 import java.nio.file.Path;
 
 /**
- * What is scheduled as one unit: the cases of a suite in one pass, or one rung of the ladder.
+ * One unit of scheduling: the cases of a suite in one pass, or one rung of the ladder.
  *
  * @param mode what a rung may be compared with as the cluster grows: {@code cold}, {@code running}
  * @param size resources times nodes, or 0 if the inputs have no common size

@@ -57,10 +57,10 @@ public final class SpecCheck {
   private long unspecified;
 
   /**
-   * What was found.
+   * The result of the check.
    *
    * @param checked steps that were compared with a specification
-   * @param unspecified steps of these protocols about which their specification says nothing
+   * @param unspecified steps of these protocols that their specification does not cover
    */
   public record Report(long checked, long unspecified, ImmutableList<TraceProblem> problems) {}
 

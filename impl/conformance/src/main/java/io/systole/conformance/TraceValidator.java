@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TraceValidator<S, E, F> {
 
-  /** After so many problems the rest says nothing new. */
+  /** Further problems would add no information. */
   public static final int MAX_PROBLEMS = 20;
 
   private static final int MAX_KNOWN = 10_000;
@@ -68,7 +68,7 @@ public final class TraceValidator<S, E, F> {
     this.form = form;
   }
 
-  /** What is wrong with the steps; empty if nothing is. A trace of no steps is wrong. */
+  /** Returns the problems in the steps, if any. An empty trace is a problem. */
   public ImmutableList<String> validate(Iterable<Trace.TracedStep> steps) throws TlcException {
     int count = 0;
     for (Trace.TracedStep step : steps) {

@@ -3,7 +3,7 @@ package io.systole.conformance;
 import io.systole.conformance.tla.Tla;
 
 /**
- * What kind of step a machine took, as coverage counts it.
+ * The kind of step that a machine took, as coverage counts it.
  *
  * @param event its type
  * @param kind of the message or the timer that it brings; empty if it brings none

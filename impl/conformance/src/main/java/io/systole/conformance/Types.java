@@ -8,7 +8,7 @@ import java.lang.reflect.Type;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** What the reader of traces and the writer of their schemas have to know of Java's types. */
+/** Reflection on Java types, for the reader of traces and the writer of their schemas. */
 final class Types {
 
   private static final ImmutableSet<Type> NUMBERS =

@@ -33,7 +33,7 @@ public final class ClassArchiveTraining {
       RingTraining.run(arguments[0].equals(ProcessLayout.CORE));
     }
     if (arguments[0].equals(ProcessLayout.CORE)) {
-      // What a node needs that has a stored CIB and joins a running cluster.
+      // Load the classes that a node needs when it has a stored CIB and joins a running cluster.
       var _ = Xml.parse(Xml.writeIndented(Element.of("cib")));
       var _ = FencingRefusal.values();
       var _ = LossTraining.run();

@@ -1,13 +1,13 @@
 package io.systole.daemons;
 
-/** What a process's end says to whoever started it, by the numbers of sysexits. */
+/** The exit codes of a daemon, numbered as in sysexits. */
 public enum Exit {
   OK(0),
   /** The command line is wrong. */
   USAGE(64),
   /** Something that the role needs is not there. */
   UNAVAILABLE(69),
-  /** A broken invariant or an error that nobody expected: nothing that the process says counts. */
+  /** A broken invariant or an unexpected error. The output of the process cannot be trusted. */
   INTERNAL(70),
   /** The program was replaced while it ran: start it again. */
   NEW_BUILD(75),

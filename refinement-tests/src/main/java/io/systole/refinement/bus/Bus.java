@@ -18,26 +18,26 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
- * The weakest engine, as a value; what it may do stands in {@code spec/lib/Bus.tla}, whose
- * operators have the names of these methods.
+ * The weakest engine, as a value; it is specified in {@code spec/lib/Bus.tla}, whose operators have
+ * the names of these methods.
  *
  * @param <M> messages
  * @param views how many views were formed
  * @param at the view that the engine has each node in
- * @param inbox what each node has yet to hear
+ * @param inbox the items that each node has yet to receive
  */
 public record Bus<M>(
     int views,
     ImmutableSortedMap<NodeName, Optional<View>> at,
     ImmutableSortedMap<NodeName, ImmutableList<Item<M>>> inbox) {
 
-  /** Something that a node has yet to hear. */
+  /** An item that a node has yet to receive. */
   public sealed interface Item<M> {}
 
   /** The engine gives a view. */
   public record ViewItem<M>(View view) implements Item<M> {}
 
-  /** A node said something. */
+  /** A message from a node. */
   public record SaidItem<M>(NodeName from, M message) implements Item<M> {}
 
   /** No view was formed yet. */
@@ -86,7 +86,7 @@ public record Bus<M>(
     return new Bus<>(views + 1, ImmutableSortedMap.copyOfSorted(newAt), told.inbox());
   }
 
-  /** What a node hears next. */
+  /** Returns the item that a node receives next. */
   public Optional<Item<M>> next(NodeName node) {
     return inboxOf(node).stream().findFirst();
   }
@@ -96,7 +96,7 @@ public record Bus<M>(
     return withInbox(node, all.subList(1, all.size()));
   }
 
-  /** Whether another view is ahead of what a node hears next. */
+  /** Whether a later view follows the next item of a node, so that the item may be lost. */
   public boolean canLose(NodeName node) {
     return inboxOf(node).stream().skip(1).anyMatch(ViewItem.class::isInstance);
   }

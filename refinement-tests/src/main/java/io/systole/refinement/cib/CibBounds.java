@@ -50,7 +50,7 @@ public record CibBounds(
    *
    * @param coordinators whose controllers open them
    * @param sources whose CIB is preferred
-   * @param claims what is said of whether the round is for the whole cluster, as words of TLA+
+   * @param claims the claims of whether the round is for the whole cluster, as words of TLA+
    */
   public record Rounds(
       ImmutableSortedSet<NodeName> coordinators,

@@ -68,7 +68,7 @@ final class CibChanges implements CibContents {
     return Tla.of(request);
   }
 
-  /** What was changed in a configuration, in order. */
+  /** Identifies a configuration by the sequence of its changes. */
   @Override
   public Tla is(Cib cib) {
     Tla is =

@@ -23,10 +23,10 @@ record CibWorld(
     Faults faults) {
 
   /**
-   * What belongs to one node.
+   * The state of one node.
    *
    * @param replica empty while its process is not there
-   * @param heard what its controller was told last of a round
+   * @param heard the last result of a round that its controller received
    */
   record Node(
       Optional<CibState> replica,
@@ -52,7 +52,7 @@ record CibWorld(
 
   record Heard(String what, Epoch epoch) {}
 
-  /** What a client has asked for, and what it was told. */
+  /** A client's request, and the answer that it received. */
   record Request(NodeName by, String kind, String result, Optional<Epoch> term) {
 
     static final String OPEN = "open";
@@ -67,7 +67,7 @@ record CibWorld(
   }
 
   /**
-   * What has gone wrong.
+   * The faults that have occurred.
    *
    * @param off nodes without power
    * @param met nodes that have met all others since they were started

@@ -82,7 +82,7 @@ final class ReplicaMoves {
     }
   }
 
-  /** What comes once more, too late, damaged, or from one that is not there, if it is refused. */
+  /** Adds repeated, late and damaged events, and those from absent nodes, if they are refused. */
   private void strays() {
     for (long request : state.proposals().keySet()) {
       stray(

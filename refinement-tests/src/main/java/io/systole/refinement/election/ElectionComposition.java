@@ -80,7 +80,7 @@ public final class ElectionComposition implements Composition<ElectionWorld> {
     }
   }
 
-  /** What may happen at one node. */
+  /** The possible steps of one node. */
   private final class NodeMoves {
 
     private final ElectionWorld world;

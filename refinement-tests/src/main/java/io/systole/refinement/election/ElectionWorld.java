@@ -23,7 +23,7 @@ record ElectionWorld(
     ImmutableSortedMap<NodeName, Node> nodes, ImmutableSortedSet<Epoch> opened, Bus<Vote> bus) {
 
   /**
-   * What belongs to one node.
+   * The state of one node.
    *
    * @param timers those that run
    * @param told whom the controller takes for the DC

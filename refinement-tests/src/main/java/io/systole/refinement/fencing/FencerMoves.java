@@ -218,7 +218,9 @@ final class FencerMoves {
     }
   }
 
-  /** What the device has done to its outlet, and whether that has left the target without power. */
+  /**
+   * Applies the device's action to its outlet, and records whether the target has lost all power.
+   */
   private FencingWorld switched(FencingWorld before, Agent agent) {
     NodeName target = agent.aim().target();
     FencingWorld.Outlet outlet = new FencingWorld.Outlet(target, agent.device());
@@ -271,7 +273,7 @@ final class FencerMoves {
     }
   }
 
-  /** What the originator said comes once more, or from one that is not there, if it is refused. */
+  /** Repeats the originator's messages, also from absent nodes, if they are refused. */
   private void repeated(FencingRecord record) {
     Set<NodeName> speakers = new TreeSet<>(model.fencers());
     speakers.add(record.aim().target());
@@ -313,7 +315,7 @@ final class FencerMoves {
     };
   }
 
-  /** What {@code other} says in somebody else's name. */
+  /** Returns the messages that {@code other} sends in another node's name. */
   private Map<String, FencingMessage> forged(NodeName other) {
     OperationId id =
         other.equals(self.name())
@@ -324,7 +326,7 @@ final class FencerMoves {
             id, model.wishes().getFirst().aim(), "client", 0, Optional.empty(), Optional.empty()));
   }
 
-  /** What only the originator of an operation may say, by its kind. */
+  /** Returns the messages that only the originator of an operation may send, by kind. */
   private Map<String, FencingMessage> said(FencingRecord record) {
     Conclusion failed = new Conclusion(FencingStatus.FAILED, Optional.empty(), "", 0);
     return ImmutableMap.of(

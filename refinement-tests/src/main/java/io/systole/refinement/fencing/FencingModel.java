@@ -33,7 +33,7 @@ public record FencingModel(
     int maxCrashes) {
 
   /**
-   * What a client asks for.
+   * A client's request.
    *
    * @param at the nodes of which one is asked
    * @param epoch the number of the coordinator's epoch, or 0
@@ -57,7 +57,9 @@ public record FencingModel(
     return configurations.keySet();
   }
 
-  /** What a coordinator says of a fencer's devices: the last one alone knows of some. */
+  /**
+   * Returns the devices that a coordinator sends to a fencer. Only the last coordinator sends any.
+   */
   FencingConfiguration told(NodeName fencer, long epoch) {
     FencingConfiguration all = configuration(fencer);
     return newEpochs.stream().anyMatch(later -> later > epoch)

@@ -29,7 +29,7 @@ record FencingWorld(
     ImmutableSet<Outlet> off) {
 
   /**
-   * What belongs to one node.
+   * The state of one node.
    *
    * @param state empty while there is no fencer
    * @param starts how often a fencer was started
@@ -70,7 +70,7 @@ record FencingWorld(
   /** Where a device feeds a target. */
   record Outlet(NodeName target, String device) {}
 
-  /** What an agent has done. */
+  /** An action that an agent has run. */
   record Deed(String device, FencingAction action) {}
 
   /**

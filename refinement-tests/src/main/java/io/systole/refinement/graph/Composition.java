@@ -15,13 +15,13 @@ public interface Composition<W> {
   /** Where the system begins. */
   W initial();
 
-  /** Tells each step that may be taken in {@code world}. */
+  /** Reports each step that is possible in {@code world}. */
   void moves(W world, Moves<W> moves);
 
   /** The value of each of the specification's variables in {@code world}. */
   Map<String, Tla> variables(W world);
 
-  /** Who hears of each step. */
+  /** Receives each step. */
   @FunctionalInterface
   interface Moves<W> {
 

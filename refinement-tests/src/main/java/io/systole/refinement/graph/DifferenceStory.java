@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Tells a difference for a person: what happened up to it, and what each side makes of it. */
+/** Describes a difference: the path that leads to it, and the behaviour of each side. */
 final class DifferenceStory {
 
   private final GraphDifference difference;

@@ -34,8 +34,8 @@ public final class Explorer<W> {
   /**
    * The whole graph.
    *
-   * @throws IllegalStateException if two worlds that differ look alike, so that the graph would say
-   *     less than the machines do
+   * @throws IllegalStateException if two worlds that differ look alike, so that the graph would
+   *     lose states of the machines
    */
   public static <W> StateGraph explore(Composition<W> composition) {
     return new Explorer<>(composition).walk();

@@ -13,13 +13,13 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
- * What happens in the end, decided on a whole graph. A behaviour goes on for ever among the states
- * of a strongly connected component, or stands still in one state. It is fair if each kind of steps
- * that is fair is taken there, or can't be taken in some state of it. Steps that change nothing are
- * no steps.
+ * Decides liveness properties on a whole graph. A behaviour goes on for ever among the states of a
+ * strongly connected component, or stands still in one state. It is fair if each kind of steps that
+ * is fair is taken there, or can't be taken in some state of it. Steps that change nothing are no
+ * steps.
  *
  * <p>TLC decides the same by evaluating each kind of steps for each edge anew; here their labels
- * say what they are, so that it takes no longer than to look at every edge once.
+ * identify them, so that it takes no longer than to look at every edge once.
  */
 public final class Liveness {
 

@@ -31,7 +31,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 
-/** What may happen at one node. */
+/** The possible steps of one node. */
 final class JoinMoves {
 
   /** As in {@code Join.tla}. */
@@ -47,7 +47,7 @@ final class JoinMoves {
   private final Moves<JoinWorld> moves;
   private final Machine<JoinState, JoinEvent, JoinEffect> machine;
 
-  /** What nodes are made of, and the bounds within which they move. */
+  /** The machine of the nodes, and the bounds of their steps. */
   record Nodes(
       Function<JoinConstants, Machine<JoinState, JoinEvent, JoinEffect>> machine,
       JoinBounds bounds,
@@ -67,7 +67,7 @@ final class JoinMoves {
     return bounds.oldSpeakers().contains(names.node(other).toString()) ? OLD_VERSION : VERSION;
   }
 
-  /** What a node's replica has, in the present view of the replicas. */
+  /** Returns the CIB of a node's replica, in the current view of the replicas. */
   private HeldCib held(NodeName other) {
     return new HeldCib(
         world.node(other).cib(), new ViewId(world.replicas(), names.nodes().getFirst()));
@@ -107,7 +107,7 @@ final class JoinMoves {
     faults();
   }
 
-  /** The epochs that others may tell of, or only this node's replica. */
+  /** Returns the epochs that others may report, or only the one that this node's replica knows. */
   private ImmutableSet<Epoch> seen() {
     if (bounds.may("EpochSeen")) {
       return ImmutableSet.copyOf(world.opened());
@@ -117,7 +117,7 @@ final class JoinMoves {
         : ImmutableSet.of();
   }
 
-  /** What comes once more, too late, or from one that is not there, as far as it is refused. */
+  /** Adds repeated and late events, and those from absent nodes, if they are refused. */
   private void strays(Epoch epoch) {
     Map<String, Tla> e = arguments("e", names.epoch(epoch));
     if (!node.writing().contains(epoch)) {

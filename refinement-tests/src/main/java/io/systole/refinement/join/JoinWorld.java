@@ -35,7 +35,7 @@ record JoinWorld(
     int replicas,
     Bus<Said> bus) {
 
-  /** What is said on the bus: messages of the join, and the result of an election. */
+  /** The messages on the bus: those of the join, and the result of an election. */
   sealed interface Said {}
 
   /** A message of the join sequence. */
@@ -45,12 +45,13 @@ record JoinWorld(
   record Elected(NodeName dc, Epoch greatest) implements Said {}
 
   /**
-   * What belongs to one node.
+   * The state of one node.
    *
    * @param cib what its replica has
    * @param known the greatest epoch that its replica has taken part in
    * @param spent whether the DC of that epoch has lost it
-   * @param told the replicas' view in which the controller last heard of the replica, 0 for none
+   * @param told the replicas' view in which the controller last had a report from the replica, 0
+   *     for none
    * @param orders the synchronisations that it has asked for
    * @param writing the epochs for which its history is being written
    */
@@ -104,7 +105,7 @@ record JoinWorld(
       return known.compareTo(epoch) < 0 || (known.equals(epoch) && !spent);
     }
 
-    /** What is left when it ends, and is there again: what is on its disk. */
+    /** Returns the node after a restart, with only the state on its disk. */
     Node ended(NodeName self) {
       CibSummary onDisk = new CibSummary(cib.term(), cib.version(), false, cib.digest());
       Node again = started(self, onDisk, known);

@@ -19,11 +19,11 @@ record LeadershipWorld(
     Faults faults) {
 
   /**
-   * What belongs to one node.
+   * The state of one node.
    *
    * @param controller empty while the node is down
    * @param view the number of the view that the node is in; 0 for none
-   * @param result the round in which the node has had the other fenced, until its controller hears
+   * @param result the round in which the node has had the other fenced, until its controller learns
    *     of it
    */
   record Node(Optional<Controller> controller, Copy copy, int view, long result) {
@@ -50,14 +50,14 @@ record LeadershipWorld(
     }
   }
 
-  /** What a controller remembers. */
+  /** The state of a controller. */
   record Controller(NodeTracker presence, LeadershipHistory standing) {
 
     static final Controller STARTED = new Controller(NodeTracker.NONE, LeadershipHistory.NONE);
   }
 
   /**
-   * What a replica has.
+   * The state of a replica.
    *
    * @param ledIn the number of the view in which it takes changes, or 0
    */

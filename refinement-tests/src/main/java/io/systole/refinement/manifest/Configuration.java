@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A model's configuration file, as far as it says what is to be checked. */
+/** The part of a model's configuration file that lists the properties to check. */
 public final class Configuration {
 
   private static final ImmutableSet<String> CHECKS =

@@ -25,7 +25,7 @@ import java.util.TreeMap;
  */
 public record Coverage(String protocol, Source source, ImmutableSortedMap<String, Long> hits) {
 
-  /** What is counted. */
+  /** The sources of coverage. */
   public enum Source {
     GRAPHS,
     TRACES
@@ -63,7 +63,7 @@ public record Coverage(String protocol, Source source, ImmutableSortedMap<String
     return hits;
   }
 
-  /** What was never taken, sorted. */
+  /** Returns the rows that were never taken, sorted. */
   public ImmutableList<String> missing() {
     return hits.entrySet().stream()
         .filter(entry -> entry.getValue() == 0)
@@ -71,7 +71,7 @@ public record Coverage(String protocol, Source source, ImmutableSortedMap<String
         .collect(ImmutableList.toImmutableList());
   }
 
-  /** What the manifest says may be missing, with the reasons. */
+  /** Returns the rows that the manifest excuses, with the reasons. */
   static ImmutableMap<String, String> excused(Manifest manifest, Source source) {
     return switch (source) {
       case GRAPHS -> manifest.unreached();
@@ -80,8 +80,7 @@ public record Coverage(String protocol, Source source, ImmutableSortedMap<String
   }
 
   /**
-   * What is wrong with the coverage: missing without a reason, or excused and there after all.
-   * Empty if nothing is.
+   * Returns the coverage faults: rows that are missing without a reason, or excused but covered.
    *
    * @param more whether more was counted than in every build, so that what is missing there may be
    *     there now

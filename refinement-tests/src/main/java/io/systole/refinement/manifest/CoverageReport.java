@@ -62,7 +62,7 @@ public final class CoverageReport {
     return folder.resolve(protocol + "." + source.name().toLowerCase(Locale.ROOT) + ".tsv");
   }
 
-  /** Tells one text of a protocol's modules from another. */
+  /** Returns a hash of the text of a protocol's modules. */
   private static String text(Manifest manifest) throws IOException {
     StringBuilder all = new StringBuilder();
     for (String module : new String[] {manifest.machine(), manifest.cluster()}) {

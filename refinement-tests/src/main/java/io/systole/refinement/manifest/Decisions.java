@@ -15,15 +15,15 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What a step is counted for: the action that it is, and the guard that refused it. Both are found
- * in the texts of a protocol's modules. An action that takes messages or timers of several kinds
- * counts for each kind.
+ * The coverage rows of a step: its action, and the guard that refused it. Both are found in the
+ * texts of a protocol's modules. An action that takes messages or timers of several kinds counts
+ * for each kind.
  */
 public final class Decisions {
 
   private static final String REFUSES = " refuses ";
 
-  /** A branch of an operator that tells events, messages or timers apart by their kind. */
+  /** A branch of an operator that distinguishes events, messages or timers by their kind. */
   private static final Pattern BRANCH =
       Pattern.compile(
           "(?:\\.type|timer\\[1\\]) = \"(\\w+)\"(?:\\s*/\\\\\\s*event\\.timer = \"(\\w+)\")?"
@@ -57,7 +57,7 @@ public final class Decisions {
         guards);
   }
 
-  /** What a guard {@code OPERATOR.REFUSAL} is counted under. */
+  /** Returns the coverage row of a guard {@code OPERATOR.REFUSAL}. */
   public static String row(String guard) {
     String[] parts = guard.split("\\.", -1);
     return parts[0].replace("Outcome", "") + REFUSES + parts[1];
@@ -80,7 +80,7 @@ public final class Decisions {
         : kinds.stream().map(kind -> action + " " + kind).collect(ImmutableSet.toImmutableSet());
   }
 
-  /** What of that a machine's steps can count for; the rest is what the world does. */
+  /** Returns the rows that a machine's steps can cover. The others are steps of the environment. */
   public ImmutableSortedSet<String> rowsOfMachines() {
     TreeSet<String> rows = new TreeSet<>(guards);
     events.forEach((event, operator) -> {
@@ -92,7 +92,7 @@ public final class Decisions {
     return ImmutableSortedSet.copyOf(rows);
   }
 
-  /** What an edge of a graph counts for. */
+  /** Returns the rows that an edge of a graph covers. */
   public ImmutableSet<String> ofEdge(Label label) {
     String kind = label.argument("kind");
     ImmutableSet.Builder<String> rows = ImmutableSet.builder();
@@ -102,7 +102,7 @@ public final class Decisions {
   }
 
   /**
-   * What a step of a machine counts for.
+   * Returns the rows that a step of a machine covers.
    *
    * @param kind of the message or the timer that the event brings; may be empty
    * @param refusal its name, or empty

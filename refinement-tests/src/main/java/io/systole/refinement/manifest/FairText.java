@@ -16,9 +16,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What a module says is fair: conjuncts {@code WF_vars(Hear)} and {@code \A n \in Node :
- * WF_vars(Hear(n)) /\ ...}, where {@code Hear} is a disjunction of actions. A parameter of an
- * action that is a text, or the bound {@code n}, has to be that in the label of a step.
+ * Parses the fairness conditions of a module: conjuncts {@code WF_vars(Receive)} and {@code \A n
+ * \in Node : WF_vars(Receive(n)) /\ ...}, where {@code Receive} is a disjunction of actions. A
+ * parameter of an action that is a text, or the bound {@code n}, has to be that in the label of a
+ * step.
  */
 final class FairText {
 
@@ -102,7 +103,7 @@ final class FairText {
   }
 
   private Predicate<Label> steps(Conjunct conjunct, String member) {
-    // What TLC can't take apart is a step of the definition's own name.
+    // If TLC cannot split a definition into actions, its steps have the definition's own name.
     Predicate<Label> steps =
         label ->
             label.action().equals(conjunct.definition())

@@ -18,8 +18,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Checks what happens in the end, on the graph of a model. What is fair is taken from the text of
- * the model's module; what has to end or to settle is told by its operators.
+ * Checks liveness on the graph of a model. The fairness conditions come from the text of the
+ * model's module, and its operators define what must end or settle.
  */
 public final class LiveRun {
 
@@ -100,7 +100,7 @@ public final class LiveRun {
   }
 
   /**
-   * What does not come to be.
+   * Finds the violated liveness properties.
    *
    * @return the stories of behaviours that go on without
    */

@@ -11,8 +11,8 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 
 /**
- * What is expected of a protocol's models: {@code spec/PROTOCOL/manifest.json}. The form is told in
- * {@code spec/README.md}.
+ * The expected results of a protocol's models: {@code spec/PROTOCOL/manifest.json}. The format is
+ * described in {@code spec/README.md}.
  *
  * @param folder of the protocol
  * @param machine the module that has the machine's guards

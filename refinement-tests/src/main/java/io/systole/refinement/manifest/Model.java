@@ -3,7 +3,7 @@ package io.systole.refinement.manifest;
 import com.google.common.collect.ImmutableList;
 
 /**
- * A model of a protocol, with what TLC has to say of it.
+ * A model of a protocol, with the result expected from TLC.
  *
  * @param name of the configuration without its ending; may be in a folder below the protocol's
  * @param module the root module, in the same folder
@@ -34,17 +34,17 @@ public record Model(
   /** In place of a size or a count that is not known, and so not checked. */
   public static final long UNKNOWN = -1;
 
-  /** Whether it says what happens in the end, which is decided on its graph. */
+  /** Whether the model has liveness properties, which are decided on its graph. */
   public boolean isLive() {
     return !ends.isEmpty() || !settles.isEmpty();
   }
 
-  /** Whether {@code operator} tells what has to come to be in the end. */
+  /** Whether {@code operator} is one of the model's liveness properties. */
   boolean isLive(String operator) {
     return ends.contains(operator) || settles.contains(operator);
   }
 
-  /** The same with one of the operators that say what has to come to be. */
+  /** Returns the model with only one of its liveness properties. */
   Model only(String operator) {
     return new Model(
         name,

@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
-/** Checks one model and compares what TLC says with the manifest. */
+/** Checks one model, and compares TLC's result with the manifest. */
 public final class ModelRun {
 
   private static final int FEW_EDGES = 50_000;

@@ -8,7 +8,7 @@ package io.systole.refinement.manifest;
  * @param replaced a text that the file has once
  * @param by what stands in its place
  * @param falls {@code MODEL/PROPERTY}: the invariant or property that it must fall to, or the
- *     operator that tells what does not come to be any more
+ *     liveness operator that no longer holds
  */
 public record Mutant(String name, String module, String replaced, String by, String falls) {
 

@@ -29,15 +29,15 @@ import java.util.stream.Stream;
  */
 public final class Mutants {
 
-  /** What a guard falls to without which a step is not even defined; the code would crash. */
+  /** The verdict on a guard without which a step is undefined. The code would crash. */
   static final String UNDEFINED = "undefined";
 
-  /** Begins what is said of a guard for which no property falls without it; the reason follows. */
+  /** The prefix of the verdict on a guard that no property needs. The reason follows. */
   public static final String OPEN = "open: ";
 
   /**
-   * What is said of a guard without which another one refuses the same, for a reason that says
-   * less: the model has the same states then.
+   * The verdict on a guard that only gives a more precise reason. Another guard refuses the same
+   * events, so the model has the same states without it.
    */
   static final String REASON = "reason";
 
@@ -92,7 +92,7 @@ public final class Mutants {
    *
    * @param guard its name
    * @param known the graph with the guard
-   * @return the difference, or what TLC says of a step that is not defined any more; empty if the
+   * @return the difference, or TLC's error for a step that is not defined any more; empty if the
    *     graph is the same
    */
   public String seenWithout(String guard, String model, StateGraph known)

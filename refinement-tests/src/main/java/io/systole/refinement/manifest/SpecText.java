@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** What stands in a module, as far as a test of names and of coverage has to know it. */
+/** Parses a module as far as the tests of names and coverage need it. */
 public final class SpecText {
 
   private static final Pattern DEFINITION =
@@ -70,12 +70,12 @@ public final class SpecText {
         : ImmutableList.of();
   }
 
-  /** What an operator is defined as; empty if it is not defined. */
+  /** Returns the definition of an operator, or empty if it has none. */
   String definition(String operator) {
     return definitions.getOrDefault(operator, "");
   }
 
-  /** What a pattern's first group finds in the module. */
+  /** Returns the matches of a pattern's first group in the module. */
   public ImmutableSortedSet<String> find(String pattern) {
     return words(Pattern.compile(pattern), text);
   }

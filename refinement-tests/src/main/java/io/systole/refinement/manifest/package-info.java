@@ -1,4 +1,4 @@
-/** What is expected of every model in {@code spec/}, and how it is checked. */
+/** The expected results of every model in {@code spec/}, and the code that checks them. */
 @NullMarked
 package io.systole.refinement.manifest;
 

@@ -31,7 +31,7 @@ public record MessagingBinding(Names names, Names groups)
 
   private static final String NUMBER = "number";
 
-  /** What a process says, which is a number in the specification. */
+  /** Returns the payload of a process, which is a number in the specification. */
   static Element payload(int number) {
     return Element.of("words", NUMBER, Integer.toString(number));
   }

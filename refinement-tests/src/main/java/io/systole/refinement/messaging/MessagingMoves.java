@@ -25,7 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** What may happen at one node. */
+/** The possible steps of one node. */
 final class MessagingMoves {
 
   private static final Groups MACHINE = new Groups();
@@ -195,7 +195,7 @@ final class MessagingMoves {
         case GroupsEffect.TellView(String group, View view) -> append(told, group, view);
         case GroupsEffect.Deliver deliver -> append(got, deliver.group(), deliver);
         case GroupsEffect.TellDisconnected _ -> {
-          // The process is in no view any more, as its node's state says.
+          // The node's state already records that the process is in no view.
         }
       }
     }

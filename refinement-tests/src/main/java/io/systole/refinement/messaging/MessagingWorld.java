@@ -23,8 +23,8 @@ import java.util.function.UnaryOperator;
  * Messaging.tla}.
  *
  * @param nodes each node's own part
- * @param spoken how much processes said
- * @param said what of it has a place in the order
+ * @param spoken how many messages the processes have sent
+ * @param said those that have a place in the order
  * @param faults how many there were
  */
 record MessagingWorld(
@@ -34,13 +34,13 @@ record MessagingWorld(
     int faults,
     Bus<NodeMessage> bus) {
 
-  /** What was said by whom to which group. */
+  /** A message, with its sender and group. */
   record Said(NodeName from, String group, Element payload) {}
 
   /**
-   * What belongs to one node.
+   * The state of one node.
    *
-   * @param sending what it has said that has no place in the order yet
+   * @param sending its messages that have no place in the order yet
    * @param processes what the process in each group has seen
    */
   record Node(
@@ -73,9 +73,9 @@ record MessagingWorld(
   }
 
   /**
-   * What a process has seen in its stay.
+   * The events that a process has seen since it joined.
    *
-   * @param told the views of the last telling
+   * @param told the views of the last report
    * @param got the messages
    */
   record Member(ImmutableList<View> told, ImmutableList<GroupsEffect.Deliver> got) {
@@ -104,7 +104,9 @@ record MessagingWorld(
     return parted;
   }
 
-  /** Where nodes are is the name of a view; whom it holds they hear from their inboxes. */
+  /**
+   * Reduces the view that each node is in to its id. Nodes learn the members from their inboxes.
+   */
   private static Bus<NodeMessage> named(Bus<NodeMessage> formed) {
     TreeMap<NodeName, Optional<View>> at = new TreeMap<>();
     formed

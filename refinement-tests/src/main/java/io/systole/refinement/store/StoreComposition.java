@@ -147,7 +147,7 @@ public final class StoreComposition implements Composition<ImmutableList<Tla>> {
     }
   }
 
-  /** The messages of all views are delivered: the machine has to tell them apart. */
+  /** The messages of all views are delivered: the machine has to distinguish them. */
   private Optional<Long> acknowledged(StoreWorld world, int node) {
     StoreWorld after =
         deliver(

@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Takes random steps of a composition of machines, far beyond the bounds within which its graph can
- * be walked whole, and keeps the steps of the machines as a trace. Now and then something that was
- * heard before comes again, to anybody; that counts if it is refused.
+ * be walked whole, and keeps the steps of the machines as a trace. Now and then an earlier message
+ * is delivered again, to any node; that counts if it is refused.
  *
  * @param <S> a machine's states
  * @param <E> its events
@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RandomWalk<S, E, F> {
 
-  /** How often in a hundred steps something is heard, if anything is to be heard. */
+  /** The percentage of steps that deliver a message, if one is waiting. */
   private static final int HEARING = 60;
 
   /** How often in a hundred steps only those are chosen from that no machine refuses. */
@@ -62,11 +62,11 @@ public final class RandomWalk<S, E, F> {
   private @Nullable Taken<S, E, F> last;
 
   /**
-   * What is walked.
+   * The description of the walked machine.
    *
    * @param name of the machine
    * @param told what the composition keeps of a state
-   * @param hearing the actions by which a node hears something
+   * @param hearing the actions by which a node receives something
    * @param undecided the refusals of which the specification knows nothing if something comes again
    */
   public record Form<S>(

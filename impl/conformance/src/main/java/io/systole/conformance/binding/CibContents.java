@@ -5,21 +5,18 @@ import io.systole.cib.CibChange;
 import io.systole.conformance.tla.Tla;
 import io.systole.xml.Digest;
 
-/**
- * What a specification of replicas knows of configurations, and of the changes that make one of
- * another.
- */
+/** Maps configurations and their changes to the values of a replica specification. */
 public interface CibContents {
 
-  /** What tells a configuration from others. */
+  /** Returns the value that identifies a configuration. */
   Tla is(Cib cib);
 
-  /** The same of a configuration of which only the digest is told; it has been seen before. */
+  /** Returns that value for a configuration given by its digest. It must have been seen before. */
   Tla is(Digest digest);
 
-  /** What kind of change a client asks for. */
+  /** Returns the kind of a requested change. */
   Tla kind(CibChange change);
 
-  /** What a change makes, as far as that is known when a client asks for it. */
+  /** Returns the result of a change, as far as it is known when a client requests it. */
   Tla makes(CibChange change, long request);
 }

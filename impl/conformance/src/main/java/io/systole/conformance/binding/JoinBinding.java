@@ -59,7 +59,7 @@ public record JoinBinding(Names names) implements Binding<JoinState, JoinEvent, 
     return Tla.record("cib", cib(held.summary()), "replicas", names.view(held.replicas()));
   }
 
-  /** A CIB in short; equal versions of one term have equal digests, so the digest says no more. */
+  /** A CIB in short; equal versions of one term have equal digests, so the digest is omitted. */
   public Tla cib(CibSummary summary) {
     CibVersion version = summary.version();
     return Tla.record(

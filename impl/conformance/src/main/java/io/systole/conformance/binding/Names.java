@@ -13,8 +13,8 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
- * Nodes as the specifications have them: numbers from 1, in the order of the names, so that what is
- * said of the least name is said of the least number.
+ * Maps nodes to the numbers of the specifications. They count from 1 in the order of the names, so
+ * the least name has the least number.
  *
  * @param first the number of the least name
  */
@@ -29,7 +29,7 @@ public record Names(ImmutableList<NodeName> nodes, long first) {
     this(nodes, 1);
   }
 
-  /** The given nodes, with numbers that {@link #named} can tell from all others. */
+  /** The given nodes, with numbers that {@link #named} can distinguish from all others. */
   public static Names recognisable(ImmutableSortedSet<NodeName> nodes) {
     return new Names(nodes.asList(), RECOGNISABLE);
   }
@@ -80,7 +80,7 @@ public record Names(ImmutableList<NodeName> nodes, long first) {
     return Tla.tuple(Tla.of(epoch.number()), node(epoch.coordinator()));
   }
 
-  /** A view, as a node hears it. */
+  /** Returns a view in the form in which a node receives it. */
   public Tla heard(View view) {
     return Tla.record(
         "type", Tla.of("View"), "id", view(view.id()), "members", nodes(view.members()));

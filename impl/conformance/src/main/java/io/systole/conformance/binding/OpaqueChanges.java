@@ -20,13 +20,13 @@ import java.util.function.Function;
 public final class OpaqueChanges implements Binding<CibState, CibEvent, CibEffect> {
 
   /**
-   * What a change has made of a CIB.
+   * The result of a change to a CIB.
    *
    * @param kind as {@code spec/cib/CibTrace} calls it
    */
   public record Outcome(String kind, Cib after) {}
 
-  /** Says what a change is where it takes its place in the order. */
+  /** Determines the outcome of a change when it is delivered. */
   public interface Judge {
     Outcome of(CibChange change, CibState pre, Step<CibState, CibEffect> step);
   }

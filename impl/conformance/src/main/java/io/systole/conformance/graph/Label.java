@@ -5,14 +5,14 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * What happened on an edge: an action of the specification with its parameters.
+ * The label of an edge: an action of the specification with its parameters.
  *
  * @param arguments the parameters' values by name, as texts of TLA+
  */
 public record Label(String action, ImmutableSortedMap<String, String> arguments)
     implements Comparable<Label> {
 
-  /** The parameter of an action that tells which guard decided; "Taken" if none refused. */
+  /** The parameter of an action that names the deciding guard; "Taken" if none refused. */
   public static final String OUTCOME = "o";
 
   /** The outcome of the step, or nothing for what the world does. */

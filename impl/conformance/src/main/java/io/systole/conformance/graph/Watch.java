@@ -1,6 +1,6 @@
 package io.systole.conformance.graph;
 
-/** Watches a graph while it is walked, and ends the walk when more would say nothing new. */
+/** Watches a graph while it is walked, and ends the walk when more would add no information. */
 @FunctionalInterface
 public interface Watch {
 

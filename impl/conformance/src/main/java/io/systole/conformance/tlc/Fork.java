@@ -33,7 +33,7 @@ final class Fork implements AutoCloseable {
   }
 
   /**
-   * What is to run.
+   * The settings of a run.
    *
    * @param main a class
    * @param folder where it runs
@@ -93,7 +93,7 @@ final class Fork implements AutoCloseable {
     return folder;
   }
 
-  /** What the run has written to its standard error. */
+  /** Returns the standard error of the run. */
   String errors() throws IOException {
     return Files.readString(folder.resolve("stderr"));
   }
@@ -106,7 +106,7 @@ final class Fork implements AutoCloseable {
     MoreFiles.deleteRecursively(folder, RecursiveDeleteOption.ALLOW_INSECURE);
   }
 
-  /** What TLC and our side of it are loaded from, however this JVM was started. */
+  /** Returns the class path of TLC and of our worker, however this JVM was started. */
   private static String classPath() {
     Set<String> places = new LinkedHashSet<>();
     for (Class<?> type :

@@ -1,6 +1,6 @@
 package io.systole.conformance.tlc;
 
-/** TLC could not say anything of a specification: it does not parse, or TLC failed. */
+/** TLC gave no verdict on a specification: it does not parse, or TLC failed. */
 public final class TlcException extends Exception {
 
   private static final long serialVersionUID = 1L;

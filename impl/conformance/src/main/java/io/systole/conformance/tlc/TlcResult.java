@@ -5,7 +5,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What a run of the model checker came to.
+ * The result of a run of the model checker.
  *
  * @param verdict what TLC found
  * @param property the invariant or property that does not hold, if TLC names it, else empty
@@ -23,11 +23,11 @@ public record TlcResult(
     int depth,
     ImmutableList<String> output) {
 
-  /** What TLC found. */
+  /** The verdicts of TLC. */
   public enum Verdict {
     HOLDS,
     VIOLATES,
-    /** The model is wrong in itself, or TLC failed; the output tells. */
+    /** The model itself is invalid, or TLC failed. The output has the cause. */
     FAILED
   }
 
@@ -60,7 +60,7 @@ public record TlcResult(
         output);
   }
 
-  /** What a group of the pattern is in the last line that matches; empty if none does. */
+  /** Returns a group of the pattern from the last matching line, or empty if no line matches. */
   private static String last(ImmutableList<String> output, Pattern pattern, int group) {
     String found = "";
     for (String line : output) {

@@ -76,7 +76,7 @@ public record TlcSpec(Path folder, String module, String model, ImmutableList<Pa
   }
 
   /**
-   * What there is to know of a model that was walked.
+   * The result of walking a model.
    *
    * @param graph all states and all edges, each with its action's name and parameters
    * @param steps how many steps there are, those of one label between the same states counted each
@@ -123,7 +123,7 @@ public record TlcSpec(Path folder, String module, String model, ImmutableList<Pa
   }
 
   /**
-   * The whole walk, kept in a file: what TLC has said once does not have to be found out again.
+   * Returns the whole walk, cached in a file so that TLC runs only once.
    *
    * @param file where it is, or is put
    */

@@ -60,7 +60,7 @@ final class TlcWorker {
             new java.io.FileOutputStream(java.io.FileDescriptor.out),
             false,
             StandardCharsets.UTF_8);
-    // What TLC has to say goes where it does not mix with the answers.
+    // Redirect TLC's output so that it does not mix with the answers.
     System.setOut(System.err);
     ToolIO.out = System.err;
     ToolIO.setUserDir(arguments[1]);
@@ -119,7 +119,8 @@ final class TlcWorker {
     out.println(".\t" + steps);
   }
 
-  // What the model claims, looked at once: each state when it is found, each step when it is taken
+  // The model's properties are checked once: each state when it is found, each step when it is
+  // taken
 
   private void begins(TLCState state) {
     for (int i = 0; i < tool.getImpliedInits().length; i++) {
@@ -145,7 +146,7 @@ final class TlcWorker {
     }
   }
 
-  /** Says which action it was that is not defined. */
+  /** Returns the next states. If the action is undefined, it reports the action's label first. */
   private StateVec next(Action action, int label, TLCState state) {
     try {
       return tool.getNextStates(action, state);

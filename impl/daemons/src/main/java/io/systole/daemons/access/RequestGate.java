@@ -89,7 +89,7 @@ public final class RequestGate {
 
   /** Refuses the request unless its sender may read or write all that it is about. */
   private void demand(IpcRequest request, String kind, RequestRule rule) throws IpcException {
-    // What names no node is about this one.
+    // A request that names no node refers to this one.
     Element about = request.body();
     ImmutableList<Element> parts =
         rule.parts().apply(about.has("node") ? about : about.with("node", context.node().value()));
@@ -113,7 +113,7 @@ public final class RequestGate {
   }
 
   /**
-   * What a user may do with parts of the CIB.
+   * Asks the CIB manager for a user's permissions on parts of the CIB.
    *
    * @return empty if no list restricts the user
    */

@@ -5,7 +5,7 @@ import io.systole.xml.Element;
 import java.util.function.Function;
 
 /**
- * Who may send a request, besides root and the daemons' user, who may send all.
+ * The users that may send a request. Root and the daemons' user may send all requests.
  *
  * @param senders who that is
  * @param parts what the rule is about, as the CIB has it: for {@link Senders#READERS} and {@link
@@ -16,7 +16,7 @@ record RequestRule(Senders senders, Function<Element, ImmutableList<Element>> pa
 
   /** Kinds of users. */
   enum Senders {
-    /** Nobody else: daemons say this to each other. */
+    /** Nobody else. Only daemons send this request. */
     DAEMONS,
     /** Everybody who may connect. */
     ADMITTED,

@@ -7,8 +7,8 @@ import io.systole.daemons.access.RequestRule.Senders;
 import io.systole.xml.Element;
 
 /**
- * Who may send which request: the table for all roles. An action that has no element of its own in
- * the CIB needs the right to the element that it changes there in the end. The page
+ * The table of permitted senders for the requests of all roles. An action that has no element of
+ * its own in the CIB needs the right to the element that it changes there in the end. The page
  * docs/operate/access.md has the same table, and a test compares the two.
  */
 public final class RequestRules {
@@ -114,7 +114,7 @@ public final class RequestRules {
     if (body.is("ping")) {
       return ADMITTED;
     }
-    // What has an epoch is an order of a coordinator. A greater epoch would replace the real one.
+    // A request with an epoch is a coordinator's order. A greater epoch would replace the real one.
     return body.has("epoch")
         ? DAEMONS
         : TABLE.getOrDefault(role, ImmutableMap.of()).getOrDefault(body.name(), DAEMONS);
@@ -157,7 +157,7 @@ public final class RequestRules {
         .collect(ImmutableList.toImmutableList());
   }
 
-  /** What stands for an entry of the fencer's {@code <known-devices>}. */
+  /** Returns the CIB element that stands for an entry of the fencer's {@code <known-devices>}. */
   private static Element known(Element entry) {
     return entry.is("fence-device")
         ? device(entry, "id")

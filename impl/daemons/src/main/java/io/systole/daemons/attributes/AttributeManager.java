@@ -182,7 +182,7 @@ final class AttributeManager {
                   id.orElseThrow(), AttributesMessageCodec.encode(multicast.message())));
       case AttributesEffect.ReplyToClient reply -> answer(reply);
       case AttributesEffect.NotifySubscribers changed -> {
-        // What comes with another node's snapshot may have been in the CIB for long.
+        // A value from another node's snapshot may have been in the CIB for a long time.
         if (merging) {
           published.publish(changed.key());
         } else {

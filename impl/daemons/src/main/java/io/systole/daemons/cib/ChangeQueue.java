@@ -42,7 +42,7 @@ final class ChangeQueue {
   /** Most changes that wait. */
   static final int MAX_WAITING = CibState.MAX_PROPOSALS;
 
-  /** How often others may come first until a client is told of it. */
+  /** How often other changes may overtake a change before its client receives an error. */
   static final int MAX_TRIES = 100;
 
   /** Of a configuration, which is held several times during a change. */
@@ -156,7 +156,7 @@ final class ChangeQueue {
 
   static EditResult judged(Cib before, EditResult.Applied result) {
     Element configuration = result.cib().configuration();
-    // Who has a larger one already may still make it smaller.
+    // A configuration that is already too large may still be made smaller.
     if (!new SizeBudget(LARGEST).take(configuration)
         && configuration.descendants().count() >= before.configuration().descendants().count()) {
       return new EditResult.Refused(

@@ -26,7 +26,10 @@ final class CibAnswers {
     }
   }
 
-  /** What a user may do with parts of the CIB, for a daemon that has been asked to change them. */
+  /**
+   * Answers with a user's permissions on parts of the CIB, for a daemon that was asked to change
+   * them.
+   */
   static void permission(IpcRequest request, Cib cib, Optional<Acl> acl) {
     Element.Builder answer =
         Element.builder("permissions").attribute("restricted", Boolean.toString(acl.isPresent()));

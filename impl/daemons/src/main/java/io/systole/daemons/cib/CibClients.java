@@ -19,18 +19,19 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Who awaits an answer of the CIB manager, and who wants to hear of changes. For its loop alone.
+ * The CIB manager's clients that await an answer or subscribe to changes. Only its loop may use
+ * this.
  */
 final class CibClients {
 
-  /** What the keys of all events begin with that tell the CIB. */
+  /** The key prefix of all events that carry the CIB. */
   private static final String CIB = "cib";
 
   /**
-   * Who hears of changes.
+   * A subscriber to changes.
    *
    * @param user who sees what the lists allow
-   * @param patches whether it is told what changed, rather than all
+   * @param patches whether it receives patchsets instead of the whole CIB
    */
   private record Subscriber(Peer peer, CibUser user, boolean patches) {}
 
@@ -45,7 +46,7 @@ final class CibClients {
   private long lastNumber;
   private long lastKey;
 
-  /** Answers with the CIB; from then on the peer hears of each change. */
+  /** Answers with the CIB, and subscribes the peer to all later changes. */
   void subscribe(IpcRequest request, CibUser user, CibState state) {
     request.reply(CibMessages.seen(user, state.copy().cib()).root());
     request.peer().latest(STATE, CibMessages.state(user, state));
@@ -89,10 +90,10 @@ final class CibClients {
   }
 
   /**
-   * Tells subscribers what is new. One that reads slowly gets the newest alone, and holds up
-   * nobody. But the answer to its own change never comes before a CIB that has the change: that CIB
-   * gets a key of its own, so that no newer one takes its place and moves behind the answer. Of
-   * these there are no more than answers that the peer awaits.
+   * Sends the new CIB to subscribers. A slow reader gets only the newest, and blocks nobody. But
+   * the answer to its own change never precedes a CIB that has the change. That CIB gets its own
+   * key, so that no newer one replaces it and moves behind the answer. There is at most one such
+   * CIB per answer that the peer awaits.
    */
   void publish(CibState before, Step<CibState, CibEffect> step) {
     CibState after = step.state();
@@ -116,8 +117,8 @@ final class CibClients {
   }
 
   /**
-   * Tells all subscribers what is no change; of what has one name, one that reads slowly hears the
-   * last.
+   * Sends an event that is not a CIB change to all subscribers. A slow reader gets only the last
+   * event of each name.
    */
   void notifySubscribers(Element event) {
     subscribers.values().forEach(subscriber -> subscriber.peer().latest(event.name(), event));
@@ -133,7 +134,7 @@ final class CibClients {
     }
   }
 
-  /** What one step has to tell, made once for all who see the same. */
+  /** The notifications of one step, built once for all subscribers that see the same CIB. */
   private static final class Notices {
 
     private final CibState before;

@@ -35,9 +35,9 @@ import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 
 /**
- * The last configurations that this node has had, with who changed what and when. It is for people:
- * an entry that can't be stored or read is told in the log and otherwise missed by nobody. For the
- * loop alone, but for the writing.
+ * The last configurations that this node has had, with who changed what and when. Nothing depends
+ * on it, so an entry that cannot be stored or read is only logged. For the loop alone, but for the
+ * writing.
  *
  * <p>Entries are in files. They are in memory too as long as there is enough of it: fifty great
  * configurations that have little in common would fill the heap.

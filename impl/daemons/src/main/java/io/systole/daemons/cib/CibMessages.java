@@ -24,10 +24,10 @@ import io.systole.protocol.cib.MandateCodec;
 import io.systole.xml.Element;
 import java.util.Optional;
 
-/** What the CIB manager says to its clients, as in schemas/ipc. */
+/** Builds the CIB manager's messages to its clients, as defined in schemas/ipc. */
 final class CibMessages {
 
-  /** What codes begin with that say that the edit itself can't be made. */
+  /** The prefix of error codes which mean that the edit itself is impossible. */
   static final String EDIT_FAULT = "edit-";
 
   static final IpcError UNKNOWN_OUTCOME =
@@ -56,7 +56,7 @@ final class CibMessages {
     return Element.builder("disk-state").attribute("fault", fault).build();
   }
 
-  /** What a user sees of a CIB, which may be an empty one. */
+  /** Returns the part of a CIB that a user may see, which may be an empty CIB. */
   static Cib seen(CibUser user, Cib cib) {
     return Acl.of(cib, user)
         .map(acl -> acl.seen(cib).orElseGet(() -> Cib.empty().withVersion(cib.version())))
@@ -69,7 +69,7 @@ final class CibMessages {
     return heading("cib-changed", state).child(cib.root()).build();
   }
 
-  /** What makes the new CIB of the old one, as a user sees both. */
+  /** Builds the event with the patchset from the old to the new CIB, as a user sees both. */
   static Element cibPatched(CibUser user, CibState before, CibState after) {
     Cib result = seen(user, after.copy().cib());
     return heading("cib-patched", after)
@@ -86,7 +86,8 @@ final class CibMessages {
   }
 
   /**
-   * The replica's state. A user is told the digest of what he sees, which no hidden value is in.
+   * Builds the replica's state. A restricted user gets the digest of the visible part, which
+   * depends on no hidden value.
    */
   static Element state(CibUser user, CibState state) {
     Cib cib = state.copy().cib();

@@ -77,7 +77,7 @@ public final class CibRole implements Role {
     FileLayer open(RoleContext context) throws IOException;
   }
 
-  /** What there is while the role runs. */
+  /** The parts that exist while the role runs. */
   private record Running(
       RoleContext context,
       Runner<CibState, CibEvent, CibEffect> replica,
@@ -257,7 +257,7 @@ public final class CibRole implements Role {
     CibState before = now.state();
     Runner.Result<CibState, CibEffect> result = now.replica().step(event, cause);
     keep(now, before, event);
-    // Clients see the CIB before they are told that their change is in it.
+    // Clients receive the new CIB before the acknowledgement of their change.
     clients.publish(before, result.step());
     remote.ifPresent(access -> access.follow(now.state().copy().cib().root()));
     Iterator<MessageId> sends = result.sends().iterator();
@@ -435,7 +435,7 @@ public final class CibRole implements Role {
     }
   }
 
-  /** Hears of the group. */
+  /** Receives the events of the group. */
   private final class FromEngine implements EngineListener {
 
     private final RoleContext context;

@@ -27,7 +27,7 @@ final class CibWriter implements AutoCloseable {
     this.thread = context.platform().worker("cib-store");
   }
 
-  /** Stores; {@code ended} hears on the loop what came of it. */
+  /** Stores the CIB, and passes the result to {@code ended} on the loop. */
   void write(StoredCib stored, Consumer<CibEvent> ended) {
     thread.execute(() -> {
       SaveResult result = store.save(stored);

@@ -12,7 +12,7 @@ import io.systole.posix.Memberships;
 import io.systole.xml.Element;
 import java.util.Optional;
 
-/** Who asks, as the system knows it. */
+/** Identifies the sender of a request by its system account. */
 final class Requesters {
 
   /** The cluster's own user, by Pacemaker's convention: what the daemons do is done by it. */

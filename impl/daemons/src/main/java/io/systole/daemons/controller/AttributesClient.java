@@ -13,7 +13,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.TreeMap;
 
-/** What the controller says to the attribute manager and hears from it. */
+/** The controller's connection to the attribute manager. */
 final class AttributesClient implements DaemonLink.Course, AutoCloseable {
 
   /** Changes that wait for the attribute manager to come back; the oldest are given up first. */

@@ -22,19 +22,19 @@ import io.systole.xml.Digest;
 import io.systole.xml.Element;
 import java.util.Optional;
 
-/** What the controller says to the CIB manager and hears from it. */
+/** The controller's connection to the CIB manager. */
 final class CibClient implements DaemonLink.Course, AutoCloseable {
 
   /** Answers after which the same change would be refused again. */
   private static final ImmutableSet<String> FINAL =
       ImmutableSet.of("stale-epoch", "no-quorum", "awaits-fencing", "cant-store", "bad-request");
 
-  /** What codes begin with that say that the edit itself can't be made. */
+  /** The prefix of error codes which mean that the edit itself is impossible. */
   private static final String EDIT_FAULT = "edit-";
 
   private final DaemonLink link;
 
-  /** What the next patchset applies to. Empty while the whole CIB is awaited. */
+  /** The CIB to which the next patchset applies. Empty while the whole CIB is awaited. */
   private Optional<Cib> known = Optional.empty();
 
   CibClient(RoleContext context, ControllerEventListener heard) {
@@ -128,7 +128,7 @@ final class CibClient implements DaemonLink.Course, AutoCloseable {
   private void stateChanged(Element state) {
     Optional<ViewId> replicas = state.attribute("replicas").flatMap(CibClient::view);
     if (replicas.isEmpty()) {
-      // It is in no view yet; it will tell.
+      // The CIB manager has no view yet. It sends its state again when it has one.
       return;
     }
     try {

@@ -9,7 +9,7 @@ interface ControllerEventListener {
 
   void handle(ControllerEvent event, Cause cause);
 
-  /** Takes what a daemon of this node said. */
+  /** Handles an event from a daemon of this node. */
   default void from(String role, ControllerEvent event) {
     handle(event, new Cause.Local(role));
   }

@@ -133,7 +133,7 @@ final class ControllerGroups implements AutoCloseable {
 
     @Override
     public void viewChanged(View view) {
-      // Who listens does not matter: an epoch is said to whoever does.
+      // The members do not matter: an epoch is sent to all that listen.
     }
 
     @Override

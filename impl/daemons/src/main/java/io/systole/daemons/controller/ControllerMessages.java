@@ -13,7 +13,7 @@ import io.systole.xml.Element;
 import java.util.Locale;
 import java.util.Optional;
 
-/** What the controller tells of itself. */
+/** Builds the controller's messages about its own state. */
 final class ControllerMessages {
 
   private ControllerMessages() {}

@@ -8,7 +8,9 @@ import io.systole.ipc.IpcRequest;
 import io.systole.ipc.Peer;
 import java.util.Optional;
 
-/** {@code systoled controller}: takes part in coordinating the cluster, and does as the DC says. */
+/**
+ * {@code systoled controller}: takes part in coordinating the cluster, and runs the DC's orders.
+ */
 public final class ControllerRole implements Role {
 
   public static final String NAME = "controller";

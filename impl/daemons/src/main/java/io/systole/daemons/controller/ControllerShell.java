@@ -51,7 +51,7 @@ final class ControllerShell implements AutoCloseable {
   private final List<IpcRequest> leaving = new ArrayList<>();
   private final Subscribers subscribers = new Subscribers();
 
-  /** What subscribers were told of this node's own fencing, for those who come later. */
+  /** The event about this node's own fencing, kept for later subscribers. */
   private Optional<Element> ownFencing = Optional.empty();
 
   /** Events that come about while effects are carried out: they are taken after them. */
@@ -220,7 +220,7 @@ final class ControllerShell implements AutoCloseable {
         () -> handle(new ControllerEvent.TimerFired(timer), new Cause.Fired(timer.toString())));
   }
 
-  /** The supervisor is told first, since it ends what the node runs. */
+  /** Notifies the supervisor first, because it stops the node's resources. */
   private void stopAtOnce(ControllerEffect.StopAtOnce stop) {
     Element told = ControllerMessages.ownFencing(stop);
     ownFencing = Optional.of(told);

@@ -25,15 +25,17 @@ final class DaemonLink implements AutoCloseable {
   private final Course course;
   private Optional<RoleLink> link = Optional.empty();
 
-  /** What is particular to a daemon. */
+  /** The behaviour that is specific to one daemon. */
   interface Course {
 
-    /** The daemon is there: subscribes, and has the service told as connected once that is done. */
+    /**
+     * Called when the daemon is reachable. Subscribes, and then reports the service as connected.
+     */
     void connected();
 
     void event(Element body);
 
-    /** The request whose answer has the daemon's epoch, unless it tells that by itself. */
+    /** Returns the request for the daemon's epoch, or empty if the daemon reports it by itself. */
     default Optional<Element> epochRequest() {
       return Optional.empty();
     }
@@ -103,9 +105,9 @@ final class DaemonLink implements AutoCloseable {
   }
 
   /**
-   * Asks.
+   * Sends a request.
    *
-   * @param failed hears of an answer that says no; a lost connection is told by its own event
+   * @param failed receives a refusal; a lost connection is reported by its own event
    */
   void ask(Element request, Consumer<Element> answered, Consumer<IpcException> failed) {
     link.ifPresent(open ->

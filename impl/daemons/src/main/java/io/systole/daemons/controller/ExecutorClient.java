@@ -15,7 +15,7 @@ import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.Set;
 
-/** What the controller says to the executor and hears from it. */
+/** The controller's connection to the executor. */
 final class ExecutorClient implements DaemonLink.Course, AutoCloseable {
 
   /** The order came too late: nobody who counts awaits its result. */

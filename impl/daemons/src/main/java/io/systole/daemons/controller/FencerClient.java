@@ -16,7 +16,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** What the controller says to the fencer and hears from it. */
+/** The controller's connection to the fencer. */
 final class FencerClient implements DaemonLink.Course, AutoCloseable {
 
   private final DaemonLink link;

@@ -12,12 +12,12 @@ import io.systole.protocol.controller.Service;
 import io.systole.xml.Element;
 import java.util.Optional;
 
-/** What the controller says to the scheduler and hears from it. */
+/** The controller's connection to the scheduler. */
 final class SchedulerClient implements DaemonLink.Course, AutoCloseable {
 
   private final DaemonLink link;
 
-  /** What the scheduler keeps, as far as is known. */
+  /** The CIB that the scheduler is believed to hold. */
   private Optional<Cib> sent = Optional.empty();
 
   SchedulerClient(RoleContext context, ControllerEventListener heard) {

@@ -43,7 +43,7 @@ final class FencingSubscriber implements RoleLink.Listener, RoleLink.ReplyHandle
     }
   }
 
-  /** What was missed counts only if this node's own clock has timed it. */
+  /** A missed fencing counts only if this node's own clock has timed it. */
   @Override
   public void replied(Element answer) {
     answer.children("fenced").stream()

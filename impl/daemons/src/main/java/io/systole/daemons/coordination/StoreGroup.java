@@ -151,7 +151,7 @@ final class StoreGroup implements StoreServer.World, EngineListener {
           limit = limitWrite();
           journal.append(saves);
           limit.cancel();
-          // The last message says all that those before it do, or their view is over.
+          // The last message supersedes the earlier ones, or their view has ended.
           context.loop().post("saved", () -> multicast(saves.getLast().afterwards()));
         }
       } finally {

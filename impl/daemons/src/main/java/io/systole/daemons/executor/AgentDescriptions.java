@@ -15,7 +15,10 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.logging.Logger;
 
-/** The meta-data of OCF agents, which tell what a reload can change. For the event loop alone. */
+/**
+ * The meta-data of OCF agents, which list the parameters that a reload can change. For the event
+ * loop alone.
+ */
 final class AgentDescriptions {
 
   /** An agent may have been replaced since. */

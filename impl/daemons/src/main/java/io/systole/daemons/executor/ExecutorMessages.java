@@ -20,10 +20,10 @@ import io.systole.xml.Element;
 import io.systole.xml.XmlException;
 import java.util.Optional;
 
-/** What is said to and by an executor, as elements. */
+/** Converts the executor's requests, replies and events to and from XML. */
 final class ExecutorMessages {
 
-  /** Characters of each output of an agent that are told with its result. */
+  /** The number of characters of each agent output that are sent with a result. */
   private static final int TOLD_OUTPUT = 4096;
 
   private ExecutorMessages() {}
@@ -76,7 +76,7 @@ final class ExecutorMessages {
   /** A call whose agent has ended. */
   record Ran(Call call, AgentResult result) {}
 
-  /** The event that says how an operation ended. */
+  /** Builds the event with the result of an operation. */
   static Element executed(Entry entry, Optional<Ran> ran, NodeName node) {
     OperationOrder order = entry.order();
     Element.Builder executed =
@@ -100,7 +100,7 @@ final class ExecutorMessages {
     return executed.build();
   }
 
-  /** The event that says that an order which leaves no entry was carried out. */
+  /** Builds the event that confirms an order which leaves no history entry. */
   static Element done(String resource, String operation, String transitionKey) {
     return executed(resource, OperationKey.once(operation), transitionKey)
         .attribute("rc-code", 0)
@@ -130,7 +130,7 @@ final class ExecutorMessages {
     }
   }
 
-  /** What the executor knows, in numbers. */
+  /** Builds the executor's statistics. */
   static Element state(ExecutorState state, boolean forgotten) {
     long waiting = state.resources().values().stream().mapToLong(r -> r.waiting().size()).sum();
     Element.Builder told =

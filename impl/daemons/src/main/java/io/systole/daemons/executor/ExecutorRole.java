@@ -30,7 +30,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * The role {@code executor}: runs what coordinators order, and tells what came of it. All that it
+ * The role {@code executor}: runs what coordinators order, and reports the results. All that it
  * decides is decided by {@link ExecutorMachine}.
  */
 public final class ExecutorRole implements Role {
@@ -56,7 +56,7 @@ public final class ExecutorRole implements Role {
   private boolean historyOverdue;
   private Optional<Parts> parts = Optional.empty();
 
-  /** What there is once the role has started. */
+  /** The parts that exist once the role has started. */
   private record Parts(
       EventLoop loop, ExecutorShell local, RemoteNodes remote, EpochGroup epochs) {}
 

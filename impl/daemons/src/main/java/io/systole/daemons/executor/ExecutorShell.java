@@ -56,7 +56,7 @@ final class ExecutorShell {
   private boolean controllerSeen;
   private boolean closed;
 
-  /** What differs from node to node. */
+  /** The parts that differ from node to node. */
   record Parts(
       NodeName node,
       ExecutorStore store,
@@ -314,7 +314,10 @@ final class ExecutorShell {
     }
   }
 
-  /** What is done once counts as running during its delay, so that nothing overtakes it. */
+  /**
+   * A non-recurring call counts as running during its start delay, so that no other call overtakes
+   * it.
+   */
   private void run(Call call, boolean startedFenceDevice) {
     Runnable run =
         () -> {

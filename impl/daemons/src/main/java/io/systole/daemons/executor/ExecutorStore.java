@@ -23,8 +23,8 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 
 /**
- * What an executor remembers from one of its processes to the next: a journal, a line for each
- * thing remembered, of which the last of its kind counts.
+ * The journal that carries an executor's state across its restarts. Each line is one entry, and the
+ * last entry of each kind counts.
  *
  * <p>It must outlive the process and not the machine, since a machine that was restarted runs
  * nothing of what is remembered. So it is in the run folder, which is memory, and a disk that fails
@@ -140,7 +140,7 @@ final class ExecutorStore implements AutoCloseable {
     }
   }
 
-  /** What was remembered in this run of the node, on top of {@code initial}. */
+  /** Applies the journal of this boot to {@code initial}. */
   ExecutorState recall(ExecutorState initial) {
     ExecutorState state;
     try {
@@ -224,7 +224,7 @@ final class ExecutorStore implements AutoCloseable {
 
   private ExecutorState read(ExecutorState initial) throws IOException, XmlException {
     String text = new String(disk.folder(folder).read(JOURNAL), StandardCharsets.UTF_8);
-    // What was being written when the process ended had not been promised to anybody.
+    // Ignore an incomplete last line. Nothing had been confirmed on its basis.
     int end = text.lastIndexOf('\n') + 1;
     ExecutorState state = initial;
     boolean first = true;

@@ -46,7 +46,7 @@ final class OpenCalls {
     disk.folder(folder).write(name(callId), new byte[0]);
   }
 
-  /** What the agent of this call has left running is meant to run. */
+  /** Marks a call as ended. Processes that its agent has left are meant to keep running. */
   void close(long callId) throws IOException {
     delete(name(callId));
   }

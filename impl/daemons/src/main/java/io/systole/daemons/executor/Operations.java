@@ -38,7 +38,7 @@ final class Operations {
   private final Listener listener;
   private final Map<Long, AgentRun> running = new LinkedHashMap<>();
 
-  /** Hears of ends, on any thread. */
+  /** Receives the results, on any thread. */
   @FunctionalInterface
   interface Listener {
     void ended(
@@ -107,7 +107,8 @@ final class Operations {
         site.open().get().open(call.id());
       }
     } catch (IOException e) {
-      // What only looks or stops does no harm if it outlives us, and a refused stop gets us fenced.
+      // A monitor or stop is harmless if it outlives this process, and a refused stop gets the node
+      // fenced.
       if (call.order().activates()) {
         listener.ended(call.id(), untracked(e.toString()), started);
         return;
@@ -154,7 +155,7 @@ final class Operations {
             + "; make room in the run folder, then clean up");
   }
 
-  /** What this node lacks another may have, so this is told as a fault of the node. */
+  /** Reports a missing secret as a fault of this node, because another node may have it. */
   private static AgentResult withoutSecrets(Secrets.SecretException why) {
     return AgentResult.notRun(
         OperationStatus.NO_SECRETS,

@@ -25,7 +25,7 @@ final class RemoteResults {
         .build();
   }
 
-  /** What was cancelled or is pending there may have begun, so it counts as failed. */
+  /** A cancelled or pending remote operation may have begun, so it counts as failed. */
   static AgentResult read(Element told) {
     int code = Lrmd.number(told, "lrmd_exec_op_status", OperationStatus.ERROR.code());
     OperationStatus status =

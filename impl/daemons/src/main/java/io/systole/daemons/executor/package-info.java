@@ -1,4 +1,4 @@
-/** The executor: runs agents, repeats monitors, remembers and tells what came of it. */
+/** The executor: it runs agents, repeats monitors, and stores and reports their results. */
 @NullMarked
 package io.systole.daemons.executor;
 

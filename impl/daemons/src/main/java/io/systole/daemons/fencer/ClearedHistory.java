@@ -21,7 +21,7 @@ final class ClearedHistory {
 
   private final TreeSet<OperationId> cleared = new TreeSet<>();
 
-  /** What is shown. */
+  /** Returns the history without the cleared records. */
   FencingHistory visible(FencingHistory history) {
     return cleared.isEmpty()
         ? history

@@ -47,7 +47,7 @@ import java.util.logging.Level;
 /** The fence agents of this node, whose results come to the event loop. */
 final class DeviceAgents implements AutoCloseable {
 
-  /** How long an agent may take to say which nodes it can fence. */
+  /** How long an agent may take to report which nodes it can fence. */
   private static final Duration ASK_TIMEOUT = Duration.ofSeconds(15);
 
   private final RoleContext context;
@@ -62,7 +62,7 @@ final class DeviceAgents implements AutoCloseable {
 
   private int learning;
 
-  /** Hears, on the loop, what agents said. */
+  /** Receives the results of agents, on the loop. */
   @FunctionalInterface
   interface Told {
     Object event(FencingEvent event, String what);
@@ -80,7 +80,7 @@ final class DeviceAgents implements AutoCloseable {
     return new DeviceAgents(context, context.platform().agents(), told);
   }
 
-  /** Runs an agent once; how often it is tried is the machine's to say. */
+  /** Runs an agent once. The machine decides on retries. */
   void run(FencingEffect.RunAgent run) {
     Aim aim = run.aim();
     start(

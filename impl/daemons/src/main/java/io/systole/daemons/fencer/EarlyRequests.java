@@ -9,13 +9,13 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Holds requests for fencing until the controller has told a new fencer the levels. Without them it
- * would take any one device for enough, also one of two power supplies. In {@code spec/fencing} a
- * fencer starts with its levels. For the role's event loop alone.
+ * Holds requests for fencing until the controller has sent the levels to a new fencer. Without them
+ * it would take any one device for enough, also one of two power supplies. In {@code spec/fencing}
+ * a fencer starts with its levels. For the role's event loop alone.
  */
 final class EarlyRequests {
 
-  /** A controller tells the levels as soon as it is connected and knows an epoch. */
+  /** A controller sends the levels as soon as it is connected and knows an epoch. */
   private static final Duration PATIENCE = Duration.ofSeconds(10);
 
   private static final IpcError NOT_CONFIGURED =

@@ -269,7 +269,7 @@ final class Fencer {
     return machine.step(event, new Cause.Local(what));
   }
 
-  /** Records are dated by the time that was told last. */
+  /** Passes the current time to the machine, which dates its records with it. */
   private void reportTime() {
     local(new FencingEvent.ClockTold(context.platform().nowMillis()), "clock");
   }

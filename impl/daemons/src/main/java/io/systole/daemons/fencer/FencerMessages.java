@@ -20,10 +20,10 @@ import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
 
-/** What clients say to the fencer and hear from it, as in schemas/ipc. */
+/** Converts the messages between the fencer and its clients, as defined in schemas/ipc. */
 final class FencerMessages {
 
-  /** Unless the client says how long it waits. */
+  /** The timeout of a request that specifies none. */
   private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(60);
 
   private static final Duration LONGEST_TIMEOUT = Duration.ofDays(1);
@@ -63,7 +63,10 @@ final class FencerMessages {
         Values.isTrue(body.attribute("early", "")));
   }
 
-  /** Who asks. Behind an administrator's command stands the user, as the kernel knows it. */
+  /**
+   * Names the sender of a request. For an administrator's command it adds the user that the kernel
+   * reports.
+   */
   static String client(IpcRequest request) {
     String name = request.body().attribute("client", request.peer().role());
     return request.body().has("epoch")

@@ -8,8 +8,8 @@ import io.systole.ipc.Peer;
 import java.util.Optional;
 
 /**
- * {@code systoled fencer}. It is told its devices by the controller and forgets them when it ends;
- * its history comes from its peers when it comes back.
+ * {@code systoled fencer}. It receives its devices from the controller and does not store them.
+ * After a restart it gets its history from its peers.
  */
 public final class FencerRole implements Role {
 

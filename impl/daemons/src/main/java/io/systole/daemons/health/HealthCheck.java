@@ -31,7 +31,7 @@ final class HealthCheck {
     this.thread = thread;
   }
 
-  /** What is known now. Begins the next examination unless one runs. */
+  /** Returns the latest result. Begins the next examination unless one is running. */
   synchronized Optional<Symptom> look() {
     if (!running) {
       running = true;

@@ -1,4 +1,4 @@
-/** What a node finds out about its own machine, published as health attributes. */
+/** Checks of a node's own machine, which are published as health attributes. */
 @NullMarked
 package io.systole.daemons.health;
 

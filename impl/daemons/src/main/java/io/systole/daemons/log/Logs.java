@@ -73,8 +73,8 @@ public final class Logs {
   }
 
   /**
-   * Time, level, who and what on a line; a stack on the lines that follow. What others have said
-   * can't begin a line of its own, nor move the cursor of who reads the log.
+   * Formats time, level, source and message on one line, and a stack trace on the following lines.
+   * Text from outside can neither begin a new line nor move the reader's cursor.
    */
   public static final class Line extends Formatter {
 

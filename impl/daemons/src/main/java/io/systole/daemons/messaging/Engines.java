@@ -39,7 +39,10 @@ public final class Engines implements EngineFactory {
     return JGroupsEngine.open(options(configuration));
   }
 
-  /** What the embedded engine has to know, as far as it can be checked without opening it. */
+  /**
+   * Builds the options of the embedded engine, and checks them as far as possible without opening
+   * it.
+   */
   static JGroupsOptions options(NodeConfiguration configuration) throws EngineException {
     NodeConfiguration.Engine engine = configuration.engine();
     Path keyFile =

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The engine as a process sees it that does not own it: a connection to the messaging role of its
  * node. Listeners are called on one thread of this client. A process whose listeners do not keep up
- * stops reading, is put out of its groups for it, and hears that it was.
+ * stops reading, is put out of its groups for it, and is notified of that.
  */
 public final class MessagingClient implements ClusterEngine {
 
@@ -85,7 +85,7 @@ public final class MessagingClient implements ClusterEngine {
           throw new EngineException(
               "the engine of node " + self + " is not there: " + e.getMessage(), e);
         }
-        // Nothing tells that a socket appears in a folder that may not be there itself.
+        // Poll, because the socket's folder may not exist yet and so cannot be watched.
         LockSupport.parkNanos(RETRY.toNanos());
       }
     }
@@ -160,7 +160,8 @@ public final class MessagingClient implements ClusterEngine {
       if (!open) {
         return;
       }
-      // The thread that tells the listeners must not wait: what it waits for comes after its news.
+      // The thread that calls the listeners must not wait, because the reply would be queued behind
+      // it.
       boolean counted = !Thread.currentThread().equals(notifier);
       if (counted) {
         sends.acquireUninterruptibly();
@@ -235,7 +236,7 @@ public final class MessagingClient implements ClusterEngine {
     }
   }
 
-  /** What the messaging role says, on the connection's thread. */
+  /** Receives the messaging role's events, on the connection's thread. */
   private final class Incoming implements ClientListener {
 
     @Override

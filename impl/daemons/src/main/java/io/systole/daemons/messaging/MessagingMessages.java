@@ -11,7 +11,7 @@ import io.systole.xml.Element;
 import java.util.Optional;
 import java.util.Set;
 
-/** What a process and the messaging role say to each other. */
+/** The messages between a process and the messaging role. */
 final class MessagingMessages {
 
   static final String JOIN = "join";

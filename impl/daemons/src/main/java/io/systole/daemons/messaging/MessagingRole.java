@@ -25,8 +25,8 @@ import java.util.logging.Level;
  * Owns the node's embedded engine and lets the node's other processes join groups through it. A
  * process that ends leaves its groups at once. One that does not answer for {@link
  * #CLIENT_TIMEOUT}, because it is stopped or stuck, is put out of its groups and cut off, so that
- * it hears of it when it goes on. When the engine is lost this process ends, and with it the node's
- * part in the cluster.
+ * it notices this when it resumes. When the engine is lost this process ends, and with it the
+ * node's part in the cluster.
  */
 public final class MessagingRole implements Role {
 
@@ -35,7 +35,7 @@ public final class MessagingRole implements Role {
   /** How long a process may be silent before it is put out of its groups. */
   public static final Duration CLIENT_TIMEOUT = Duration.ofSeconds(5);
 
-  /** The role's own group, by which it hears of views and of the engine's end. */
+  /** The role's own group, through which it learns of views and of the engine's end. */
   private static final String OWN_GROUP = "messaging";
 
   private static final int PROBES_PER_TIMEOUT = 5;
@@ -73,7 +73,7 @@ public final class MessagingRole implements Role {
   public void start(RoleContext started) throws RoleException {
     context = Optional.of(started);
     try {
-      // What is wrong with the configuration is told before anything waits for the network.
+      // Report configuration errors before anything waits for the network.
       var _ = Engines.options(started.configuration());
     } catch (EngineException e) {
       String message = String.valueOf(e.getMessage());
@@ -181,7 +181,7 @@ public final class MessagingRole implements Role {
     return context.orElseThrow();
   }
 
-  /** Hears what concerns the node itself. */
+  /** Receives the events that concern the node itself. */
   private final class Own implements EngineListener {
 
     private final RoleContext started;

@@ -66,7 +66,7 @@ final class Session {
     asked.add(Optional.of(request));
   }
 
-  /** Asks whether the process is there, and tells for how many probes it has not answered. */
+  /** Probes the process. Returns the number of probes that it has not answered. */
   int probe() {
     if (unanswered == 0) {
       peer.latest(MessagingMessages.PROBE, Element.of(MessagingMessages.PROBE));

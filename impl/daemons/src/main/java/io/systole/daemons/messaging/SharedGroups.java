@@ -15,7 +15,7 @@ import java.util.TreeMap;
 
 /**
  * Groups that several processes of a node may be in at once: the node has one place in such a
- * group, and all its processes hear what comes there. In every other group a node's process is
+ * group, and all its processes receive its messages. In every other group a node's process is
  * alone, so that its end is a change of the view.
  */
 public final class SharedGroups {
@@ -73,7 +73,7 @@ public final class SharedGroups {
       group.ifPresent(ClusterEngine.Group::close);
     }
 
-    /** One process more, which hears of the present view first. */
+    /** Adds a process. It receives the current view first. */
     synchronized ClusterEngine.Group add(EngineListener listener) {
       listeners.add(listener);
       view.ifPresent(listener::viewChanged);

@@ -22,7 +22,7 @@ record PacemakerCommand(
     Notice notice) {
 
   /**
-   * What a subscription is about.
+   * A change of a subscription.
    *
    * @param type of the notifications
    * @param wanted whether they are from now on
@@ -32,7 +32,7 @@ record PacemakerCommand(
   /** The section is an XPath. */
   private static final int XPATH = 0x2;
 
-  /** What is to be changed may not be there yet. */
+  /** The element to modify may be created if it is missing. */
   private static final int CAN_CREATE = 0x8;
 
   /** Answer with elements without their children. */

@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
-/** Carries out a peer's commands by asking the CIB manager, and tells how each ended. */
+/** Runs a peer's commands as requests to the CIB manager, and reports each result. */
 final class PacemakerGateway {
 
   private static final String CREATE = "create";
@@ -38,7 +38,7 @@ final class PacemakerGateway {
     this.subscription = subscription;
   }
 
-  /** Hears how a command ended, with its answer if it has one. */
+  /** Receives the status of a command, and its answer if it has one. */
   @FunctionalInterface
   interface Ending extends BiConsumer<PacemakerStatus, Optional<Element>> {}
 
@@ -55,7 +55,7 @@ final class PacemakerGateway {
       case "cib_upgrade" -> upgrade(command, ending);
       case PacemakerSubscription.OPERATION -> subscribe(command, ending);
       case "cib_bump" -> edit(command, Optional.of(Element.of("bump")), ending);
-      // It is told to the CIB manager that the peer's own CIB is one with; here it always is.
+      // A sync has nothing to do, because the replicas are always kept equal.
       case "cib_sync", "cib_sync_one", "noop" ->
           ending.accept(PacemakerStatus.OK, Optional.empty());
       default -> ending.accept(PacemakerStatus.NOT_SUPPORTED, Optional.empty());
@@ -133,7 +133,9 @@ final class PacemakerGateway {
     return command.noChildren() ? query.with("children", "false") : query;
   }
 
-  /** One match is told as it is, more are told in an element of their own, as are all ways. */
+  /**
+   * A single match is returned as it is. Several matches, and all paths, are wrapped in an element.
+   */
   private static Element matches(ImmutableList<Element> matches, PacemakerCommand command) {
     if (command.addresses()) {
       return Element.of("xpath-query")
@@ -149,9 +151,7 @@ final class PacemakerGateway {
     return found.size() == 1 ? found.getFirst() : Element.of("xpath-query").withChildren(found);
   }
 
-  /**
-   * What a modification names has to be there, unless it may be created; what is in it need not.
-   */
+  /** The element to modify must exist, unless it may be created. Its children need not exist. */
   private void modify(PacemakerCommand command, Ending ending) {
     Optional<Element> edit = withData(command, "modify").map(modify -> modify.with(CREATE, "true"));
     if (command.canCreate() || command.data().isEmpty()) {

@@ -20,7 +20,7 @@ enum PacemakerStatus {
   OLD_DATA(-205),
   BAD_PATCH(-206);
 
-  /** What codes begin with that say that an edit can't be made. */
+  /** The prefix of error codes which mean that an edit is impossible. */
   private static final String EDIT_FAULT = "edit-";
 
   private final int code;

@@ -2,12 +2,12 @@ package io.systole.daemons.remote;
 
 import io.systole.xml.Element;
 
-/** Whether a peer wants to hear of changes of the CIB. */
+/** Tracks whether a peer subscribes to changes of the CIB. */
 final class PacemakerSubscription {
 
   static final String OPERATION = "cib_notify";
 
-  /** Notifications that say what has changed. */
+  /** The type of the notifications that carry a patchset. */
   private static final String CHANGES = "cib_diff_notify";
 
   /** Read by the thread of the CIB manager, written by the peer's. */
@@ -21,7 +21,7 @@ final class PacemakerSubscription {
   }
 
   /**
-   * Does what a command says.
+   * Turns the subscription on or off, as the command requests.
    *
    * @return whether the CIB manager has to be asked for changes, which is so once
    */

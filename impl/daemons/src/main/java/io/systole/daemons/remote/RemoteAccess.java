@@ -21,9 +21,9 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * Listens where the CIB says: at its {@code remote-clear-port} in clear text, for this machine
- * alone, and at its {@code remote-tls-port} by TLS. Nothing listens on a node whose configuration
- * has no {@code <remote>}. For the role's event loop alone.
+ * Listens on the ports that the CIB names: at its {@code remote-clear-port} in clear text, for this
+ * machine alone, and at its {@code remote-tls-port} by TLS. Nothing listens on a node whose
+ * configuration has no {@code <remote>}. For the role's event loop alone.
  */
 public final class RemoteAccess implements AutoCloseable {
 
@@ -79,7 +79,7 @@ public final class RemoteAccess implements AutoCloseable {
   }
 
   /**
-   * @param manager hears what is as its grammar says, and no more
+   * @param manager receives only the requests that are valid by its grammar
    */
   public RemoteAccess(RoleContext context, Manager manager) {
     this.context = context;
@@ -100,7 +100,7 @@ public final class RemoteAccess implements AutoCloseable {
     }
   }
 
-  /** Listens as this CIB says, and no longer as an earlier one said. */
+  /** Opens the ports that this CIB names, and closes those of an earlier one. */
   public void follow(Element cib) {
     follow(clear, cib, RemoteAccess::clear);
     follow(tls, cib, RemoteTls::listen);

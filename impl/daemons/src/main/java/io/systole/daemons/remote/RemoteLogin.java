@@ -30,7 +30,9 @@ final class RemoteLogin {
   /** From the connection to the end of the login, TLS and all waiting included. */
   static final Duration LIMIT = Duration.ofSeconds(10);
 
-  /** A login is short; nobody who has not said it may make us read more. */
+  /**
+   * The limits of a login message. A peer cannot make the server read more before it has logged in.
+   */
   private static final XmlLimits MESSAGE = new XmlLimits(4 << 10, 2, 16, 16);
 
   private static final int MAX_CHECKS = 2;

@@ -25,7 +25,8 @@ import java.util.logging.Logger;
 
 /**
  * One connection of a tool on another machine: a login, then commands, each with one reply. A tool
- * opens two, one for commands and one for news, and tells each the name that the other was given.
+ * opens two, one for commands and one for notifications, and sends on each the name that the other
+ * was given.
  */
 final class RemoteSession implements Peer {
 
@@ -61,22 +62,22 @@ final class RemoteSession implements Peer {
   private final PacemakerSubscription subscription = new PacemakerSubscription();
   private long count;
 
-  /** What goes to the peer. */
+  /** A message to the peer. */
   private sealed interface Outgoing {
 
     record Reply(Element reply) implements Outgoing {}
 
-    /** What {@link #news} then is. */
+    /** Stands for the value that {@link #news} has when it is sent. */
     record News() implements Outgoing {}
 
     record End() implements Outgoing {}
   }
 
   /**
-   * What all sessions of a listener share.
+   * The objects that all sessions of a listener share.
    *
    * @param manager takes requests, which are judged already
-   * @param closed hears of each session's end
+   * @param closed is notified of each session's end
    */
   record Shared(
       RemoteLogin login,
@@ -212,12 +213,12 @@ final class RemoteSession implements Peer {
 
   @Override
   public void event(Element body) {
-    // Pacemaker's tools are told of changes of the CIB alone.
+    // Pacemaker's tools receive only changes of the CIB.
   }
 
   @Override
   public void latest(String key, Element body) {
-    // Pacemaker's tools are told of changes of the CIB alone.
+    // Pacemaker's tools receive only changes of the CIB.
   }
 
   @Override

@@ -16,7 +16,7 @@ interface Translator {
    */
   void requested(TunnelSession session, TunnelMessage request, Element body) throws IpcException;
 
-  /** What the tool receives of a daemon's event. */
+  /** Translates a daemon's event for the tool. Returns empty if the tool does not receive it. */
   default Optional<Element> event(Element body) {
     return Optional.empty();
   }

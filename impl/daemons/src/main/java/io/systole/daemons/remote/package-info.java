@@ -2,7 +2,7 @@
  * Pacemaker's remote protocol: its tools on other machines read and change the CIB through it. Each
  * command becomes a request of ours to the CIB manager, so that nothing is decided here.
  *
- * <p>Source: what Pacemaker's tools and daemon say to each other, observed from outside; see
+ * <p>Source: the messages between Pacemaker's tools and daemon, observed from outside; see
  * docs/reference/remote-protocol.md for what was seen.
  */
 @NullMarked

@@ -32,7 +32,7 @@ public final class BootId {
 
   /**
    * The mark of this run: the kernel's, and one in a folder that is lost with the node's power,
-   * which tells apart the runs of a node that shares its machine with others.
+   * which distinguishes the runs of a node that shares its machine with others.
    *
    * @param memory the folder; it is made if it is not there
    */

@@ -14,8 +14,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * A role's membership of groups. It is joined and spoken to on a thread of its own, since an engine
- * may block; what happens in the groups is told on the role's event loop.
+ * A role's membership of groups. It joins and sends on its own thread, because an engine may block.
+ * The events of the groups are delivered on the role's event loop.
  */
 public final class EngineLink implements AutoCloseable {
 
@@ -71,7 +71,7 @@ public final class EngineLink implements AutoCloseable {
     }
   }
 
-  /** Leaves the groups. Nothing more is told. */
+  /** Leaves the groups. No further events are delivered. */
   @Override
   public void close() {
     closed = true;
@@ -113,7 +113,7 @@ public final class EngineLink implements AutoCloseable {
     }
   }
 
-  /** Brings what the engine's threads say to the loop. */
+  /** Passes events from the engine's threads to the loop. */
   private final class OnLoop implements EngineListener {
 
     private final EngineListener listener;

@@ -38,9 +38,9 @@ public final class EpochGroup implements AutoCloseable {
   }
 
   /**
-   * Begins to join; until the engine is there nothing is heard.
+   * Begins to join. Nothing is received until the engine is available.
    *
-   * @param seen is told on the loop of each epoch that a DC has made known
+   * @param seen receives each epoch that a DC announces, on the loop
    */
   public static EpochGroup join(RoleContext context, Consumer<Epoch> seen) {
     EpochGroup group = new EpochGroup(context, seen);
@@ -130,7 +130,7 @@ public final class EpochGroup implements AutoCloseable {
     }
   }
 
-  /** Brings what the engine's thread hears to the loop. */
+  /** Passes events from the engine's thread to the loop. */
   private final class OnLoop implements EngineListener {
 
     /** For the loop alone: an end may come there before the beginning. */

@@ -5,10 +5,10 @@ import io.systole.cib.EpochCodec;
 import io.systole.kernel.Epoch;
 import io.systole.xml.Element;
 
-/** What a DC says in the group {@code epoch}. */
+/** The message that a DC sends in the group {@code epoch}. */
 public final class EpochMessage {
 
-  /** The group in which it is said. */
+  /** The group in which the message is sent. */
   public static final String GROUP = "epoch";
 
   /** Asks the DC for its epoch, for a role that was not there when it was opened. */

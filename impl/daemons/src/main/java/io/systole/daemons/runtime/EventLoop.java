@@ -50,7 +50,7 @@ public final class EventLoop implements Executor {
   /**
    * Makes a loop.
    *
-   * @param failed is told, on the loop, of what an event threw
+   * @param failed receives the exceptions that events throw, on the loop
    */
   public EventLoop(String name, Driver driver, Consumer<Throwable> failed) {
     this.name = name;

@@ -40,7 +40,7 @@ public final class LoopThread implements EventLoop.Driver {
   }
 
   /**
-   * What the loop is doing.
+   * The loop's current event.
    *
    * @param sinceNanos when it began, on the clock of {@link System#nanoTime}
    */

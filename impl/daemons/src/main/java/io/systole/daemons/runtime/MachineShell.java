@@ -46,7 +46,7 @@ public final class MachineShell<S, E, F> {
   }
 
   /**
-   * A machine in a role, which tells its steps to a trace if the node is configured to.
+   * Opens a role's machine. It traces its steps if the node is configured to.
    *
    * @throws RoleException if the trace can't be written
    */

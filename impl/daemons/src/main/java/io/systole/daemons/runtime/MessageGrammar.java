@@ -19,14 +19,15 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 
 /**
- * Judges a role's messages by {@code schemas/ipc/ROLE.rnc}. What clients say is judged. What the
- * role or another daemon of its build says is judged only where the property {@code
- * systole.messages} or the variable {@code SYSTOLE_MESSAGES} is {@code strict}, as it is in tests
- * and the demo: it can be wrong only by a defect of ours, which production would rather live with.
+ * Validates a role's messages against {@code schemas/ipc/ROLE.rnc}. Messages from clients are
+ * always validated. Those from the role or another daemon of its build are validated only if the
+ * property {@code systole.messages} or the variable {@code SYSTOLE_MESSAGES} is {@code strict}, as
+ * in tests and the demo. They can be invalid only through a defect of ours, which should not stop
+ * production.
  */
 public final class MessageGrammar implements MessageCheck {
 
-  /** With this the log tells of a message of ours that is not as its grammar says. */
+  /** Marks the log line about a message of ours that violates its grammar. */
   static final String VIOLATION = "schema-violation";
 
   /** Frames with what they are about. Deeper lies data. */
@@ -53,8 +54,8 @@ public final class MessageGrammar implements MessageCheck {
   }
 
   /**
-   * The check of a role; one of which nothing is written down may say and hear anything. The
-   * grammar is compiled for the first message, since a role's start is waited for.
+   * Returns the check for a role. A role without a grammar may send and receive anything. The
+   * grammar is compiled at the first message, so that it does not delay the role's start.
    */
   public static MessageCheck of(RoleContext context) {
     return new MessageGrammar(context);

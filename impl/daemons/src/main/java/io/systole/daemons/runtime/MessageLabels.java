@@ -6,7 +6,7 @@ import io.systole.kernel.MessageId;
 import io.systole.kernel.NodeName;
 import io.systole.xml.Element;
 
-/** Names of messages on their way, so that a trace can say which message led to a step. */
+/** Labels messages in transit, so that a trace can name the message that caused a step. */
 public final class MessageLabels {
 
   private static final String INCARNATION = "sent-incarnation";

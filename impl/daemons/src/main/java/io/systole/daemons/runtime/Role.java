@@ -32,7 +32,8 @@ public interface Role {
   default void closed(Peer peer) {}
 
   /**
-   * Ends: gives back what the role holds outside of its process. Clients still hear what was sent.
+   * Stops the role, and releases what it holds outside its process. Clients still receive the
+   * messages already sent.
    */
   void stop();
 }

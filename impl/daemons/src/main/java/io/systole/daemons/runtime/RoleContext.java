@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.logging.Logger;
 
-/** What a role finds around it. Safe to use from any thread. */
+/** The environment of a role. Safe to use from any thread. */
 public interface RoleContext {
 
   /** The role's name. */

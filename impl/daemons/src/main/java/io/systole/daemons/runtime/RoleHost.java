@@ -51,11 +51,11 @@ public final class RoleHost implements AutoCloseable {
   private Optional<LoopWatchdog> watchdog = Optional.empty();
 
   /**
-   * What hosts of one process share.
+   * The objects that the hosts of one process share.
    *
    * @param engines opens the engine
-   * @param build the build id that is told to others
-   * @param fatal is told of what no role can survive; it ends the process
+   * @param build the build id that is sent to peers
+   * @param fatal receives errors that no role can survive; it ends the process
    * @param servers of the roles that run, by name
    */
   public record Surroundings(

@@ -26,7 +26,7 @@ public final class RoleLink implements AutoCloseable {
   private Duration nextRetry = FIRST_RETRY;
   private boolean closed;
 
-  /** Hears of the link and of the other role's events. */
+  /** Receives the state of the link and the other role's events. */
   public interface Listener {
 
     /** The other role is there; what was subscribed before has to be subscribed again. */
@@ -38,7 +38,7 @@ public final class RoleLink implements AutoCloseable {
     void disconnected(IpcException reason);
   }
 
-  /** Hears one answer. */
+  /** Receives one answer. */
   public interface ReplyHandler {
 
     void replied(Element answer);
@@ -159,7 +159,7 @@ public final class RoleLink implements AutoCloseable {
     throw new IllegalStateException("an answer failed in an unknown way", cause);
   }
 
-  /** Brings what the connection's thread hears to the loop. */
+  /** Passes events from the connection's thread to the loop. */
   private final class Forwarder implements ClientListener {
 
     /** For the loop alone: an end may come there before the beginning. */

@@ -5,7 +5,7 @@ import io.systole.xml.Element;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** Who wants to hear of a role's events. For the role's event loop alone. */
+/** The subscribers to a role's events. Only the role's event loop may use this. */
 public final class Subscribers {
 
   private final Map<Long, Peer> peers = new LinkedHashMap<>();
@@ -22,7 +22,7 @@ public final class Subscribers {
     return peers.isEmpty();
   }
 
-  /** Tells all; see {@link Peer#event}. */
+  /** Sends an event to all subscribers; see {@link Peer#event}. */
   public void publish(Element event) {
     peers.values().forEach(peer -> peer.event(event));
   }

@@ -1,4 +1,6 @@
-/** What every role stands on: its event loop, its configuration, its socket, its log. */
+/**
+ * The basis of every role: its event loop, its socket and its links to the engine and other roles.
+ */
 @NullMarked
 package io.systole.daemons.runtime;
 

@@ -10,7 +10,7 @@ import io.systole.scheduler.Planner;
 import io.systole.xml.Element;
 
 /**
- * The CIB of a client's last question, so that its next one need only say what has changed. To send
+ * The CIB of a client's last question, so that its next one need only contain the changes. To send
  * and parse a large CIB takes longer than to plan with it. For one thread.
  */
 final class KeptCib {
@@ -28,7 +28,9 @@ final class KeptCib {
     return client == other;
   }
 
-  /** Applies a {@code <diff>} if the result has that digest, and says whether it has. */
+  /**
+   * Applies a {@code <diff>} if the result has the given digest. Returns whether it was applied.
+   */
   boolean patch(Element diff, String digest) throws CibException {
     if (PatchCodec.read(diff).applyTo(cib) instanceof EditResult.Applied(Cib after, var _)
         && after.digest().toString().equals(digest)) {

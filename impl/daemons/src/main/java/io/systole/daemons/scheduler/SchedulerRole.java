@@ -48,7 +48,7 @@ public final class SchedulerRole implements Role {
   /** Pings do not pass through the worker, so they do not notice a plan that never ends. */
   private static final Duration PLAN_LIMIT = Duration.ofMinutes(5);
 
-  /** Of one configuration no more is told. */
+  /** The maximum number of warnings logged for one configuration. */
   private static final int MAX_WARNINGS = 100;
 
   /** Of one plan no more is logged. */
@@ -65,7 +65,7 @@ public final class SchedulerRole implements Role {
   /** For the worker alone. */
   private Optional<KeptCib> kept = Optional.empty();
 
-  /** What was warned of, and of which configuration; for the worker alone. */
+  /** The warnings already logged, and their configuration. Only the worker uses them. */
   private ImmutableSet<String> told = ImmutableSet.of();
 
   private ImmutableSet<String> decided = ImmutableSet.of();

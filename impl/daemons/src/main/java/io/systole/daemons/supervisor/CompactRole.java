@@ -33,7 +33,7 @@ public final class CompactRole implements Role {
    * Makes the stand-in of a node.
    *
    * @param roles that run in this process
-   * @param ended is told when the roles are to be stopped
+   * @param ended is called when the roles are to be stopped
    */
   public CompactRole(ImmutableList<String> roles, Consumer<Ending> ended) {
     this.roles = roles;

@@ -9,7 +9,7 @@ final class Leave {
 
   private Leave() {}
 
-  /** Hears how it went. */
+  /** Receives the result of the request to leave. */
   interface Outcome {
 
     void ended(boolean left, String reason);

@@ -16,7 +16,7 @@ import java.util.logging.Level;
  */
 final class MachineRestart {
 
-  /** What the kernel's {@code sysrq-trigger} understands as a restart. */
+  /** The command that makes the kernel's {@code sysrq-trigger} restart the machine. */
   private static final String RESTART = "b";
 
   private MachineRestart() {}

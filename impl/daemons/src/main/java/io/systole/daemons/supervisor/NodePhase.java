@@ -1,7 +1,7 @@
 package io.systole.daemons.supervisor;
 
 /**
- * What the supervisor is after.
+ * The phases of a supervisor.
  *
  * <pre>
  *   UP ── StopAsked, another build ──> LEAVING ── LeaveEnded, too late ──> STOPPING ──> ENDED

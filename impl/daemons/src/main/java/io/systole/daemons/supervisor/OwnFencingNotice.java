@@ -19,7 +19,7 @@ record OwnFencingNotice(boolean panic, String reason) {
         new RoleLink.ReplyHandler() {
           @Override
           public void replied(Element answer) {
-            // What matters comes as an event.
+            // The relevant information arrives as an event.
           }
 
           @Override

@@ -4,8 +4,8 @@ package io.systole.daemons.supervisor;
  * How a role's process ended.
  *
  * @param how for the log
- * @param misconfigured whether it said that it can't work as it is configured, so that the next one
- *     would end the same way
+ * @param misconfigured whether it reported that it can't work as it is configured, so that the next
+ *     one would end the same way
  */
 public record RoleEnd(String how, boolean misconfigured) {
 

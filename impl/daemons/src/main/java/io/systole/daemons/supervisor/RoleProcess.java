@@ -140,7 +140,8 @@ final class RoleProcess implements NodeHost.Supervised {
       int end = stat.lastIndexOf(')');
       return end >= 0 && stat.startsWith(" Z", end + 1);
     } catch (IOException e) {
-      // It has ended, or this system has no such file and tells by other means.
+      // The process has ended, or this system has no such file and reports the state in another
+      // way.
       return false;
     }
   }

@@ -7,7 +7,7 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
- * What a supervisor asks its roles again and again.
+ * The periodic requests of a supervisor to its roles.
  *
  * @param told takes an event and its name
  * @param now the supervisor's clock, in milliseconds

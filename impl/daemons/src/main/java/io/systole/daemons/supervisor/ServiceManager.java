@@ -17,8 +17,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The service manager that started this process, told how it does by datagrams (see sd_notify(3)).
- * The JDK has no Unix domain sockets for datagrams, so the C library is asked.
+ * The service manager that started this process. It receives status reports as datagrams (see
+ * sd_notify(3)). The JDK has no Unix domain datagram sockets, so this class calls the C library.
  */
 final class ServiceManager {
 
@@ -87,7 +87,7 @@ final class ServiceManager {
   }
 
   /**
-   * Tells it something.
+   * Sends a status report.
    *
    * @throws IOException if it does not listen
    */

@@ -5,7 +5,7 @@ package io.systole.daemons.supervisor;
  * SupervisorState#awake()}.
  *
  * @param pid the process's id, 0 if there is none
- * @param build of the process, empty until it has told
+ * @param build of the process, empty until it has reported it
  * @param since when the phase began; for a resting role, when its rest ends
  * @param heard when it last answered
  * @param failures how often in a row it ended soon after its start

@@ -3,7 +3,7 @@ package io.systole.daemons.supervisor;
 import com.google.common.collect.ImmutableList;
 import io.systole.kernel.Step;
 
-/** What the passing of time alone makes a supervisor do. */
+/** The supervisor's reactions to the passing of time. */
 final class SupervisorClock {
 
   private SupervisorClock() {}

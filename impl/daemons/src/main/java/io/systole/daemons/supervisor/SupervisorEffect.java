@@ -1,6 +1,6 @@
 package io.systole.daemons.supervisor;
 
-/** What a supervisor has done. */
+/** The commands of a supervisor to its shell. */
 public sealed interface SupervisorEffect {
 
   /** Look whether a process of the role is alive; ends in {@code Found} or {@code Missed}. */
@@ -45,7 +45,7 @@ public sealed interface SupervisorEffect {
   /** Have the watchdog count no more. */
   record DisarmWatchdog() implements SupervisorEffect {}
 
-  /** Tell the administrator. */
+  /** Log a message for the administrator. */
   record Report(boolean alarming, String text) implements SupervisorEffect {}
 
   /** All processes have ended, and so does the supervisor. */

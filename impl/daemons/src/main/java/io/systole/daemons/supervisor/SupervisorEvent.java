@@ -1,6 +1,6 @@
 package io.systole.daemons.supervisor;
 
-/** What a supervisor hears. */
+/** The inputs of a supervisor. */
 public sealed interface SupervisorEvent {
 
   /** When it happened, in milliseconds of a clock that never goes back. */
@@ -56,7 +56,7 @@ public sealed interface SupervisorEvent {
    */
   record LeaveEnded(boolean left, String reason, long now) implements SupervisorEvent {}
 
-  /** The executor runs no operation any more, or does not say so. */
+  /** The executor runs no more operations, or does not answer. */
   record Finished(String role, long pid, long now) implements SupervisorEvent {}
 
   /**
@@ -66,7 +66,7 @@ public sealed interface SupervisorEvent {
    */
   record FencedAlive(boolean panic, String reason, long now) implements SupervisorEvent {}
 
-  /** The controller has told whether its view of the cluster is quorate. */
+  /** The controller has reported whether its view of the cluster is quorate. */
   record QuorumTold(boolean quorate, long now) implements SupervisorEvent {}
 
   /**

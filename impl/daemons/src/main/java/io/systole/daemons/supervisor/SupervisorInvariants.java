@@ -7,7 +7,7 @@ import io.systole.kernel.Invariants;
 import java.util.HashSet;
 import java.util.Set;
 
-/** What is true of every state of a supervisor. */
+/** The invariants of a supervisor. */
 public final class SupervisorInvariants {
 
   public static final Invariants<SupervisorState> ALL =

@@ -41,7 +41,10 @@ public record SupervisorLimits(
 
   private static final long LONGEST_TICK = 1_000;
 
-  /** A look also tells the service manager that the supervisor lives. */
+  /**
+   * The longest interval between checks. Each check also signals to the service manager that the
+   * supervisor is alive.
+   */
   static final long LONGEST_CALM = 10_000;
 
   /** The rests keep a role that cannot start below the restarts per minute for ever. */

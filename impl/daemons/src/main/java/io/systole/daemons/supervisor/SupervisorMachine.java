@@ -14,12 +14,12 @@ import java.util.function.BiFunction;
  * pauses if it ends again soon. One that does not answer is killed first. When roles fail too
  * often, when one can't work as it is configured, or when their program was replaced, all of them
  * end: a node with half of its roles, or with roles of two builds, is worse than one that its peers
- * see as lost. {@link NodeLifecycle#renew} says what becomes of the resources while the roles are
- * replaced.
+ * see as lost. {@link NodeLifecycle#renew} defines what becomes of the resources while the roles
+ * are replaced.
  *
  * <p>A node that the cluster counts as fenced ends at once: its roles are killed without being
  * asked first, and whoever carries out {@link SupervisorEffect.End} with {@link Ending#FENCED} ends
- * the resources. When the node's watchdog is fed is said by {@link WatchdogRules}.
+ * the resources. {@link WatchdogRules} decides when the node's watchdog is fed.
  */
 public final class SupervisorMachine
     implements Machine<SupervisorState, SupervisorEvent, SupervisorEffect> {

@@ -31,7 +31,7 @@ final class SupervisorReport {
     return report.build();
   }
 
-  /** What {@code systemctl status} shows. */
+  /** Returns the line that {@code systemctl status} shows. */
   static String line(SupervisorState state) {
     String troubles =
         state.roles().stream()

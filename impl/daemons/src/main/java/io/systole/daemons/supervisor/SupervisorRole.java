@@ -40,7 +40,7 @@ public final class SupervisorRole implements Role {
   private volatile boolean stopAsked;
   private volatile @Nullable Begun begun;
 
-  /** What there is once the role was started. */
+  /** The parts that exist once the role has started. */
   private record Begun(
       RoleContext context,
       NodeHost host,
@@ -157,7 +157,7 @@ public final class SupervisorRole implements Role {
     }
   }
 
-  /** Nobody tells of the end of a process that is no child of ours. */
+  /** Polls an adopted process, because the kernel reports only the end of child processes. */
   private void lookAfter(String role, Supervised process) {
     if (!process.isChild() && !process.isAlive()) {
       exited(role, process, RoleEnd.of("it is gone"));
@@ -173,7 +173,10 @@ public final class SupervisorRole implements Role {
     planLook();
   }
 
-  /** Nobody would tell of the end of a process without a link, so that is not calm. */
+  /**
+   * Plans the next check. It comes at the next tick while a process has no link, because nothing
+   * would report its end.
+   */
   private void planLook() {
     long tick = state().limits().tick();
     boolean linked = ready && Iterables.all(links.values(), RoleLink::isConnected);

@@ -6,7 +6,7 @@ import com.google.common.collect.Lists;
 import java.util.Optional;
 
 /**
- * What a supervisor knows.
+ * The state of a supervisor.
  *
  * @param limits as configured
  * @param build the build that the supervisor itself runs
