@@ -11,7 +11,7 @@ public final class Image {
   private Image() {}
 
   /**
-   * The image's folder, which the launcher tells.
+   * Returns the image's folder, which the launcher passes as a system property.
    *
    * @throws IllegalStateException if this JVM was not started by the image's launcher
    */

@@ -4,7 +4,7 @@ import com.google.common.collect.ImmutableList;
 import io.systole.cib.SpellingSuggestions;
 import java.util.Collection;
 
-/** Says what somebody may have meant. */
+/** Suggests the names that a user may have meant. */
 public final class Suggestions {
 
   private static final int MAX_COUNT = 3;

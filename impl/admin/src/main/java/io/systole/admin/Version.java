@@ -2,7 +2,7 @@ package io.systole.admin;
 
 import io.systole.node.Builds;
 
-/** What this program is. */
+/** The version of this program. */
 public final class Version {
 
   /** The release of Pacemaker whose commands, schemas and feature set ours stand for. */

@@ -45,7 +45,7 @@ final class Failover {
     this.chronicle = new Chronicle(terminal);
   }
 
-  /** Runs it and tells whether everything went as it must. */
+  /** Runs the demonstration. Returns whether it succeeded. */
   boolean run() throws IOException, InterruptedException, AdminException {
     startAll();
     try (ServiceClient users = new ServiceClient(layout.serviceUrl())) {
@@ -100,7 +100,7 @@ final class Failover {
     }
   }
 
-  /** Tells when a node was fenced. */
+  /** Returns a future with the time at which the node was fenced. */
   private Future<Long> watchFencing(ClusterClient client, String node) throws AdminException {
     CompletableFuture<Long> fenced = new CompletableFuture<>();
     client.watchFencing(result -> {
@@ -114,7 +114,9 @@ final class Failover {
     return fenced;
   }
 
-  /** Tells when another node than the lost one answered the service's users. */
+  /**
+   * Returns a future with the time at which a node other than the lost one first served a request.
+   */
   private Future<Long> watchService(ServiceClient users, String node, long lost) {
     return users
         .expectOutage(node, lost)
@@ -201,7 +203,7 @@ final class Failover {
     terminal.line("");
   }
 
-  /** Waits for the moment of an event, or ends the demonstration and says what did not happen. */
+  /** Waits for an event and returns its time. On timeout it fails and names the missing event. */
   private long await(Future<Long> moment, String otherwise)
       throws InterruptedException, AdminException {
     try {

@@ -44,21 +44,21 @@ public enum ExitCode {
   DISCONNECTED(102),
   /** The change is for an older state than there is. */
   OLD(103),
-  /** What was named does not exist. */
+  /** The named object does not exist. */
   NO_SUCH(105),
   /** The cluster does not have quorum. */
   NO_QUORUM(106),
   /** It could do harm, and was not forced. */
   UNSAFE(107),
-  /** What is to be made is there. */
+  /** The object to create exists already. */
   EXISTS(108),
   /** Several things are meant where one has to be. */
   MULTIPLE(109),
-  /** What is asked about is over. */
+  /** The rule has expired. */
   EXPIRED(110),
-  /** What is asked about is still to come. */
+  /** The rule is not yet in effect. */
   NOT_YET_IN_EFFECT(111),
-  /** What is asked about is not so. */
+  /** The rule is not satisfied. */
   UNSATISFIED(113),
   /** It took too long. */
   TIMEOUT(124),

@@ -12,13 +12,13 @@ import com.google.errorprone.annotations.Immutable;
 @Immutable
 public record ResultCode(int number, String name, String description) {
 
-  /** What a number is: the same one means something else in each family. */
+  /** The families of codes. One number has a different meaning in each. */
   public enum Family {
     /** The exit status of a command. */
     EXIT(EXIT_CODES, "CRM_EX_UNKNOWN", "Unknown exit status"),
-    /** What a function of Pacemaker returns: below 0 its own errors, above 0 the system's. */
+    /** The return codes of Pacemaker's functions: its own errors below 0, the system's above 0. */
     RETURN(RETURN_CODES + SYSTEM_ERRORS, "Unknown", "Error"),
-    /** What its older functions return, which have their own errors above 200. */
+    /** The return codes of its older functions, which have their own errors above 200. */
     LEGACY("0 pcmk_rc_ok OK\n" + SYSTEM_ERRORS + LEGACY_CODES, "Unknown", "Error");
 
     private final ImmutableSortedMap<Integer, ResultCode> codes;
@@ -36,7 +36,7 @@ public record ResultCode(int number, String name, String description) {
       return codes.values();
     }
 
-    /** The one of this number; where there is none, one that says so. */
+    /** Returns the code with this number, or a placeholder for an unknown number. */
     public ResultCode of(int number) {
       int known = this == LEGACY ? Math.abs(number) : number;
       ResultCode code = codes.get(known);
@@ -44,7 +44,7 @@ public record ResultCode(int number, String name, String description) {
     }
 
     private String unknown(int number) {
-      // As the C library says of an error that the system does not have.
+      // The C library uses this text for an unknown error number.
       return this != EXIT && number > 0 ? "Unknown error " + number : unknownDescription;
     }
   }

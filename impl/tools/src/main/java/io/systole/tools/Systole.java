@@ -51,7 +51,7 @@ public final class Systole {
     return tool.run(List.of("status", "--config", config));
   }
 
-  /** Runs one command line; whatever goes wrong is told on the terminal. */
+  /** Runs one command line, and prints any error on the terminal. */
   ExitCode run(List<String> args) {
     try {
       return dispatch(args);

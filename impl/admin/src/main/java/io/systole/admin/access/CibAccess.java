@@ -21,7 +21,7 @@ public interface CibAccess {
   /** Answers {@code <query>}. */
   Element query(Element query) throws AdminException;
 
-  /** Makes {@code <change>} and tells the version that results. */
+  /** Applies a {@code <change>} and returns the resulting version. */
   Element change(Element change) throws AdminException;
 
   /** Merges a fragment into a section. It may be applied twice, so it must count nothing up. */

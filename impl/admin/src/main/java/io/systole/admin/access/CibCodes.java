@@ -6,7 +6,7 @@ import io.systole.cib.EditFault;
 /** The kind of failure for each refusal of a change. */
 public final class CibCodes {
 
-  /** What the codes of the CIB manager's answers begin with that say that an edit can't be made. */
+  /** The prefix of the CIB manager's error codes which mean that an edit is impossible. */
   private static final String EDIT_FAULT = "edit-";
 
   private CibCodes() {}

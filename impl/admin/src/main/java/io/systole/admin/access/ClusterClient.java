@@ -24,7 +24,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/** What a tool asks of the daemons of one node. Connections are made when they are needed. */
+/** A client for the daemons of one node. It connects on demand. */
 public final class ClusterClient implements AutoCloseable {
 
   /** No agent takes longer; its own timeout ends it before. */
@@ -33,7 +33,7 @@ public final class ClusterClient implements AutoCloseable {
   /** How long a change waits for the nodes to agree on one CIB. */
   private static final Duration AGREEMENT = Duration.ofSeconds(30);
 
-  /** How long a change waits for a fencing, unless the command says otherwise. */
+  /** How long a change waits for a fencing, unless the command sets another timeout. */
   private static final Duration FENCING = Duration.ofSeconds(45);
 
   /** The variable that asks for compressed messages. */
@@ -83,8 +83,8 @@ public final class ClusterClient implements AutoCloseable {
   }
 
   /**
-   * Makes a change and tells what came of it. While the nodes are agreeing on one CIB, as they do
-   * for a moment after each change of membership, it waits. It also waits for a fencing that has to
+   * Makes a change and returns the result. While the nodes are agreeing on one CIB, as they do for
+   * a moment after each change of membership, it waits. It also waits for a fencing that has to
    * come first.
    */
   public Element change(Element change) throws AdminException {
@@ -216,8 +216,8 @@ public final class ClusterClient implements AutoCloseable {
   }
 
   /**
-   * Has a node fenced. After a success it waits until the other nodes have heard of it, which is
-   * when they have noticed the loss of the node.
+   * Has a node fenced. After a success it waits until the other nodes have received the result,
+   * which is when they have noticed the loss of the node.
    */
   public Element fenceKnownToAll(Element request) throws AdminException {
     BlockingQueue<String> known = new LinkedBlockingQueue<>();
@@ -231,7 +231,10 @@ public final class ClusterClient implements AutoCloseable {
     }
   }
 
-  /** A success stands, also if the fencer ends or the others do not hear of it in time. */
+  /**
+   * Waits for the result to be delivered. A success stays valid if the fencer ends or the wait
+   * times out.
+   */
   private static void awaitId(BlockingQueue<String> known, String wanted) {
     long deadline = System.nanoTime() + AGREEMENT.toNanos();
     try {
@@ -256,13 +259,13 @@ public final class ClusterClient implements AutoCloseable {
     }
   }
 
-  /** What the scheduler would have done now, with this CIB. */
+  /** Asks the scheduler for the plan that it would make now for this CIB. */
   public Element schedule(Element cib) throws AdminException {
     String now = Long.toString(Instant.now().getEpochSecond());
     return request("scheduler", Element.of("schedule", "now", now).plus(cib));
   }
 
-  /** What the fencer remembers. */
+  /** Returns the fencer's history. */
   public Element fenceHistory() throws AdminException {
     return request("fencer", Element.of("fence-history"));
   }
@@ -289,7 +292,7 @@ public final class ClusterClient implements AutoCloseable {
     request("attributes", Element.of("update", "node", node, "name", name));
   }
 
-  /** Who coordinates, in which epoch, and how far each node has joined. */
+  /** Returns the DC, its epoch, and the join phase of each node. */
   public Element controllerState() throws AdminException {
     return request("controller", Element.of("controller-state"));
   }
@@ -325,7 +328,7 @@ public final class ClusterClient implements AutoCloseable {
     return Long.parseLong(request("supervisor", Element.of("ping")).attribute("pid", "0"));
   }
 
-  /** Asks the node to stop in order. Returns as soon as the supervisor has heard. */
+  /** Asks the node to stop in order. Returns as soon as the supervisor has accepted the request. */
   public void stopNode() throws AdminException {
     request("supervisor", Element.of("stop"));
   }

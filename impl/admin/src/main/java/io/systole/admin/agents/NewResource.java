@@ -66,7 +66,7 @@ public record NewResource(String id, AgentName agent, AgentMetadata metadata) {
             .orElse(INTERVAL);
     operations.child(operation("monitor", interval));
     if (promotable) {
-      // The monitors of two roles are told apart by their intervals.
+      // The monitors of two roles must have different intervals.
       String other = interval.matches("9s?") ? "8s" : "9s";
       operations.child(
           operation("monitor", other)

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** What {@code corosync.conf} alone shows. */
+/** The checks that need only {@code corosync.conf}. */
 record CorosyncChecks(CorosyncConf conf, Findings out) {
   /** Below this a busy machine is taken for a lost one. */
   private static final int SHORT_TOKEN_MILLIS = 500;

@@ -17,11 +17,11 @@ import java.util.stream.Stream;
 
 /** Whether the configuration can fence each node in time. */
 record FencingChecks(ClusterState cluster, Findings out) {
-  /** What the providers ask for, in seconds. */
+  /** The timeouts that the cloud providers recommend, in seconds. */
   private static final ImmutableMap<String, Integer> CLOUDS =
       ImmutableMap.of("fence_azure_arm", 900, "fence_aws", 600, "fence_gce", 300);
 
-  /** What the running fencer knows. */
+  /** Queries to the running fencer. */
   interface Fencer {
     boolean canFence(String node) throws AdminException;
 

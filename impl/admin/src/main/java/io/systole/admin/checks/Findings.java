@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** What the checks of one node, or of the cluster as a whole, have found. */
+/** The findings for one node, or for the cluster as a whole. */
 final class Findings {
   private final Set<Element> parts = new LinkedHashSet<>();
 

@@ -17,7 +17,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** What the CIB shows of nodes, resources and constraints. */
+/** The checks of the nodes, resources and constraints in the CIB. */
 record ResourceChecks(ClusterState cluster, Findings out) {
   void check(List<CorosyncConf.Node> nodes) {
     Set<String> ofCorosync =

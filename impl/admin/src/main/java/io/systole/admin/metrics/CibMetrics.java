@@ -22,7 +22,7 @@ import java.time.format.DateTimeParseException;
 import java.util.Locale;
 import java.util.Optional;
 
-/** What the CIB says, under the names of {@code ha_cluster_exporter}. */
+/** The metrics from the CIB, with the names of {@code ha_cluster_exporter}. */
 record CibMetrics(ClusterState cluster, Exposition out) {
   private static final String PREFIX = "ha_cluster_pacemaker_";
   private static final ImmutableList<String> OF_NODES =

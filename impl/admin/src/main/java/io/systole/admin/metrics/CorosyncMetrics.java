@@ -20,7 +20,10 @@ final class CorosyncMetrics {
 
   private CorosyncMetrics() {}
 
-  /** Writes what the output of {@link #SCRIPT} says; false if Corosync has not answered. */
+  /**
+   * Writes the metrics from the output of {@link #SCRIPT}. Returns false if Corosync has not
+   * answered.
+   */
   static boolean write(String output, Exposition out) {
     Matcher ring = RING.matcher(output);
     if (!ring.find()) {

@@ -60,12 +60,12 @@ public final class DeviceTests {
     this.progress = progress;
   }
 
-  /** What each node could use, whether it answers or not. */
+  /** Returns the devices that each node could use, whether they answer or not. */
   public ImmutableSortedMap<NodeName, ImmutableList<Offer>> offers() {
     return ImmutableSortedMap.copyOf(offers);
   }
 
-  /** What each node could use that has answered. */
+  /** Returns the devices that each node could use and that have answered. */
   public ImmutableSortedMap<NodeName, ImmutableList<Offer>> working() {
     TreeMap<NodeName, ImmutableList<Offer>> working = new TreeMap<>();
     offers.forEach((node, all) ->

@@ -32,7 +32,7 @@ public record Drain(Session session, String node, Duration limit) {
   public static final Duration DEFAULT_LIMIT = Duration.ofMinutes(10);
 
   /**
-   * What it means to take the node down.
+   * The consequences of taking the node down.
    *
    * @param obstacles why that must not be done now
    */

@@ -101,7 +101,7 @@ final class SettledCluster {
     return equipment;
   }
 
-  /** As long as the history says, where it does. */
+  /** Returns the duration of an action: the one in the history, or else a default. */
   long millis(Element action) {
     return action.is("rsc_op")
         ? recorded.getOrDefault(action.attribute("operation_key", ""), OPERATION_MILLIS)

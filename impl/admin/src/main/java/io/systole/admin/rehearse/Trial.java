@@ -39,7 +39,7 @@ final class Trial implements Playthrough.Conditions {
   private long noticedMillis;
 
   /**
-   * What the last failure has done.
+   * The effect of the last failure.
    *
    * @param stopped the services that worked at first and do not now
    * @param outages how long each of the others was down, if at all, in milliseconds

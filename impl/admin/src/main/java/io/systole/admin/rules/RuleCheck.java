@@ -27,7 +27,7 @@ public final class RuleCheck {
   private final Element cib;
   private final ClusterState cluster;
 
-  /** What a question names beside the rule. */
+  /** The node, resource and operation for which the rule is evaluated. */
   public record Asked(
       Optional<Node> node, Optional<Resource> resource, Optional<RuleInput.Operation> operation) {
 

@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The state of a cluster as its CIB tells it, ready to be shown.
+ * The state of a cluster according to its CIB, ready to be shown.
  *
  * @param version the CIB's version, three numbers with dots between
  * @param maintenanceMode whether the cluster option of that name is set
@@ -32,7 +32,7 @@ public record ClusterStatus(
     ImmutableList<Failure> failures,
     ImmutableList<FenceDeviceTest> deviceTests) {
 
-  /** What can be said of a node in one word. */
+  /** The condition of a node, in one word. */
   public enum Condition {
     ONLINE("online"),
     STANDBY("standby"),
@@ -100,7 +100,7 @@ public record ClusterStatus(
     }
   }
 
-  /** What a resource is where it is active. */
+  /** The role of a resource on a node where it is active. */
   public enum Role {
     STARTED("Started"),
     PROMOTED("Promoted"),

@@ -26,7 +26,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What speaks against changing the manager of a cluster, as far as its CIB shows it. */
+/** Finds the obstacles to changing the manager of a cluster, as far as its CIB shows them. */
 public final class TakeoverChecks {
   private TakeoverChecks() {}
 
@@ -68,12 +68,12 @@ public final class TakeoverChecks {
     return found;
   }
 
-  /** What the scheduler would do without maintenance. */
+  /** Returns the changes that the scheduler would make without maintenance. */
   public static List<String> plan(Element cib) {
     return changes(thawed(cib));
   }
 
-  /** What the scheduler would do besides connecting to remote nodes. */
+  /** Returns the changes that the scheduler would make besides connecting to remote nodes. */
   static List<String> planOfConnecting(Element cib) {
     return changes(RemoteHandover.connecting(cib));
   }
@@ -92,7 +92,7 @@ public final class TakeoverChecks {
         .toList();
   }
 
-  /** What the new manager has found to be different, or would change. */
+  /** Returns the differences that the new manager has found, and the changes that it would make. */
   static List<String> differences(Element before, Element after) {
     List<String> found = new ArrayList<>(plan(after));
     Sets.difference(places(before), places(after))

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * What is to be said of one file.
+ * The result of verifying one file.
  *
  * @param file as it was named, or {@code -} for standard input
  * @param schema that the document asks for; empty if it is none that could be read
@@ -45,7 +45,7 @@ public record Verdict(String file, String schema, ImmutableList<Finding> finding
     String schema = document.attribute("validate-with", "");
     ImmutableList<Finding> byGrammar = CibSchemas.shared().judge(document);
     if (schemaOnly || byGrammar.stream().anyMatch(Finding::isError)) {
-      // Of what is not a CIB no more can be said.
+      // The other checks need a valid CIB.
       return new Verdict(file, schema, byGrammar);
     }
     return new Verdict(

@@ -133,7 +133,9 @@ public final class CibCommands {
     }
   }
 
-  /** A document that is a section, or the whole, says itself where it belongs. */
+  /**
+   * Returns the section that a document's root element names. A whole CIB gives the empty string.
+   */
   public static String sectionOf(Element document) {
     return switch (document.name()) {
       case "cib" -> "";
@@ -173,7 +175,7 @@ public final class CibCommands {
         "Nothing was changed.");
   }
 
-  /** What lies in a file, or comes from standard input, but for what is too much for a CIB. */
+  /** Reads a file or standard input, up to one byte more than the size limit of a CIB. */
   static byte[] bytes(String file) throws AdminException {
     try (InputStream in = InputFiles.open(file)) {
       return in.readNBytes(XmlLimits.FILE.maxBytes() + 1);

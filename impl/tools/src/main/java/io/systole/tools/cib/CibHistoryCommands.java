@@ -152,7 +152,7 @@ final class CibHistoryCommands {
       return ExitCode.OK;
     }
 
-    /** What was, with the version of what is: the change itself raises it. */
+    /** Returns the old CIB with the current version. The change itself then raises the version. */
     private static Element newAs(Element now, Element then) {
       return then.with("admin_epoch", now.attribute("admin_epoch", "0"))
           .with("epoch", now.attribute("epoch", "0"))

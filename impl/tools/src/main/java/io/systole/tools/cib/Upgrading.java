@@ -14,7 +14,7 @@ import java.nio.file.Path;
 import java.util.Objects;
 import java.util.stream.Collectors;
 
-/** What the commands that upgrade have in common. */
+/** The shared code of the commands that upgrade a CIB. */
 public final class Upgrading {
 
   private Upgrading() {}
@@ -35,7 +35,7 @@ public final class Upgrading {
         e.findings().stream().map(Finding::toString).collect(Collectors.joining("\n  ")));
   }
 
-  /** Tells every change as a line of progress, so that the result alone goes to a pipe. */
+  /** Prints every change to standard error, so that only the result goes to a pipe. */
   public static void tell(Upgraded upgraded, Terminal terminal) {
     for (Upgraded.Change change : upgraded.changes()) {
       terminal.err().println(change.text());

@@ -7,7 +7,7 @@ import io.systole.protocol.fencing.FencingPreview.Level;
 import io.systole.protocol.fencing.FencingPreview.Order;
 import java.time.Duration;
 
-/** Says in words what a fencing operation would do. */
+/** Describes the steps that a fencing operation would take. */
 final class FencePlanText {
 
   private final String target;

@@ -172,7 +172,9 @@ final class FenceTestCommand implements Command {
     return others;
   }
 
-  /** Says what would happen, and tells whether devices that have answered suffice. */
+  /**
+   * Prints the plan for a fencing. Returns whether the devices that have answered are sufficient.
+   */
   private static boolean explain(Context context, DeviceTests tests, Aim aim) {
     context.terminal().line("");
     context.terminal().line("If " + aim.target() + " had to be fenced now:");

@@ -1,4 +1,4 @@
-/** What the options of a configuration mean. */
+/** The commands for the options of a configuration. */
 @NullMarked
 package io.systole.tools.options;
 

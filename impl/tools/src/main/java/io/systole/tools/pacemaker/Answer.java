@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.apache.commons.cli.CommandLine;
 
-/** What a command answers, as lines for a person or as elements for a program. */
+/** The output of a command, as lines of text or as XML elements. */
 public final class Answer {
 
   private final Context context;

@@ -15,7 +15,7 @@ import java.util.Map;
 final class CheckOutput {
   private CheckOutput() {}
 
-  /** What several nodes have found is printed once. */
+  /** Prints the findings. One that several nodes share is printed once. */
   static void text(Element checks, Terminal terminal) {
     Map<Element, List<String>> places = new LinkedHashMap<>();
     for (Element scope : checks.children()) {

@@ -1,4 +1,4 @@
-/** What happened on all nodes in a span of time: as a timeline, or as an archive. */
+/** The events on all nodes in a span of time, as a timeline or as an archive. */
 @NullMarked
 package io.systole.tools.report;
 

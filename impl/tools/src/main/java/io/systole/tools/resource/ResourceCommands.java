@@ -35,7 +35,7 @@ public final class ResourceCommands {
         new Cleanup());
   }
 
-  /** Finds a resource of the CIB or says which there are. */
+  /** Finds a resource in the CIB. If it is missing, the error suggests existing ones. */
   static Element resource(Context context, Element cib, String id) throws AdminException {
     Optional<Element> found = CibFragments.resource(cib, id);
     if (found.isEmpty()) {

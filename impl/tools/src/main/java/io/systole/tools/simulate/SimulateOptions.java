@@ -85,10 +85,10 @@ final class SimulateOptions {
     flag("a", "all-actions", "Draw actions as well that nothing asks for.");
   }
 
-  // What is asked for
+  // The request
 
   /**
-   * What the options ask for.
+   * Builds the request from the options.
    *
    * @param words the command line as it was given
    */

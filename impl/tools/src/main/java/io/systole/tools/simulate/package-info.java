@@ -1,4 +1,4 @@
-/** What a cluster would do: whole suites in one process, and {@code crm_simulate}. */
+/** Simulates a cluster: whole suites in one process, and {@code crm_simulate}. */
 @NullMarked
 package io.systole.tools.simulate;
 

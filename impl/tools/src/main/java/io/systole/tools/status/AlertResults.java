@@ -35,7 +35,7 @@ final class AlertResults {
                   .thenComparing(result -> result.attribute("recipient", "")))
           .collect(ImmutableList.toImmutableList());
     } catch (AdminException e) {
-      // The rest of the status is known, and says whether the node takes part.
+      // The rest of the status is known, and shows whether the node takes part.
       return ImmutableList.of();
     }
   }

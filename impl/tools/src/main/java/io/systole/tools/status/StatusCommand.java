@@ -79,7 +79,10 @@ public final class StatusCommand implements Command {
     return ExitCode.OK;
   }
 
-  /** Corosync admits whom it has in its own list; others than root are not told. */
+  /**
+   * Returns the rejected nodes of the embedded engine. Corosync checks its own node list, and only
+   * root may ask.
+   */
   private static ImmutableList<String> strangers(Context context) {
     try {
       return context.configuration().engine().type() == EngineType.JGROUPS

@@ -16,7 +16,7 @@ import org.apache.commons.cli.Options;
 /** {@code systole trace diagram}: a trace as a picture. */
 public final class DiagramCommand implements Command {
 
-  /** What has more rows nobody can read. */
+  /** A diagram with more rows is unreadable. */
   private static final int MAX_STEPS = 2000;
 
   @Override

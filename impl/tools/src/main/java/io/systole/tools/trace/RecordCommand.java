@@ -84,7 +84,7 @@ public final class RecordCommand implements Command {
     return ExitCode.OK;
   }
 
-  /** What is found in the traces of all processes below a folder, as one. */
+  /** Reads the traces of all processes below a folder as one trace. */
   public static TraceReport soFar(Path folder) throws AdminException {
     return TraceReader.read(TraceFiles.of(ImmutableList.of(folder.toString())).soFar());
   }

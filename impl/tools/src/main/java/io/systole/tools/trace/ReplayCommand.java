@@ -26,7 +26,7 @@ public final class ReplayCommand implements Command {
   private static final Option WHOLE =
       Option.builder().longOpt("whole").desc("Do not shorten long values.").get();
 
-  /** What is longer is cut, unless all is asked for. */
+  /** Longer text is cut, unless the full output is requested. */
   private static final int LONGEST = 160;
 
   @Override

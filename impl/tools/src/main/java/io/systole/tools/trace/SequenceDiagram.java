@@ -131,7 +131,7 @@ final class SequenceDiagram {
     }
   }
 
-  /** What a pointer that rests on the step tells. */
+  /** Returns the tooltip of a step. */
   private static Element title(TraceStep step) {
     return Element.builder("title")
         .text(step.who() + " " + step.action() + " " + TraceStep.brief(step.args()))

@@ -135,7 +135,7 @@ public final class ValidateCommand implements Command {
       good &= verdict.isGood();
       verdicts.add(verdict);
     }
-    // What is wrong by itself is not made better by the others.
+    // Merge the traces only if each is valid by itself.
     if (together && good) {
       verdicts.add(new Verdict("all together", TraceReader.read(files.merged())));
     }

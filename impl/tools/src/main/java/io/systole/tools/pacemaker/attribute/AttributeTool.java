@@ -73,7 +73,7 @@ public final class AttributeTool implements PacemakerCommand {
   }
 
   /**
-   * What is asked for.
+   * The attribute that a command refers to.
    *
    * @param names whether a pair's name is meant
    * @param name what a new one is called

@@ -138,7 +138,7 @@ public final class CibTool implements PacemakerCommand {
       case "md5-sum" -> digest(answer, stored(document(line)));
       case "md5-sum-versioned" -> {
         Element document = document(line);
-        // What says no version is summed in the oldest way.
+        // A document without a feature set uses the oldest form of the digest.
         digest(answer, document.has("crm_feature_set") ? Xml.write(document) : stored(document));
       }
       case "erase" -> {
@@ -243,7 +243,10 @@ public final class CibTool implements PacemakerCommand {
     answer.add(sum, Element.of("md5-sum", "digest", sum));
   }
 
-  /** Every change is told; what was before is in the history ({@code systole cib log}). */
+  /**
+   * Upgrades the CIB and prints every change. The history keeps the old one ({@code systole cib
+   * log}).
+   */
   private static void upgrade(Context context, CommandLine line) throws AdminException {
     Element old = context.cib().query("");
     Upgraded upgraded = Upgrading.upgrade("the CIB", old);

@@ -79,7 +79,7 @@ public final class DiffTool implements PacemakerCommand {
     }
     answer.addDocument(
         "patchset", line.hasOption("cib") ? diff.with("digest", Documents.digest(after)) : diff);
-    // Pacemaker's scripts tell by the status whether two CIBs differ.
+    // Scripts for Pacemaker read from the exit status whether two CIBs differ.
     return answer.end(ExitCode.ERROR);
   }
 }

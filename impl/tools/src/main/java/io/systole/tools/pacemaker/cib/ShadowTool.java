@@ -24,7 +24,7 @@ import org.apache.commons.cli.Options;
 
 /**
  * {@code crm_shadow}: copies of the CIB to try changes on. No shell is started for a copy, as
- * Pacemaker's command does without {@code --batch}: it says which variable to set.
+ * Pacemaker's command does without {@code --batch}: it prints which variable to set.
  */
 public final class ShadowTool implements PacemakerCommand {
 

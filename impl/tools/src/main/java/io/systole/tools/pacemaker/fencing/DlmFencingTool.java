@@ -32,7 +32,7 @@ public final class DlmFencingTool implements PacemakerCommand {
   private static final int MAX_INPUT_BYTES = 1 << 16;
 
   /**
-   * What DLM asks for.
+   * A fencing request from DLM.
    *
    * @param node Corosync's id
    * @param failTime in seconds since 1970; without it no earlier fencing counts

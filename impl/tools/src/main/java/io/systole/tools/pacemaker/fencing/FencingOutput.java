@@ -14,7 +14,7 @@ import java.util.List;
  */
 record FencingOutput(Terminal terminal, String request, boolean xml) {
 
-  /** What a list is about: its title, and what one and several of its entries are called. */
+  /** The labels of a list: its title, and the singular and plural for its entries. */
   record Kind(String title, String one, String many) {
 
     String count(int size) {

@@ -24,7 +24,7 @@ import org.apache.commons.cli.Options;
 /** {@code stonith_admin}: fences by hand, and shows and changes what the fencer knows. */
 public final class FencingTool implements PacemakerCommand {
 
-  /** One of them is given. The others say how it is done. */
+  /** Exactly one of these options is given. The other options modify it. */
   private static final ImmutableList<String> COMMANDS =
       ImmutableList.of(
           "fence",

@@ -41,7 +41,7 @@ final class MonitorDaemon {
   private final MonitorDisplay display;
   private Optional<Set<AlertSource>> known = Optional.empty();
 
-  /** One result, and what tells it from another of the same kind. */
+  /** One result, with a key that distinguishes it from others of the same kind. */
   private record AlertSource(AlertEvent event, String run) {}
 
   MonitorDaemon(Context context, CommandLine line, MonitorDisplay display) {

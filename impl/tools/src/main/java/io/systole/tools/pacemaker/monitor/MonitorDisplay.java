@@ -30,7 +30,7 @@ import java.util.Optional;
 record MonitorDisplay(
     Format format, ClusterDisplay.Request request, MonitorPage page, String words) {
 
-  /** What there is to know of a running cluster beside its CIB. */
+  /** Collects the facts about a running cluster that are not in its CIB. */
   Source ofCluster(Context context) throws AdminException {
     boolean fencing = request.sections().stream().anyMatch(Section.FENCING::contains);
     return new Source(
@@ -40,7 +40,9 @@ record MonitorDisplay(
         ZoneId.systemDefault());
   }
 
-  /** Without its fencer a node can still tell the rest. */
+  /**
+   * Returns the fencing history, or empty if the fencer does not answer. The rest is still shown.
+   */
   private static Optional<ImmutableList<Element>> history(Context context) throws AdminException {
     try {
       return Optional.of(context.cluster().fenceHistory().children());
@@ -58,7 +60,7 @@ record MonitorDisplay(
     ExitCode code = ExitCode.OK;
     switch (format) {
       case NONE -> {
-        // The exit status alone tells whether there is a cluster.
+        // Only the exit status shows whether there is a cluster.
       }
       case TEXT -> {
         Bullets text = new Bullets();

@@ -15,7 +15,7 @@ import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Option;
 import org.apache.commons.cli.Options;
 
-/** What {@code crm_mon} is asked to show. */
+/** The display options of {@code crm_mon}. */
 final class MonitorOptions {
 
   /** The forms of the output. */
@@ -145,7 +145,7 @@ final class MonitorOptions {
       sections.remove(Section.TIMES);
     }
     readFencing();
-    // What is asked for last counts.
+    // The last option wins.
     for (Option option : line.getOptions()) {
       switch (option.getLongOpt()) {
         case "include" -> include(option.getValue());

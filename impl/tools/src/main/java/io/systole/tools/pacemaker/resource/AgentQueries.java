@@ -21,7 +21,7 @@ import java.util.List;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Options;
 
-/** What {@code crm_resource} tells of the agents of this machine. It needs no cluster. */
+/** The queries of {@code crm_resource} about this machine's agents. They need no cluster. */
 record AgentQueries(Context context, Answer answer) {
 
   static Options commands() {

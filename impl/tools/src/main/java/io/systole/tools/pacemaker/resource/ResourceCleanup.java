@@ -41,7 +41,7 @@ public final class ResourceCleanup {
   /** The paths of one change have a common budget. */
   private static final int PATHS_PER_CHANGE = 50;
 
-  /** What a probe may find that is no failure: running, stopped, promoted. */
+  /** The results of a probe that are not failures: running, stopped, promoted. */
   private static final ImmutableSet<Integer> FOUND = ImmutableSet.of(0, 7, 8);
 
   private final ResourceRequest request;

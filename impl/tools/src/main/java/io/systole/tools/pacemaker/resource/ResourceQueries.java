@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** What {@code crm_resource} shows of the state and the configuration of resources. */
+/** The queries of {@code crm_resource} about the state and configuration of resources. */
 record ResourceQueries(ResourceRequest request) {
 
   void list() {

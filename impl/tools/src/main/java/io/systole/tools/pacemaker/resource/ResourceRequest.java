@@ -84,7 +84,7 @@ record ResourceRequest(
     return instances().getFirst();
   }
 
-  /** The resource, for commands that can't tell the instances of a clone apart. */
+  /** Returns the resource, for commands that cannot address a single instance of a clone. */
   Resource wholeResource() throws AdminException {
     Resource resource = resource();
     if (!resource.configId().equals(line.getOptionValue("resource"))) {

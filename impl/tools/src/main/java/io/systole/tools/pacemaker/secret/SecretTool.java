@@ -34,7 +34,7 @@ public final class SecretTool implements PacemakerCommand {
   /** In the place of a value. */
   private static final String FROM_INPUT = "-";
 
-  /** What one command line is about. */
+  /** The subject of one command line. */
   private record Work(
       Context context,
       NodeConfiguration node,

@@ -91,7 +91,7 @@ final class TicketAnswers {
         : value;
   }
 
-  /** What is stored of a ticket, or of all of them. */
+  /** Prints the stored state of one ticket, or of all. */
   static ExitCode state(Answer answer, Tickets tickets, String id) throws AdminException {
     ImmutableList<Element> found =
         id.isEmpty()

@@ -23,7 +23,7 @@ import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Option;
 import org.apache.commons.cli.Options;
 
-/** {@code crm_ticket}: the tickets that say which site of several may run a resource. */
+/** {@code crm_ticket}: the tickets that decide which site of several may run a resource. */
 public final class TicketTool implements PacemakerCommand {
 
   private static final String GRANTED = "granted";

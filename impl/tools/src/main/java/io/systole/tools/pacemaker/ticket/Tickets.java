@@ -33,7 +33,7 @@ record Tickets(Element cib) {
     return all().stream().filter(ticket -> ticket.id().equals(id)).findFirst();
   }
 
-  /** What is stored of a ticket. */
+  /** Returns the stored state of a ticket. */
   Optional<Element> stored(String id) {
     return states().stream().filter(state -> state.id().equals(id)).findFirst();
   }
