@@ -28,6 +28,8 @@ class StyleTest {
   private static final ImmutableList<String> MAY_READ_SETS =
       ImmutableList.of(
           "/cib/resources/",
+          "/cib/configuration/",
+          "/admin/edits/",
           "/cib/check/Structure.java",
           "/protocol/controller/TransientAttributesWriter.java",
           "/protocol/controller/WatchdogFencing.java",

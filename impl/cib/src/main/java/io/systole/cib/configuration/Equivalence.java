@@ -1,0 +1,102 @@
+package io.systole.cib.configuration;
+
+import com.google.common.collect.ImmutableSet;
+import io.systole.cib.resources.SetKind;
+import io.systole.xml.Element;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * Decides whether two elements of a configuration have the same effect. The ids of pairs, sets,
+ * operations and rules do not count unless something refers to them, nor does the order of pairs.
+ */
+public final class Equivalence {
+
+  private static final ImmutableSet<String> SETS =
+      Stream.of(SetKind.values()).map(SetKind::tag).collect(ImmutableSet.toImmutableSet());
+
+  private static final ImmutableSet<String> ANONYMOUS =
+      ImmutableSet.of(
+          "nvpair",
+          "op",
+          "operations",
+          "rule",
+          "expression",
+          "date_expression",
+          "date_spec",
+          "duration",
+          "rsc_expression",
+          "op_expression",
+          "resource_set",
+          "recipient",
+          "node");
+
+  private static final ImmutableSet<String> RESOURCES =
+      ImmutableSet.of("primitive", "group", "clone", "master", "bundle", "template");
+
+  private final Set<String> referenced = new TreeSet<>();
+
+  /** An id counts if one of these configurations refers to it. */
+  public Equivalence(Element... configurations) {
+    Stream.of(configurations)
+        .flatMap(Element::descendants)
+        .flatMap(element ->
+            element.attribute("id-ref").or(() -> element.attribute("reference")).stream())
+        .forEach(referenced::add);
+  }
+
+  public boolean same(Element one, Element other) {
+    return one.equals(other) || essence(one).equals(essence(other));
+  }
+
+  /** The element without anything that has no effect. */
+  Element essence(Element element) {
+    return essence(element, false);
+  }
+
+  /** The id orders a set among its siblings of the same kind. */
+  private Element essence(Element element, boolean hasSibling) {
+    List<Element> children = element.children().stream().filter(child -> !isEmpty(child)).toList();
+    Set<String> kinds = new TreeSet<>();
+    Set<String> repeated = new TreeSet<>();
+    children.stream().map(Element::name).filter(kind -> !kinds.add(kind)).forEach(repeated::add);
+    boolean anonymous =
+        ANONYMOUS.contains(element.name())
+            ? !element.is("node") || element.has("uname")
+            : isSet(element) && !hasSibling;
+    Element bare =
+        anonymous && !referenced.contains(element.id()) ? element.without("id") : element;
+    return bare.withChildren(
+        children.stream()
+            .map(child -> essence(child, repeated.contains(child.name())))
+            .sorted(Comparator.comparing(child -> sortKey(element, child)))
+            .toList());
+  }
+
+  /** The sort is stable, so members, operations and sets of one kind keep their order. */
+  private static String sortKey(Element parent, Element child) {
+    if (parent.is("rule") || isResource(child)) {
+      return "";
+    }
+    return child.is("nvpair") ? "nvpair " + child.attribute("name", "") : child.name();
+  }
+
+  /** Whether it is a set or a list of operations without content, to which nothing refers. */
+  boolean isEmpty(Element element) {
+    return (isSet(element) || element.is("operations"))
+        && element.children().isEmpty()
+        && !element.has("id-ref")
+        && !referenced.contains(element.id());
+  }
+
+  static boolean isSet(Element element) {
+    return SETS.contains(element.name());
+  }
+
+  static boolean isResource(Element element) {
+    return RESOURCES.contains(element.name());
+  }
+}

@@ -1,0 +1,63 @@
+package io.systole.cib.configuration;
+
+import com.google.common.base.Splitter;
+import com.google.common.collect.ImmutableList;
+import io.systole.cib.CibEdit;
+import io.systole.cib.values.Values;
+import io.systole.xml.Element;
+import java.util.Optional;
+
+/**
+ * An order to undo the change that has stored it, unless some services work at a deadline. It is a
+ * set of cluster properties, so it is stored atomically with the change and reaches all nodes.
+ *
+ * @param deadline in seconds since 1970
+ * @param services ids of top-level resources
+ */
+public record PendingRevert(long deadline, ImmutableList<String> services) {
+
+  private static final String SET = "systole-revert";
+  private static final String DEADLINE = SET + "-deadline";
+  private static final String SERVICES = SET + "-services";
+
+  /** The order in a CIB. One without a readable deadline counts as none. */
+  public static Optional<PendingRevert> of(Element cib) {
+    return cib.at("configuration", "crm_config").stream()
+        .flatMap(section -> section.children().stream())
+        .filter(set -> set.id().equals(SET))
+        .findFirst()
+        .flatMap(set ->
+            Values.strictNumber(value(set, DEADLINE))
+                .map(time ->
+                    new PendingRevert(
+                        time,
+                        ImmutableList.copyOf(
+                            Splitter.on(' ').omitEmptyStrings().split(value(set, SERVICES))))));
+  }
+
+  /** The edits that store this order in place of any other. */
+  public ImmutableList<CibEdit> edits() {
+    Element set =
+        Element.of("cluster_property_set", "id", SET)
+            .plus(pair(DEADLINE, Long.toString(deadline)))
+            .plus(pair(SERVICES, String.join(" ", services)));
+    return ImmutableList.of(removal(), new CibEdit.Create("crm_config", set));
+  }
+
+  /** The edit that removes the order, if there is one. */
+  public static CibEdit removal() {
+    return new CibEdit.Delete("crm_config", Element.of("cluster_property_set", "id", SET));
+  }
+
+  private static Element pair(String name, String value) {
+    return Element.of("nvpair", "id", name, "name", name, "value", value);
+  }
+
+  private static String value(Element set, String name) {
+    return set.children().stream()
+        .filter(pair -> pair.attribute("name", "").equals(name))
+        .findFirst()
+        .flatMap(pair -> pair.attribute("value"))
+        .orElse("");
+  }
+}

@@ -1,0 +1,128 @@
+package io.systole.cib.configuration;
+
+import io.systole.cib.SecretNames;
+import io.systole.cib.resources.SetKind;
+import io.systole.xml.Element;
+import io.systole.xml.Xml;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Lists the settings of one object of a configuration, under names that people know. */
+final class Settings {
+
+  /**
+   * One value.
+   *
+   * @param shown the text with secrets hidden
+   */
+  record Value(String text, String shown) {}
+
+  private final Map<String, Value> values = new LinkedHashMap<>();
+
+  private Settings() {}
+
+  /** The members of a group, clone or bundle are objects of their own; only their order is here. */
+  static Map<String, Value> of(Element object) {
+    Settings settings = new Settings();
+    boolean hasAgent = Equivalence.isResource(object) && object.has("class");
+    if (hasAgent) {
+      settings.put(
+          "agent",
+          Stream.of("class", "provider", "type")
+              .flatMap(name -> object.attribute(name).stream())
+              .collect(Collectors.joining(":")));
+    }
+    object
+        .attributes()
+        .forEach((name, value) -> {
+          if (!name.matches(hasAgent ? "id|class|provider|type" : "id|uname")) {
+            settings.put(name, value);
+          }
+        });
+    List<String> members =
+        object.children().stream().filter(Equivalence::isResource).map(Element::id).toList();
+    if (!members.isEmpty()) {
+      settings.put("members", String.join(" ", members));
+    }
+    object.children().stream()
+        .filter(child -> !Equivalence.isResource(child))
+        .forEach(child -> settings.add(object, child));
+    return settings.values;
+  }
+
+  private void add(Element object, Element part) {
+    if (Equivalence.isSet(part) && isPlain(part)) {
+      String prefix = prefix(object, part);
+      for (Element pair : part.children()) {
+        put(
+            prefix + pair.attribute("name", ""),
+            new Value(pair.attribute("value", ""), hidden(pair).attribute("value", "")));
+      }
+    } else if (part.is("operations") && !part.children().isEmpty()) {
+      part.children().forEach(this::operation);
+    } else if (part.is("recipient") && part.children().isEmpty()) {
+      put("recipient", part.attribute("value", ""));
+    } else {
+      put(part.name(), xml(part));
+    }
+  }
+
+  private void operation(Element operation) {
+    String name =
+        "op "
+            + operation.attribute("name", "")
+            + operation.attribute("role").map(role -> " " + role).orElse("");
+    if (operation.children().isEmpty()) {
+      put(
+          name,
+          operation.attributes().entrySet().stream()
+              .filter(one -> !one.getKey().matches("id|name|role"))
+              .map(one -> one.getKey() + "=" + one.getValue())
+              .sorted()
+              .collect(Collectors.joining(" ")));
+    } else {
+      put(name, xml(operation));
+    }
+  }
+
+  private static boolean isPlain(Element set) {
+    return !set.has("score")
+        && !set.children().isEmpty()
+        && set.children().stream().allMatch(pair -> pair.is("nvpair") && pair.has("name"));
+  }
+
+  private static String prefix(Element object, Element set) {
+    if (!object.is("node") && !object.has("id")) {
+      return "";
+    }
+    if (set.is(SetKind.PARAMETERS.tag())) {
+      return object.is("node") ? "attribute " : "parameter ";
+    }
+    return set.is(SetKind.OPTIONS.tag()) ? "meta " : "utilization ";
+  }
+
+  private static Value xml(Element element) {
+    return new Value(Xml.write(element), Xml.write(hidden(element)));
+  }
+
+  private static Element hidden(Element element) {
+    return element.is("nvpair") && SecretNames.isSecret(element.attribute("name", ""))
+        ? element.with("value", SecretNames.HIDDEN)
+        : element.withChildren(element.children().stream().map(Settings::hidden).toList());
+  }
+
+  private void put(String name, String text) {
+    put(name, new Value(text, text));
+  }
+
+  private void put(String name, Value value) {
+    String free = name;
+    for (int count = 2; values.containsKey(free); count++) {
+      free = name + " #" + count;
+    }
+    values.put(free, value);
+  }
+}
