@@ -103,7 +103,7 @@ public final class AgentRunner {
       throw new AgentException(
           String.format(
               Locale.ROOT,
-              "agent %s does not tell its meta-data: %s %s",
+              "agent %s did not return its meta-data: %s %s",
               agent,
               OcfExitCode.describe(result.exitCode()),
               result.reason()));

@@ -264,7 +264,7 @@ public final class FenceAgents {
       throw new AgentException(
           String.format(
               Locale.ROOT,
-              "fence agent %s does not tell its metadata: exit code %d, %s %s",
+              "fence agent %s did not return its metadata: exit code %d, %s %s",
               agent,
               meaning.exitCode(),
               meaning.reason(),

@@ -118,7 +118,7 @@ final class IpcMessages {
 
   static Request parseRequest(Element said) throws IpcException {
     if (!said.is(REQUEST)) {
-      throw malformed("a client says <request>, but this one said " + name(said));
+      throw malformed("a client must send <request>, but this one sent " + name(said));
     }
     if (said.children().size() != 1) {
       throw malformed("a request has one body, but this has " + said.children().size());
@@ -147,7 +147,7 @@ final class IpcMessages {
           said.attribute("status", "").equals("ok")
               ? new FromServer.Replied(id(said), body(said).orElseGet(() -> Element.of("ok")))
               : new FromServer.Failed(id(said), error(said));
-      default -> throw malformed("a server says <reply> or <event>, but said " + name(said));
+      default -> throw malformed("a server must send <reply> or <event>, but sent " + name(said));
     };
   }
 

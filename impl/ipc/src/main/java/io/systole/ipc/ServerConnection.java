@@ -201,7 +201,7 @@ final class ServerConnection implements Peer {
         IpcException.Kind.TIMED_OUT,
         new IpcError(
             "no-hello",
-            "no hello was said within "
+            "no hello arrived within "
                 + server.options().limits().helloTimeout().toMillis()
                 + " ms of the connection",
             "begin with <hello>"));

@@ -119,7 +119,7 @@ public final class Memberships {
       return new Groups.Unknown(MAX_WAITING + " look-ups wait already; see that 'id' works");
     } catch (TimeoutException e) {
       return new Groups.Unknown(
-          "the system did not say within " + patience.toSeconds() + " s; see that 'id' works");
+          "the system did not answer within " + patience.toSeconds() + " s; see that 'id' works");
     } catch (ExecutionException e) {
       throw new IllegalStateException("the look-up of '" + user + "' fails", e.getCause());
     } catch (InterruptedException e) {

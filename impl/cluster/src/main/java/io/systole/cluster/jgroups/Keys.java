@@ -96,7 +96,7 @@ final class Keys implements EncryptionLayer.Listener {
     report(
         "node "
             + name.get()
-            + " has the cluster's key and is no member, so it is not heard or counted; if it"
+            + " has the cluster's key and is no member, so it is ignored; if it"
             + " belongs to the cluster, add it as a <member> on all nodes, else stop it");
     return false;
   }

@@ -93,7 +93,7 @@ public record RingGroupState(
   /** The present ring's name, which is known to whoever is in the group. */
   RingId ringId() {
     return ring.map(Ring::id)
-        .orElseThrow(() -> new IllegalStateException(self + " has not been told its ring"));
+        .orElseThrow(() -> new IllegalStateException(self + " has not received its ring"));
   }
 
   Draft draft() {

@@ -64,7 +64,7 @@ public final class RequestGate {
     }
     try {
       switch (rule.senders()) {
-        case DAEMONS -> throw refused(request, "only the daemons say this to each other");
+        case DAEMONS -> throw refused(request, "only the daemons may send this request");
         case ADMITTED, LISTS -> role.accept(request);
         case UNRESTRICTED -> {
           if (permissions(sender, "read", ImmutableList.of()).isPresent()) {
@@ -151,7 +151,7 @@ public final class RequestGate {
           e.kind(),
           new IpcError(
               "permission-unknown",
-              "the CIB manager does not say what '"
+              "the CIB manager did not report what '"
                   + user.user()
                   + "' may do: "
                   + e.error().reason(),

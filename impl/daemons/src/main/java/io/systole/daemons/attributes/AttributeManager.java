@@ -140,7 +140,7 @@ final class AttributeManager {
       request.fail(
           new IpcError(
               "too-many-changes",
-              AttributesState.MAX_PENDING + " changes wait to be told to the other nodes",
+              AttributesState.MAX_PENDING + " changes wait to be sent to the other nodes",
               "wait until they are, and ask again"));
     }
   }
@@ -225,7 +225,7 @@ final class AttributeManager {
       try {
         decoded = AttributesMessageCodec.decode(message);
       } catch (IllegalArgumentException e) {
-        context.log().warning(sender + " said something that is not understood: " + e.getMessage());
+        context.log().warning(sender + " sent an invalid message: " + e.getMessage());
         return;
       }
       merging = decoded instanceof AttributesMessage.Snapshot;

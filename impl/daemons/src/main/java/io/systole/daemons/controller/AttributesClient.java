@@ -58,13 +58,13 @@ final class AttributesClient implements DaemonLink.Course, AutoCloseable {
           }
           link.ready();
         },
-        reason -> link.warn("the attribute manager tells nothing: " + reason.error()));
+        reason -> link.warn("the attribute manager refused the subscription: " + reason.error()));
   }
 
   @Override
   public void event(Element body) {
     if (!body.is("attribute-changed")) {
-      link.log("the attribute manager told <" + body.name() + ">, which is not known here");
+      link.log("the attribute manager sent the unknown event <" + body.name() + ">");
       return;
     }
     try {
@@ -72,7 +72,7 @@ final class AttributesClient implements DaemonLink.Course, AutoCloseable {
           new ControllerEvent.AttributeChanged(
               EpochCodec.node(body, "node"), body.attribute("name", ""), body.attribute("value")));
     } catch (CibException e) {
-      link.warn("the attribute manager told what is not understood: " + e.getMessage());
+      link.warn("the attribute manager sent an invalid attribute: " + e.getMessage());
     }
   }
 
@@ -87,7 +87,7 @@ final class AttributesClient implements DaemonLink.Course, AutoCloseable {
         }
       }
     } catch (CibException e) {
-      link.warn("the attribute manager told what is not understood: " + e.getMessage());
+      link.warn("the attribute manager sent an invalid attribute: " + e.getMessage());
     }
     TreeMap<NodeName, ImmutableSortedMap<String, String>> table = new TreeMap<>();
     values.forEach((node, ofNode) -> table.put(node, ImmutableSortedMap.copyOf(ofNode)));

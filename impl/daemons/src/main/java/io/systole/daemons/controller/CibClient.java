@@ -63,9 +63,9 @@ final class CibClient implements DaemonLink.Course, AutoCloseable {
                 stateChanged(state);
                 link.ready();
               },
-              reason -> link.warn("the CIB manager does not tell its state: " + reason.error()));
+              reason -> link.warn("the CIB manager did not return its state: " + reason.error()));
         },
-        reason -> link.warn("the CIB manager does not tell its CIB: " + reason.error()));
+        reason -> link.warn("the CIB manager did not return its CIB: " + reason.error()));
   }
 
   @Override
@@ -77,7 +77,7 @@ final class CibClient implements DaemonLink.Course, AutoCloseable {
       case "round-refused" -> roundRefused(body);
       case "changes-held" -> changesHeld(body);
       case "disk-state" -> link.report(new ControllerEvent.DiskChanged(body.attribute("fault")));
-      default -> link.log("the CIB manager told <" + body.name() + ">, which is not known here");
+      default -> link.log("the CIB manager sent the unknown event <" + body.name() + ">");
     }
   }
 
@@ -85,7 +85,7 @@ final class CibClient implements DaemonLink.Course, AutoCloseable {
     try {
       hold(Cib.of(root));
     } catch (CibException e) {
-      link.warn("the CIB manager told what is no CIB: " + e.getMessage());
+      link.warn("the CIB manager sent an invalid CIB: " + e.getMessage());
     }
   }
 
@@ -149,7 +149,7 @@ final class CibClient implements DaemonLink.Course, AutoCloseable {
               EpochCodec.read(state, "seen", "seen-coordinator"),
               state.attribute("synchronised", "").equals("true")));
     } catch (CibException e) {
-      link.warn("the CIB manager told a state that is not understood: " + e.getMessage());
+      link.warn("the CIB manager sent an invalid state: " + e.getMessage());
     }
   }
 

@@ -148,10 +148,10 @@ final class DaemonLink implements AutoCloseable {
                     EpochCodec.read(refused, "epoch", "coordinator"),
                     EpochCodec.read(answer, "epoch", "coordinator")));
           } catch (CibException e) {
-            warn(role() + " tells an epoch that is not understood: " + e.getMessage());
+            warn(role() + " sent an invalid epoch: " + e.getMessage());
           }
         },
-        reason -> warn(role() + " does not tell its epoch: " + reason.error()));
+        reason -> warn(role() + " did not return its epoch: " + reason.error()));
   }
 
   /** Asks for something whose refusal is only worth a line in the log. */

@@ -53,7 +53,7 @@ final class ExecutorClient implements DaemonLink.Course, AutoCloseable {
     link.ask(
         Element.of("subscribe"),
         _ -> link.ready(),
-        reason -> link.warn("the executor tells nothing: " + reason.error()));
+        reason -> link.warn("the executor refused the subscription: " + reason.error()));
   }
 
   @Override
@@ -66,7 +66,7 @@ final class ExecutorClient implements DaemonLink.Course, AutoCloseable {
     Optional<TransitionKey> key = TransitionKey.parse(body.attribute("transition-key", ""));
     Integer rc = Ints.tryParse(body.attribute("rc-code", ""));
     if (!body.is("executed") || key.isEmpty() || rc == null) {
-      link.log("the executor told <" + body.name() + ">, which is not known here");
+      link.log("the executor sent the unknown event <" + body.name() + ">");
       return;
     }
     String resource = body.attribute("rsc", "");
@@ -139,6 +139,6 @@ final class ExecutorClient implements DaemonLink.Course, AutoCloseable {
     link.ask(
         Element.of("history", "remote-nodes", "true"),
         history -> link.report(new ControllerEvent.HistoryTold(history)),
-        reason -> link.warn("the executor does not tell its history: " + reason.error()));
+        reason -> link.warn("the executor did not return its history: " + reason.error()));
   }
 }

@@ -43,7 +43,7 @@ final class FencerClient implements DaemonLink.Course, AutoCloseable {
     link.ask(
         Element.of("subscribe"),
         _ -> link.ready(),
-        reason -> link.warn("the fencer tells nothing: " + reason.error()));
+        reason -> link.warn("the fencer refused the subscription: " + reason.error()));
   }
 
   @Override
@@ -54,7 +54,7 @@ final class FencerClient implements DaemonLink.Course, AutoCloseable {
   @Override
   public void event(Element body) {
     if (!body.is("fenced")) {
-      link.log("the fencer told <" + body.name() + ">, which is not known here");
+      link.log("the fencer sent the unknown event <" + body.name() + ">");
       return;
     }
     try {
@@ -74,7 +74,7 @@ final class FencerClient implements DaemonLink.Course, AutoCloseable {
       askForEarlier(target);
       alerts.fenced(body);
     } catch (CibException e) {
-      link.warn("the fencer told a result that is not understood: " + e.getMessage());
+      link.warn("the fencer sent an invalid result: " + e.getMessage());
     }
   }
 
@@ -86,7 +86,7 @@ final class FencerClient implements DaemonLink.Course, AutoCloseable {
             link.report(
                 new ControllerEvent.FencingsRemembered(
                     target, ages(answer, target, link.nowSeconds()))),
-        reason -> link.warn("the fencer does not tell its history: " + reason.error()));
+        reason -> link.warn("the fencer did not return its history: " + reason.error()));
   }
 
   /** How long ago the cluster had the node brought down, for each time that this succeeded. */

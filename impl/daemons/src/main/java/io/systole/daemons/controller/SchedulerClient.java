@@ -41,7 +41,7 @@ final class SchedulerClient implements DaemonLink.Course, AutoCloseable {
 
   @Override
   public void event(Element body) {
-    link.log("the scheduler told <" + body.name() + ">, which is not known here");
+    link.log("the scheduler sent the unknown event <" + body.name() + ">");
   }
 
   void ask(ControllerEffect.AskScheduler ask) {

@@ -21,7 +21,7 @@ final class EarlyRequests {
   private static final IpcError NOT_CONFIGURED =
       new IpcError(
           "not-configured",
-          "this node's fencer has not been told the fence devices and levels",
+          "this node's fencer has not received the fence devices and levels",
           "see whether the node's controller runs and has joined, or ask on another node");
 
   private final EventLoop loop;

@@ -360,7 +360,7 @@ final class Fencer {
       try {
         decoded = FencingMessageCodec.decode(message);
       } catch (IllegalArgumentException e) {
-        context.log().warning(sender + " said something that is not understood: " + e.getMessage());
+        context.log().warning(sender + " sent an invalid message: " + e.getMessage());
         return;
       }
       if (decoded instanceof FencingMessage.QueryReply reply) {

@@ -258,7 +258,7 @@ public final class MessagingClient implements ClusterEngine {
           membership.notifyListener(body);
         }
       } catch (MessagingMessages.MalformedException e) {
-        LOG.log(Level.SEVERE, "the messaging role says what this build does not know", e);
+        LOG.log(Level.SEVERE, "the messaging role sent a message that this build does not know", e);
         ipc().close();
         endAll("the messaging role is of another version: " + e.getMessage());
       }

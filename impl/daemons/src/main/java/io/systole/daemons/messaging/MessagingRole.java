@@ -205,7 +205,7 @@ public final class MessagingRole implements Role {
 
     @Override
     public void delivered(NodeName sender, Element message) {
-      started.log().log(Level.FINE, "{0} said {1}", new Object[] {sender, message.name()});
+      started.log().log(Level.FINE, "{0} sent {1}", new Object[] {sender, message.name()});
     }
 
     @Override

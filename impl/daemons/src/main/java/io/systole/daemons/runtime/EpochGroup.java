@@ -125,7 +125,7 @@ public final class EpochGroup implements AutoCloseable {
     } catch (CibException e) {
       context.log().log(
           Level.WARNING,
-          "{0} said in the group epoch what is not understood, and it is passed over: {1}",
+          "{0} sent an invalid message in the group epoch, which is ignored: {1}",
           new Object[] {sender, e.getMessage()});
     }
   }

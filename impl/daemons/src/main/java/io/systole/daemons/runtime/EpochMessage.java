@@ -45,7 +45,7 @@ public final class EpochMessage {
   public static Epoch read(Element message) throws CibException {
     if (!message.is(WORD)) {
       throw new CibException(
-          message.line(), "<" + message.name() + "> is not said in the group " + GROUP);
+          message.line(), "<" + message.name() + "> is not a message of the group " + GROUP);
     }
     return EpochCodec.read(message, NUMBER, COORDINATOR);
   }

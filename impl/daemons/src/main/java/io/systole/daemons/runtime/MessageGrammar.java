@@ -96,7 +96,7 @@ public final class MessageGrammar implements MessageCheck {
         new IpcError(
             VIOLATION,
             lenientFormat(
-                "%s said what its grammar does not allow: %s",
+                "%s sent a message that its grammar does not allow: %s",
                 role, faults.getFirst().where() + ": " + faults.getFirst().reason()),
             faults.getFirst().remedy());
     log.log(Level.SEVERE, "{0}: {1}; it was {2}", new Object[] {VIOLATION, error, quote(message)});

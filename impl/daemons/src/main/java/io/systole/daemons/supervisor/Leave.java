@@ -21,7 +21,7 @@ final class Leave {
         new RoleLink.ReplyHandler() {
           @Override
           public void replied(Element answer) {
-            outcome.ended(answer.is("left"), "it said " + answer.name());
+            outcome.ended(answer.is("left"), "it replied " + answer.name());
           }
 
           @Override

@@ -91,7 +91,7 @@ final class NodeLifecycle {
             .ending(NodePhase.ABANDONED, Ending.MISCONFIGURED, 0),
         SupervisorMachine.alarm(
             what
-                + "; it can't work as it is configured, its log says why: the node gives up;"
+                + "; it can't work as it is configured, its log has the reason: the node gives up;"
                 + " correct the configuration and start it again"));
   }
 

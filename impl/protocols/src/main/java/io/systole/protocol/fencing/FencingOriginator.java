@@ -332,7 +332,7 @@ final class FencingOriginator {
       case Following following -> "while operation " + following.leader() + " was awaited";
       case Querying querying -> "while replies were awaited from " + querying.awaited();
       case Executing executing -> "while " + executing.attempt() + " was under way";
-      case Concluding _ -> "while the result was being told";
+      case Concluding _ -> "while the result was being sent";
     };
   }
 
