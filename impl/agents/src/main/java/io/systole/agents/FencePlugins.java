@@ -138,7 +138,7 @@ final class FencePlugins {
   private static ImmutableList<String> status(FenceCall call) {
     boolean trusted = "status".equals(call.device().parameters().get("pcmk_host_check"));
     if (call.action() == FenceAction.STATUS && !trusted) {
-      throw new IllegalArgumentException(call.device().agent() + " can't report the state of a node");
+      throw new IllegalArgumentException(call.device().agent() + " can't report a node's state");
     }
     return ImmutableList.of("-E", "-S");
   }

@@ -1,26 +1,22 @@
 package io.systole.agents;
 
+import io.systole.kernel.OcfResult;
 import java.util.Optional;
 
-/**
- * The exit codes of a resource agent.
- *
- * <p>Source: OCF Resource Agent API 1.1, section "Exit status codes"; 190 and 191 from the chapter
- * "OCF Resource Agents" of Pacemaker's administration guide.
- */
+/** The codes of {@link OcfResult} that an agent can return, with a description of each. */
 public enum OcfExitCode {
-  OK(0, "ok"),
-  ERROR(1, "error"),
-  INVALID_PARAMETER(2, "invalid parameter"),
-  UNIMPLEMENTED(3, "action not implemented"),
-  INSUFFICIENT_PRIVILEGES(4, "insufficient privileges"),
-  NOT_INSTALLED(5, "not installed"),
-  NOT_CONFIGURED(6, "not configured"),
-  NOT_RUNNING(7, "not running"),
-  PROMOTED(8, "promoted"),
-  PROMOTED_FAILED(9, "promoted but failed"),
-  DEGRADED(190, "degraded"),
-  DEGRADED_PROMOTED(191, "promoted and degraded");
+  OK(OcfResult.OK, "ok"),
+  ERROR(OcfResult.ERROR, "error"),
+  INVALID_PARAMETER(OcfResult.INVALID_PARAMETER, "invalid parameter"),
+  UNIMPLEMENTED(OcfResult.UNIMPLEMENTED, "action not implemented"),
+  INSUFFICIENT_PRIVILEGES(OcfResult.INSUFFICIENT_PRIVILEGES, "insufficient privileges"),
+  NOT_INSTALLED(OcfResult.NOT_INSTALLED, "not installed"),
+  NOT_CONFIGURED(OcfResult.NOT_CONFIGURED, "not configured"),
+  NOT_RUNNING(OcfResult.NOT_RUNNING, "not running"),
+  PROMOTED(OcfResult.PROMOTED, "promoted"),
+  PROMOTED_FAILED(OcfResult.PROMOTED_FAILED, "promoted but failed"),
+  DEGRADED(OcfResult.DEGRADED, "degraded"),
+  DEGRADED_PROMOTED(OcfResult.DEGRADED_PROMOTED, "promoted and degraded");
 
   private final int code;
   private final String meaning;

@@ -9,6 +9,7 @@ import io.systole.conformance.tla.Tla;
 import io.systole.kernel.AgentName;
 import io.systole.kernel.Durable;
 import io.systole.kernel.Epoch;
+import io.systole.kernel.OcfResult;
 import io.systole.kernel.Refusal;
 import io.systole.kernel.Step;
 import io.systole.protocol.executor.Call;
@@ -36,7 +37,6 @@ public final class ExecutorComposition implements Composition<ExecutorWorld> {
   private static final ImmutableList<String> OPERATIONS =
       ImmutableList.of(START, "stop", "monitor");
   private static final int FAILED = 1;
-  private static final int NOT_RUNNING = 7;
 
   private final ExecutorMachine machine = new ExecutorMachine();
   private final int epochs;
@@ -109,7 +109,7 @@ public final class ExecutorComposition implements Composition<ExecutorWorld> {
         .ifPresent(call -> {
           moves.may("Ended", arguments("stopped", Tla.of(false)), ended(world, call, FAILED));
           if (!world.active && !call.operation().isStart()) {
-            int code = call.operation().isStop() ? 0 : NOT_RUNNING;
+            int code = call.operation().isStop() ? 0 : OcfResult.NOT_RUNNING;
             moves.may("Ended", arguments("stopped", Tla.of(true)), ended(world, call, code));
           }
         });
@@ -141,7 +141,10 @@ public final class ExecutorComposition implements Composition<ExecutorWorld> {
         new Epoch(order.epoch(), ExecutorWorld.NODE),
         new OperationOrder(
             new TransitionKey(
-                1, state.lastCallId(), order.operation().equals("monitor") ? NOT_RUNNING : 0, "dc"),
+                1,
+                state.lastCallId(),
+                order.operation().equals("monitor") ? OcfResult.NOT_RUNNING : 0,
+                "dc"),
             ExecutorWorld.RESOURCE,
             new AgentName("ocf", "systole", "Dummy"),
             OperationKey.once(order.operation()),

@@ -1,5 +1,7 @@
 package io.systole.cib.alerts;
 
+import io.systole.kernel.OcfResult;
+
 /** Pacemaker's words for the result of an operation, which alert agents compare and forward. */
 final class ResultTexts {
 
@@ -14,18 +16,18 @@ final class ResultTexts {
 
   private static String exit(int rc) {
     return switch (rc) {
-      case 0 -> "ok";
-      case 1 -> "error";
-      case 2 -> "invalid parameter";
-      case 3 -> "unimplemented feature";
-      case 4 -> "insufficient privileges";
-      case 5 -> "not installed";
-      case 6 -> "not configured";
-      case 7 -> "not running";
-      case 8 -> "promoted";
-      case 9 -> "promoted (failed)";
-      case 190 -> "degraded";
-      case 191 -> "promoted (degraded)";
+      case OcfResult.OK -> "ok";
+      case OcfResult.ERROR -> "error";
+      case OcfResult.INVALID_PARAMETER -> "invalid parameter";
+      case OcfResult.UNIMPLEMENTED -> "unimplemented feature";
+      case OcfResult.INSUFFICIENT_PRIVILEGES -> "insufficient privileges";
+      case OcfResult.NOT_INSTALLED -> "not installed";
+      case OcfResult.NOT_CONFIGURED -> "not configured";
+      case OcfResult.NOT_RUNNING -> "not running";
+      case OcfResult.PROMOTED -> "promoted";
+      case OcfResult.PROMOTED_FAILED -> "promoted (failed)";
+      case OcfResult.DEGRADED -> "degraded";
+      case OcfResult.DEGRADED_PROMOTED -> "promoted (degraded)";
       default -> "unknown";
     };
   }

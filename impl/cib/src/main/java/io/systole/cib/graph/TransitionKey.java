@@ -3,6 +3,7 @@ package io.systole.cib.graph;
 import com.google.common.collect.ComparisonChain;
 import com.google.common.primitives.Ints;
 import com.google.common.primitives.Longs;
+import io.systole.kernel.OcfResult;
 import java.util.Optional;
 
 /**
@@ -16,11 +17,6 @@ import java.util.Optional;
  */
 public record TransitionKey(int action, long transition, int targetRc, String uuid)
     implements Comparable<TransitionKey> {
-
-  private static final int OK = 0;
-  private static final int PROMOTED = 8;
-  private static final int DEGRADED = 190;
-  private static final int DEGRADED_PROMOTED = 191;
 
   /** Reads what {@link #toString} writes. */
   public static Optional<TransitionKey> parse(String text) {
@@ -45,12 +41,7 @@ public record TransitionKey(int action, long transition, int targetRc, String uu
    * well (Pacemaker Administration, "OCF Return Codes": 190 and 191), has not failed.
    */
   public boolean expects(int rc) {
-    int healthy =
-        switch (rc) {
-          case DEGRADED -> OK;
-          case DEGRADED_PROMOTED -> PROMOTED;
-          default -> rc;
-        };
+    int healthy = OcfResult.withoutDegradation(rc);
     return healthy == targetRc;
   }
 

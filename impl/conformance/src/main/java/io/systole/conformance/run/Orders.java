@@ -1,5 +1,6 @@
 package io.systole.conformance.run;
 
+import io.systole.kernel.OcfResult;
 import io.systole.kernel.trace.Canonical;
 import io.systole.kernel.trace.Json;
 import io.systole.kernel.trace.JsonException;
@@ -10,7 +11,6 @@ import io.systole.xml.XmlException;
 
 /** An order for an executor in one form, whether a trace has it as XML or as a record. */
 final class Orders {
-  private static final int RC_DEGRADED = 190;
 
   private Orders() {}
 
@@ -32,6 +32,6 @@ final class Orders {
   static boolean hasEndedWell(Value entry) {
     long rc = entry.at("outcome", "rcCode").number();
     return entry.at("outcome", "opStatus").number() == Outcome.DONE
-        && (rc == 0 || rc == RC_DEGRADED);
+        && (rc == OcfResult.OK || rc == OcfResult.DEGRADED);
   }
 }

@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableList;
 import io.systole.cib.CibEdit;
 import io.systole.cib.graph.GraphAction;
 import io.systole.kernel.NodeName;
+import io.systole.kernel.OcfResult;
 import io.systole.protocol.controller.ProposalQueue.Purpose;
 import io.systole.xml.Element;
 import java.util.List;
@@ -18,7 +19,7 @@ final class HistoryEdits {
   /** Pacemaker's words for an operation that could not be carried out. */
   private static final String ERROR = "4";
 
-  private static final String RC_ERROR = "1";
+  private static final String RC_ERROR = Integer.toString(OcfResult.ERROR);
   private static final String FEATURE_SET = "3.20.5";
 
   private HistoryEdits() {}

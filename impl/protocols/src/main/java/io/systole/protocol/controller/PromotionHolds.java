@@ -3,6 +3,7 @@ package io.systole.protocol.controller;
 import com.google.common.collect.ImmutableSet;
 import io.systole.cib.PromotionAttributes;
 import io.systole.kernel.NodeName;
+import io.systole.kernel.OcfResult;
 import java.util.Optional;
 
 /**
@@ -13,7 +14,9 @@ import java.util.Optional;
 final class PromotionHolds {
 
   /** The exit codes for promoted, and for promoted but degraded. */
-  private static final ImmutableSet<String> PROMOTED = ImmutableSet.of("8", "191");
+  private static final ImmutableSet<String> PROMOTED =
+      ImmutableSet.of(
+          Integer.toString(OcfResult.PROMOTED), Integer.toString(OcfResult.DEGRADED_PROMOTED));
 
   /** After these the role is the cluster's own choice. */
   private static final ImmutableSet<String> ROLE_CHANGES =

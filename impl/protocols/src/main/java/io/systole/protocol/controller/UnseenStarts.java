@@ -6,6 +6,7 @@ import io.systole.cib.NodeState;
 import io.systole.cib.graph.GraphAction;
 import io.systole.cib.graph.TransitionKey;
 import io.systole.kernel.NodeName;
+import io.systole.kernel.OcfResult;
 import io.systole.xml.Element;
 import java.util.Optional;
 
@@ -21,7 +22,7 @@ final class UnseenStarts {
   /** Pacemaker's status and exit code of an operation that has not ended. */
   private static final String PENDING = "-1";
 
-  private static final String RC_UNKNOWN = "193";
+  private static final String RC_UNKNOWN = Integer.toString(OcfResult.PENDING);
 
   private UnseenStarts() {}
 

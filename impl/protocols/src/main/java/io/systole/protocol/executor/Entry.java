@@ -1,5 +1,6 @@
 package io.systole.protocol.executor;
 
+import io.systole.kernel.OcfResult;
 import java.util.Optional;
 
 /**
@@ -42,10 +43,10 @@ public record Entry(long callId, OperationOrder order, Outcome outcome, Times ti
       return outcome.opStatus() == Outcome.NO_AGENT && order.operation().isProbe();
     }
     int rc = outcome.rcCode();
-    boolean unusable = rc == Outcome.RC_NOT_INSTALLED || rc == Outcome.RC_INVALID_PARAMETER;
+    boolean unusable = rc == OcfResult.NOT_INSTALLED || rc == OcfResult.INVALID_PARAMETER;
     return order.operation().isStop()
-        ? rc == Outcome.RC_OK
-        : order.operation().isProbe() && (rc == Outcome.RC_NOT_RUNNING || unusable);
+        ? rc == OcfResult.OK
+        : order.operation().isProbe() && (rc == OcfResult.NOT_RUNNING || unusable);
   }
 
   /** The states in which a resource needs no recovery. */
@@ -75,8 +76,8 @@ public record Entry(long callId, OperationOrder order, Outcome outcome, Times ti
 
   boolean showsPromoted() {
     return order.operation().name().equals("promote")
-        || outcome.rcCode() == Outcome.RC_PROMOTED
-        || outcome.rcCode() == Outcome.RC_DEGRADED_PROMOTED;
+        || outcome.rcCode() == OcfResult.PROMOTED
+        || outcome.rcCode() == OcfResult.DEGRADED_PROMOTED;
   }
 
   /** The same result, of another operation. */

@@ -3,6 +3,7 @@ package io.systole.protocol.executor;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
 import io.systole.kernel.AgentName;
+import io.systole.kernel.OcfResult;
 import io.systole.kernel.SortedCollections;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -64,7 +65,7 @@ public record ManagedResource(
         .last()
         .filter(last ->
             agent.isConnection()
-                && last.outcome().rcCode() == Outcome.RC_OK
+                && last.outcome().rcCode() == OcfResult.OK
                 && history.failure().filter(failed -> failed.callId() > last.callId()).isEmpty())
         .map(Entry::order)
         .filter(
@@ -175,8 +176,7 @@ public record ManagedResource(
   ManagedResource ended(Entry entry) {
     OperationKey operation = entry.order().operation();
     ManagedResource ended = idle().with(history.with(recorded(entry)));
-    boolean foundStopped =
-        operation.isProbe() && entry.outcome().rcCode() == Outcome.RC_NOT_RUNNING;
+    boolean foundStopped = operation.isProbe() && entry.outcome().rcCode() == OcfResult.NOT_RUNNING;
     if (foundStopped || (operation.isStop() && !entry.isFailure())) {
       return ended.withStarted(Optional.empty());
     }

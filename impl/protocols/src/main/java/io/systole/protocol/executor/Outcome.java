@@ -2,6 +2,7 @@ package io.systole.protocol.executor;
 
 import com.google.common.collect.ImmutableSortedSet;
 import io.systole.cib.graph.TransitionKey;
+import io.systole.kernel.OcfResult;
 import java.util.Optional;
 
 /**
@@ -36,35 +37,19 @@ public record Outcome(
   /** {@link #opStatus} of what is still under way. */
   public static final int PENDING = -1;
 
-  static final int RC_OK = 0;
-  static final int RC_INVALID_PARAMETER = 2;
-  static final int RC_NOT_INSTALLED = 5;
-
-  /** The exit status of a monitor that finds the resource stopped. */
-  static final int RC_NOT_RUNNING = 7;
-
-  static final int RC_PROMOTED = 8;
-  private static final int RC_DEGRADED = 190;
-  static final int RC_DEGRADED_PROMOTED = 191;
-
-  private static final int RC_ERROR = 1;
-
   /** Longer reasons are cut. */
   public static final int MAX_REASON = 1000;
 
-  /** The {@code rc-code} of what is still under way. */
-  public static final int RC_PENDING = 193;
-
   /** Still under way. */
-  static final Outcome UNDER_WAY = new Outcome(RC_PENDING, PENDING, "");
+  static final Outcome UNDER_WAY = new Outcome(OcfResult.PENDING, PENDING, "");
 
   /** The coordinator that had ordered it was replaced before it began. */
   static final Outcome SUPERSEDED =
-      new Outcome(RC_ERROR, CANCELLED, "the coordinator that ordered this was replaced");
+      new Outcome(OcfResult.ERROR, CANCELLED, "the coordinator that ordered this was replaced");
 
   /** The executor was killed while it ran, so what it achieved is not known. */
   static final Outcome INTERRUPTED =
-      new Outcome(RC_ERROR, ERROR, "the executor was restarted while this ran");
+      new Outcome(OcfResult.ERROR, ERROR, "the executor was restarted while this ran");
 
   public Outcome {
     exitReason =
@@ -90,10 +75,10 @@ public record Outcome(
   /** Whether a monitor with this result has found the resource running and not failed. */
   boolean findsActive() {
     return opStatus == DONE
-        && (rcCode == RC_OK
-            || rcCode == RC_PROMOTED
-            || rcCode == RC_DEGRADED
-            || rcCode == RC_DEGRADED_PROMOTED);
+        && (rcCode == OcfResult.OK
+            || rcCode == OcfResult.PROMOTED
+            || rcCode == OcfResult.DEGRADED
+            || rcCode == OcfResult.DEGRADED_PROMOTED);
   }
 
   /** Whether a reader who knows {@code other} learns nothing from this. */

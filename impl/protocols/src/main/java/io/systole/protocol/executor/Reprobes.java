@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.Iterables;
 import io.systole.cib.graph.TransitionKey;
+import io.systole.kernel.OcfResult;
 import io.systole.protocol.executor.ExecutorEffect.Kill;
 import io.systole.protocol.executor.ExecutorEffect.SetTimer;
 import io.systole.protocol.executor.ExecutorEffect.Tell;
@@ -23,7 +24,7 @@ final class Reprobes {
 
   /** No DC awaits this key. Like the key of each probe, it expects that nothing runs. */
   private static final TransitionKey KEY =
-      new TransitionKey(0, 0, Outcome.RC_NOT_RUNNING, "00000000-0000-0000-0000-000000000000");
+      new TransitionKey(0, 0, OcfResult.NOT_RUNNING, "00000000-0000-0000-0000-000000000000");
 
   private Reprobes() {}
 

@@ -20,6 +20,7 @@ import com.google.common.collect.Iterables;
 import com.google.common.collect.Maps;
 import io.systole.kernel.AgentName;
 import io.systole.kernel.Durable;
+import io.systole.kernel.OcfResult;
 import io.systole.kernel.Runner;
 import io.systole.kernel.SortedCollections;
 import io.systole.kernel.Step;
@@ -342,7 +343,7 @@ final class ExecutorMachineTest {
     assertEquals(History.EMPTY, history("a"));
     assertTrue(resourceA().started().isPresent());
     step(ordered(3, "a", "monitor"));
-    step(ended(2, new Outcome(Outcome.RC_NOT_RUNNING, Outcome.DONE, "")));
+    step(ended(2, new Outcome(OcfResult.NOT_RUNNING, Outcome.DONE, "")));
     step(new ForgetOrdered(FIRST, key(4, 1), "a"));
     assertTrue(runner.state().resources().isEmpty());
   }

@@ -7,6 +7,7 @@ import com.google.common.collect.ImmutableMap;
 import io.systole.cib.options.ClusterOption;
 import io.systole.cib.options.WatchdogWait;
 import io.systole.cib.values.Values;
+import io.systole.kernel.OcfResult;
 import io.systole.scheduler.preferences.DiscoveryTable;
 import io.systole.scheduler.preferences.Preferences.Discovery;
 import io.systole.scheduler.state.Node;
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 final class Probes {
 
   private static final ImmutableMap<String, String> EXPECTS_STOPPED =
-      ImmutableMap.of("op_target_rc", "7");
+      ImmutableMap.of("op_target_rc", Integer.toString(OcfResult.NOT_RUNNING));
 
   private final ActionsBuilder actions;
   private final DiscoveryTable discovery;
@@ -139,7 +140,7 @@ final class Probes {
     if (!resource.status().running().contains(node)) {
       probe.addMeta(EXPECTS_STOPPED);
     } else if (actions.role(resource) == Role.PROMOTED) {
-      probe.addMeta("op_target_rc", "8");
+      probe.addMeta("op_target_rc", Integer.toString(OcfResult.PROMOTED));
     }
     Resource outermost = resource.top();
     Resource top = outermost.isClone() ? outermost : resource;

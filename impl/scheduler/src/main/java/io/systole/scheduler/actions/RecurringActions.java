@@ -4,6 +4,7 @@ import static io.systole.scheduler.preferences.Relation.FIRST_IMPLIES_THEN;
 import static io.systole.scheduler.preferences.Relation.ORDERED;
 import static io.systole.scheduler.preferences.Relation.UNRUNNABLE_FIRST_BLOCKS;
 
+import io.systole.kernel.OcfResult;
 import io.systole.scheduler.preferences.Relation;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Operation;
@@ -100,7 +101,7 @@ final class RecurringActions {
       monitor.runnable = false;
     }
     if (next == Role.PROMOTED) {
-      monitor.addMeta("op_target_rc", "8");
+      monitor.addMeta("op_target_rc", Integer.toString(OcfResult.PROMOTED));
     }
     if (actions.assignment.managed(resource)) {
       order(resource, "start", monitor, FIRST_IMPLIES_THEN, UNRUNNABLE_FIRST_BLOCKS);
@@ -160,7 +161,7 @@ final class RecurringActions {
   private void addForStoppedOn(Resource resource, Node node, Operation operation) {
     boolean optional = running(resource, operation, node);
     Action monitor = actions.action(name(resource, operation), node, optional);
-    monitor.addMeta("op_target_rc", "7");
+    monitor.addMeta("op_target_rc", Integer.toString(OcfResult.NOT_RUNNING));
     if (actions.assignment.managed(resource)) {
       for (Action probe : actions.table.of(resource, "monitor", 0)) {
         if (probe.node == node) {

@@ -1,6 +1,7 @@
 package io.systole.scheduler.display;
 
 import com.google.common.collect.ImmutableSet;
+import io.systole.kernel.OcfResult;
 import io.systole.scheduler.state.HistoryEntry;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
@@ -12,8 +13,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Shows each node's operation history, or only its fail counts. */
 final class HistorySection {
-
-  private static final int NOT_RUNNING = 7;
 
   private final View view;
   private final Moments moments;
@@ -112,7 +111,8 @@ final class HistorySection {
   private static List<HistoryEntry> entries(Element history) {
     return history.children("lrm_rsc_op").stream()
         .map(HistoryEntry::of)
-        .filter(e -> !e.task().equals("notify") && !(e.isProbe() && e.rc() == NOT_RUNNING))
+        .filter(
+            e -> !e.task().equals("notify") && !(e.isProbe() && e.rc() == OcfResult.NOT_RUNNING))
         .sorted(HistoryEntry::compareAge)
         .toList();
   }

@@ -1,5 +1,6 @@
 package io.systole.scheduler.display;
 
+import io.systole.kernel.OcfResult;
 import io.systole.scheduler.state.HistoryEntry;
 
 /** The display texts for operation results. */
@@ -15,20 +16,20 @@ public final class ResultWords {
   /** Describes an agent's exit code. */
   public static String ofExit(int code) {
     return switch (code) {
-      case 0 -> "OK";
-      case 1 -> "Error occurred";
-      case 2 -> "Invalid parameter";
-      case 3 -> "Unimplemented";
-      case 4 -> "Insufficient privileges";
-      case 5 -> "Not installed";
-      case 6 -> "Not configured";
-      case 7 -> "Not running";
-      case 8 -> "Promoted";
-      case 9 -> "Failed in promoted role";
+      case OcfResult.OK -> "OK";
+      case OcfResult.ERROR -> "Error occurred";
+      case OcfResult.INVALID_PARAMETER -> "Invalid parameter";
+      case OcfResult.UNIMPLEMENTED -> "Unimplemented";
+      case OcfResult.INSUFFICIENT_PRIVILEGES -> "Insufficient privileges";
+      case OcfResult.NOT_INSTALLED -> "Not installed";
+      case OcfResult.NOT_CONFIGURED -> "Not configured";
+      case OcfResult.NOT_RUNNING -> "Not running";
+      case OcfResult.PROMOTED -> "Promoted";
+      case OcfResult.PROMOTED_FAILED -> "Failed in promoted role";
       case 124 -> "Timeout occurred";
-      case 190 -> "Service is active but might fail soon";
-      case 191 -> "Service is promoted but might fail soon";
-      case 193 -> "No exit status available";
+      case OcfResult.DEGRADED -> "Service is active but might fail soon";
+      case OcfResult.DEGRADED_PROMOTED -> "Service is promoted but might fail soon";
+      case OcfResult.PENDING -> "No exit status available";
       default -> "Unknown exit status";
     };
   }

@@ -2,12 +2,11 @@ package io.systole.scheduler.simulate;
 
 import io.systole.cib.FailCountKey;
 import io.systole.cib.values.Score;
+import io.systole.kernel.OcfResult;
 import java.util.List;
 
 /** Counts a failure in a node's transient attributes, as the controller does. */
 final class FailCounting {
-
-  private static final int NOT_RUNNING = 7;
 
   private FailCounting() {}
 
@@ -20,7 +19,7 @@ final class FailCounting {
   static List<Modification.OfAttribute> add(
       StatusDraft.NodeDraft node, OperationSpec failure, boolean fatal, long nowEpochSeconds) {
     boolean probe = failure.task().equals("monitor") && failure.intervalMillis() == 0;
-    if (failure.rc() == 0 || (probe && failure.rc() == NOT_RUNNING)) {
+    if (failure.rc() == OcfResult.OK || (probe && failure.rc() == OcfResult.NOT_RUNNING)) {
       return List.of();
     }
     FailCountKey key =

@@ -1,6 +1,7 @@
 package io.systole.scheduler.simulate;
 
 import com.google.common.collect.ImmutableMap;
+import io.systole.kernel.OcfResult;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Digests;
 import io.systole.scheduler.state.Node;
@@ -27,7 +28,6 @@ record OperationResult(
     long nowEpochSeconds) {
 
   private static final String FEATURES = "3.20.5";
-  private static final int NOT_RUNNING = 7;
   private static final String NOBODY = "xxxxxxxx-xxxx-xxxx-xxxx-xxxxxxxxxxxx";
 
   /** The result that an administrator asks for, of an operation that should have succeeded. */
@@ -41,7 +41,7 @@ record OperationResult(
         spec.task(),
         spec.intervalMillis(),
         spec.rc(),
-        probe ? NOT_RUNNING : 0,
+        probe ? OcfResult.NOT_RUNNING : 0,
         parameters,
         ImmutableMap.of(),
         "",

@@ -1,6 +1,7 @@
 package io.systole.scheduler.state;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.kernel.OcfResult;
 import java.util.List;
 
 /**
@@ -24,7 +25,8 @@ public record ActiveSpan(int start, int stop, ImmutableList<HistoryEntry> recurr
         case "start", "migrate_from" -> start = i;
         case "promote", "demote" -> promoted = i;
         case "monitor" -> {
-          if (monitored <= stop && (entry.rc() == 0 || entry.rc() == 8)) {
+          if (monitored <= stop
+              && (entry.rc() == OcfResult.OK || entry.rc() == OcfResult.PROMOTED)) {
             monitored = i;
           }
         }

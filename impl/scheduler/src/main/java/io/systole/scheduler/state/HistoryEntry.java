@@ -2,6 +2,7 @@ package io.systole.scheduler.state;
 
 import io.systole.cib.graph.TransitionKey;
 import io.systole.cib.values.Values;
+import io.systole.kernel.OcfResult;
 import io.systole.xml.Element;
 import java.util.Optional;
 
@@ -35,9 +36,6 @@ public record HistoryEntry(
 
   /** The transition of an entry without a readable key. A key itself may have the number -1. */
   private static final long NO_TRANSITION = -2;
-
-  /** The result of what has been ordered and has not been answered. */
-  static final int RC_AWAITED = 193;
 
   /** Reads an entry. One that is done and has no result has succeeded. */
   public static HistoryEntry of(Element xml) {
@@ -80,13 +78,21 @@ public record HistoryEntry(
    * is missing, or a parameter is invalid there.
    */
   public boolean foundUnusable() {
-    return isProbe() && (rc == 2 || rc == 5 || status == NOT_INSTALLED);
+    return isProbe()
+        && (rc == OcfResult.INVALID_PARAMETER
+            || rc == OcfResult.NOT_INSTALLED
+            || status == NOT_INSTALLED);
   }
 
   /** Whether a look at the resource gave one of the answers that are no failure. */
   boolean isClean() {
     return switch (rc) {
-      case 0, 7, 8, 190, 191 -> true;
+      case OcfResult.OK,
+          OcfResult.NOT_RUNNING,
+          OcfResult.PROMOTED,
+          OcfResult.DEGRADED,
+          OcfResult.DEGRADED_PROMOTED ->
+          true;
       default -> false;
     };
   }

@@ -1,6 +1,7 @@
 package io.systole.scheduler.state;
 
 import io.systole.kernel.NodeName;
+import io.systole.kernel.OcfResult;
 import io.systole.xml.Element;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,7 +35,7 @@ final class Migrations {
     if (sourceNewer && targetNewer) {
       return;
     }
-    if (from != null && from.rc() == 0 && from.status() == HistoryEntry.DONE) {
+    if (from != null && from.rc() == OcfResult.OK && from.status() == HistoryEntry.DONE) {
       outcome.role(Role.STOPPED);
       resource.status.addDanglingMigration(outcome.node);
       return;
@@ -121,7 +122,7 @@ final class Migrations {
 
   /** Whether the node has no word of the resource but, at best, that an answer is awaited. */
   private boolean unknown(Resource resource, Node node) {
-    return entries(resource, node).stream().allMatch(e -> e.rc() == HistoryEntry.RC_AWAITED);
+    return entries(resource, node).stream().allMatch(e -> e.rc() == OcfResult.PENDING);
   }
 
   private @Nullable HistoryEntry received(Resource resource, Node target, Node source) {
@@ -145,7 +146,8 @@ final class Migrations {
     return entries(resource, node).stream()
         .anyMatch(e ->
             newer(e, since, node)
-                && (!e.task().equals("monitor") || (e.rc() == 7 && e.status() == 0)));
+                && (!e.task().equals("monitor")
+                    || (e.rc() == OcfResult.NOT_RUNNING && e.status() == 0)));
   }
 
   private static boolean newer(HistoryEntry entry, HistoryEntry since, Node node) {

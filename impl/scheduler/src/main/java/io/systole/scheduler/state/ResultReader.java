@@ -1,19 +1,13 @@
 package io.systole.scheduler.state;
 
 import io.systole.cib.values.Score;
+import io.systole.kernel.OcfResult;
 import io.systole.scheduler.state.ResourceStatus.Unusable;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Evaluates results in order: the state that each implies, and the response if it failed. */
 final class ResultReader {
-
-  private static final int OK = 0;
-  private static final int NOT_RUNNING = 7;
-  private static final int RUNNING_PROMOTED = 8;
-  private static final int FAILED_PROMOTED = 9;
-  private static final int DEGRADED = 190;
-  private static final int DEGRADED_PROMOTED = 191;
 
   private final ClusterReader cluster;
   private final OperationMeta metas;
@@ -95,11 +89,8 @@ final class ResultReader {
   }
 
   private static HistoryEntry withoutDegradation(HistoryEntry entry) {
-    return switch (entry.rc()) {
-      case DEGRADED -> entry.withRc(OK);
-      case DEGRADED_PROMOTED -> entry.withRc(RUNNING_PROMOTED);
-      default -> entry;
-    };
+    int rc = OcfResult.withoutDegradation(entry.rc());
+    return rc == entry.rc() ? entry : entry.withRc(rc);
   }
 
   // Meaning of the result
@@ -112,11 +103,11 @@ final class ResultReader {
     HistoryEntry judged = entry.with(expectedResult ? HistoryEntry.DONE : HistoryEntry.ERROR);
     boolean managed = outcome.resource.status.managed;
     return switch (entry.rc()) {
-      case OK ->
-          entry.isProbe() && entry.targetRc() == NOT_RUNNING
+      case OcfResult.OK ->
+          entry.isProbe() && entry.targetRc() == OcfResult.NOT_RUNNING
               ? judged.with(HistoryEntry.DONE)
               : judged;
-      case NOT_RUNNING -> {
+      case OcfResult.NOT_RUNNING -> {
         if (!entry.isProbe() && !expectedResult && managed) {
           yield judged;
         }
@@ -125,24 +116,27 @@ final class ResultReader {
         outcome.nextRole(Role.UNKNOWN);
         yield judged.with(HistoryEntry.DONE);
       }
-      case RUNNING_PROMOTED -> {
+      case OcfResult.PROMOTED -> {
         if (!expired || expectedResult) {
           outcome.role(Role.PROMOTED);
         }
         yield entry.isProbe() && !expectedResult ? judged.with(HistoryEntry.DONE) : judged;
       }
-      case FAILED_PROMOTED -> {
+      case OcfResult.PROMOTED_FAILED -> {
         if (!expired) {
           outcome.role(Role.PROMOTED);
         }
         yield judged.with(HistoryEntry.ERROR);
       }
-      case 6 -> judged.with(HistoryEntry.ERROR_FATAL);
-      case 3 ->
+      case OcfResult.NOT_CONFIGURED -> judged.with(HistoryEntry.ERROR_FATAL);
+      case OcfResult.UNIMPLEMENTED ->
           entry.intervalMillis() > 0
               ? judged.with(HistoryEntry.NOT_SUPPORTED)
               : hard(outcome, judged, expired);
-      case 2, 4, 5 -> hard(outcome, judged, expired);
+      case OcfResult.INVALID_PARAMETER,
+          OcfResult.INSUFFICIENT_PRIVILEGES,
+          OcfResult.NOT_INSTALLED ->
+          hard(outcome, judged, expired);
       // Only an injected failure has a key that expects it.
       default -> judged.with(HistoryEntry.ERROR);
     };
@@ -192,9 +186,9 @@ final class ResultReader {
 
   private void succeeded(Outcome outcome, HistoryEntry entry, int rc) {
     boolean clears = false;
-    if (rc == 5) {
+    if (rc == OcfResult.NOT_INSTALLED) {
       outcome.role(Role.STOPPED);
-    } else if (rc == NOT_RUNNING) {
+    } else if (rc == OcfResult.NOT_RUNNING) {
       clears = true;
     } else {
       switch (entry.task()) {
@@ -288,10 +282,15 @@ final class ResultReader {
     cluster.noteFailure(resource, outcome.node, entry);
     // A resource in a replica cannot move to another node, so an invalid parameter is an ordinary
     // failure.
-    boolean unusable = entry.foundUnusable() && !(entry.rc() == 2 && resource.inReplica());
+    boolean unusable =
+        entry.foundUnusable()
+            && !(entry.rc() == OcfResult.INVALID_PARAMETER && resource.inReplica());
     if (unusable) {
       resource.status.addUnusable(
-          outcome.node, entry.rc() == 2 ? Unusable.INVALID_PARAMETER : Unusable.NOT_INSTALLED);
+          outcome.node,
+          entry.rc() == OcfResult.INVALID_PARAMETER
+              ? Unusable.INVALID_PARAMETER
+              : Unusable.NOT_INSTALLED);
     }
     worsen(outcome, configured);
     switch (entry.task()) {
@@ -305,7 +304,7 @@ final class ResultReader {
           outcome.nextRole(Role.STOPPED);
         } else {
           // To go on calling it promoted would have it demoted for ever; its stop is enough.
-          outcome.role(entry.rc() == NOT_RUNNING ? Role.STOPPED : Role.UNPROMOTED);
+          outcome.role(entry.rc() == OcfResult.NOT_RUNNING ? Role.STOPPED : Role.UNPROMOTED);
         }
       }
       default -> {
