@@ -8,6 +8,9 @@ import io.systole.admin.AdminException;
 import io.systole.admin.Suggestions;
 import io.systole.tools.alerts.AlertTestCommand;
 import io.systole.tools.cib.CibCommands;
+import io.systole.tools.cib.CibLogCommand;
+import io.systole.tools.cib.CibQueryCommand;
+import io.systole.tools.cib.CibShowCommand;
 import io.systole.tools.cib.UpgradeCommand;
 import io.systole.tools.coordination.StoreTool;
 import io.systole.tools.metrics.MetricsCommand;
@@ -22,7 +25,12 @@ import io.systole.tools.resource.AgentCommands;
 import io.systole.tools.resource.ResourceCommands;
 import io.systole.tools.rules.RuleCommand;
 import io.systole.tools.simulate.SimulateCommand;
+import io.systole.tools.status.FenceHistoryCommand;
+import io.systole.tools.status.NodeListCommand;
+import io.systole.tools.status.ResourceListCommand;
+import io.systole.tools.status.ResourceShowCommand;
 import io.systole.tools.status.StatusCommand;
+import io.systole.tools.status.UnitStatusCommand;
 import io.systole.tools.takeover.TakeoverCommand;
 import io.systole.tools.trace.TraceCommands;
 import io.systole.tools.verify.VerifyCommand;
@@ -61,6 +69,9 @@ final class CommandTable {
         ImmutableList.<Command>builder()
             .addAll(io.systole.tools.cluster.ClusterCommands.all())
             .add(new StatusCommand())
+            .add(new NodeListCommand(), new ResourceListCommand(), new ResourceShowCommand())
+            .add(new FenceHistoryCommand(), new UnitStatusCommand())
+            .add(new CibQueryCommand(), new CibLogCommand(), new CibShowCommand())
             .addAll(NodeCommands.all())
             .addAll(CibCommands.all())
             .addAll(ResourceCommands.all())

@@ -3,6 +3,8 @@ package io.systole.tools;
 import io.systole.admin.AdminException;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
+import java.util.ArrayList;
+import java.util.List;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Option;
 
@@ -11,7 +13,7 @@ public enum OutputFormat {
   TEXT("text"),
   XML("xml");
 
-  private static final String OPTION = "output-as";
+  static final String OPTION = "output-as";
 
   private final String text;
 
@@ -26,6 +28,24 @@ public enum OutputFormat {
         .argName("FORMAT")
         .desc("text (the default) or xml")
         .get();
+  }
+
+  /** The option with the formats of one command. */
+  static Option option(ReadingCommand<?> command) {
+    List<String> formats = new ArrayList<>(command.formats());
+    formats.set(0, formats.getFirst() + " (the default)");
+    return LongOptions.value(
+        OPTION, "FORMAT", String.join(", ", formats) + " or " + JsonOutput.FORMAT);
+  }
+
+  /** Refuses a format that the command does not have. */
+  public static void check(ReadingCommand<?> command, CommandLine line) throws AdminException {
+    String asked = line.getOptionValue(OPTION, JsonOutput.FORMAT);
+    if (!asked.equals(JsonOutput.FORMAT) && !command.formats().contains(asked)) {
+      throw AdminException.usage(
+          "there is no output format '" + asked + "'",
+          "There are: " + String.join(", ", command.formats()) + ", " + JsonOutput.FORMAT + ".");
+    }
   }
 
   /** The format that was asked for. */

@@ -56,13 +56,18 @@ public final class Systole {
     try {
       return dispatch(args);
     } catch (AdminException e) {
-      return report(e);
+      return report(args, e);
     } catch (OutOfMemoryError e) {
-      return report(ToolException.outOfMemory());
+      return report(args, ToolException.outOfMemory());
     }
   }
 
-  private ExitCode report(AdminException failure) {
+  private ExitCode report(List<String> args, AdminException failure) {
+    if (JsonOutput.isAsked(args)) {
+      String words = table.match(args).map(match -> match.command().usage().words()).orElse("");
+      JsonOutput.print(terminal, words, failure);
+      return ExitCode.of(failure);
+    }
     terminal.err().println("systole: " + failure.getMessage());
     if (!failure.remedy().isEmpty()) {
       terminal.err().println("  " + failure.remedy());
@@ -151,6 +156,9 @@ public final class Systole {
   static Options optionsOf(Command command) {
     Options all = new Options();
     command.usage().options().getOptions().forEach(all::addOption);
+    if (command instanceof ReadingCommand<?> reading) {
+      all.addOption(OutputFormat.option(reading));
+    }
     Context.OPTIONS.getOptions().forEach(all::addOption);
     all.addOption(Option.builder("h").longOpt("help").desc("Show this help.").get());
     return all;

@@ -42,6 +42,17 @@ public final class Canonical {
     return out.toString();
   }
 
+  /**
+   * The value as JSON on one line.
+   *
+   * @param shown gives the value to write in the place of a value, at any depth
+   */
+  public static String json(@Nullable Object value, UnaryOperator<Object> shown) {
+    StringBuilder out = new StringBuilder(256);
+    new Canonical(out, shown).value(value);
+    return out.toString();
+  }
+
   /** Appends the value as JSON on one line. */
   public static void append(StringBuilder out, @Nullable Object value) {
     new Canonical(out, UnaryOperator.identity()).value(value);

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Locale;
 
 /** One line of the transition summary: what becomes of a resource, or of a node. */
-sealed interface Change {
+public sealed interface Change {
 
   /** The line of a text display. */
   String text(Widths widths);
@@ -20,7 +20,7 @@ sealed interface Change {
     private static final int LEAST = 5;
     private static final int GAP = 2;
 
-    static Widths of(List<Change> changes) {
+    public static Widths of(List<Change> changes) {
       int resource = LEAST;
       int details = LEAST;
       for (Change change : changes) {
@@ -34,17 +34,31 @@ sealed interface Change {
     }
   }
 
-  /** The fencing of a node. */
-  record OfNode(String task, String node, String reason) implements Change {
+  /**
+   * The fencing of a node.
+   *
+   * @param action such as {@code reboot}
+   * @param container the resource that runs a guest node, or the empty string
+   */
+  record OfNode(String action, String node, String container, String reason) implements Change {
+
+    private String task() {
+      return "Fence (" + action + ")";
+    }
+
+    private String target() {
+      return container.isEmpty() ? node : node + " (resource: " + container + ")";
+    }
 
     @Override
     public String text(Widths widths) {
-      return task + " " + node + (reason.isEmpty() ? "" : " '" + reason + "'");
+      return task() + " " + target() + (reason.isEmpty() ? "" : " '" + reason + "'");
     }
 
     @Override
     public Element xml() {
-      Element.Builder xml = Element.builder("node_action").attributes("task", task, "node", node);
+      Element.Builder xml =
+          Element.builder("node_action").attributes("task", task(), "node", target());
       return (reason.isEmpty() ? xml : xml.attribute("reason", reason)).build();
     }
   }

@@ -14,7 +14,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Sums a plan up: what becomes of each node and resource, and in a word why. */
-final class Changes {
+public final class Changes {
 
   private final Plan plan;
   private final OrderedActions ordered;
@@ -25,7 +25,7 @@ final class Changes {
     this.ordered = plan.ordered();
   }
 
-  static List<Change> of(Plan plan) {
+  public static List<Change> of(Plan plan) {
     Changes changes = new Changes(plan);
     changes.nodes();
     plan.assignment().order().forEach(changes::resource);
@@ -46,11 +46,8 @@ final class Changes {
       String how = action.meta().getOrDefault("stonith_action", "");
       Resource connection = node.connection();
       Resource container = connection == null ? null : connection.container();
-      String name =
-          node.isGuest() && container != null
-              ? node.name() + " (resource: " + container.id() + ")"
-              : node.name();
-      changes.add(new Change.OfNode("Fence (" + how + ")", name, ordered.reason(action)));
+      String guest = node.isGuest() && container != null ? container.id() : "";
+      changes.add(new Change.OfNode(how, node.name(), guest, ordered.reason(action)));
     }
   }
 

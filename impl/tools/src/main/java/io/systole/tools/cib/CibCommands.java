@@ -17,10 +17,10 @@ import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Option;
 import org.apache.commons.cli.Options;
 
-/** {@code systole cib ...}: reads and changes the configuration as XML. */
+/** {@code systole cib ...}: changes the configuration as XML. */
 public final class CibCommands {
 
-  private static final Option SECTION =
+  static final Option SECTION =
       Option.builder("o")
           .longOpt("section")
           .hasArg()
@@ -55,35 +55,11 @@ public final class CibCommands {
 
   private static ImmutableList<Command> edits() {
     return ImmutableList.of(
-        new Query(),
         new Edit("replace", "Put a document in place of what is there"),
         new Edit("modify", "Merge a document into what is there, by element and id"),
         new Edit("create", "Add a document's element to its section"),
         new Edit("delete", "Remove the elements that look like the document's element"),
         new CibUpgradeCommand());
-  }
-
-  private static final class Query implements Command {
-    @Override
-    public Usage usage() {
-      return new Usage(
-          "cib query",
-          "",
-          "Print the CIB, or a section of it",
-          "The answer comes from the CIB manager of this node.",
-          ImmutableList.of(
-              new Example("systole cib query", "prints the whole CIB"),
-              new Example("systole cib query --section resources", "prints the resources")),
-          new Options().addOption(SECTION));
-    }
-
-    @Override
-    public ExitCode run(Context context, CommandLine line) throws AdminException {
-      context.noArguments(line);
-      Element found = context.cib().query(line.getOptionValue("section", ""));
-      context.terminal().document(Xml.writeIndented(found));
-      return ExitCode.OK;
-    }
   }
 
   /** All the changes have one form: an edit's name, a section, and a document. */

@@ -1,118 +1,23 @@
 package io.systole.tools.cib;
 
-import static com.google.common.base.Strings.lenientFormat;
-
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
-import io.systole.admin.AdminException.Kind;
+import io.systole.admin.status.ConfigurationLog;
 import io.systole.tools.Command;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
-import io.systole.tools.OutputFormat;
 import io.systole.xml.Element;
-import io.systole.xml.Xml;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Option;
 import org.apache.commons.cli.Options;
 
-/** {@code systole cib log|show|revert}: the configurations that there have been. */
+/** {@code systole cib revert}: goes back to an earlier configuration. */
 final class CibHistoryCommands {
 
   private CibHistoryCommands() {}
 
   static ImmutableList<Command> all() {
-    return ImmutableList.of(new Log(), new Show(), new Revert());
-  }
-
-  private static Element history(Context context) throws AdminException {
-    return context.cluster().query(Element.of("history"));
-  }
-
-  private static Element entry(Context context, CommandLine line) throws AdminException {
-    String number = context.oneArgument(line, "NUMBER");
-    if (!number.matches("[0-9]{1,18}")) {
-      throw AdminException.usage(
-          "'" + number + "' is no number", "Give a number that systole cib log lists.");
-    }
-    return context.cluster().query(Element.of("history", "number", number));
-  }
-
-  private static final class Log implements Command {
-    @Override
-    public Usage usage() {
-      return new Usage(
-          "cib log",
-          "",
-          "Tell who changed the configuration, and when",
-          "The last 50 configurations that this node has had, the newest first. One that came from"
-              + " another node, as when this one joined, has no user and node.",
-          ImmutableList.of(
-              new Example("systole cib log", "lists them"),
-              new Example("systole cib log --output-as=xml", "lists them for a program")),
-          new Options().addOption(OutputFormat.option()));
-    }
-
-    @Override
-    public ExitCode run(Context context, CommandLine line) throws AdminException {
-      context.noArguments(line);
-      Element history = history(context);
-      switch (OutputFormat.of(line)) {
-        case TEXT -> {
-          for (Element entry : history.children()) {
-            context.terminal().line(text(entry));
-          }
-        }
-        case XML -> OutputFormat.print(context.terminal(), "cib log", history, ExitCode.OK);
-      }
-      return ExitCode.OK;
-    }
-
-    private static String text(Element entry) {
-      String node = entry.attribute("node", "");
-      return lenientFormat(
-          "%s  version %s  %s  %s  (%s changes)",
-          entry.attribute("number", ""),
-          entry.attribute("version", ""),
-          entry.attribute("time", ""),
-          node.isEmpty() ? "from another node" : entry.attribute("user", "") + " on " + node,
-          entry.attribute("changes", ""));
-    }
-  }
-
-  private static final class Show implements Command {
-    private static final Option WHOLE =
-        Option.builder().longOpt("whole").desc("Print all of the configuration as it was.").get();
-
-    @Override
-    public Usage usage() {
-      return new Usage(
-          "cib show",
-          "NUMBER",
-          "Show what a change of the configuration was",
-          "Prints the patchset that made the configuration of the one before.",
-          ImmutableList.of(
-              new Example("systole cib show 7", "prints what changed"),
-              new Example("systole cib show 7 --whole", "prints the whole CIB as it then was")),
-          new Options().addOption(WHOLE));
-    }
-
-    @Override
-    public ExitCode run(Context context, CommandLine line) throws AdminException {
-      Element entry = entry(context, line);
-      Element shown = part(entry, line.hasOption("whole") ? "cib" : "diff");
-      context.terminal().document(Xml.writeIndented(shown));
-      return ExitCode.OK;
-    }
-  }
-
-  private static Element part(Element entry, String name) throws AdminException {
-    return entry
-        .child(name)
-        .orElseThrow(() ->
-            new AdminException(
-                Kind.DATA,
-                "the CIB manager's answer has no <" + name + ">",
-                "Use tools of the version of the daemons."));
+    return ImmutableList.of(new Revert());
   }
 
   private static final class Revert implements Command {
@@ -138,7 +43,7 @@ final class CibHistoryCommands {
 
     @Override
     public ExitCode run(Context context, CommandLine line) throws AdminException {
-      Element then = part(entry(context, line), "cib");
+      Element then = ConfigurationLog.revision(context, context.oneArgument(line, "NUMBER")).cib();
       Element now =
           context.cluster().query(Element.of("query", "section", "", "children", "false"));
       Element.Builder change =

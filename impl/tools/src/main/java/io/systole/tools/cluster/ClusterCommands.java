@@ -46,8 +46,7 @@ public final class ClusterCommands {
         new UpdateCommand(),
         new Units(
             "start", "Start Corosync and Systole, now and at each boot", "corosync", "systole"),
-        new Units("stop", "Stop Systole and Corosync on this node", "systole", "corosync"),
-        new Units("status", "Show the units of this node", "corosync", "systole"));
+        new Units("stop", "Stop Systole and Corosync on this node", "systole", "corosync"));
   }
 
   private static final class SetUp implements Command {
@@ -243,9 +242,6 @@ public final class ClusterCommands {
         leave(context);
       }
       List<String> command = new ArrayList<>(List.of(systemctl().split(" ", -1)));
-      if (verb.equals("status")) {
-        command.add("--no-pager");
-      }
       command.addAll(List.of(first + ".service", second + ".service"));
       try {
         int status = new ProcessBuilder(command).inheritIO().start().waitFor();

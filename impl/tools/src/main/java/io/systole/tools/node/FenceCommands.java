@@ -5,7 +5,6 @@ import com.google.common.collect.ImmutableSet;
 import io.systole.admin.AdminException;
 import io.systole.admin.access.CibFragments;
 import io.systole.agents.FenceAgents;
-import io.systole.kernel.NodeName;
 import io.systole.protocol.fencing.Conclusion;
 import io.systole.tools.Command;
 import io.systole.tools.Context;
@@ -17,7 +16,7 @@ import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Option;
 import org.apache.commons.cli.Options;
 
-/** {@code systole fence}: powering nodes off by hand, and what was fenced. */
+/** {@code systole fence}: fences a node by hand. */
 public final class FenceCommands {
 
   private static final ImmutableSet<String> ACTIONS = ImmutableSet.of("reboot", "off", "on");
@@ -26,7 +25,7 @@ public final class FenceCommands {
   private FenceCommands() {}
 
   public static ImmutableList<Command> all() {
-    return ImmutableList.of(new Fence(), new FenceTestCommand(), new History());
+    return ImmutableList.of(new Fence(), new FenceTestCommand());
   }
 
   /**
@@ -91,25 +90,6 @@ public final class FenceCommands {
     return reason.startsWith(Conclusion.TIME_OVER) ? ExitCode.TIMEOUT : ExitCode.ERROR;
   }
 
-  /** Prints what was fenced, a line an operation, of one node or of all. */
-  public static void showHistory(Context context, String target) throws AdminException {
-    for (Element operation : context.cluster().fenceHistory().children()) {
-      if (!target.isEmpty() && !NodeName.same(operation.attribute("target", ""), target)) {
-        continue;
-      }
-      context
-          .terminal()
-          .line(
-              String.join(
-                  "\t",
-                  operation.attribute("target", "?"),
-                  operation.attribute("action", "?"),
-                  operation.attribute("status", "?"),
-                  operation.attribute("executor", "-"),
-                  operation.attribute("reason", "")));
-    }
-  }
-
   private static final class Fence implements Command {
     @Override
     public Usage usage() {
@@ -153,26 +133,6 @@ public final class FenceCommands {
       context
           .terminal()
           .line(action + " of " + target + " by " + fenced.attribute("executor", "?") + ": ok");
-      return ExitCode.OK;
-    }
-  }
-
-  private static final class History implements Command {
-    @Override
-    public Usage usage() {
-      return new Usage(
-          "fence-history",
-          "",
-          "List the fencing operations that the cluster remembers",
-          "",
-          ImmutableList.of(new Example("systole fence-history", "prints a line an operation")),
-          new Options());
-    }
-
-    @Override
-    public ExitCode run(Context context, CommandLine line) throws AdminException {
-      context.noArguments(line);
-      showHistory(context, "");
       return ExitCode.OK;
     }
   }

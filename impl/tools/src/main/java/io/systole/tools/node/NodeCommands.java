@@ -5,7 +5,6 @@ import io.systole.admin.AdminException;
 import io.systole.admin.access.CibAccess;
 import io.systole.admin.access.CibFragments;
 import io.systole.admin.nodes.NodeProcess;
-import io.systole.admin.status.ClusterStatus;
 import io.systole.tools.Command;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
@@ -21,7 +20,6 @@ public final class NodeCommands {
 
   public static ImmutableList<Command> all() {
     return ImmutableList.of(
-        new ListAll(),
         new Start(),
         new Stop(),
         new DrainCommand(true),
@@ -30,30 +28,6 @@ public final class NodeCommands {
         new Attribute("unstandby", "standby", "false", "Let resources run on a node again"),
         new Attribute("maintenance", "maintenance", "true", "Leave a node's resources alone"),
         new Attribute("ready", "maintenance", "false", "Manage a node's resources again"));
-  }
-
-  private static final class ListAll implements Command {
-    @Override
-    public Usage usage() {
-      return new Usage(
-          "node list",
-          "",
-          "List the nodes with their state",
-          "",
-          ImmutableList.of(new Example("systole node list", "prints a line a node")),
-          new Options());
-    }
-
-    @Override
-    public ExitCode run(Context context, CommandLine line) throws AdminException {
-      context.noArguments(line);
-      ClusterStatus status = ClusterStatus.of(context.cib().query(""));
-      status
-          .nodes()
-          .values()
-          .forEach(node -> context.terminal().line(node.name() + "\t" + node.condition().word()));
-      return ExitCode.OK;
-    }
   }
 
   private static final class Start implements Command {

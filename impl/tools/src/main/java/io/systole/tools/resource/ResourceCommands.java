@@ -4,16 +4,12 @@ import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.access.CibAccess;
 import io.systole.admin.access.CibFragments;
-import io.systole.admin.status.ClusterStatus;
-import io.systole.admin.status.ClusterStatus.Resource;
 import io.systole.tools.Command;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
 import io.systole.tools.pacemaker.resource.ResourceCleanup;
 import io.systole.xml.Element;
-import io.systole.xml.Xml;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Options;
 
@@ -25,8 +21,6 @@ public final class ResourceCommands {
   public static ImmutableList<Command> all() {
     return ImmutableList.of(
         new CreateCommand(),
-        new ListAll(),
-        new Show(),
         new SetRole("start", "Started", "Let a resource run"),
         new SetRole("stop", "Stopped", "Stop a resource and keep it stopped"),
         new Place("move", "INFINITY", "Move a resource to a node and prefer that node from now on"),
@@ -42,62 +36,6 @@ public final class ResourceCommands {
       throw AdminException.noSuch("resource", id, CibFragments.resourceIds(cib));
     }
     return found.get();
-  }
-
-  private static final class ListAll implements Command {
-    @Override
-    public Usage usage() {
-      return new Usage(
-          "resource list",
-          "",
-          "List the resources with where they run",
-          "",
-          ImmutableList.of(new Example("systole resource list", "prints a line a resource")),
-          new Options());
-    }
-
-    @Override
-    public ExitCode run(Context context, CommandLine line) throws AdminException {
-      context.noArguments(line);
-      ClusterStatus status = ClusterStatus.of(context.cib().query(""));
-      for (Resource top : status.resources()) {
-        for (Resource primitive : top.primitives()) {
-          context
-              .terminal()
-              .line(primitive.id() + "\t" + primitive.agent() + "\t" + where(primitive));
-        }
-      }
-      return ExitCode.OK;
-    }
-
-    private static String where(Resource primitive) {
-      return primitive.active().isEmpty()
-          ? "Stopped"
-          : primitive.active().entrySet().stream()
-              .map(place -> place.getValue().word() + " " + place.getKey())
-              .collect(Collectors.joining(", "));
-    }
-  }
-
-  private static final class Show implements Command {
-    @Override
-    public Usage usage() {
-      return new Usage(
-          "resource show",
-          "RESOURCE",
-          "Print the configuration of a resource",
-          "",
-          ImmutableList.of(new Example("systole resource show web", "prints web's XML")),
-          new Options());
-    }
-
-    @Override
-    public ExitCode run(Context context, CommandLine line) throws AdminException {
-      String id = context.oneArgument(line, "RESOURCE");
-      Element resource = resource(context, context.cib().query(""), id);
-      context.terminal().document(Xml.writeIndented(resource));
-      return ExitCode.OK;
-    }
   }
 
   /** Sets the meta-attribute {@code target-role}. */

@@ -62,8 +62,8 @@ public final class RuleCommand implements Command {
     RuleCheck check =
         new RuleCheck(
             CibSource.named(context, line), RuleCheck.moment(line.getOptionValue("date")));
-    RuleCheck.Asked asked = asked(context, line, check);
-    ImmutableList<Element> rules = rules(context, line.getArgList(), check);
+    RuleCheck.Asked asked = asked(line, check);
+    ImmutableList<Element> rules = rules(line.getArgList(), check);
     Element.Builder result = Element.builder("rules");
     StringBuilder text = new StringBuilder();
     ExitCode exit = ExitCode.OK;
@@ -98,7 +98,7 @@ public final class RuleCommand implements Command {
         .build();
   }
 
-  private static ImmutableList<Element> rules(Context context, List<String> ids, RuleCheck check)
+  private static ImmutableList<Element> rules(List<String> ids, RuleCheck check)
       throws AdminException {
     if (ids.isEmpty()) {
       return check.rules();
@@ -113,8 +113,7 @@ public final class RuleCommand implements Command {
     return rules.build();
   }
 
-  private static RuleCheck.Asked asked(Context context, CommandLine line, RuleCheck check)
-      throws AdminException {
+  private static RuleCheck.Asked asked(CommandLine line, RuleCheck check) throws AdminException {
     String node = line.getOptionValue("node");
     String resource = line.getOptionValue("resource");
     Optional<Node> knownNode =

@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.access.SavedCib;
+import io.systole.admin.plan.PlanPreview;
 import io.systole.cib.Cib;
 import io.systole.cib.CibEdit;
 import io.systole.cib.CibEditCodec;
@@ -12,10 +13,8 @@ import io.systole.cib.CibException;
 import io.systole.cib.EditResult;
 import io.systole.cib.upgrade.EffectiveCib;
 import io.systole.scheduler.Plan;
-import io.systole.scheduler.simulate.PlanDifference;
-import io.systole.tools.Command;
 import io.systole.tools.Context;
-import io.systole.tools.ExitCode;
+import io.systole.tools.ReadingCommand;
 import io.systole.tools.cib.CibCommands;
 import io.systole.tools.simulate.CibSource;
 import io.systole.xml.Element;
@@ -24,7 +23,7 @@ import org.apache.commons.cli.Option;
 import org.apache.commons.cli.Options;
 
 /** {@code systole plan --with FILE}: what a change to the CIB would do, before it is made. */
-public final class PlanCommand implements Command {
+public final class PlanCommand implements ReadingCommand<PlanPreview> {
 
   @Override
   public Usage usage() {
@@ -55,21 +54,29 @@ public final class PlanCommand implements Command {
   }
 
   @Override
-  public ExitCode run(Context context, CommandLine line) throws AdminException {
+  public Class<PlanPreview> result() {
+    return PlanPreview.class;
+  }
+
+  @Override
+  public void print(Context context, CommandLine line, PlanPreview preview) {
+    preview.lines().forEach(context.terminal()::line);
+  }
+
+  @Override
+  public PlanPreview ask(Context context, CommandLine line) throws AdminException {
     context.noArguments(line);
     Element cib = CibSource.named(context, line);
     long now = Clocks.now(cib);
     Plan before = Plan.of(EffectiveCib.of(cib), now, CibSource.origin(line));
     String file = line.getOptionValue("with");
     if (file == null) {
-      context.terminal().out().print(PlanDifference.of(before));
-      return ExitCode.OK;
+      return PlanPreview.of(before);
     }
     Plan after =
         Plan.of(
             EffectiveCib.of(changed(cib, SavedCib.read(file), file)), now, CibSource.origin(line));
-    context.terminal().out().print(PlanDifference.of(before, after));
-    return ExitCode.OK;
+    return PlanPreview.of(before, after);
   }
 
   private static Element changed(Element cib, Element change, String file) throws AdminException {

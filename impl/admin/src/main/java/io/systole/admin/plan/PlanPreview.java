@@ -1,0 +1,114 @@
+package io.systole.admin.plan;
+
+import static com.google.common.collect.ImmutableList.toImmutableList;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Sets;
+import io.systole.cib.upgrade.EffectiveCib;
+import io.systole.scheduler.Origin;
+import io.systole.scheduler.Plan;
+import io.systole.scheduler.state.Node;
+import io.systole.scheduler.state.Resource;
+import io.systole.xml.Element;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The steps that the cluster would take after a change, compared with those without it.
+ *
+ * @param withChange false if only the present CIB was planned; all steps are then due anyway
+ * @param caused the steps that only the change makes necessary
+ * @param dueAnyway the steps that the cluster takes with and without the change
+ * @param dropped the steps that the change makes unnecessary
+ * @param placements the resources that end on another node because of the change
+ * @param operations how many operations of agents the cluster would run in all
+ */
+public record PlanPreview(
+    boolean withChange,
+    ImmutableList<Step> caused,
+    ImmutableList<Step> dueAnyway,
+    ImmutableList<Step> dropped,
+    ImmutableList<Placement> placements,
+    long operations) {
+
+  /**
+   * The final node of a resource with and without the change; empty if it runs nowhere.
+   *
+   * @param added whether the change adds the resource
+   */
+  public record Placement(
+      String resource, boolean added, Optional<String> before, Optional<String> after) {}
+
+  /** Plans for a CIB before and after a change. Both have a status section. */
+  public static PlanPreview of(
+      Element cibBefore, Element cibAfter, long nowEpochSeconds, Origin origin) {
+    return of(
+        Plan.of(EffectiveCib.of(cibBefore), nowEpochSeconds, origin),
+        Plan.of(EffectiveCib.of(cibAfter), nowEpochSeconds, origin));
+  }
+
+  /** Compares the plans without and with a change. */
+  public static PlanPreview of(Plan before, Plan after) {
+    ImmutableSet<Step> without = ImmutableSet.copyOf(Step.of(before));
+    ImmutableSet<Step> with = ImmutableSet.copyOf(Step.of(after));
+    return new PlanPreview(
+        true,
+        ImmutableList.copyOf(Sets.difference(with, without)),
+        ImmutableList.copyOf(Sets.intersection(with, without)),
+        ImmutableList.copyOf(Sets.difference(without, with)),
+        placements(before, after),
+        operations(after));
+  }
+
+  /** The steps of one plan, without a change. */
+  public static PlanPreview of(Plan plan) {
+    return new PlanPreview(
+        false,
+        ImmutableList.of(),
+        Step.of(plan),
+        ImmutableList.of(),
+        ImmutableList.of(),
+        operations(plan));
+  }
+
+  /** The steps that the change causes and that interrupt a running service. */
+  public List<Step> interruptions() {
+    return caused.stream().filter(Step::interrupts).toList();
+  }
+
+  /** The preview for people. */
+  public List<String> lines() {
+    return PlanText.lines(this);
+  }
+
+  private static long operations(Plan plan) {
+    return plan.graph().synapses().stream().filter(s -> !s.action().is("pseudo_event")).count();
+  }
+
+  private static ImmutableList<Placement> placements(Plan before, Plan after) {
+    Map<String, Optional<String>> old = places(before);
+    return places(after).entrySet().stream()
+        .filter(place -> !place.getValue().equals(old.get(place.getKey())))
+        .map(place ->
+            new Placement(
+                place.getKey(),
+                !old.containsKey(place.getKey()),
+                old.getOrDefault(place.getKey(), Optional.empty()),
+                place.getValue()))
+        .collect(toImmutableList());
+  }
+
+  private static Map<String, Optional<String>> places(Plan plan) {
+    Map<String, Optional<String>> places = new LinkedHashMap<>();
+    for (Resource resource : plan.cluster().resources()) {
+      if (resource.isPrimitive() && !resource.orphan()) {
+        places.put(
+            resource.id(), Optional.ofNullable(plan.assignment().node(resource)).map(Node::name));
+      }
+    }
+    return places;
+  }
+}

@@ -1,0 +1,76 @@
+package io.systole.admin.plan;
+
+import io.systole.scheduler.display.Bullets;
+import io.systole.scheduler.simulate.Change;
+import java.util.List;
+
+/** A preview as text. */
+final class PlanText {
+
+  private final Bullets out = new Bullets();
+
+  private PlanText() {}
+
+  static List<String> lines(PlanPreview preview) {
+    PlanText text = new PlanText();
+    if (preview.withChange()) {
+      text.list(
+          "On account of the change",
+          preview.caused(),
+          "The change by itself would cause nothing to be done.");
+      text.more("In any case", preview.dueAnyway());
+      text.more("Not to be done any more", preview.dropped());
+      text.places(preview.placements());
+    } else {
+      text.list(
+          "What the cluster is about to do",
+          preview.dueAnyway(),
+          "Nothing is to be done: everything is as it shall be.");
+    }
+    text.size(preview.operations());
+    return text.out.toString().lines().toList();
+  }
+
+  private void list(String title, List<Step> steps, String none) {
+    if (steps.isEmpty()) {
+      out.line(none);
+      return;
+    }
+    out.begin(title);
+    List<Change> changes = steps.stream().map(Step::change).toList();
+    Change.Widths widths = Change.Widths.of(changes);
+    changes.forEach(change -> out.item(change.text(widths)));
+    out.end();
+  }
+
+  private void more(String title, List<Step> steps) {
+    if (!steps.isEmpty()) {
+      out.blank();
+      list(title, steps, "");
+    }
+  }
+
+  private void places(List<PlanPreview.Placement> placements) {
+    if (placements.isEmpty()) {
+      return;
+    }
+    out.blank();
+    out.begin("Where resources would be in the end");
+    for (PlanPreview.Placement one : placements) {
+      String before = one.before().orElse(one.added() ? "not configured" : "nowhere");
+      out.item(one.resource() + ": " + one.after().orElse("nowhere") + " instead of " + before);
+    }
+    out.end();
+  }
+
+  private void size(long operations) {
+    out.blank();
+    out.line(
+        operations == 0
+            ? "No operation would be run."
+            : "In all "
+                + operations
+                + (operations == 1 ? " operation" : " operations")
+                + " would be run. To watch them one by one: systole simulate -S.");
+  }
+}

@@ -1,0 +1,132 @@
+package io.systole.admin.plan;
+
+import static com.google.common.collect.ImmutableList.toImmutableList;
+
+import com.google.common.collect.ImmutableList;
+import io.systole.scheduler.Plan;
+import io.systole.scheduler.simulate.Change;
+import io.systole.scheduler.simulate.Changes;
+import io.systole.scheduler.state.Node;
+import io.systole.scheduler.state.Resource;
+import io.systole.scheduler.state.Role;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * One planned change of a resource, or the fencing of a node.
+ *
+ * @param resource for a fencing, the container of a guest node; else the empty string
+ * @param from the node on which the resource is active, or the node to fence
+ * @param to the node on which the resource shall run
+ * @param fenceAction such as {@code reboot}; present for a fencing only
+ * @param reason in plain words, or the empty string
+ * @param blocked whether the cluster cannot take the step now
+ * @param interrupts whether a service that runs now is stopped or demoted, if only for a moment
+ */
+public record Step(
+    Kind kind,
+    String resource,
+    Optional<String> from,
+    Optional<String> to,
+    Role role,
+    Role nextRole,
+    Optional<String> fenceAction,
+    String reason,
+    boolean blocked,
+    boolean interrupts) {
+
+  /** The action of a step. */
+  public enum Kind {
+    START("Start", false),
+    STOP("Stop", true),
+    /** A stop on one node and a start on another. */
+    MOVE("Move", true),
+    /** A live migration. */
+    MIGRATE("Migrate", false),
+    RESTART("Restart", true),
+    /** A stop and a start after a failure. */
+    RECOVER("Recover", true),
+    RELOAD("Reload", false),
+    PROMOTE("Promote", false),
+    DEMOTE("Demote", true),
+    REPROMOTE("Re-promote", true),
+    FENCE("Fence", true);
+
+    private final String verb;
+    private final boolean disruptive;
+
+    Kind(String verb, boolean disruptive) {
+      this.verb = verb;
+      this.disruptive = disruptive;
+    }
+
+    public String verb() {
+      return verb;
+    }
+  }
+
+  /** The steps of a plan, fencings first. */
+  public static ImmutableList<Step> of(Plan plan) {
+    return Changes.of(plan).stream().map(change -> of(plan, change)).collect(toImmutableList());
+  }
+
+  /** The step on one line, for people. */
+  public String text() {
+    return change().text(new Change.Widths(0, 0)).replaceAll(" +", " ");
+  }
+
+  Change change() {
+    return kind == Kind.FENCE
+        ? new Change.OfNode(fenceAction.orElse(""), from.orElse(""), resource, reason)
+        : new Change.OfResource(
+            kind.verb, resource, from.orElse(""), to.orElse(""), role, nextRole, reason, blocked);
+  }
+
+  private static Step of(Plan plan, Change change) {
+    return switch (change) {
+      case Change.OfNode fencing ->
+          new Step(
+              Kind.FENCE,
+              fencing.container(),
+              Optional.of(fencing.node()),
+              Optional.empty(),
+              Role.UNKNOWN,
+              Role.UNKNOWN,
+              Optional.of(fencing.action()),
+              fencing.reason(),
+              false,
+              isOnline(plan, fencing.node()));
+      case Change.OfResource one -> {
+        Kind kind =
+            Stream.of(Kind.values())
+                .filter(each -> each.verb.equals(one.verb()))
+                .findFirst()
+                .orElseThrow();
+        yield new Step(
+            kind,
+            one.resource(),
+            Optional.of(one.from()).filter(node -> !node.isEmpty()),
+            Optional.of(one.to()).filter(node -> !node.isEmpty()),
+            one.role(),
+            one.nextRole(),
+            Optional.empty(),
+            one.reason(),
+            one.blocked(),
+            kind.disruptive && !one.blocked() && isRunningService(plan, one));
+      }
+    };
+  }
+
+  /** A fence device is no service. A failed resource and one on a lost node do not run. */
+  private static boolean isRunningService(Plan plan, Change.OfResource change) {
+    Resource resource = plan.cluster().resource(change.resource());
+    return isOnline(plan, change.from())
+        && (resource == null
+            || !(resource.status().failed() || resource.agent().standard().equals("stonith")));
+  }
+
+  private static boolean isOnline(Plan plan, String name) {
+    Node node = plan.cluster().node(name);
+    return node != null && node.online();
+  }
+}

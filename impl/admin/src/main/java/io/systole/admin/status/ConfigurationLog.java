@@ -1,0 +1,77 @@
+package io.systole.admin.status;
+
+import static com.google.common.collect.ImmutableList.toImmutableList;
+
+import com.google.common.collect.ImmutableList;
+import io.systole.admin.AdminException;
+import io.systole.admin.Session;
+import io.systole.xml.Element;
+import java.time.Instant;
+import java.util.Optional;
+
+/** The last configurations that this node has had, the newest first. */
+public record ConfigurationLog(ImmutableList<Entry> entries) {
+
+  /**
+   * One configuration.
+   *
+   * @param number names the entry on this node
+   * @param user who changed it; empty, like the node, if it came from another node as a whole
+   * @param changes how many changes its patchset has
+   */
+  public record Entry(
+      long number,
+      String version,
+      Instant time,
+      Optional<String> user,
+      Optional<String> node,
+      long changes) {}
+
+  /**
+   * One configuration with its content.
+   *
+   * @param patchset the difference from the configuration before it
+   */
+  public record Revision(Entry entry, Element patchset, Element cib) {}
+
+  public static ConfigurationLog of(Session session) throws AdminException {
+    return new ConfigurationLog(
+        session.cluster().query(Element.of("history")).children().stream()
+            .map(ConfigurationLog::entry)
+            .collect(toImmutableList()));
+  }
+
+  /**
+   * Reads one configuration.
+   *
+   * @param number as the user has given it
+   */
+  public static Revision revision(Session session, String number) throws AdminException {
+    if (!number.matches("[0-9]{1,18}")) {
+      throw AdminException.usage(
+          "'" + number + "' is no number", "Give a number that systole cib log lists.");
+    }
+    Element entry = session.cluster().query(Element.of("history", "number", number));
+    return new Revision(entry(entry), part(entry, "diff"), part(entry, "cib"));
+  }
+
+  private static Entry entry(Element entry) {
+    return new Entry(
+        Long.parseLong(entry.attribute("number", "0")),
+        entry.attribute("version", ""),
+        entry.attribute("time").map(Instant::parse).orElse(Instant.EPOCH),
+        entry.attribute("user").filter(user -> !user.isEmpty()),
+        entry.attribute("node").filter(node -> !node.isEmpty()),
+        Long.parseLong(entry.attribute("changes", "0")));
+  }
+
+  private static Element part(Element entry, String name) throws AdminException {
+    return entry
+        .child(name)
+        .orElseThrow(() ->
+            new AdminException(
+                AdminException.Kind.DATA,
+                "the CIB manager's answer has no <" + name + ">",
+                "Use tools of the version of the daemons."));
+  }
+}

@@ -1,0 +1,52 @@
+package io.systole.tools;
+
+import io.systole.admin.AdminException;
+import io.systole.admin.json.RecordJson;
+import java.util.Collections;
+import java.util.List;
+import org.apache.commons.cli.CommandLine;
+
+/** Writes the result or the failure of a command as one line of JSON on standard output. */
+public final class JsonOutput {
+
+  static final String FORMAT = "json";
+
+  /** It rises only if a member is removed or changes its meaning. */
+  static final int VERSION = 1;
+
+  private JsonOutput() {}
+
+  /** The document of a command that has a result. */
+  record Success(int version, String command, int exitStatus, Record result) {}
+
+  /** The document of a command that has failed. */
+  record Failure(int version, String command, int exitStatus, Problem error) {}
+
+  record Problem(AdminException.Kind kind, String problem, String remedy) {}
+
+  public static boolean isAsked(CommandLine line) {
+    return FORMAT.equals(line.getOptionValue(OutputFormat.OPTION));
+  }
+
+  /** The same for words that may not parse. */
+  static boolean isAsked(List<String> args) {
+    String option = "--" + OutputFormat.OPTION;
+    return args.contains(option + "=" + FORMAT)
+        || Collections.indexOfSubList(args, List.of(option, FORMAT)) >= 0;
+  }
+
+  /**
+   * Writes a result.
+   *
+   * @param command the words that name the command
+   */
+  public static void print(Terminal terminal, String command, Record result, ExitCode code) {
+    terminal.document(RecordJson.of(new Success(VERSION, command, code.status(), result)) + "\n");
+  }
+
+  static void print(Terminal terminal, String command, AdminException failure) {
+    Problem problem = new Problem(failure.kind(), failure.getMessage(), failure.remedy());
+    int status = ExitCode.of(failure).status();
+    terminal.document(RecordJson.of(new Failure(VERSION, command, status, problem)) + "\n");
+  }
+}

@@ -1,0 +1,48 @@
+package io.systole.tools;
+
+import com.google.common.collect.ImmutableList;
+import io.systole.admin.AdminException;
+import org.apache.commons.cli.CommandLine;
+
+/**
+ * A command that asks one question and prints the answer. It gets the option {@code --output-as}.
+ * Its JSON output is the record of the answer, with a schema in {@code schemas/json}.
+ *
+ * @param <R> the answer; the names of its components are a released interface
+ */
+public interface ReadingCommand<R extends Record> extends Command {
+
+  Class<R> result();
+
+  R ask(Context context, CommandLine line) throws AdminException;
+
+  /** Prints the answer in any format but JSON. */
+  void print(Context context, CommandLine line, R result) throws AdminException;
+
+  default ExitCode exitCode(R result) {
+    return ExitCode.OK;
+  }
+
+  /**
+   * The formats that {@link #print} writes, the default first. They include XML if the usage has
+   * the option {@code --output-as}.
+   */
+  default ImmutableList<String> formats() {
+    return usage().options().hasLongOption(OutputFormat.OPTION)
+        ? ImmutableList.of("text", "xml")
+        : ImmutableList.of("text");
+  }
+
+  @Override
+  default ExitCode run(Context context, CommandLine line) throws AdminException {
+    OutputFormat.check(this, line);
+    R result = ask(context, line);
+    ExitCode code = exitCode(result);
+    if (JsonOutput.isAsked(line)) {
+      JsonOutput.print(context.terminal(), usage().words(), result, code);
+    } else {
+      print(context, line, result);
+    }
+    return code;
+  }
+}

@@ -1,0 +1,78 @@
+package io.systole.tools.cib;
+
+import com.google.common.base.Strings;
+import com.google.common.collect.ImmutableList;
+import io.systole.admin.AdminException;
+import io.systole.admin.status.ConfigurationLog;
+import io.systole.tools.Context;
+import io.systole.tools.ExitCode;
+import io.systole.tools.OutputFormat;
+import io.systole.tools.ReadingCommand;
+import io.systole.xml.Element;
+import org.apache.commons.cli.CommandLine;
+import org.apache.commons.cli.Options;
+
+/** {@code systole cib log}: the authors and times of the last changes. */
+public final class CibLogCommand implements ReadingCommand<ConfigurationLog> {
+
+  @Override
+  public Usage usage() {
+    return new Usage(
+        "cib log",
+        "",
+        "Show who changed the configuration, and when",
+        "The last 50 configurations that this node has had, the newest first. One that came from"
+            + " another node, as when this one joined, has no user and node.",
+        ImmutableList.of(
+            new Example("systole cib log", "lists them"),
+            new Example("systole cib log --output-as=xml", "lists them for a program")),
+        new Options().addOption(OutputFormat.option()));
+  }
+
+  @Override
+  public Class<ConfigurationLog> result() {
+    return ConfigurationLog.class;
+  }
+
+  @Override
+  public ConfigurationLog ask(Context context, CommandLine line) throws AdminException {
+    context.noArguments(line);
+    return ConfigurationLog.of(context);
+  }
+
+  @Override
+  public void print(Context context, CommandLine line, ConfigurationLog result) {
+    if (OutputFormat.isXml(line)) {
+      Element history =
+          Element.of("cib-history")
+              .withChildren(result.entries().stream().map(CibLogCommand::xml).toList());
+      OutputFormat.print(context.terminal(), "cib log", history, ExitCode.OK);
+    } else {
+      result.entries().forEach(entry -> context.terminal().line(text(entry)));
+    }
+  }
+
+  private static Element xml(ConfigurationLog.Entry entry) {
+    return Element.builder("entry")
+        .attribute("number", entry.number())
+        .attribute("version", entry.version())
+        .attribute("user", entry.user().orElse(""))
+        .attribute("node", entry.node().orElse(""))
+        .attribute("time", entry.time().toString())
+        .attribute("changes", entry.changes())
+        .build();
+  }
+
+  private static String text(ConfigurationLog.Entry entry) {
+    return Strings.lenientFormat(
+        "%s  version %s  %s  %s  (%s changes)",
+        entry.number(),
+        entry.version(),
+        entry.time(),
+        entry
+            .node()
+            .map(node -> entry.user().orElse("") + " on " + node)
+            .orElse("from another node"),
+        entry.changes());
+  }
+}

@@ -1,0 +1,46 @@
+package io.systole.tools.cib;
+
+import com.google.common.collect.ImmutableList;
+import io.systole.admin.AdminException;
+import io.systole.tools.Context;
+import io.systole.tools.ReadingCommand;
+import io.systole.xml.Element;
+import io.systole.xml.Xml;
+import org.apache.commons.cli.CommandLine;
+import org.apache.commons.cli.Options;
+
+/** {@code systole cib query}: the CIB or a section of it. */
+public final class CibQueryCommand implements ReadingCommand<CibQueryCommand.Section> {
+
+  /** The part of the CIB that was asked for. */
+  public record Section(Element xml) {}
+
+  @Override
+  public Usage usage() {
+    return new Usage(
+        "cib query",
+        "",
+        "Print the CIB, or a section of it",
+        "The answer comes from the CIB manager of this node.",
+        ImmutableList.of(
+            new Example("systole cib query", "prints the whole CIB"),
+            new Example("systole cib query --section resources", "prints the resources")),
+        new Options().addOption(CibCommands.SECTION));
+  }
+
+  @Override
+  public Class<Section> result() {
+    return Section.class;
+  }
+
+  @Override
+  public Section ask(Context context, CommandLine line) throws AdminException {
+    context.noArguments(line);
+    return new Section(context.cib().query(line.getOptionValue("section", "")));
+  }
+
+  @Override
+  public void print(Context context, CommandLine line, Section result) {
+    context.terminal().document(Xml.writeIndented(result.xml()));
+  }
+}

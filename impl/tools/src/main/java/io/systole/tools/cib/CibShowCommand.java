@@ -1,0 +1,47 @@
+package io.systole.tools.cib;
+
+import com.google.common.collect.ImmutableList;
+import io.systole.admin.AdminException;
+import io.systole.admin.status.ConfigurationLog;
+import io.systole.admin.status.ConfigurationLog.Revision;
+import io.systole.tools.Context;
+import io.systole.tools.LongOptions;
+import io.systole.tools.ReadingCommand;
+import io.systole.xml.Xml;
+import org.apache.commons.cli.CommandLine;
+import org.apache.commons.cli.Options;
+
+/** {@code systole cib show}: one change of the configuration. */
+public final class CibShowCommand implements ReadingCommand<Revision> {
+
+  @Override
+  public Usage usage() {
+    return new Usage(
+        "cib show",
+        "NUMBER",
+        "Show what a change of the configuration was",
+        "Prints the patchset that made the configuration of the one before.",
+        ImmutableList.of(
+            new Example("systole cib show 7", "prints what changed"),
+            new Example("systole cib show 7 --whole", "prints the whole CIB as it then was")),
+        new Options()
+            .addOption(LongOptions.flag("whole", "Print all of the configuration as it was.")));
+  }
+
+  @Override
+  public Class<Revision> result() {
+    return Revision.class;
+  }
+
+  @Override
+  public Revision ask(Context context, CommandLine line) throws AdminException {
+    return ConfigurationLog.revision(context, context.oneArgument(line, "NUMBER"));
+  }
+
+  @Override
+  public void print(Context context, CommandLine line, Revision result) {
+    context
+        .terminal()
+        .document(Xml.writeIndented(line.hasOption("whole") ? result.cib() : result.patchset()));
+  }
+}

@@ -1,0 +1,41 @@
+package io.systole.tools.status;
+
+import com.google.common.collect.ImmutableList;
+import io.systole.admin.AdminException;
+import io.systole.admin.status.ResourceDefinition;
+import io.systole.tools.Context;
+import io.systole.tools.ReadingCommand;
+import io.systole.xml.Xml;
+import org.apache.commons.cli.CommandLine;
+import org.apache.commons.cli.Options;
+
+/** {@code systole resource show}: the configuration of a resource. */
+public final class ResourceShowCommand implements ReadingCommand<ResourceDefinition> {
+
+  @Override
+  public Usage usage() {
+    return new Usage(
+        "resource show",
+        "RESOURCE",
+        "Print the configuration of a resource",
+        "",
+        ImmutableList.of(new Example("systole resource show web", "prints web's XML")),
+        new Options());
+  }
+
+  @Override
+  public Class<ResourceDefinition> result() {
+    return ResourceDefinition.class;
+  }
+
+  @Override
+  public ResourceDefinition ask(Context context, CommandLine line) throws AdminException {
+    String id = context.oneArgument(line, "RESOURCE");
+    return ResourceDefinition.of(context.cib().query(""), id);
+  }
+
+  @Override
+  public void print(Context context, CommandLine line, ResourceDefinition result) {
+    context.terminal().document(Xml.writeIndented(result.definition()));
+  }
+}
