@@ -57,6 +57,7 @@
     <version.commons-cli>1.11.0</version.commons-cli>
     <version.commons-compress>1.28.0</version.commons-compress>
     <version.dbus-java>5.2.2</version.dbus-java>
+    <version.elk>0.12.1</version.elk>
     <version.errorprone>2.50.0</version.errorprone>
     <version.forbiddenapis>3.10</version.forbiddenapis>
     <version.google-java-format>2.0.0</version.google-java-format>
@@ -83,6 +84,7 @@
     <version.slf4j>2.0.18</version.slf4j>
     <version.saxon>13.1</version.saxon>
     <version.spotless>3.11.0</version.spotless>
+    <version.xbase>2.39.0</version.xbase>
     <!-- Later builds need a newer glibc than Debian 12 has. -->
     <version.z3-turnkey>4.13.0.1</version.z3-turnkey>
     <version.zstd-jni>1.5.7-28</version.zstd-jni>
@@ -243,6 +245,34 @@
         <groupId>org.apache.commons</groupId>
         <artifactId>commons-compress</artifactId>
         <version>${version.commons-compress}</version>
+      </dependency>
+      <dependency>
+        <!-- Its Guava is a range of versions. It needs XMI only to store graphs. -->
+        <groupId>org.eclipse.elk</groupId>
+        <artifactId>org.eclipse.elk.alg.layered</artifactId>
+        <version>${version.elk}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>com.google.guava</groupId>
+            <artifactId>guava</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>org.eclipse.emf</groupId>
+            <artifactId>org.eclipse.emf.ecore.xmi</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <!-- ELK uses it, but does not declare it. -->
+        <groupId>org.eclipse.xtext</groupId>
+        <artifactId>org.eclipse.xtext.xbase.lib</artifactId>
+        <version>${version.xbase}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>com.google.guava</groupId>
+            <artifactId>guava</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>commons-cli</groupId>

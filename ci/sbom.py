@@ -92,7 +92,7 @@ def licences(image: Path) -> dict[str, str]:
     for line in (image / "licences" / "README.md").read_text().splitlines():
         cells = [cell.strip() for cell in line.split("|")]
         if len(cells) == 5:
-            for name in re.findall(r"`([\w-]+)`", cells[1]):
+            for name in re.findall(r"`([\w.-]+)`", cells[1]):
                 licence = re.sub(r" \(\[text\]\([^)]*\)\)", "", cells[2])
                 known[name] = licence.removesuffix(", below")
     return known

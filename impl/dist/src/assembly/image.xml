@@ -62,6 +62,9 @@
         <exclude>com.google.code.gson:*</exclude>
         <exclude>com.google.protobuf:*</exclude>
         <exclude>org.bouncycastle:*</exclude>
+        <exclude>org.eclipse.elk:*</exclude>
+        <exclude>org.eclipse.emf:*</exclude>
+        <exclude>org.eclipse.xtext:*</exclude>
       </excludes>
     </dependencySet>
     <dependencySet>
@@ -79,6 +82,9 @@
         <include>com.google.code.gson:*</include>
         <include>com.google.protobuf:*</include>
         <include>org.bouncycastle:*</include>
+        <include>org.eclipse.elk:*</include>
+        <include>org.eclipse.emf:*</include>
+        <include>org.eclipse.xtext:*</include>
       </includes>
       <excludes>
         <exclude>com.github.jnr:jffi:jar:native:*</exclude>

@@ -34,6 +34,7 @@ import io.systole.tools.status.UnitStatusCommand;
 import io.systole.tools.takeover.TakeoverCommand;
 import io.systole.tools.trace.TraceCommands;
 import io.systole.tools.verify.VerifyCommand;
+import io.systole.tools.why.DiagramCommand;
 import io.systole.tools.why.PlanCommand;
 import io.systole.tools.why.WhyCommand;
 import java.util.List;
@@ -89,6 +90,7 @@ final class CommandTable {
             .add(new SimulateCommand())
             .add(new WhyCommand())
             .add(new PlanCommand())
+            .add(new DiagramCommand())
             .add(new RehearseCommand())
             .add(new AccountCommand())
             .addAll(StoreTool.all())

@@ -18,6 +18,7 @@ final class RedirectableCommands {
           "cib replace",
           "cib upgrade",
           "cluster check",
+          "diagram",
           "node list",
           "node maintenance",
           "node ready",

@@ -6,7 +6,11 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
 import com.google.common.collect.SetMultimap;
+import io.systole.admin.pictures.TimeChart;
+import io.systole.admin.pictures.TimeChart.Bar;
+import io.systole.admin.pictures.Tone;
 import io.systole.cib.CibEdit;
+import io.systole.scheduler.simulate.Playthrough;
 import io.systole.scheduler.simulate.Services;
 import io.systole.xml.Element;
 import java.util.ArrayList;
@@ -14,6 +18,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
@@ -21,6 +26,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.IntConsumer;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -74,6 +80,47 @@ public final class Rehearsal {
     static final Comparator<Worst> ORDER =
         Comparator.<Worst>comparingInt(one -> one.result.stopped().size())
             .thenComparingLong(one -> one.result.outages().values().stream().reduce(0L, Math::max));
+
+    /** The failure and the reaction of the cluster, without monitors and notifications. */
+    public TimeChart chart() {
+      long noticed = result.noticedMillis();
+      List<Bar> bars =
+          new ArrayList<>(List.of(Bar.of("detect the failure", 0, noticed, Tone.NEUTRAL)));
+      result.steps().stream()
+          .filter(step -> !step.task().equals("monitor") && !step.task().equals("notify"))
+          .sorted(Comparator.comparingLong(Playthrough.Timed::fromMillis))
+          .forEach(step -> bars.add(bar(step, noticed)));
+      result
+          .stopped()
+          .forEach(service -> bars.add(Bar.open(service + " stays down", 0, Tone.DOWN)));
+      List<String> effects = new ArrayList<>(result.causes());
+      result.outages().entrySet().stream()
+          .max(Map.Entry.comparingByValue())
+          .ifPresent(one ->
+              effects.add(
+                  String.format(
+                      Locale.ROOT,
+                      "longest outage: %s, %.1f s",
+                      one.getKey(),
+                      one.getValue() / 1000.0)));
+      return new TimeChart(
+          "Rehearsal: " + failure.text(),
+          "The worst single failure"
+              + effects.stream().map(one -> "; " + one).collect(Collectors.joining()),
+          "Estimated time after the failure",
+          bars);
+    }
+
+    private static Bar bar(Playthrough.Timed step, long noticed) {
+      boolean fencing = step.resource().isEmpty();
+      return Bar.of(
+          fencing
+              ? "fence " + step.node()
+              : step.task() + " " + step.resource() + " on " + step.node(),
+          noticed + step.fromMillis(),
+          noticed + step.toMillis(),
+          Tone.of(step.task()));
+    }
   }
 
   public Rehearsal(Element cib, long now) {

@@ -7,22 +7,19 @@ import com.google.common.primitives.Ints;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.access.SavedCib;
+import io.systole.admin.json.RecordJson;
 import io.systole.admin.rehearse.Group;
-import io.systole.admin.rehearse.Picture;
 import io.systole.admin.rehearse.Rehearsal;
 import io.systole.cib.Cib;
 import io.systole.cib.CibException;
-import io.systole.kernel.trace.Canonical;
-import io.systole.tools.Command;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
+import io.systole.tools.LongOptions;
+import io.systole.tools.PictureFile;
+import io.systole.tools.ReadingCommand;
 import io.systole.tools.Terminal;
 import io.systole.tools.simulate.CibSource;
 import io.systole.xml.Element;
-import io.systole.xml.Xml;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -33,7 +30,7 @@ import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Options;
 
 /** {@code systole rehearse}. */
-public final class RehearseCommand implements Command {
+public final class RehearseCommand implements ReadingCommand<Rehearsal.Findings> {
   @Override
   public Usage usage() {
     return new Usage(
@@ -47,14 +44,18 @@ public final class RehearseCommand implements Command {
             new Example("systole rehearse --picture worst.svg", "rehearses the running cluster")),
         new Options()
             .addOption(
-                Command.option("pairs", "NUMBER", "How many pairs of failures to play (2000)."))
-            .addOption(
-                Command.option("picture", "FILE", "Draw the worst single failure there, as SVG."))
-            .addOption(Command.option("json", "", "Print for programs.")));
+                LongOptions.value("pairs", "NUMBER", "How many pairs of failures to play (2000)."))
+            .addOption(PictureFile.option("Draw the worst single failure there, as SVG."))
+            .addOption(LongOptions.flag("json", "Print only the result of --output-as=json.")));
   }
 
   @Override
-  public ExitCode run(Context context, CommandLine line) throws AdminException {
+  public Class<Rehearsal.Findings> result() {
+    return Rehearsal.Findings.class;
+  }
+
+  @Override
+  public Rehearsal.Findings ask(Context context, CommandLine line) throws AdminException {
     Integer pairs = Ints.tryParse(line.getOptionValue("pairs", "2000"));
     if (pairs == null || pairs < 0 || pairs > 1_000_000) {
       throw AdminException.usage("--pairs is no such number", "Give 0 to 1000000.");
@@ -70,21 +71,23 @@ public final class RehearseCommand implements Command {
                 terminal.err().print(percent + (percent == 100 ? " %\n" : " % "));
               }
             });
+    if (PictureFile.isAsked(line) && rehearsal.worst().isPresent()) {
+      PictureFile.write(line, rehearsal.worst().get().chart().svg());
+    }
+    return found;
+  }
+
+  @Override
+  public void print(Context context, CommandLine line, Rehearsal.Findings found) {
     if (line.hasOption("json")) {
-      terminal.document(Canonical.json(found) + "\n");
+      context.terminal().document(RecordJson.of(found) + "\n");
     } else {
-      print(found, terminal);
+      print(found, context.terminal());
     }
-    if (line.hasOption("picture") && rehearsal.worst().isPresent()) {
-      try {
-        Files.writeString(
-            Path.of(line.getOptionValue("picture")),
-            Xml.writeIndented(Picture.of(rehearsal.worst().get())));
-      } catch (IOException e) {
-        throw new AdminException(
-            Kind.CANNOT_CREATE, "the picture can't be written: " + e, "Name another file.");
-      }
-    }
+  }
+
+  @Override
+  public ExitCode exitCode(Rehearsal.Findings found) {
     return found.hasSinglePoint() ? ExitCode.ERROR : ExitCode.OK;
   }
 

@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.access.SavedCib;
+import io.systole.admin.pictures.PlanPicture;
 import io.systole.admin.plan.PlanPreview;
 import io.systole.cib.Cib;
 import io.systole.cib.CibEdit;
@@ -14,6 +15,7 @@ import io.systole.cib.EditResult;
 import io.systole.cib.upgrade.EffectiveCib;
 import io.systole.scheduler.Plan;
 import io.systole.tools.Context;
+import io.systole.tools.PictureFile;
 import io.systole.tools.ReadingCommand;
 import io.systole.tools.cib.CibCommands;
 import io.systole.tools.simulate.CibSource;
@@ -28,6 +30,7 @@ public final class PlanCommand implements ReadingCommand<PlanPreview> {
   @Override
   public Usage usage() {
     Options options = new Options().addOption(WhyCommand.CIB);
+    options.addOption(PictureFile.option("Draw the operations and their order there, as SVG."));
     options.addOption(
         Option.builder()
             .longOpt("with")
@@ -70,13 +73,17 @@ public final class PlanCommand implements ReadingCommand<PlanPreview> {
     long now = Clocks.now(cib);
     Plan before = Plan.of(EffectiveCib.of(cib), now, CibSource.origin(line));
     String file = line.getOptionValue("with");
-    if (file == null) {
-      return PlanPreview.of(before);
-    }
     Plan after =
-        Plan.of(
-            EffectiveCib.of(changed(cib, SavedCib.read(file), file)), now, CibSource.origin(line));
-    return PlanPreview.of(before, after);
+        file == null
+            ? before
+            : Plan.of(
+                EffectiveCib.of(changed(cib, SavedCib.read(file), file)),
+                now,
+                CibSource.origin(line));
+    if (PictureFile.isAsked(line)) {
+      PictureFile.write(line, PlanPicture.of(after, file != null));
+    }
+    return file == null ? PlanPreview.of(before) : PlanPreview.of(before, after);
   }
 
   private static Element changed(Element cib, Element change, String file) throws AdminException {

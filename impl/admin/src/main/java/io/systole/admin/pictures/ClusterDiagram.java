@@ -1,0 +1,216 @@
+package io.systole.admin.pictures;
+
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Iterables;
+import com.google.common.collect.MultimapBuilder;
+import com.google.common.collect.SetMultimap;
+import io.systole.admin.AdminException;
+import io.systole.admin.status.ClusterStatus;
+import io.systole.admin.status.ClusterStatus.Resource;
+import io.systole.admin.status.ClusterStatus.Role;
+import io.systole.admin.status.Dependency;
+import io.systole.admin.status.ResourceGraph;
+import io.systole.cib.values.Score;
+import io.systole.xml.Element;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Resources as boxes with their nodes and locations, and other constraints as arrows. */
+public final class ClusterDiagram {
+
+  private static final String REMEDY = "Draw a part of it: systole diagram RESOURCE";
+
+  /** Further rows, notes and names of one box are only counted. */
+  private static final int MAX_ROWS = 40;
+
+  private static final int MAX_NOTES = 6;
+  private static final int MAX_NAMES = 4;
+  private static final int MAX_NODES = 64;
+  private static final int LEAST_WIDTH = 640;
+  private static final int GAP = 8;
+
+  private final ResourceGraph graph;
+  private final ImmutableMap<String, String> tops;
+
+  private ClusterDiagram(ResourceGraph graph) {
+    this.graph = graph;
+    this.tops = graph.outermost();
+  }
+
+  public static Element of(ResourceGraph graph) throws AdminException {
+    return new ClusterDiagram(graph).draw();
+  }
+
+  private Element draw() throws AdminException {
+    GraphLayout.requireSize(graph.resources().size(), 0, REMEDY);
+    List<Box> boxes = graph.resources().stream().map(this::box).toList();
+    List<Arrow> arrows = arrows();
+    GraphLayout.Drawing drawing = GraphLayout.of(boxes, arrows, GraphLayout.Flow.RIGHT, REMEDY);
+    GraphLayout.Drawing nodes = nodes(Math.max(LEAST_WIDTH, drawing.size().width()));
+    double top = nodes.size().height() + Svg.MARGIN;
+    double width = Math.max(nodes.size().width(), drawing.size().width());
+    List<Element> parts = new ArrayList<>(nodes.parts());
+    parts.add(Svg.rule(0, top - Svg.MARGIN / 2.0, width, top - Svg.MARGIN / 2.0));
+    parts.add(Svg.moved(0, top, drawing.parts()));
+    String subtitle =
+        arrows.isEmpty()
+            ? "No constraint links two of these resources."
+            : "An arrow leads to the dependent resource. A dashed one is not mandatory.";
+    return Svg.picture(
+        "Resources and constraints",
+        subtitle,
+        new Svg.Size(width, top + drawing.size().height()),
+        parts);
+  }
+
+  /** The nodes side by side, in as many lines as they need. */
+  private GraphLayout.Drawing nodes(double mostWidth) {
+    List<Box> boxes = new ArrayList<>();
+    for (ClusterStatus.Node node : Iterables.limit(graph.nodes(), MAX_NODES)) {
+      Tone tone =
+          switch (node.condition()) {
+            case ONLINE -> Tone.GOOD;
+            case PENDING -> Tone.CHANGING;
+            case STANDBY, MAINTENANCE -> Tone.WARNING;
+            case UNCLEAN, OFFLINE -> Tone.DOWN;
+          };
+      boxes.add(
+          new Box(node.name(), node.name(), node.condition().word(), tone, List.of(), List.of()));
+    }
+    if (graph.nodes().size() > MAX_NODES) {
+      boxes.add(
+          new Box(
+              "", more(graph.nodes().size() - MAX_NODES), "", Tone.NEUTRAL, List.of(), List.of()));
+    }
+    List<Element> parts = new ArrayList<>();
+    Svg.Size size = new Svg.Size(0, 0);
+    double x = 0;
+    double y = 0;
+    for (Box box : boxes) {
+      if (x > 0 && x + box.width() > mostWidth) {
+        x = 0;
+        y += box.height() + GAP;
+      }
+      parts.add(box.draw(x, y));
+      size = new Svg.Size(Math.max(size.width(), x + box.width()), y + box.height());
+      x += box.width() + GAP;
+    }
+    return new GraphLayout.Drawing(size, parts);
+  }
+
+  private Box box(Resource top) {
+    List<Resource> primitives = top.primitives();
+    List<Box.Row> rows = primitives.stream().limit(MAX_ROWS).map(one -> row(one, top)).toList();
+    List<String> notes = new ArrayList<>(brief(locations(top), MAX_NOTES));
+    if (primitives.size() > MAX_ROWS) {
+      notes.addFirst(more(primitives.size() - MAX_ROWS));
+    }
+    boolean down = rows.stream().anyMatch(row -> row.tone() == Tone.DOWN);
+    String remark = top.agent().isEmpty() ? top.kind() : top.agent();
+    return new Box(top.id(), top.id(), remark, down ? Tone.DOWN : Tone.NEUTRAL, rows, notes);
+  }
+
+  private static Box.Row row(Resource primitive, Resource top) {
+    String name = primitive.id().equals(top.id()) ? "" : primitive.id();
+    if (primitive.active().isEmpty()) {
+      return primitive.wanted().filter("Stopped"::equalsIgnoreCase).isPresent()
+          ? new Box.Row(primitive.id(), name, "Stopped (disabled)", Tone.NEUTRAL)
+          : new Box.Row(primitive.id(), name, "Stopped", Tone.DOWN);
+    }
+    Map<Role, List<String>> nodes = new EnumMap<>(Role.class);
+    primitive
+        .active()
+        .forEach((node, role) -> nodes.computeIfAbsent(role, _ -> new ArrayList<>()).add(node));
+    String state =
+        nodes.entrySet().stream()
+            .map(one -> one.getKey().word() + " " + names(one.getValue()))
+            .collect(Collectors.joining("; "));
+    return new Box.Row(
+        primitive.id(), name, state, nodes.containsKey(Role.FAILED) ? Tone.DOWN : Tone.GOOD);
+  }
+
+  /** One line for all nodes that have the same score. */
+  private List<String> locations(Resource top) {
+    SetMultimap<String, String> nodes = MultimapBuilder.linkedHashKeys().treeSetValues().build();
+    for (ResourceGraph.Location one : graph.locations()) {
+      if (top.id().equals(tops.get(one.resource())) && one.score() != 0) {
+        String who =
+            (one.resource().equals(top.id()) ? "" : one.resource() + ": ")
+                + (one.promoted() ? "promoted: " : "");
+        nodes.put(who + wish(one.score()), one.node());
+      }
+    }
+    return nodes.asMap().entrySet().stream()
+        .map(one -> one.getKey() + " " + names(List.copyOf(one.getValue())))
+        .toList();
+  }
+
+  private static String wish(int score) {
+    if (score <= -Score.INFINITY) {
+      return "never on";
+    }
+    return "score " + (score > 0 ? "+" : "") + Score.text(score) + " on";
+  }
+
+  /** All constraints between the same two resources share one arrow. */
+  private List<Arrow> arrows() {
+    Map<List<Arrow.End>, List<Dependency>> shared = new LinkedHashMap<>();
+    for (Dependency one : graph.dependencies()) {
+      String from = tops.get(one.primary());
+      String to = tops.get(one.dependent());
+      if (from != null && to != null) {
+        List<Arrow.End> ends =
+            List.of(new Arrow.End(from, one.primary()), new Arrow.End(to, one.dependent()));
+        shared.computeIfAbsent(ends, _ -> new ArrayList<>()).add(one);
+      }
+    }
+    List<Arrow> arrows = new ArrayList<>();
+    shared.forEach((ends, all) ->
+        arrows.add(
+            new Arrow(
+                ends.getFirst(),
+                ends.getLast(),
+                brief(all.stream().map(ClusterDiagram::label).distinct().toList(), MAX_NOTES),
+                all.stream().anyMatch(one -> one.score() < 0) ? Tone.WARNING : Tone.NEUTRAL,
+                all.stream().noneMatch(Dependency::mandatory),
+                all.stream().map(Dependency::constraint).collect(Collectors.joining(", ")))));
+    return arrows;
+  }
+
+  private static String label(Dependency one) {
+    String primary = one.primaryDetail().toLowerCase(Locale.ROOT);
+    String dependent = one.dependentDetail().toLowerCase(Locale.ROOT);
+    return switch (one.kind()) {
+      case SERIALIZE -> "one at a time";
+      case ORDER ->
+          (primary.equals(dependent) ? "then " + dependent : primary + ", then " + dependent)
+              + (one.mandatory() ? "" : " (optional)");
+      case COLOCATION ->
+          (dependent.isEmpty() ? "" : dependent + " on ")
+              + (one.score() > 0 ? "same node" : "other node")
+              + (primary.isEmpty() ? "" : (one.score() > 0 ? " as " : " than ") + primary)
+              + (one.mandatory() ? "" : " (" + Score.text(one.score()) + ")");
+    };
+  }
+
+  private static String names(List<String> nodes) {
+    return String.join(", ", brief(nodes, MAX_NAMES));
+  }
+
+  private static List<String> brief(List<String> all, int most) {
+    return all.size() <= most
+        ? all
+        : Stream.concat(all.stream().limit(most - 1), Stream.of(more(all.size() - most + 1)))
+            .toList();
+  }
+
+  private static String more(int count) {
+    return "and " + count + " more";
+  }
+}

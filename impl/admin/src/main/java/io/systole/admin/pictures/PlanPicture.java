@@ -1,0 +1,121 @@
+package io.systole.admin.pictures;
+
+import com.google.common.collect.HashMultimap;
+import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.SetMultimap;
+import com.google.common.graph.Traverser;
+import io.systole.admin.AdminException;
+import io.systole.admin.plan.Step;
+import io.systole.cib.graph.GraphDocument.Synapse;
+import io.systole.scheduler.Plan;
+import io.systole.xml.Element;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** The operations of a plan in the order in which they wait for each other. */
+public final class PlanPicture {
+
+  private static final String REMEDY = "Read the plan as text, or use systole simulate -D FILE.";
+
+  /** They are routine, and would hide the changes. */
+  private static final ImmutableSet<String> HIDDEN =
+      ImmutableSet.of("monitor", "notify", "cancel", "delete");
+
+  private PlanPicture() {}
+
+  /**
+   * Draws a plan.
+   *
+   * @param withChange whether it is the plan after a change that has not been made
+   */
+  public static Element of(Plan plan, boolean withChange) throws AdminException {
+    List<Synapse> all = plan.graph().synapses();
+    List<Synapse> shown = all.stream().filter(one -> isShown(one.action())).toList();
+    GraphLayout.requireSize(shown.size(), 0, REMEDY);
+    List<Box> boxes = shown.stream().map(PlanPicture::box).toList();
+    List<BitSet> earlier = earlier(all, shown);
+    List<Arrow> arrows = new ArrayList<>();
+    for (int then = 0; then < boxes.size(); then++) {
+      // An order that follows from two others needs no arrow.
+      BitSet direct = (BitSet) earlier.get(then).clone();
+      earlier.get(then).stream().forEach(first -> direct.andNot(earlier.get(first)));
+      Box to = boxes.get(then);
+      direct.stream().forEach(first -> arrows.add(arrow(boxes.get(first), to)));
+    }
+    GraphLayout.Drawing graph = GraphLayout.of(boxes, arrows, GraphLayout.Flow.DOWN, REMEDY);
+    String title = withChange ? "The plan with the change" : "The plan of the cluster";
+    return Svg.picture(title, subtitle(plan, boxes.size()), graph.size(), graph.parts());
+  }
+
+  private static String subtitle(Plan plan, int operations) {
+    long blocked = Step.of(plan).stream().filter(Step::blocked).count();
+    return (operations == 0
+            ? "Nothing is started, stopped or fenced."
+            : "An operation waits for all arrows to it. Monitors and notifications are left out.")
+        + (blocked == 0 ? "" : " Blocked steps, not shown: " + blocked + ".");
+  }
+
+  private static boolean isShown(Element action) {
+    String task = action.attribute("operation", "");
+    return action.is("rsc_op")
+        ? !HIDDEN.contains(task)
+        : action.is("crm_event") && (task.equals("stonith") || task.equals("do_shutdown"));
+  }
+
+  /** For each shown operation, all shown ones that it waits for, also through hidden ones. */
+  private static List<BitSet> earlier(List<Synapse> all, List<Synapse> shown) {
+    SetMultimap<Integer, Integer> followers = HashMultimap.create();
+    all.forEach(one -> one.inputs().forEach(input -> followers.put(input, one.actionId())));
+    Map<Integer, BitSet> byId = new LinkedHashMap<>();
+    shown.forEach(one -> byId.put(one.actionId(), new BitSet()));
+    for (int first = 0; first < shown.size(); first++) {
+      Set<Integer> next = followers.get(shown.get(first).actionId());
+      for (int later : Traverser.<Integer>forGraph(followers::get).breadthFirst(next)) {
+        BitSet waits = byId.get(later);
+        if (waits != null) {
+          waits.set(first);
+        }
+      }
+    }
+    return List.copyOf(byId.values());
+  }
+
+  private static Box box(Synapse synapse) {
+    Element action = synapse.action();
+    String task = action.attribute("operation", "");
+    String node = action.attribute("on_node", "");
+    String key = Integer.toString(synapse.actionId());
+    if (action.is("crm_event")) {
+      String how =
+          action
+              .child("attributes")
+              .flatMap(meta -> meta.attribute("CRM_meta_stonith_action"))
+              .orElse("");
+      return switch (how) {
+        case "" -> box(key, "shut down " + node, "", Tone.WARNING);
+        case "on" -> box(key, "unfence " + node, "", Tone.CHANGING);
+        default -> box(key, "fence " + node, how, Tone.DOWN);
+      };
+    }
+    String resource = action.child("primitive").map(Element::id).orElse("");
+    return box(key, task + " " + resource, "on " + node, Tone.of(task));
+  }
+
+  private static Box box(String key, String heading, String remark, Tone tone) {
+    return new Box(key, heading, remark, tone, List.of(), List.of());
+  }
+
+  private static Arrow arrow(Box from, Box to) {
+    return new Arrow(
+        new Arrow.End(from.key(), ""),
+        new Arrow.End(to.key(), ""),
+        List.of(),
+        Tone.NEUTRAL,
+        false,
+        "");
+  }
+}

@@ -1,0 +1,43 @@
+package io.systole.admin.pictures;
+
+import java.util.Locale;
+
+/** The meaning of a colour. A picture always gives it in words too. */
+public enum Tone {
+  NEUTRAL("#6b7480", "#f1f3f5"),
+  GOOD("#1a7f4b", "#e6f5ec"),
+  CHANGING("#2563b8", "#e7effb"),
+  WARNING("#a86500", "#fdf2dc"),
+  DOWN("#c2302a", "#fcebe9");
+
+  private final String strong;
+  private final String pale;
+
+  Tone(String strong, String pale) {
+    this.strong = strong;
+    this.pale = pale;
+  }
+
+  /** The tone of an operation such as {@code start} or {@code fence}, the same in all pictures. */
+  public static Tone of(String operation) {
+    return switch (operation) {
+      case "start", "promote" -> GOOD;
+      case "stop", "demote" -> WARNING;
+      case "fence" -> DOWN;
+      default -> CHANGING;
+    };
+  }
+
+  String strong() {
+    return strong;
+  }
+
+  String pale() {
+    return pale;
+  }
+
+  /** The class by which a page's style sheet can set other colours. */
+  String styleClass() {
+    return "tone-" + name().toLowerCase(Locale.ROOT);
+  }
+}

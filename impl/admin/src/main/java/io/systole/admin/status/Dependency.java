@@ -1,0 +1,130 @@
+package io.systole.admin.status;
+
+import com.google.common.collect.ArrayListMultimap;
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.ListMultimap;
+import io.systole.cib.values.Score;
+import io.systole.scheduler.preferences.Colocation;
+import io.systole.scheduler.preferences.OrderConstraint;
+import io.systole.scheduler.preferences.Preferences;
+import io.systole.scheduler.preferences.Relation;
+import io.systole.scheduler.state.ClusterState;
+import io.systole.scheduler.state.Resource;
+import io.systole.scheduler.state.Role;
+import io.systole.xml.Element;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * One relation between two resources that a constraint makes. Sets, tags and templates are
+ * resolved.
+ *
+ * @param constraint the id of the constraint
+ * @param primary the resource that comes first, or whose node decides
+ * @param primaryDetail its action in an order, or its role in a colocation; else the empty string
+ * @param score of a colocation; INFINITY (1000000) for a mandatory order and 0 for another one
+ */
+public record Dependency(
+    String constraint,
+    Kind kind,
+    String primary,
+    String primaryDetail,
+    String dependent,
+    String dependentDetail,
+    int score) {
+
+  /** The type of the constraint. */
+  public enum Kind {
+    ORDER,
+    /** An order that only forbids to run two actions at the same time. */
+    SERIALIZE,
+    COLOCATION
+  }
+
+  public boolean mandatory() {
+    return Math.abs(score) >= Score.INFINITY;
+  }
+
+  /** The relations as the scheduler reads them, without the reverse orders for stopping. */
+  static ImmutableList<Dependency> all(ClusterState cluster) {
+    Preferences preferences = Preferences.of(cluster);
+    Set<String> configured =
+        cluster.cib().at("configuration", "constraints").stream()
+            .flatMap(constraints -> constraints.children().stream())
+            .map(Element::id)
+            .collect(Collectors.toSet());
+    Map<Set<String>, Dependency> all = new LinkedHashMap<>();
+    Stream.concat(
+            orders(preferences.orders()),
+            cluster.resources().stream()
+                .flatMap(resource -> preferences.dependsOn(resource).stream())
+                .map(Dependency::of))
+        .filter(one -> configured.contains(one.constraint))
+        .forEach(one ->
+            all.putIfAbsent(ImmutableSet.of(one.constraint, one.primary, one.dependent), one));
+    return ImmutableList.copyOf(all.values());
+  }
+
+  /** An order for "some of these" leads through a point in time, which is no resource. */
+  private static Stream<Dependency> orders(List<OrderConstraint> orders) {
+    ListMultimap<String, OrderConstraint.End> beforePoint = ArrayListMultimap.create();
+    orders.stream()
+        .filter(order -> order.then().resource() == null)
+        .forEach(order -> beforePoint.put(order.then().task(), order.first()));
+    return orders.stream()
+        .filter(order -> !order.relations().contains(Relation.THEN_IMPLIES_FIRST))
+        .flatMap(order ->
+            (order.first().resource() == null
+                    ? beforePoint.get(order.first().task())
+                    : List.of(order.first()))
+                .stream().flatMap(first -> of(order, first).stream()));
+  }
+
+  private static Optional<Dependency> of(OrderConstraint order, OrderConstraint.End first) {
+    Resource primary = first.resource();
+    Resource dependent = order.then().resource();
+    if (primary == null || dependent == null) {
+      return Optional.empty();
+    }
+    boolean mandatory =
+        order.relations().contains(Relation.FIRST_IMPLIES_THEN)
+            || order.relations().contains(Relation.ASYMMETRIC);
+    return Optional.of(
+        new Dependency(
+            order.id(),
+            order.relations().contains(Relation.SERIALIZE) ? Kind.SERIALIZE : Kind.ORDER,
+            name(primary),
+            first.task(),
+            name(dependent),
+            order.then().task(),
+            mandatory ? Score.INFINITY : 0));
+  }
+
+  private static Dependency of(Colocation one) {
+    return new Dependency(
+        one.id(),
+        Kind.COLOCATION,
+        name(one.primary()),
+        role(one.primaryRole()),
+        name(one.dependent()),
+        role(one.dependentRole()),
+        one.score());
+  }
+
+  /** The instances of a clone have no element in the configuration. */
+  private static String name(Resource resource) {
+    return resource.top().isClone() || resource.top().isBundle()
+        ? resource.top().id()
+        : resource.id();
+  }
+
+  private static String role(Role role) {
+    return role == Role.UNKNOWN ? "" : role.text();
+  }
+}

@@ -1,0 +1,98 @@
+package io.systole.admin.status;
+
+import static com.google.common.collect.ImmutableList.toImmutableList;
+
+import com.google.common.collect.HashMultimap;
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Iterables;
+import com.google.common.collect.Multimaps;
+import com.google.common.collect.SetMultimap;
+import com.google.common.collect.Sets;
+import com.google.common.graph.Traverser;
+import io.systole.admin.AdminException;
+import io.systole.cib.upgrade.EffectiveCib;
+import io.systole.scheduler.Origin;
+import io.systole.scheduler.preferences.LocationScores;
+import io.systole.scheduler.state.ClusterState;
+import io.systole.xml.Element;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/**
+ * Resources with the nodes on which they run and the constraints between them.
+ *
+ * @param resources those that are part of no other one, in the order of the configuration
+ */
+public record ResourceGraph(
+    ImmutableList<ClusterStatus.Node> nodes,
+    ImmutableList<ClusterStatus.Resource> resources,
+    ImmutableList<Dependency> dependencies,
+    ImmutableList<Location> locations) {
+
+  /**
+   * The score that a location constraint gives a node now.
+   *
+   * @param constraint the id of the constraint, or of its rule
+   * @param promoted whether it counts only for the promoted role
+   */
+  public record Location(
+      String constraint, String resource, String node, int score, boolean promoted) {
+
+    static ImmutableList<Location> all(ClusterState cluster) {
+      return LocationScores.of(cluster).stream()
+          .map(one ->
+              new Location(
+                  one.id(),
+                  one.resource().configId(),
+                  one.node().name(),
+                  one.score(),
+                  one.promoted()))
+          .distinct()
+          .collect(toImmutableList());
+    }
+  }
+
+  public static ResourceGraph of(Element cib, long nowEpochSeconds) {
+    ClusterStatus status = new StatusSummary(cib, nowEpochSeconds).read();
+    ClusterState cluster = ClusterState.read(EffectiveCib.of(cib), nowEpochSeconds, Origin.LIVE);
+    return new ResourceGraph(
+        status.nodes().values().asList(),
+        status.resources(),
+        Dependency.all(cluster),
+        Location.all(cluster));
+  }
+
+  /** By the id of each resource, the id of the outermost resource around it, or its own. */
+  public ImmutableMap<String, String> outermost() {
+    ImmutableMap.Builder<String, String> tops = ImmutableMap.builder();
+    resources.forEach(top -> top.all().forEach(part -> tops.put(part.id(), top.id())));
+    return tops.buildKeepingLast();
+  }
+
+  /** Only this resource, all that it depends on, and all that depends on it. */
+  public ResourceGraph around(String id) throws AdminException {
+    ImmutableMap<String, String> tops = outermost();
+    String start = tops.get(id);
+    if (start == null) {
+      throw AdminException.noSuch("resource", id, tops.keySet());
+    }
+    SetMultimap<String, String> dependents = HashMultimap.create();
+    SetMultimap<String, String> primaries = HashMultimap.create();
+    for (Dependency one : dependencies) {
+      dependents.put(tops.getOrDefault(one.primary(), ""), tops.getOrDefault(one.dependent(), ""));
+    }
+    Multimaps.invertFrom(dependents, primaries);
+    Set<String> kept =
+        Sets.newHashSet(Traverser.<String>forGraph(dependents::get).breadthFirst(start));
+    Iterables.addAll(kept, Traverser.<String>forGraph(primaries::get).breadthFirst(start));
+    Predicate<String> isKept = name -> kept.contains(tops.get(name));
+    return new ResourceGraph(
+        nodes,
+        resources.stream().filter(one -> isKept.test(one.id())).collect(toImmutableList()),
+        dependencies.stream()
+            .filter(one -> isKept.test(one.primary()) && isKept.test(one.dependent()))
+            .collect(toImmutableList()),
+        locations.stream().filter(one -> isKept.test(one.resource())).collect(toImmutableList()));
+  }
+}

@@ -1,0 +1,59 @@
+package io.systole.tools.why;
+
+import com.google.common.collect.ImmutableList;
+import io.systole.admin.AdminException;
+import io.systole.admin.pictures.ClusterDiagram;
+import io.systole.admin.status.ResourceGraph;
+import io.systole.tools.Context;
+import io.systole.tools.ReadingCommand;
+import io.systole.tools.simulate.CibSource;
+import io.systole.xml.Element;
+import io.systole.xml.Xml;
+import java.util.Optional;
+import org.apache.commons.cli.CommandLine;
+import org.apache.commons.cli.Options;
+
+/** {@code systole diagram}: resources, constraints and nodes as a picture. */
+public final class DiagramCommand implements ReadingCommand<ResourceGraph> {
+
+  @Override
+  public Usage usage() {
+    return new Usage(
+        "diagram",
+        "[RESOURCE]",
+        "Draw resources, their constraints and where they run",
+        "Prints a picture as SVG. With RESOURCE it has only that resource, all that it depends on,"
+            + " and all that depends on it. Nothing is changed.",
+        ImmutableList.of(
+            new Example("systole diagram > cluster.svg", "draws the running cluster"),
+            new Example(
+                "systole diagram web --cib saved.xml > web.svg", "draws a part of a saved CIB")),
+        new Options().addOption(WhyCommand.CIB));
+  }
+
+  @Override
+  public ImmutableList<String> formats() {
+    return ImmutableList.of("svg");
+  }
+
+  @Override
+  public Class<ResourceGraph> result() {
+    return ResourceGraph.class;
+  }
+
+  @Override
+  public ResourceGraph ask(Context context, CommandLine line) throws AdminException {
+    Optional<String> resource =
+        line.getArgList().isEmpty()
+            ? Optional.empty()
+            : Optional.of(context.oneArgument(line, "RESOURCE"));
+    Element cib = CibSource.named(context, line);
+    ResourceGraph graph = ResourceGraph.of(cib, Clocks.now(cib));
+    return resource.isPresent() ? graph.around(resource.get()) : graph;
+  }
+
+  @Override
+  public void print(Context context, CommandLine line, ResourceGraph graph) throws AdminException {
+    context.terminal().document(Xml.writeIndented(ClusterDiagram.of(graph)));
+  }
+}
