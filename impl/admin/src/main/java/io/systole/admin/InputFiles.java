@@ -1,5 +1,6 @@
 package io.systole.admin;
 
+import io.systole.admin.AdminException.Kind;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import io.systole.xml.XmlException;
@@ -8,6 +9,9 @@ import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PushbackInputStream;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -47,6 +51,38 @@ public final class InputFiles {
       case AccessDeniedException _ -> "permission denied";
       default -> Objects.requireNonNullElse(failure.getMessage(), "it ends too early");
     };
+  }
+
+  /** The content of a file, but at most one byte more than a CIB may have. */
+  public static byte[] bytes(String name) throws AdminException {
+    try (InputStream in = open(name)) {
+      return in.readNBytes(XmlLimits.FILE.maxBytes() + 1);
+    } catch (IOException e) {
+      throw new AdminException(
+          Kind.NO_INPUT,
+          "cannot read " + name + ": " + reason(e),
+          "Name a file, or - to read input.");
+    }
+  }
+
+  /** Decodes UTF-8, or UTF-16 with a byte order mark. */
+  public static String text(byte[] bytes) throws AdminException {
+    boolean wide =
+        HexFormat.of().formatHex(bytes, 0, Math.min(2, bytes.length)).matches("fffe|feff");
+    try {
+      String text =
+          (wide ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8)
+              .newDecoder()
+              .decode(ByteBuffer.wrap(bytes))
+              .toString();
+      if (text.indexOf(0) < 0) {
+        return text.startsWith("\uFEFF") ? text.substring(1) : text;
+      }
+    } catch (CharacterCodingException e) {
+      throw new AdminException(Kind.DATA, "the encoding is not UTF-8", "Save the file as UTF-8.");
+    }
+    throw new AdminException(
+        Kind.DATA, "it has zero bytes, so its encoding is not UTF-8", "Save the file as UTF-8.");
   }
 
   private static InputStream unpacked(PushbackInputStream in) throws IOException {

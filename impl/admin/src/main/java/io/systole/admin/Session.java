@@ -33,6 +33,7 @@ public class Session implements AutoCloseable {
   private final Path file;
   private final Caller caller;
   private final List<ClusterClient> clients = new ArrayList<>();
+  private Optional<AgentCatalog> catalog = Optional.empty();
   private Optional<Duration> changeTimeout = Optional.empty();
 
   /**
@@ -97,8 +98,14 @@ public class Session implements AutoCloseable {
     return configuration().engine().members().stream().map(one -> one.node().value()).toList();
   }
 
+  /** Whether this machine has the configuration of a node. */
+  public boolean isNode() {
+    return Files.exists(file) || DefaultConfiguration.standsInFor(file);
+  }
+
   public AgentCatalog agentCatalog() {
-    return new AgentCatalog(this::agents);
+    catalog = catalog.or(() -> Optional.of(new AgentCatalog(this::agents)));
+    return catalog.orElseThrow();
   }
 
   /** The configuration of the node that this session is about. */
@@ -115,7 +122,7 @@ public class Session implements AutoCloseable {
 
   /** Where agents are: as the node is configured, or in the usual places if this is no node. */
   public AgentSettings agents() throws AdminException {
-    return Files.exists(file) || DefaultConfiguration.standsInFor(file)
+    return isNode()
         ? AgentEnvironment.settings(configuration(), Optional.of(Image.home()))
         : AgentSettings.standard(Image.home().resolve("agents"));
   }

@@ -6,12 +6,17 @@ import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.Iterables;
 import io.systole.admin.AdminException;
 import io.systole.admin.Suggestions;
-import io.systole.tools.alerts.AlertTestCommand;
+import io.systole.tools.alerts.AlertCommands;
 import io.systole.tools.cib.CibCommands;
 import io.systole.tools.cib.CibLogCommand;
 import io.systole.tools.cib.CibQueryCommand;
 import io.systole.tools.cib.CibShowCommand;
 import io.systole.tools.cib.UpgradeCommand;
+import io.systole.tools.configuration.ApplyCommand;
+import io.systole.tools.configuration.ConstraintCommands;
+import io.systole.tools.configuration.ExportCommand;
+import io.systole.tools.configuration.FenceLevelCommands;
+import io.systole.tools.configuration.SettingCommands;
 import io.systole.tools.coordination.StoreTool;
 import io.systole.tools.metrics.MetricsCommand;
 import io.systole.tools.node.FenceCommands;
@@ -23,6 +28,7 @@ import io.systole.tools.report.ReportCommand;
 import io.systole.tools.report.TimelineCommand;
 import io.systole.tools.resource.AgentCommands;
 import io.systole.tools.resource.ResourceCommands;
+import io.systole.tools.resource.ResourceEditCommands;
 import io.systole.tools.rules.RuleCommand;
 import io.systole.tools.simulate.SimulateCommand;
 import io.systole.tools.status.FenceHistoryCommand;
@@ -78,7 +84,12 @@ final class CommandTable {
             .addAll(ResourceCommands.all())
             .addAll(AgentCommands.all())
             .addAll(FenceCommands.all())
-            .add(new AlertTestCommand())
+            .addAll(AlertCommands.all())
+            .addAll(ResourceEditCommands.all())
+            .addAll(ConstraintCommands.all())
+            .addAll(SettingCommands.all())
+            .addAll(FenceLevelCommands.all())
+            .add(new ExportCommand(), new ApplyCommand())
             .add(new MetricsCommand())
             .add(new ReportCommand())
             .add(new TimelineCommand())

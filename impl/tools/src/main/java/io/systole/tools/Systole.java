@@ -133,7 +133,7 @@ public final class Systole {
     }
   }
 
-  private static CommandLine parse(Command command, List<String> rest) throws AdminException {
+  static CommandLine parse(Command command, List<String> rest) throws AdminException {
     Options options = optionsOf(command);
     try {
       return DefaultParser.builder()
@@ -158,6 +158,11 @@ public final class Systole {
     command.usage().options().getOptions().forEach(all::addOption);
     if (command instanceof ReadingCommand<?> reading) {
       all.addOption(OutputFormat.option(reading));
+    }
+    if (command instanceof ChangingCommand<?>) {
+      ChangeOutput.options().stream()
+          .filter(one -> !all.hasLongOption(one.getLongOpt()))
+          .forEach(all::addOption);
     }
     Context.OPTIONS.getOptions().forEach(all::addOption);
     all.addOption(Option.builder("h").longOpt("help").desc("Show this help.").get());

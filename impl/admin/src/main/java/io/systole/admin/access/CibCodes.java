@@ -23,7 +23,7 @@ public final class CibCodes {
         : AdminException.Kind.ERROR;
   }
 
-  static AdminException.Kind kind(EditFault fault) {
+  public static AdminException.Kind kind(EditFault fault) {
     return switch (fault) {
       case MISSING -> AdminException.Kind.NO_SUCH;
       case EXISTS -> AdminException.Kind.EXISTS;

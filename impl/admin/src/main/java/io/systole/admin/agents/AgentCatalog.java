@@ -16,6 +16,8 @@ import io.systole.xml.Element;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /** The agents of this machine, by the names that people type. */
@@ -28,6 +30,7 @@ public final class AgentCatalog {
   }
 
   private final Settings settings;
+  private final Map<AgentName, AgentMetadata> described = new ConcurrentHashMap<>();
 
   public AgentCatalog(Settings settings) {
     this.settings = settings;
@@ -97,7 +100,12 @@ public final class AgentCatalog {
 
   public AgentMetadata describe(AgentName agent) throws AdminException {
     try {
-      return new AgentRunner(settings.read()).metadata(agent);
+      AgentMetadata metadata = described.get(agent);
+      if (metadata == null) {
+        metadata = new AgentRunner(settings.read()).metadata(agent);
+        described.put(agent, metadata);
+      }
+      return metadata;
     } catch (AgentException e) {
       throw new AdminException(
           Kind.NO_SUCH, String.valueOf(e.getMessage()), "See: systole agent list");

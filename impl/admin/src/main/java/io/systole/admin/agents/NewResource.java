@@ -1,12 +1,10 @@
 package io.systole.admin.agents;
 
 import com.google.common.collect.ImmutableSet;
-import io.systole.admin.access.CibFragments;
 import io.systole.agents.AgentMetadata;
 import io.systole.kernel.AgentName;
 import io.systole.xml.Element;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -34,31 +32,8 @@ public record NewResource(String id, AgentName agent, AgentMetadata metadata) {
         || (agent.isFenceDevice() ? name.startsWith("pcmk_") : name.startsWith("trace_"));
   }
 
-  /** Its element, with a monitor and with the timeouts of the agent's metadata. */
-  public Element primitive(
-      Map<String, String> parameters, Map<String, String> meta, boolean promotable) {
-    Element primitive =
-        Element.builder("primitive")
-            .attribute("id", id)
-            .attribute("class", agent.standard())
-            .attribute("provider", Optional.of(agent.provider()).filter(name -> !name.isEmpty()))
-            .attribute("type", agent.type())
-            .build();
-    return withSet(withSet(primitive, "instance_attributes", parameters), "meta_attributes", meta)
-        .plus(operations(promotable));
-  }
-
-  public static Element withSet(Element owner, String kind, Map<String, String> values) {
-    String id = owner.id() + "-" + kind;
-    Element.Builder set = Element.builder(kind).attribute("id", id);
-    values.forEach((name, value) ->
-        set.child(
-            Element.of(
-                "nvpair", "id", CibFragments.pairId(id, name), "name", name, "value", value)));
-    return values.isEmpty() ? owner : owner.plus(set.build());
-  }
-
-  private Element operations(boolean promotable) {
+  /** Its {@code <operations>}: a monitor, and the timeouts of the agent's metadata. */
+  public Element operations(boolean promotable) {
     Element.Builder operations = Element.builder("operations");
     String interval =
         advice("monitor", AgentMetadata.Action::interval)
@@ -66,18 +41,20 @@ public record NewResource(String id, AgentName agent, AgentMetadata metadata) {
             .orElse(INTERVAL);
     operations.child(operation("monitor", interval));
     if (promotable) {
-      // The monitors of two roles must have different intervals.
-      String other = interval.matches("9s?") ? "8s" : "9s";
-      operations.child(
-          operation("monitor", other)
-              .with("id", id + "-monitor-promoted")
-              .with("role", "Promoted"));
+      operations.child(promotedMonitor(interval));
     }
     TIMED.stream()
         .map(name -> operation(name, "0s"))
         .filter(op -> op.has("timeout"))
         .forEach(operations::child);
     return operations.build();
+  }
+
+  /** The monitor of the promoted role. Its interval has to differ from that of the other one. */
+  public Element promotedMonitor(String otherInterval) {
+    return operation("monitor", otherInterval.matches("9s?") ? "8s" : "9s")
+        .with("id", id + "-monitor-promoted")
+        .with("role", "Promoted");
   }
 
   private Element operation(String name, String interval) {

@@ -2,13 +2,13 @@ package io.systole.admin.nodes;
 
 import static com.google.common.base.Strings.lenientFormat;
 
-import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.Session;
 import io.systole.admin.access.CibFragments;
 import io.systole.admin.access.ClusterClient;
 import io.systole.admin.access.WaitForIdle;
+import io.systole.admin.change.Target;
 import io.systole.node.config.NodeConfiguration;
 import io.systole.scheduler.simulate.PlanDifference;
 import io.systole.scheduler.simulate.Request;
@@ -73,10 +73,9 @@ public record Drain(Session session, String node, Duration limit) {
   /** Puts the node in standby or ends that, waits, and fails if a service has stopped working. */
   public void set(boolean drained, boolean force) throws AdminException {
     Element cib = session.cluster().query("");
-    session.cib().modify("nodes", standby(cib, drained));
-    if (CibFragments.isSetUntilReboot(cib, listed(cib).id(), "standby")) {
-      session.cluster().clearAttribute(node, "standby");
-    }
+    String _ =
+        NodeActions.set(node, NodeActions.STANDBY, drained)
+            .perform(new Target(session, session.cib(), cib));
     ClusterState after = await(state -> state.standby() == drained);
     List<String> troubled = new ArrayList<>(Services.lost(Services.present(cib), after));
     troubled.addAll(drained ? held(after, node) : List.of());
@@ -104,21 +103,11 @@ public record Drain(Session session, String node, Duration limit) {
 
   /** The fragment that sets a lasting attribute of the node. */
   public Element attribute(Element cib, String name, String value) throws AdminException {
-    Element listed = listed(cib);
-    return listed
-        .withChildren(ImmutableList.of())
-        .plus(
-            CibFragments.attribute(
-                listed.with("id", "nodes-" + listed.id()), "instance_attributes", name, value));
+    return NodeActions.fragment(cib, node, name, value);
   }
 
   private Element standby(Element cib, boolean on) throws AdminException {
     return attribute(cib, "standby", Boolean.toString(on));
-  }
-
-  private Element listed(Element cib) throws AdminException {
-    return CibFragments.node(cib, node)
-        .orElseThrow(() -> AdminException.noSuch("node", node, CibFragments.nodeNames(cib)));
   }
 
   private static List<String> held(ClusterState cluster, String node) {

@@ -45,7 +45,7 @@ final class ConfigurationReader {
   }
 
   NodeConfiguration read() throws ConfigurationException {
-    Element root = ConfigurationFile.parse(file);
+    Element root = ConfigurationDocument.parse(file);
     try {
       return read(new ConfigurationElement(file, root));
     } catch (ConfigurationException e) {

@@ -4,15 +4,20 @@ import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.InputFiles;
+import io.systole.admin.change.Action;
+import io.systole.admin.change.Changes;
+import io.systole.admin.change.Target;
+import io.systole.cib.CibVersion;
+import io.systole.tools.ChangeOutput;
+import io.systole.tools.ChangingCommand;
 import io.systole.tools.Command;
+import io.systole.tools.Command.Example;
+import io.systole.tools.Command.Usage;
 import io.systole.tools.Context;
-import io.systole.tools.ExitCode;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import io.systole.xml.XmlException;
 import io.systole.xml.XmlLimits;
-import java.io.IOException;
-import java.io.InputStream;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Option;
 import org.apache.commons.cli.Options;
@@ -30,12 +35,6 @@ public final class CibCommands {
                   + " status, ... (without it, the whole).")
           .get();
 
-  private static final Option DRY_RUN =
-      Option.builder()
-          .longOpt("dry-run")
-          .desc("Check the change and say what would come of it, but do not make it.")
-          .get();
-
   private static final Option IF_VERSION =
       Option.builder()
           .longOpt("if-version")
@@ -47,10 +46,7 @@ public final class CibCommands {
   private CibCommands() {}
 
   public static ImmutableList<Command> all() {
-    return ImmutableList.<Command>builder()
-        .addAll(edits())
-        .addAll(CibHistoryCommands.all())
-        .build();
+    return ImmutableList.<Command>builder().addAll(edits()).add(new CibRevertCommand()).build();
   }
 
   private static ImmutableList<Command> edits() {
@@ -63,7 +59,7 @@ public final class CibCommands {
   }
 
   /** All the changes have one form: an edit's name, a section, and a document. */
-  private record Edit(String name, String summary) implements Command {
+  private record Edit(String name, String summary) implements ChangingCommand<CibVersion> {
     @Override
     public Usage usage() {
       return new Usage(
@@ -81,11 +77,11 @@ public final class CibCommands {
               new Example(
                   "echo '<rsc_defaults/>' | systole cib " + name + " --dry-run -",
                   "says what would come of it")),
-          new Options().addOption(SECTION).addOption(DRY_RUN).addOption(IF_VERSION));
+          new Options().addOption(SECTION).addOption(IF_VERSION));
     }
 
     @Override
-    public ExitCode run(Context context, CommandLine line) throws AdminException {
+    public Action<CibVersion> action(Context context, CommandLine line) throws AdminException {
       Element document = read(context.oneArgument(line, "FILE"));
       String section = line.getOptionValue("section", sectionOf(document));
       Element.Builder edit = Element.builder(name).attribute("section", section).child(document);
@@ -93,19 +89,21 @@ public final class CibCommands {
         edit.attribute("create", "true");
       }
       Element.Builder change = Element.builder("change").child(edit.build());
-      if (line.hasOption("dry-run")) {
-        change.attribute("dry-run", "true");
-      }
       if (line.hasOption("if-version")) {
         change.attribute("if-version", line.getOptionValue("if-version"));
       }
-      Element changed = context.cib().change(change.build());
-      context
-          .terminal()
-          .line(
-              (line.hasOption("dry-run") ? "would be version " : "version ")
-                  + changed.attribute("version", "unknown"));
-      return ExitCode.OK;
+      return target -> Target.versionOf(target.access().change(change.build()));
+    }
+
+    @Override
+    public void print(Context context, CommandLine line, CibVersion version) {
+      context.terminal().line("version " + version);
+    }
+
+    @Override
+    public void printPreview(Context context, CommandLine line, Changes.Done<CibVersion> done) {
+      context.terminal().line("would be version " + done.result());
+      ChangeOutput.preview(context, done);
     }
   }
 
@@ -138,7 +136,7 @@ public final class CibCommands {
 
   static Element read(String file) throws AdminException {
     try {
-      return Xml.parse(bytes(file), XmlLimits.FILE);
+      return Xml.parse(InputFiles.bytes(file), XmlLimits.FILE);
     } catch (XmlException e) {
       throw malformed(file, e);
     }
@@ -149,15 +147,5 @@ public final class CibCommands {
         Kind.DATA,
         (file.equals("-") ? "standard input" : file) + ": " + e.getMessage(),
         "Nothing was changed.");
-  }
-
-  /** Reads a file or standard input, up to one byte more than the size limit of a CIB. */
-  static byte[] bytes(String file) throws AdminException {
-    try (InputStream in = InputFiles.open(file)) {
-      return in.readNBytes(XmlLimits.FILE.maxBytes() + 1);
-    } catch (IOException e) {
-      throw new AdminException(
-          Kind.NO_INPUT, "cannot read " + file + ": " + e, "Name a file, or - to read input.");
-    }
   }
 }

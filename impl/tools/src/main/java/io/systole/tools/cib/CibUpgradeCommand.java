@@ -4,7 +4,10 @@ import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.access.CibAccess;
 import io.systole.cib.upgrade.Upgraded;
+import io.systole.tools.ChangeOutput;
 import io.systole.tools.Command;
+import io.systole.tools.Command.Example;
+import io.systole.tools.Command.Usage;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
 import io.systole.xml.Element;
@@ -50,7 +53,12 @@ final class CibUpgradeCommand implements Command {
     Element cib = access.query("");
     Upgraded upgraded = Upgrading.upgrade("the cluster's CIB", cib);
     Upgrading.tell(upgraded, context.terminal());
-    if (!upgraded.isChanged() || line.hasOption("dry-run")) {
+    if (upgraded.isChanged() && line.hasOption("dry-run")) {
+      Element edit = Element.of("replace", "section", "").plus(upgraded.result());
+      return ChangeOutput.preview(
+          context, target -> target.access().change(Element.of("change").plus(edit)));
+    }
+    if (!upgraded.isChanged()) {
       return ExitCode.OK;
     }
     String version = version(cib);

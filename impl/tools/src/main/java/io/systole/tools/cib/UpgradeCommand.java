@@ -2,10 +2,13 @@ package io.systole.tools.cib;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
+import io.systole.admin.InputFiles;
 import io.systole.cib.upgrade.CibUpgrade;
 import io.systole.cib.upgrade.UpgradeRefused;
 import io.systole.cib.upgrade.Upgraded;
 import io.systole.tools.Command;
+import io.systole.tools.Command.Example;
+import io.systole.tools.Command.Usage;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
 import io.systole.xml.XmlException;
@@ -59,7 +62,7 @@ public final class UpgradeCommand implements Command {
   }
 
   private static Upgraded upgraded(String file) throws AdminException {
-    byte[] document = CibCommands.bytes(file);
+    byte[] document = InputFiles.bytes(file);
     try {
       return CibUpgrade.shared().upgrade(document);
     } catch (XmlException e) {

@@ -5,6 +5,8 @@ import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.access.CibFragments;
 import io.systole.admin.nodes.Drain;
+import io.systole.admin.nodes.NodeActions;
+import io.systole.tools.ChangeOutput;
 import io.systole.tools.Command;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
@@ -27,7 +29,7 @@ record DrainCommand(boolean drains) implements Command {
           "Ends its standby and waits until the cluster is idle.",
           ImmutableList.of(
               new Command.Example("systole node undrain node2", "lets node2 run resources")),
-          options);
+          options.addOption(ChangeOutput.dryRunOption()));
     }
     return new Command.Usage(
         "node drain",
@@ -49,6 +51,9 @@ record DrainCommand(boolean drains) implements Command {
     String named = NodeCommands.named(context, line);
     String node = CibFragments.knownNode(context.cluster().query(""), named);
     Drain drain = new Drain(context, node, context.seconds(line, "timeout", Drain.DEFAULT_LIMIT));
+    if (!drains && line.hasOption(ChangeOutput.DRY_RUN)) {
+      return ChangeOutput.preview(context, NodeActions.set(node, NodeActions.STANDBY, false));
+    }
     if (drains) {
       Drain.Outlook outlook = drain.outlook();
       outlook.moves().forEach(context.terminal()::line);

@@ -6,6 +6,7 @@ import io.systole.admin.AdminException.Kind;
 import io.systole.admin.access.CibFragments;
 import io.systole.admin.access.ClusterClient;
 import io.systole.admin.nodes.DeviceTests;
+import io.systole.admin.nodes.NodeFencing;
 import io.systole.admin.nodes.NodeReturn;
 import io.systole.cib.ClusterOptions;
 import io.systole.cib.options.ClusterOption;
@@ -14,10 +15,12 @@ import io.systole.protocol.fencing.Aim;
 import io.systole.protocol.fencing.FencingAction;
 import io.systole.protocol.fencing.FencingPreview;
 import io.systole.tools.Command;
+import io.systole.tools.Command.Example;
+import io.systole.tools.Command.Usage;
+import io.systole.tools.Confirmation;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
 import io.systole.xml.Element;
-import java.io.Console;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -102,7 +105,11 @@ final class FenceTestCommand implements Command {
           "See 'systole status' for the devices, and the log of the fencer.");
     }
     if (reboots) {
-      confirm(line, target);
+      Confirmation.require(
+          line,
+          "reboot " + target,
+          "Reboot " + target + " now? What runs there is interrupted.",
+          target + " was not rebooted");
       reboot(context, target, context.seconds(line, "wait", RETURN_TIMEOUT));
     }
     return ExitCode.OK;
@@ -185,23 +192,6 @@ final class FenceTestCommand implements Command {
         .anyMatch(FencingPreview.Level::isPossible);
   }
 
-  @SuppressWarnings("SystemConsoleNull") // it is null again since Java 25 where there is none
-  private static void confirm(CommandLine line, String target) throws AdminException {
-    if (line.hasOption("yes")) {
-      return;
-    }
-    Console console = System.console();
-    if (console == null) {
-      throw AdminException.usage(
-          "nobody can be asked whether to reboot " + target, "Add --yes in a script.");
-    }
-    String answer =
-        console.readLine("Reboot %s now? What runs there is interrupted. [y/N] ", target);
-    if (answer == null || !answer.strip().equalsIgnoreCase("y")) {
-      throw new AdminException(Kind.ERROR, target + " was not rebooted", "");
-    }
-  }
-
   private static void reboot(Context context, String target, Duration patience)
       throws AdminException {
     NodeReturn watch = new NodeReturn(target);
@@ -209,7 +199,7 @@ final class FenceTestCommand implements Command {
     watching.watchCib(watch::seen, () -> {});
     long begun = System.nanoTime();
     Element fenced =
-        FenceCommands.fence(context, FenceCommands.request(target, "reboot", FENCING_TIMEOUT));
+        NodeFencing.fence(context, NodeFencing.request(target, "reboot", FENCING_TIMEOUT));
     context
         .terminal()
         .line(

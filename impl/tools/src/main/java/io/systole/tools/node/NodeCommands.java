@@ -2,14 +2,16 @@ package io.systole.tools.node;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
-import io.systole.admin.access.CibAccess;
-import io.systole.admin.access.CibFragments;
+import io.systole.admin.change.Action;
+import io.systole.admin.nodes.NodeActions;
 import io.systole.admin.nodes.NodeProcess;
+import io.systole.tools.ChangeOutput;
+import io.systole.tools.ChangingCommand;
 import io.systole.tools.Command;
+import io.systole.tools.Command.Example;
+import io.systole.tools.Command.Usage;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
-import io.systole.xml.Element;
-import java.util.Optional;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Options;
 
@@ -69,13 +71,16 @@ public final class NodeCommands {
           "Stop Systole on this node in order",
           "The node's resources are stopped or moved first, so that nobody has to fence it.",
           ImmutableList.of(new Example("systole node stop", "stops the node that this machine is")),
-          new Options());
+          new Options().addOption(ChangeOutput.dryRunOption()));
     }
 
     @Override
     public ExitCode run(Context context, CommandLine line) throws AdminException {
       context.noArguments(line);
       NodeProcess node = new NodeProcess(context.configuration());
+      if (line.hasOption(ChangeOutput.DRY_RUN)) {
+        return ChangeOutput.preview(context, NodeActions.asIfStopping(node.name()));
+      }
       if (!node.isRunning()) {
         context.terminal().line(node.name() + " is not running");
         return ExitCode.OK;
@@ -95,7 +100,7 @@ public final class NodeCommands {
 
   /** Sets a node attribute that lasts. */
   private record Attribute(String word, String attribute, String value, String summary)
-      implements Command {
+      implements ChangingCommand<String> {
     @Override
     public Usage usage() {
       return new Usage(
@@ -113,27 +118,13 @@ public final class NodeCommands {
     }
 
     @Override
-    public ExitCode run(Context context, CommandLine line) throws AdminException {
-      CibAccess access = context.cib();
-      Element cib = access.query("");
-      String name = CibFragments.knownNode(cib, named(context, line));
-      Element node = CibFragments.node(cib, name).orElseThrow();
-      Element owner = node.withChildren(ImmutableList.of());
-      Element set = attributeOf(node);
-      access.modify("nodes", owner.plus(set));
-      for (String passing : ImmutableList.of(attribute, "fencing-hold")) {
-        boolean released = passing.equals(attribute) || word.equals("unstandby");
-        if (released && CibFragments.isSetUntilReboot(cib, node.id(), passing)) {
-          access.setTransient(name, passing, Optional.empty());
-        }
-      }
-      context.terminal().line(name + ": " + attribute + "=" + value);
-      return ExitCode.OK;
+    public Action<String> action(Context context, CommandLine line) throws AdminException {
+      return NodeActions.set(named(context, line), attribute, Boolean.parseBoolean(value));
     }
 
-    private Element attributeOf(Element node) {
-      Element named = node.toBuilder().attribute("id", "nodes-" + node.id()).build();
-      return CibFragments.attribute(named, "instance_attributes", attribute, value);
+    @Override
+    public void print(Context context, CommandLine line, String node) {
+      context.terminal().line(node + ": " + attribute + "=" + value);
     }
   }
 }

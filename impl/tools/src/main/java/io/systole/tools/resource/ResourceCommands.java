@@ -1,149 +1,186 @@
 package io.systole.tools.resource;
 
+import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
-import io.systole.admin.access.CibAccess;
-import io.systole.admin.access.CibFragments;
+import io.systole.admin.actions.Cleanup;
+import io.systole.admin.actions.ResourceControl;
+import io.systole.admin.actions.Restart;
+import io.systole.admin.change.Action;
+import io.systole.tools.Arguments;
+import io.systole.tools.ChangeOutput;
+import io.systole.tools.ChangingCommand;
 import io.systole.tools.Command;
+import io.systole.tools.Command.Usage;
 import io.systole.tools.Context;
-import io.systole.tools.ExitCode;
-import io.systole.tools.pacemaker.resource.ResourceCleanup;
-import io.systole.xml.Element;
-import java.util.Optional;
+import io.systole.tools.UsageBuilder;
+import java.time.Instant;
+import java.util.List;
 import org.apache.commons.cli.CommandLine;
-import org.apache.commons.cli.Options;
 
-/** {@code systole resource ...}: what an administrator asks of single resources. */
+/** The commands that start, stop, move and clean up resources. */
 public final class ResourceCommands {
 
   private ResourceCommands() {}
 
   public static ImmutableList<Command> all() {
     return ImmutableList.of(
-        new CreateCommand(),
-        new SetRole("start", "Started", "Let a resource run"),
-        new SetRole("stop", "Stopped", "Stop a resource and keep it stopped"),
-        new Place("move", "INFINITY", "Move a resource to a node and prefer that node from now on"),
-        new Place("ban", "-INFINITY", "Keep a resource away from a node"),
+        new SetMeta("start", "target-role", "Started", "Let a resource run"),
+        new SetMeta("stop", "target-role", "Stopped", "Stop a resource and keep it stopped"),
+        new SetMeta(
+            "manage", "is-managed", "true", "Let the cluster start and stop a resource again"),
+        new SetMeta(
+            "unmanage", "is-managed", "false", "Leave a resource as it is; its monitors go on"),
+        new Place(false, "Move a resource to a node and prefer that node from now on"),
+        new Place(true, "Keep a resource away from a node"),
         new Clear(),
-        new Cleanup());
+        new CleanUp(),
+        new RestartCommand());
   }
 
-  /** Finds a resource in the CIB. If it is missing, the error suggests existing ones. */
-  static Element resource(Context context, Element cib, String id) throws AdminException {
-    Optional<Element> found = CibFragments.resource(cib, id);
-    if (found.isEmpty()) {
-      throw AdminException.noSuch("resource", id, CibFragments.resourceIds(cib));
-    }
-    return found.get();
-  }
-
-  /** Sets the meta-attribute {@code target-role}. */
-  private record SetRole(String word, String role, String summary) implements Command {
+  private record SetMeta(String word, String name, String value, String summary)
+      implements ChangingCommand<String> {
     @Override
     public Usage usage() {
-      return new Usage(
-          "resource " + word,
-          "RESOURCE",
-          summary,
-          "Sets the meta-attribute target-role to " + role + ".",
-          ImmutableList.of(new Example("systole resource " + word + " web", word + "s web")),
-          new Options());
+      return new UsageBuilder("resource " + word, "RESOURCE", summary)
+          .description("Sets the meta-attribute " + name + " to " + value + ".")
+          .example("web", word + "s web")
+          .build();
     }
 
     @Override
-    public ExitCode run(Context context, CommandLine line) throws AdminException {
-      String id = context.oneArgument(line, "RESOURCE");
-      CibAccess access = context.cib();
-      Element cib = access.query("");
-      Element setting = CibFragments.metaAttribute(resource(context, cib, id), "target-role", role);
-      access.modify("resources", CibFragments.around(cib, id, setting).orElseThrow());
-      context.terminal().line(id + " is asked to be " + role);
-      return ExitCode.OK;
+    public Action<String> action(Context context, CommandLine line) throws AdminException {
+      return ResourceControl.setMeta(context.oneArgument(line, "RESOURCE"), name, value);
+    }
+
+    @Override
+    public void print(Context context, CommandLine line, String id) {
+      context
+          .terminal()
+          .line(
+              name.equals("target-role")
+                  ? id + " is asked to be " + value
+                  : id + " is " + word + "d");
     }
   }
 
   /** Makes a location constraint of the name that Pacemaker's tools use. */
-  private record Place(String word, String score, String summary) implements Command {
+  private record Place(boolean ban, String summary)
+      implements ChangingCommand<ResourceControl.Placed> {
     @Override
     public Usage usage() {
-      return new Usage(
-          "resource " + word,
-          "RESOURCE NODE",
-          summary,
-          "Makes a location constraint with the score "
-              + score
-              + ". It stays until 'systole resource clear RESOURCE'.",
-          ImmutableList.of(
-              new Example(
-                  "systole resource " + word + " web node2",
-                  summary.toLowerCase(java.util.Locale.ROOT))),
-          new Options());
+      return new UsageBuilder(ban ? "resource ban" : "resource move", "RESOURCE NODE", summary)
+          .description(
+              "Makes a location constraint with the score "
+                  + (ban ? "-" : "")
+                  + "INFINITY. It stays until 'systole resource clear RESOURCE'.")
+          .example("web node2", Ascii.toLowerCase(summary))
+          .build();
     }
 
     @Override
-    public ExitCode run(Context context, CommandLine line) throws AdminException {
-      ImmutableList<String> words = context.arguments(line, "RESOURCE", "NODE");
-      String id = words.get(0);
-      String node = words.get(1);
-      if (word.equals("move")) {
-        Placements.move(context, id, node);
-      } else {
-        Placements.ban(context, id, node);
-      }
-      return ExitCode.OK;
+    public Action<ResourceControl.Placed> action(Context context, CommandLine line)
+        throws AdminException {
+      List<String> words = context.arguments(line, "RESOURCE", "NODE");
+      return ResourceControl.place(ban, words.getFirst(), words.getLast(), Instant.now());
+    }
+
+    @Override
+    public void print(Context context, CommandLine line, ResourceControl.Placed placed) {
+      context.terminal().line("made constraint " + placed.constraint());
+      placed.explanation().forEach(context.terminal()::line);
     }
   }
 
-  private static final class Clear implements Command {
+  private static final class Clear implements ChangingCommand<List<String>> {
     @Override
     public Usage usage() {
-      return new Usage(
-          "resource clear",
-          "RESOURCE",
-          "Remove what 'resource move' and 'resource ban' have left",
-          "Removes the location constraints of the resource whose id begins with cli-.",
-          ImmutableList.of(new Example("systole resource clear web", "web may run anywhere again")),
-          new Options());
+      return new UsageBuilder(
+              "resource clear",
+              "RESOURCE",
+              "Remove what 'resource move' and 'resource ban' have left")
+          .description(
+              "Removes the location constraints of the resource whose id begins with cli-.")
+          .example("web", "web may run anywhere again")
+          .build();
     }
 
     @Override
-    public ExitCode run(Context context, CommandLine line) throws AdminException {
-      String id = context.oneArgument(line, "RESOURCE");
-      Placements.clear(context, id);
-      return ExitCode.OK;
+    public Action<List<String>> action(Context context, CommandLine line) throws AdminException {
+      return ResourceControl.clear(context.oneArgument(line, "RESOURCE"));
+    }
+
+    @Override
+    public void print(Context context, CommandLine line, List<String> removed) {
+      removed.forEach(id -> context.terminal().line("removed " + id));
+      if (removed.isEmpty()) {
+        context
+            .terminal()
+            .line(
+                "nothing to clear: no constraint of "
+                    + line.getArgList().getFirst()
+                    + " begins with cli-");
+      }
     }
   }
 
-  private static final class Cleanup implements Command {
+  private static final class CleanUp implements ChangingCommand<Cleanup.Cleaned> {
     @Override
     public Usage usage() {
-      return new Usage(
-          "resource cleanup",
-          "RESOURCE [NODE]",
-          "Forget a resource's failures",
-          "Removes its fail counts and failed operations, on one node or on all, and probes it"
-              + " again. The whole group or clone is cleaned up, as by crm_resource --cleanup.",
-          ImmutableList.of(
-              new Example("systole resource cleanup web node2", "forgets web's failures on node2")),
-          new Options());
+      return new UsageBuilder("resource cleanup", "RESOURCE [NODE]", "Forget a resource's failures")
+          .description(
+              "Removes its fail counts and failed operations, on one node or on all, and probes it"
+                  + " again. The whole group or clone is cleaned up, as by crm_resource --cleanup.")
+          .example("web node2", "forgets web's failures on node2")
+          .build();
     }
 
     @Override
-    public ExitCode run(Context context, CommandLine line) throws AdminException {
-      if (line.getArgList().isEmpty() || line.getArgList().size() > 2) {
-        throw AdminException.usage(
-            "'resource cleanup' takes RESOURCE and, if you like, NODE",
-            "See: systole help resource cleanup");
+    public Action<Cleanup.Cleaned> action(Context context, CommandLine line) throws AdminException {
+      Arguments arguments = new Arguments(usage(), line);
+      return Cleanup.of(arguments.word(0), arguments.optionalLast(1));
+    }
+
+    @Override
+    public void print(Context context, CommandLine line, Cleanup.Cleaned cleaned) {
+      cleaned.lines().forEach(context.terminal()::line);
+      if (cleaned.attributes() > 0) {
+        context
+            .terminal()
+            .line(
+                "cleared "
+                    + cleaned.attributes()
+                    + " failure attributes of "
+                    + line.getArgList().getFirst());
       }
-      String id = line.getArgList().getFirst();
-      resource(context, context.cib().query(""), id);
-      int cleared =
-          ResourceCleanup.run(context, id, line.getArgList().stream().skip(1).findFirst());
-      if (cleared > 0) {
-        context.terminal().line("cleared " + cleared + " failure attributes of " + id);
-      }
-      return ExitCode.OK;
+    }
+  }
+
+  private static final class RestartCommand implements ChangingCommand<String> {
+    @Override
+    public Usage usage() {
+      return new UsageBuilder(
+              "resource restart", "RESOURCE [NODE]", "Stop a resource and start it again")
+          .description(
+              "Resources that depend on it are restarted too. Of a clone, NODE names one instance."
+                  + " --dry-run shows the stop.")
+          .example("web", "restarts web, and ends when it runs again")
+          .build();
+    }
+
+    @Override
+    public Action<String> action(Context context, CommandLine line) throws AdminException {
+      Arguments arguments = new Arguments(usage(), line);
+      return new Restart(
+          arguments.word(0),
+          arguments.optionalLast(1),
+          ChangeOutput.limit(context, line),
+          context.terminal()::line);
+    }
+
+    @Override
+    public void print(Context context, CommandLine line, String id) {
+      context.terminal().line(id + " was restarted");
     }
   }
 }

@@ -129,7 +129,8 @@ final class CibHistoryTest {
 
   @Test
   void aRevertIsAChangeOfItsOwn() throws Exception {
-    assertEquals("would be version 0.4.0\n", said(node.systole("cib", "revert", "1", "--dry-run")));
+    String preview = said(node.systole("cib", "revert", "1", "--dry-run"));
+    assertTrue(preview.matches("(?s)would be version 0.4.0\n.*rack: 8 -> 7.*"), preview);
     assertEquals("0.3.1", node.ask("<state/>").attribute("version", ""));
     assertEquals("version 0.4.0\n", said(node.systole("cib", "revert", "1")));
     Cib now = Cib.of(node.ask("<query/>"));

@@ -1,8 +1,8 @@
 package io.systole.tools.pacemaker;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.systole.tools.Suites;
 import io.systole.tools.Terminal;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
@@ -35,19 +35,9 @@ final class CommandSuiteTest {
 
   @TempDir Path work;
 
-  private static Path folder() {
-    String suites = System.getenv().getOrDefault("SYSTOLE_SUITES", "../shared");
-    Path here = Path.of("").toAbsolutePath();
-    while (here.getParent() != null && !Files.isDirectory(here.resolve("impl/tools"))) {
-      here = here.getParent();
-    }
-    return here.resolve(suites).resolve("cts-cli").normalize();
-  }
-
   @Test
   void eachCaseIsAsExpected() throws Exception {
-    Path file = folder().resolve("crm_mon.jsonl");
-    assumeTrue(Files.exists(file), "there is no " + file + "; see ci/suites");
+    Path file = Suites.require("cts-cli").resolve("crm_mon.jsonl");
     List<String> failed = new ArrayList<>();
     for (String line : Files.readAllLines(file)) {
       Map<?, ?> entry = Json.object(line);
@@ -93,7 +83,7 @@ final class CommandSuiteTest {
 
   private String filled(Object text) {
     return String.valueOf(text)
-        .replace("{data}", folder().resolve("input").toString())
+        .replace("{data}", Suites.require("cts-cli").resolve("input").toString())
         .replace("{work}", work.toString());
   }
 

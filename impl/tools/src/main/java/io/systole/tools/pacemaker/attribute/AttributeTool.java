@@ -6,6 +6,7 @@ import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.access.CibAccess;
+import io.systole.admin.edits.OptionRules;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
 import io.systole.tools.ToolException;
@@ -128,6 +129,11 @@ public final class AttributeTool implements PacemakerCommand {
     if (value != null) {
       try {
         set(access, line, asked, value);
+        // A person at a terminal gets all warnings of the cluster's CIB.
+        if (!(access.isLive() && context.caller().takesAdvice())) {
+          OptionRules.warning(asked.home().scope(), asked.name(), value)
+              .ifPresent(context.caller().notices());
+        }
       } catch (AdminException e) {
         if (e.kind() == Kind.NOT_ALLOWED) {
           answer.warn(

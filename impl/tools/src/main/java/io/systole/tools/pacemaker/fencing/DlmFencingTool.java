@@ -4,10 +4,10 @@ import com.google.common.io.ByteStreams;
 import com.google.common.primitives.Longs;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
+import io.systole.admin.nodes.NodeFencing;
 import io.systole.node.config.NodeConfiguration;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
-import io.systole.tools.node.FenceCommands;
 import io.systole.tools.pacemaker.PacemakerCommand;
 import io.systole.tools.pacemaker.PacemakerOptions;
 import io.systole.xml.Element;
@@ -100,8 +100,8 @@ public final class DlmFencingTool implements PacemakerCommand {
     Request request = Request.of(line, System.in);
     String node = nameOf(context, request.node());
     if (!request.isMetBy(context.cluster().fenceHistory().children(), node)) {
-      FenceCommands.fenceAtOnce(
-          context, FenceCommands.request(node, "reboot", TIMEOUT).with("client", name()));
+      NodeFencing.fenceAtOnce(
+          context, NodeFencing.request(node, "reboot", TIMEOUT).with("client", name()));
     }
     return ExitCode.OK;
   }

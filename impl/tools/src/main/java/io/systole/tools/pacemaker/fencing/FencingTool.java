@@ -3,12 +3,12 @@ package io.systole.tools.pacemaker.fencing;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
 import io.systole.admin.AdminException;
+import io.systole.admin.nodes.NodeFencing;
 import io.systole.agents.FenceDevice;
 import io.systole.kernel.NodeName;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
 import io.systole.tools.OutputFormat;
-import io.systole.tools.node.FenceCommands;
 import io.systole.tools.pacemaker.LocalNode;
 import io.systole.tools.pacemaker.PacemakerCommand;
 import io.systole.tools.pacemaker.PacemakerOptions;
@@ -156,7 +156,7 @@ public final class FencingTool implements PacemakerCommand {
       return;
     }
     Element request =
-        FenceCommands.request(node, action, context.seconds(line, "timeout", DEFAULT_TIMEOUT))
+        NodeFencing.request(node, action, context.seconds(line, "timeout", DEFAULT_TIMEOUT))
             .with("client", client(line));
     String delay = line.getOptionValue("delay", "0");
     if (delay.equals("-1")) {
@@ -168,7 +168,7 @@ public final class FencingTool implements PacemakerCommand {
       long millis = context.seconds(line, "delay", Duration.ZERO).toMillis();
       request = request.with("delay-millis", Long.toString(millis));
     }
-    FenceCommands.fenceAtOnce(context, request);
+    NodeFencing.fenceAtOnce(context, request);
   }
 
   private static boolean isDone(Context context, String action, String node, Duration tolerance)
@@ -183,7 +183,7 @@ public final class FencingTool implements PacemakerCommand {
   }
 
   private void confirm(Context context, CommandLine line) throws AdminException {
-    FenceCommands.fence(
+    NodeFencing.fence(
         context,
         Element.of("fence", "target", line.getOptionValue("confirm"), "action", "off")
             .with("confirmed", "true")

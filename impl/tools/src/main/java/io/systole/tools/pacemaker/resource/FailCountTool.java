@@ -9,7 +9,7 @@ import io.systole.tools.pacemaker.Answer;
 import io.systole.tools.pacemaker.LocalNode;
 import io.systole.tools.pacemaker.PacemakerCommand;
 import io.systole.tools.pacemaker.PacemakerOptions;
-import java.util.List;
+import java.util.Optional;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Options;
 
@@ -51,7 +51,7 @@ public final class FailCountTool implements PacemakerCommand {
     Node node = request.node(LocalNode.orNamed(context, line.getOptionValue("node", "")));
     ResourceCleanup failures = new ResourceCleanup(request, request.primitives());
     if (line.hasOption("delete")) {
-      failures.clean(List.of(node), false);
+      failures.clean(Optional.of(node), false);
     } else {
       String count = Score.text(failures.count(node));
       context

@@ -6,6 +6,7 @@ import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Maps;
 import io.systole.admin.AdminException;
+import io.systole.admin.actions.Cleanup;
 import io.systole.cib.values.Values;
 import io.systole.scheduler.display.Bullets;
 import io.systole.scheduler.state.Digests;
@@ -42,7 +43,7 @@ final class ParameterDigests {
       }
     });
     List<Element> history =
-        ResourceCleanup.histories(request.cluster(), node).stream()
+        Cleanup.histories(request.cluster(), node).stream()
             .filter(
                 known -> known.id().equals(resource.id()) || known.id().equals(resource.configId()))
             .flatMap(known -> known.children().stream())

@@ -2,6 +2,7 @@ package io.systole.tools.pacemaker.resource;
 
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
+import io.systole.admin.actions.Cleanup;
 import io.systole.cib.FailCountKey;
 import io.systole.scheduler.state.HistoryEntry;
 import io.systole.scheduler.state.Node;
@@ -29,7 +30,7 @@ final class ReportedFailure {
     Node node = places.getFirst();
     String id = resource.uniqueInstance() ? resource.id() : resource.configId();
     Element last =
-        ResourceCleanup.histories(request.cluster(), node).stream()
+        Cleanup.histories(request.cluster(), node).stream()
             .filter(history -> history.id().equals(id))
             .flatMap(history -> history.children("lrm_rsc_op").stream())
             .max(Comparator.comparingInt(entry -> HistoryEntry.of(entry).callId()))

@@ -5,7 +5,8 @@ import static com.google.common.base.Strings.lenientFormat;
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
-import io.systole.admin.access.CibFragments;
+import io.systole.admin.actions.ManualConstraint;
+import io.systole.admin.actions.ResourceControl;
 import io.systole.cib.rules.Dates;
 import io.systole.cib.rules.Moment;
 import io.systole.cib.values.Span;
@@ -15,7 +16,6 @@ import io.systole.scheduler.state.Resource;
 import io.systole.tools.ExitCode;
 import io.systole.tools.ToolException;
 import io.systole.tools.pacemaker.FailureTexts;
-import io.systole.tools.resource.ManualConstraint;
 import io.systole.xml.Element;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
@@ -71,18 +71,13 @@ record ResourceMoves(ResourceRequest request) {
             ? Optional.empty()
             : Optional.of(request.wholeResource().configId());
     Optional<Node> node = request.node();
-    List<String> ids =
-        CibFragments.locations(request.cluster().cib())
-            .filter(location -> location.id().startsWith("cli-"))
-            .filter(location -> resource.isEmpty() || resource.equals(location.attribute("rsc")))
-            .filter(location -> node.isEmpty() || isAbout(location, node.get()))
-            .filter(location -> !request.has("expired") || isExpired(location))
-            .map(Element::id)
-            .toList();
-    if (!ids.isEmpty()) {
-      request.access().edit(ids.stream().map(ManualConstraint::removal).toArray(Element[]::new));
-    }
-    ids.forEach(id -> note("Removing constraint: " + id));
+    ResourceControl.clear(
+            request.target(),
+            location ->
+                (resource.isEmpty() || resource.equals(location.attribute("rsc")))
+                    && (node.isEmpty() || isAbout(location, node.get()))
+                    && (!request.has("expired") || isExpired(location)))
+        .forEach(id -> note("Removing constraint: " + id));
   }
 
   private static boolean isAbout(Element location, Node node) {

@@ -4,12 +4,13 @@ import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.access.CibAccess;
 import io.systole.admin.access.CibFragments;
+import io.systole.admin.change.Target;
+import io.systole.admin.status.Running;
 import io.systole.cib.upgrade.EffectiveCib;
 import io.systole.scheduler.Origin;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
-import io.systole.scheduler.state.Role;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
 import io.systole.tools.ToolException;
@@ -17,10 +18,8 @@ import io.systole.tools.pacemaker.Answer;
 import io.systole.tools.pacemaker.FailureTexts;
 import io.systole.tools.pacemaker.PacemakerOptions;
 import io.systole.xml.Element;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.apache.commons.cli.CommandLine;
 
 /** A command line about resources, with the cluster as it was when the command began. */
@@ -59,25 +58,14 @@ record ResourceRequest(
     return line.hasOption(option);
   }
 
-  /** The same request, with the cluster as it is now. */
-  ResourceRequest again() throws AdminException {
-    return read(context, line, answer);
-  }
-
   /** The resource that is named, or all its instances if it is cloned. Never empty. */
   List<Resource> instances() throws AdminException {
     String id = PacemakerOptions.needed(line, "resource");
-    List<Resource> found =
-        cluster.resources().stream()
-            .filter(resource -> resource.id().equals(id) || resource.configId().equals(id))
-            .toList();
-    if (found.isEmpty()) {
-      throw failure(
-          ExitCode.NO_SUCH,
-          "Resource '" + id + "' not found",
-          AdminException.noSuch("resource", id, CibFragments.resourceIds(cluster.cib())).remedy());
+    try {
+      return Running.instances(cluster, id);
+    } catch (AdminException e) {
+      throw failure(ExitCode.NO_SUCH, "Resource '" + id + "' not found", e.remedy());
     }
-    return found;
   }
 
   Resource resource() throws AdminException {
@@ -108,31 +96,17 @@ record ResourceRequest(
 
   /** The primitives that the named resource consists of. */
   List<Resource> primitives() throws AdminException {
-    return instances().stream().flatMap(ResourceRequest::primitives).toList();
-  }
-
-  static Stream<Resource> primitives(Resource resource) {
-    return resource.isPrimitive()
-        ? Stream.of(resource)
-        : resource.children().stream().flatMap(ResourceRequest::primitives);
+    return instances().stream().flatMap(Running::primitives).toList();
   }
 
   /** Where the named resource is active, in the order of the nodes. A bundle is on its hosts. */
   List<Node> places(boolean promoted) throws AdminException {
-    boolean onHosts = resource().isBundle();
-    return primitives().stream()
-        .filter(primitive -> !promoted || primitive.status().role() == Role.PROMOTED)
-        .flatMap(primitive -> primitive.status().running().stream())
-        .flatMap(node -> onHosts ? hosts(node) : Stream.of(node))
-        .distinct()
-        .sorted(Comparator.comparingInt(Node::index))
-        .toList();
+    return Running.nodes(instances(), promoted);
   }
 
-  private static Stream<Node> hosts(Node node) {
-    Resource connection = node.isReplica() ? node.connection() : null;
-    Resource container = connection == null ? null : connection.container();
-    return container == null ? Stream.of(node) : container.status().running().stream();
+  /** The CIB as an action needs it. */
+  Target target() {
+    return new Target(context, access, cluster.cib());
   }
 
   Optional<Node> node() throws AdminException {

@@ -5,6 +5,8 @@ import static com.google.common.base.Strings.lenientFormat;
 import io.systole.admin.AdminException;
 import io.systole.admin.access.CibFragments;
 import io.systole.admin.access.WaitForIdle;
+import io.systole.admin.actions.Restart;
+import io.systole.scheduler.state.Node;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
 import io.systole.tools.pacemaker.Answer;
@@ -153,11 +155,19 @@ public final class ResourceTool implements PacemakerCommand {
       case "move" -> new ResourceMoves(request).move();
       case "ban" -> new ResourceMoves(request).ban();
       case "clear" -> new ResourceMoves(request).clear();
-      case "cleanup", "refresh" -> ResourceCleanup.of(request).clean(what.equals("refresh"));
-      case "restart" ->
-          new ResourceRestart(request, timeout(request.line()).orElse(LONGEST_WAIT)).run();
+      case "cleanup", "refresh" ->
+          ResourceCleanup.of(request).clean(request.node(), what.equals("refresh"));
+      case "restart" -> restart(request);
       default -> throw new IllegalStateException("nothing carries out --" + what);
     }
+  }
+
+  private static void restart(ResourceRequest request) throws AdminException {
+    String id = request.wholeResource().configId();
+    Duration limit = timeout(request.line()).orElse(LONGEST_WAIT);
+    String _ =
+        new Restart(id, request.node().map(Node::name), limit, request.answer()::note)
+            .perform(request.target());
   }
 
   static Optional<Duration> timeout(CommandLine line) throws AdminException {

@@ -4,6 +4,7 @@ import static com.google.common.base.Strings.lenientFormat;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
+import io.systole.admin.status.Running;
 import io.systole.cib.options.ClusterOption;
 import io.systole.cib.options.ResourceOption;
 import io.systole.scheduler.display.ResourceListing;
@@ -30,7 +31,7 @@ record StopReasons(ResourceRequest request) {
       all.child(
           describe(
               top,
-              ResourceRequest.primitives(top).toList(),
+              Running.primitives(top).toList(),
               Element.builder("resource").attribute("id", top.id())));
     }
     request.answer().add(Element.of("reason").plus(all.build()));

@@ -20,7 +20,7 @@ import java.nio.file.Path;
  * what the file's first line declares; all of it is read. Where the text can't be read, the message
  * names the cause, which the XML parser does not know.
  */
-final class ConfigurationFile {
+final class ConfigurationDocument {
 
   /** The file is written by hand. */
   private static final XmlLimits LIMITS = new XmlLimits(1 << 20, 8, 64, 10_000);
@@ -28,7 +28,7 @@ final class ConfigurationFile {
   /** Every declaration of an encoding is within so many bytes. */
   private static final int DECLARATION = 200;
 
-  private ConfigurationFile() {}
+  private ConfigurationDocument() {}
 
   static Element parse(Path file) throws ConfigurationException {
     try (InputStream in = Files.newInputStream(file)) {

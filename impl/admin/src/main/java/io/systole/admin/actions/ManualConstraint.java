@@ -1,4 +1,4 @@
-package io.systole.tools.resource;
+package io.systole.admin.actions;
 
 import io.systole.admin.AdminException;
 import io.systole.admin.access.CibAccess;

@@ -1,0 +1,190 @@
+package io.systole.admin.actions;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Iterables;
+import com.google.common.collect.ListMultimap;
+import com.google.common.collect.Lists;
+import com.google.common.collect.MultimapBuilder;
+import io.systole.admin.AdminException;
+import io.systole.admin.AdminException.Kind;
+import io.systole.admin.access.CibAccess;
+import io.systole.admin.access.CibFragments;
+import io.systole.admin.change.Action;
+import io.systole.admin.status.Running;
+import io.systole.cib.FailCountKey;
+import io.systole.cib.values.Score;
+import io.systole.cib.xpath.CibXPath;
+import io.systole.scheduler.simulate.Services;
+import io.systole.scheduler.state.ClusterState;
+import io.systole.scheduler.state.HistoryEntry;
+import io.systole.scheduler.state.Node;
+import io.systole.scheduler.state.Resource;
+import io.systole.xml.Element;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * Forgets failures. The cluster probes a resource whose history is gone before it does anything
+ * else with it.
+ */
+public final class Cleanup {
+
+  /** The paths of one change have a common budget. */
+  private static final int PATHS_PER_CHANGE = 50;
+
+  /** The results of a probe that are no failure. */
+  private static final ImmutableSet<Integer> FOUND = ImmutableSet.of(0, 7, 8);
+
+  /**
+   * The extent of a clean-up.
+   *
+   * @param attributes how many fail counts and times of failures were removed
+   */
+  public record Cleaned(List<String> resources, List<String> nodes, int attributes) {
+
+    /** A line per resource and node. */
+    public List<String> lines() {
+      return nodes.stream()
+          .flatMap(node -> resources.stream().map(id -> "Cleaned up " + id + " on " + node))
+          .toList();
+    }
+  }
+
+  private final ClusterState cluster;
+
+  /** The ids under which histories and fail counts have the resources that are meant. */
+  private final Set<String> ids = new TreeSet<>();
+
+  private final Optional<String> operation;
+
+  /**
+   * @param operation as in {@link FailCountKey#operation}; empty for all
+   */
+  public Cleanup(ClusterState cluster, List<Resource> meant, Optional<String> operation) {
+    this.cluster = cluster;
+    this.operation = operation;
+    for (Resource resource : meant) {
+      // Nothing would probe, and so stop, a resource that is not configured.
+      if (resource.isPrimitive() && (!resource.orphan() || resource.status().running().isEmpty())) {
+        ids.add(resource.uniqueInstance() ? resource.id() : resource.configId());
+      }
+    }
+  }
+
+  /** Cleans up the whole group, clone or bundle of a resource, on one node or on all. */
+  public static Action<Cleaned> of(String resource, Optional<String> node) {
+    return target -> {
+      ClusterState cluster = Services.present(target.cib());
+      Resource top = Running.instances(cluster, resource).getFirst().top();
+      Optional<Node> only =
+          node.isEmpty() ? Optional.empty() : Optional.of(Running.node(cluster, node.get()));
+      return new Cleanup(cluster, Running.primitives(top).toList(), Optional.empty())
+          .clean(target.access(), only, false);
+    };
+  }
+
+  /** The sum of the fail counts that are meant. */
+  public int count(Node node) {
+    return node.attributes().entrySet().stream()
+        .filter(pair -> FailCountKey.ofCount(pair.getKey()).filter(this::isMeant).isPresent())
+        .mapToInt(pair -> Score.parse(pair.getValue(), 0))
+        .reduce(0, Score::add);
+  }
+
+  /**
+   * Cleans up on one node, or on all that are online. The histories go first, on all nodes
+   * together. Otherwise the cluster could start a resource before it has probed the node where
+   * somebody has started it by hand.
+   *
+   * @param refresh whether resources that have not failed are probed too
+   */
+  public Cleaned clean(CibAccess access, Optional<Node> only, boolean refresh)
+      throws AdminException {
+    List<Node> nodes =
+        only.map(List::of)
+            .orElseGet(() ->
+                cluster.nodes().stream()
+                    .filter(known -> known.online() && !known.unclean())
+                    .toList());
+    ListMultimap<String, Element> removals = MultimapBuilder.treeKeys().arrayListValues().build();
+    for (Node node : nodes) {
+      if (!node.online() && node.unclean()) {
+        throw new AdminException(
+            Kind.UNSAFE, node.name() + " is lost and may still run resources", "Fence it first.");
+      }
+      toProbe(node, refresh).forEach(id -> removals.put(id, removal(node, id)));
+    }
+    int resourcesPerChange = Math.max(1, PATHS_PER_CHANGE / Math.max(1, nodes.size()));
+    for (List<String> some : Iterables.partition(removals.keySet(), resourcesPerChange)) {
+      List<Element> paths = some.stream().flatMap(id -> removals.get(id).stream()).toList();
+      for (List<Element> change : Lists.partition(paths, PATHS_PER_CHANGE)) {
+        access.edit(change.toArray(Element[]::new));
+      }
+    }
+    int attributes = 0;
+    for (Node node : nodes) {
+      for (String name : failureAttributes(node).keySet()) {
+        attributes++;
+        access.setTransient(node.name(), name, Optional.empty());
+      }
+    }
+    return new Cleaned(List.copyOf(ids), nodes.stream().map(Node::name).toList(), attributes);
+  }
+
+  private List<String> toProbe(Node node, boolean refresh) {
+    Set<String> meant = refresh ? ids : ImmutableSet.copyOf(failureAttributes(node).values());
+    return histories(cluster, node).stream()
+        .filter(history -> meant.contains(history.id()) || hasFailed(history))
+        .map(Element::id)
+        .toList();
+  }
+
+  /** The fail counts and times of failures that are meant, each with its resource. */
+  private Map<String, String> failureAttributes(Node node) {
+    Map<String, String> found = new LinkedHashMap<>();
+    for (String name : node.attributes().keySet()) {
+      FailCountKey.ofCount(name)
+          .or(() -> FailCountKey.ofTime(name))
+          .filter(this::isMeant)
+          .ifPresent(key -> found.put(name, key.resource()));
+    }
+    return found;
+  }
+
+  private static Element removal(Node node, String resource) {
+    String history = "/lrm/lrm_resources/lrm_resource[@id=" + CibXPath.quoted(resource) + "]";
+    return Element.of("delete", "xpath", CibFragments.statePath(node.name()) + history);
+  }
+
+  /** A failed probe has no fail count. */
+  private boolean hasFailed(Element history) {
+    return history.children("lrm_rsc_op").stream()
+        .map(HistoryEntry::of)
+        .filter(entry -> entry.status() != HistoryEntry.PENDING && entry.rc() != entry.targetRc())
+        .filter(entry -> !entry.isProbe() || !FOUND.contains(entry.rc()))
+        .anyMatch(
+            entry -> isMeant(FailCountKey.of(history.id(), entry.task(), entry.intervalMillis())));
+  }
+
+  private boolean isMeant(FailCountKey key) {
+    return ids.contains(key.resource()) && operation.map(key.operation()::equals).orElse(true);
+  }
+
+  /** The {@code <lrm_resource>} elements of a node. */
+  public static List<Element> histories(ClusterState cluster, Node node) {
+    return cluster.cib().child("status").stream()
+        .flatMap(status -> status.children("node_state").stream())
+        .filter(state -> state.id().equals(node.id()))
+        .flatMap(state -> histories(state).stream())
+        .toList();
+  }
+
+  public static List<Element> histories(Element state) {
+    return state.at("lrm", "lrm_resources").map(Element::children).orElse(ImmutableList.of());
+  }
+}

@@ -1,0 +1,59 @@
+package io.systole.admin.change;
+
+import com.google.common.collect.ImmutableList;
+import io.systole.admin.AdminException;
+import io.systole.admin.AdminException.Kind;
+import io.systole.admin.plan.PlanPreview;
+import io.systole.admin.plan.Step;
+import io.systole.cib.configuration.ConfigurationDiff;
+import io.systole.cib.configuration.ConfigurationFile;
+import io.systole.xml.Element;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The effect that an action would have.
+ *
+ * @param basis names the configuration on which it was computed, without the values of the cluster
+ *     and its agents
+ */
+public record Preview(ConfigurationDiff difference, PlanPreview plan, String basis) {
+
+  static String basisOf(Element cib) {
+    return ConfigurationFile.exported(cib).digest().toString();
+  }
+
+  /** Fails if the plan stops, restarts or demotes a service that runs. */
+  public void requireNoInterruption() throws AdminException {
+    List<Step> steps = plan.interruptions();
+    if (!steps.isEmpty()) {
+      throw new AdminException(
+          Kind.UNSAFE,
+          "this would interrupt a running service: " + steps.getFirst().text(),
+          "Nothing was changed.");
+    }
+  }
+
+  /** The ids of all that differs or that the plan acts on. */
+  public Set<String> concerned() {
+    return Stream.concat(
+            difference.items().stream().map(ConfigurationDiff.Item::id),
+            plan.caused().stream().map(Step::resource))
+        .map(id -> id.replaceFirst(":[0-9]+$", ""))
+        .collect(Collectors.toSet());
+  }
+
+  /** The difference and the plan, for people. */
+  public List<String> lines() {
+    return ImmutableList.<String>builder()
+        .addAll(
+            difference.isEmpty()
+                ? List.of("The configuration stays as it is.")
+                : difference.lines())
+        .add("")
+        .addAll(plan.lines())
+        .build();
+  }
+}

@@ -1,0 +1,167 @@
+package io.systole.admin.edits;
+
+import com.google.common.base.Ascii;
+import com.google.common.base.Splitter;
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Maps;
+import io.systole.admin.AdminException;
+import io.systole.admin.AdminException.Kind;
+import io.systole.admin.access.CibFragments;
+import io.systole.xml.Element;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * Adds a constraint.
+ *
+ * @param subjects for a location the resource, and the node unless there is a rule; for a ticket
+ *     the resource and the ticket; else two resources, or more for a set
+ * @param settings attributes of the constraint. The score of a location or colocation is {@code
+ *     INFINITY} by default
+ */
+public record AddConstraint(
+    Type type,
+    ImmutableList<String> subjects,
+    Optional<String> rule,
+    ImmutableMap<String, String> settings)
+    implements ConfigurationEdit {
+
+  private static final String SCORE = "score";
+
+  /** The kinds of constraints, with the attributes for their subjects and their other settings. */
+  public enum Type {
+    LOCATION("rsc node", "score role resource-discovery"),
+    COLOCATION("rsc with-rsc", "score rsc-role with-rsc-role node-attribute influence"),
+    ORDER("first then", "kind first-action then-action symmetrical require-all"),
+    TICKET("rsc ticket", "loss-policy rsc-role");
+
+    private final ImmutableList<String> subjects;
+    private final ImmutableList<String> settings;
+
+    Type(String subjects, String settings) {
+      this.subjects = ImmutableList.copyOf(Splitter.on(' ').split(subjects));
+      this.settings = ImmutableList.copyOf(Splitter.on(' ').split("id " + settings));
+    }
+
+    public static Type named(String word) throws AdminException {
+      return Stream.of(values())
+          .filter(type -> type.word().equals(word))
+          .findFirst()
+          .orElseThrow(() ->
+              AdminException.noSuch(
+                  "kind of constraint", word, Stream.of(values()).map(Type::word).toList()));
+    }
+
+    public String word() {
+      return Ascii.toLowerCase(name());
+    }
+  }
+
+  /** The closest request for an element. It may not express all of it. */
+  public static AddConstraint of(Element constraint) throws AdminException {
+    Type type = Type.named(constraint.name().replaceFirst("^rsc_", ""));
+    Stream<String> members =
+        constraint.descendants().filter(one -> one.is("resource_ref")).map(Element::id);
+    Stream<String> named =
+        Stream.concat(Stream.of("rsc-pattern"), type.subjects.stream())
+            .flatMap(name -> constraint.attribute(name).stream());
+    Optional<Element> rule = constraint.child("rule");
+    Map<String, String> settings =
+        new TreeMap<>(Maps.filterKeys(constraint.attributes(), type.settings::contains));
+    rule.ifPresent(own ->
+        settings.putAll(Maps.filterKeys(own.without("id").attributes(), type.settings::contains)));
+    return new AddConstraint(
+        type,
+        Stream.concat(members, named).collect(ImmutableList.toImmutableList()),
+        rule.map(NodeRule::text),
+        ImmutableMap.copyOf(settings));
+  }
+
+  @Override
+  public void edit(Draft draft) throws AdminException {
+    check(draft);
+    String id = draft.newId(settings.getOrDefault("id", defaultId()));
+    Map<String, String> attributes = new LinkedHashMap<>(settings);
+    if (type.settings.contains(SCORE)) {
+      attributes.putIfAbsent(SCORE, "INFINITY");
+    }
+    Element.Builder constraint = Element.builder("rsc_" + type.word()).attribute("id", id);
+    if (subjects.size() > 2) {
+      constraint.child(
+          Element.of("resource_set", "id", draft.freeId(id + "-set"))
+              .withChildren(
+                  subjects.stream()
+                      .map(member -> Element.of("resource_ref", "id", member))
+                      .toList()));
+    } else if (rule.isPresent()) {
+      Element own = NodeRule.parse(rule.get(), id + "-rule");
+      for (String name : List.of(SCORE, "role")) {
+        String value = attributes.remove(name);
+        own = value == null ? own : own.with(name, value);
+      }
+      constraint.attribute("rsc", subjects.getFirst()).child(draft.withFreeIds(own));
+    } else {
+      String second = subjects.getLast();
+      constraint.attributes(
+          type.subjects.getFirst(),
+          subjects.getFirst(),
+          type.subjects.getLast(),
+          type == Type.LOCATION ? draft.node(second).attribute("uname", second) : second);
+    }
+    draft.put(Draft.CONSTRAINTS, constraint.attributes(attributes).build());
+  }
+
+  /** The id of the constraint unless the settings name one. */
+  public String defaultId() {
+    return CibFragments.pairId(type.word(), String.join("-", subjects));
+  }
+
+  private void check(Draft draft) throws AdminException {
+    boolean ofResources = type == Type.COLOCATION || type == Type.ORDER;
+    boolean fits =
+        rule.isPresent()
+            ? type == Type.LOCATION && subjects.size() == 1
+            : subjects.size() == 2 || (ofResources && subjects.size() > 2);
+    if (!fits) {
+      throw AdminException.usage(
+          "the arguments do not fit a constraint of the kind " + type.word(),
+          "See: systole help constraint add");
+    }
+    List<String> resources = ofResources ? subjects : subjects.subList(0, 1);
+    for (String id : resources) {
+      if (draft.path(id).isEmpty()
+          && draft.objects("tags").stream().noneMatch(tag -> tag.id().equals(id))) {
+        Element _ = draft.resource(id);
+      }
+    }
+    if (Set.copyOf(resources).size() < resources.size()) {
+      throw AdminException.usage("a resource is named twice", "Name different resources.");
+    }
+    for (String name : settings.keySet()) {
+      if (!type.settings.contains(name)) {
+        throw AdminException.noSuch("setting of this constraint named", name, type.settings);
+      }
+    }
+    if (!settings.getOrDefault(SCORE, "0").matches("[+-]?(INFINITY|[0-9]+)")) {
+      throw new AdminException(
+          Kind.INVALID_PARAMETER,
+          "'" + settings.get(SCORE) + "' is no score",
+          "Write a whole number, INFINITY or -INFINITY.");
+    }
+  }
+
+  @Override
+  public List<String> words() {
+    return new Words("constraint", "add", type.word())
+        .add(subjects)
+        .value("--rule", rule)
+        .pairs("", Maps.filterEntries(settings, one -> !one.equals(Map.entry("id", defaultId()))))
+        .list();
+  }
+}

@@ -1,0 +1,24 @@
+package io.systole.admin.edits;
+
+import io.systole.admin.AdminException;
+import io.systole.cib.configuration.ConfigurationFile;
+import io.systole.xml.Element;
+import io.systole.xml.Xml;
+import java.util.List;
+
+/** Adds an object for which there is no command, such as a bundle, or replaces one with its id. */
+public record AddElement(String section, Element object) implements ConfigurationEdit {
+
+  @Override
+  public void edit(Draft draft) throws AdminException {
+    if (!ConfigurationFile.SECTIONS.contains(section)) {
+      throw AdminException.noSuch("section", section, ConfigurationFile.SECTIONS);
+    }
+    draft.put(section, object);
+  }
+
+  @Override
+  public List<String> words() {
+    return List.of("cib", "put", section, Xml.write(object));
+  }
+}

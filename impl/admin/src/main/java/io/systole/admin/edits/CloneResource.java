@@ -1,0 +1,103 @@
+package io.systole.admin.edits;
+
+import com.google.common.collect.ImmutableMap;
+import io.systole.admin.AdminException;
+import io.systole.admin.agents.NewResource;
+import io.systole.cib.options.OptionScope;
+import io.systole.cib.resources.SetKind;
+import io.systole.xml.Element;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Makes a primitive or a group run on every node. Its constraints go to the clone.
+ *
+ * @param name of the clone; by default the id with {@code -clone}
+ */
+public record CloneResource(
+    String id, Optional<String> name, boolean promotable, ImmutableMap<String, String> meta)
+    implements ConfigurationEdit {
+
+  @Override
+  public void edit(Draft draft) throws AdminException {
+    Element resource = draft.resource(id);
+    Element top = draft.path(id).getFirst();
+    if (!top.equals(resource) || !(resource.is("primitive") || resource.is("group"))) {
+      throw AdminException.usage(
+          id + (top.equals(resource) ? " is a " : " is part of a ") + top.name(),
+          top.is("group")
+              ? "Clone " + top.id() + ", or take it out by: systole resource ungroup " + id
+              : "Change it by: systole resource update " + top.id() + " --meta NAME=VALUE");
+    }
+    OptionRules.requirePlausible(OptionScope.RESOURCE, meta);
+    Map<String, String> all = new LinkedHashMap<>(meta);
+    if (promotable) {
+      List<NewResource> agents = new ArrayList<>();
+      for (Element primitive : resource.is("group") ? Draft.members(resource) : List.of(resource)) {
+        agents.add(UpdateResource.advice(draft, primitive));
+      }
+      makePromotable(all, agents);
+      resource = withPromotedMonitors(draft, resource, agents);
+    }
+    Element clone = Element.of("clone", "id", draft.newId(name.orElse(id + "-clone")));
+    draft.replaceResource(
+        id, List.of(Pairs.added(draft, clone, SetKind.OPTIONS, all).plus(resource)));
+    // In a file, the constraints follow later and name what they mean.
+    if (!draft.replays()) {
+      ResourceReferences.redirectConstraints(draft, id, clone.id());
+    }
+  }
+
+  /** Adds the meta-attributes of a promotable clone. One of its agents has to promote. */
+  static void makePromotable(Map<String, String> meta, List<NewResource> agents)
+      throws AdminException {
+    if (!agents.isEmpty()
+        && agents.stream().noneMatch(one -> one.metadata().hasAction("promote"))) {
+      throw AdminException.usage(
+          agents.getFirst().agent() + " cannot promote",
+          "Leave out --promotable, and use --clone with 'resource create'.");
+    }
+    meta.put("promotable", "true");
+    meta.putIfAbsent(
+        "notify",
+        Boolean.toString(agents.stream().anyMatch(one -> one.metadata().hasAction("notify"))));
+  }
+
+  /** A monitor without a role does not run on the promoted instance. */
+  private static Element withPromotedMonitors(
+      Draft draft, Element resource, List<NewResource> agents) {
+    if (!resource.is("primitive")) {
+      return resource.withChildren(
+          resource.children().stream()
+              .map(child -> withPromotedMonitors(draft, child, agents))
+              .toList());
+    }
+    List<Element> monitors =
+        OperationSettings.all(resource).stream()
+            .filter(op -> op.attribute("name", "").equals("monitor"))
+            .toList();
+    if (monitors.size() != 1 || monitors.getFirst().has("role")) {
+      return resource;
+    }
+    return agents.stream()
+        .filter(agent -> agent.id().equals(resource.id()))
+        .findFirst()
+        .map(agent ->
+            OperationSettings.of(
+                    agent.promotedMonitor(monitors.getFirst().attribute("interval", "")))
+                .addTo(draft, resource))
+        .orElse(resource);
+  }
+
+  @Override
+  public List<String> words() {
+    return new Words("resource", "clone", id)
+        .value("--name", name)
+        .flag("--promotable", promotable)
+        .pairs("--meta", meta)
+        .list();
+  }
+}

@@ -1,0 +1,133 @@
+package io.systole.admin.edits;
+
+import com.google.common.base.Ascii;
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableSet;
+import io.systole.admin.AdminException;
+import io.systole.admin.agents.AgentCatalog;
+import io.systole.admin.agents.NewResource;
+import io.systole.cib.Cib;
+import io.systole.cib.resources.SetKind;
+import io.systole.kernel.AgentName;
+import io.systole.xml.Element;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Adds a primitive.
+ *
+ * @param settings of a clone, the meta-attributes belong to the clone
+ */
+public record CreateResource(
+    String id,
+    AgentName agent,
+    ResourceSettings settings,
+    Optional<GroupPosition> group,
+    ImmutableSet<Flag> flags)
+    implements ConfigurationEdit {
+
+  /** Each is an option of the command. */
+  public enum Flag {
+    /** It runs on every node. */
+    CLONE,
+    /** It runs on every node, and one instance is promoted. */
+    PROMOTABLE,
+    /** It gets the given operations alone, not those that its agent advises. */
+    BARE,
+    /** Unknown and missing parameters pass. */
+    FORCE;
+
+    public String option() {
+      return Ascii.toLowerCase(name());
+    }
+  }
+
+  @Override
+  public void edit(Draft draft) throws AdminException {
+    String _ = draft.newId(id);
+    boolean unchecked = flags.contains(Flag.FORCE) || draft.replays();
+    Optional<NewResource> advice =
+        flags.contains(Flag.BARE) && unchecked
+            ? Optional.empty()
+            : Optional.of(new NewResource(id, agent, draft.metadata(agent)));
+    if (!flags.contains(Flag.FORCE)) {
+      settings.check(advice);
+      requireParameters(advice);
+    }
+    boolean promotable = flags.contains(Flag.PROMOTABLE);
+    boolean cloned = promotable || flags.contains(Flag.CLONE);
+    Element primitive = primitive(draft, advice, cloned ? ImmutableMap.of() : settings.meta());
+    if (group.isPresent()) {
+      group.get().insert(draft, List.of(primitive));
+    } else if (cloned) {
+      Map<String, String> meta = new LinkedHashMap<>(settings.meta());
+      if (promotable) {
+        CloneResource.makePromotable(meta, advice.stream().toList());
+      }
+      Element clone = Element.of("clone", "id", draft.newId(id + "-clone"));
+      draft.put(Draft.RESOURCES, Pairs.added(draft, clone, SetKind.OPTIONS, meta).plus(primitive));
+    } else {
+      draft.put(Draft.RESOURCES, primitive);
+    }
+  }
+
+  /** The resource, in its group or clone, as it would be in an empty configuration. */
+  public Element element(AgentCatalog agents) throws AdminException {
+    Draft draft = new Draft(Cib.empty().root(), Optional.of(agents));
+    new CreateResource(
+            id, agent, settings, group.map(position -> GroupPosition.end(position.group())), flags)
+        .edit(draft);
+    return draft.objects(Draft.RESOURCES).getFirst();
+  }
+
+  private void requireParameters(Optional<NewResource> advice) throws AdminException {
+    for (String name : advice.map(NewResource::required).orElse(List.of())) {
+      if (!settings.parameters().containsKey(name)) {
+        throw AdminException.usage(
+            "the parameter '" + name + "' is required", "See: systole agent show " + agent);
+      }
+    }
+  }
+
+  private Element primitive(Draft draft, Optional<NewResource> advice, Map<String, String> meta)
+      throws AdminException {
+    Element primitive =
+        Element.builder("primitive")
+            .attributes("id", id, "class", agent.standard())
+            .attribute("provider", Optional.of(agent.provider()).filter(name -> !name.isEmpty()))
+            .attribute("type", agent.type())
+            .build();
+    primitive = Pairs.added(draft, primitive, SetKind.PARAMETERS, settings.parameters());
+    primitive = Pairs.added(draft, primitive, SetKind.OPTIONS, meta);
+    primitive = Pairs.added(draft, primitive, SetKind.UTILIZATION, settings.utilization());
+    boolean advised = !flags.contains(Flag.BARE);
+    if (advised) {
+      primitive =
+          primitive.plus(
+              draft.withFreeIds(advice.orElseThrow().operations(flags.contains(Flag.PROMOTABLE))));
+    }
+    // The first operation of a name and role changes the advised one. Further ones are added.
+    Set<String> given = new HashSet<>();
+    for (OperationSettings operation : settings.operations()) {
+      boolean first =
+          given.add(operation.name() + " " + operation.values().getOrDefault("role", ""));
+      primitive =
+          advised && first ? operation.setIn(draft, primitive) : operation.addTo(draft, primitive);
+    }
+    return primitive;
+  }
+
+  @Override
+  public List<String> words() {
+    Words words =
+        settings
+            .appendTo(new Words("resource", "create", id, agent.toString()))
+            .value("--group", group.map(GroupPosition::group));
+    group.ifPresent(position -> position.appendTo(words));
+    return words.add(flags.stream().sorted().map(flag -> "--" + flag.option()).toList()).list();
+  }
+}

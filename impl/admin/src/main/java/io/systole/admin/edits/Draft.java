@@ -1,0 +1,281 @@
+package io.systole.admin.edits;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
+import io.systole.admin.AdminException;
+import io.systole.admin.AdminException.Kind;
+import io.systole.admin.access.CibFragments;
+import io.systole.admin.agents.AgentCatalog;
+import io.systole.agents.AgentMetadata;
+import io.systole.cib.configuration.ConfigurationFile;
+import io.systole.kernel.AgentName;
+import io.systole.xml.Element;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** A configuration that is being edited. An edit costs as much as the object that it touches. */
+public final class Draft {
+
+  static final String RESOURCES = "resources";
+  static final String CONSTRAINTS = "constraints";
+
+  private static final ImmutableSet<String> REQUIRED =
+      ImmutableSet.of("crm_config", "nodes", RESOURCES, CONSTRAINTS);
+  private static final ImmutableSet<String> REFERENCES =
+      ImmutableSet.of("resource_ref", "obj_ref", "role");
+  private static final Pattern ID = Pattern.compile("[\\p{L}_][\\p{L}0-9_.-]*");
+
+  private final Element cib;
+  private final Optional<AgentCatalog> agents;
+  private final Map<String, SequencedMap<String, Element>> sections = new LinkedHashMap<>();
+  private final Set<String> touched = new HashSet<>();
+
+  /** The key of the top-level object that contains each id. */
+  private final Map<String, String> owners = new HashMap<>();
+
+  private Element lastPut = Element.of("configuration");
+  private boolean replays;
+
+  /**
+   * @param agents empty if no edit may ask an agent for its metadata
+   */
+  public Draft(Element cib, Optional<AgentCatalog> agents) {
+    this.cib = cib;
+    this.agents = agents;
+    for (Element section : configuration().children()) {
+      section.children().forEach(object -> put(section.name(), object));
+    }
+    touched.clear();
+  }
+
+  /**
+   * A draft in which a file of commands builds a whole configuration. It begins with the bare nodes
+   * of a CIB. The file may name nodes and agents that do not exist here.
+   */
+  public static Draft forReplay(Element cib, Optional<AgentCatalog> agents) {
+    Element nodes =
+        Element.of("nodes")
+            .withChildren(
+                cib.at("configuration", "nodes").stream()
+                    .flatMap(all -> all.children().stream())
+                    .map(node -> node.withChildren(List.of()))
+                    .toList());
+    Element empty =
+        Element.of("configuration")
+            .withChildren(
+                List.of(
+                    Element.of("crm_config"),
+                    nodes,
+                    Element.of(RESOURCES),
+                    Element.of(CONSTRAINTS)));
+    Draft draft = new Draft(cib.withChildren(List.of(empty)), agents);
+    draft.replays = true;
+    return draft;
+  }
+
+  /** The CIB with all edits. */
+  public Element cib() {
+    Map<String, Element> all = new LinkedHashMap<>();
+    configuration().children().forEach(section -> all.put(section.name(), section));
+    for (String name : ConfigurationFile.SECTIONS) {
+      if (touched.contains(name) && section(name).isEmpty() && !REQUIRED.contains(name)) {
+        all.remove(name);
+      } else if (touched.contains(name)) {
+        all.put(name, all.getOrDefault(name, Element.of(name)).withChildren(objects(name)));
+      }
+    }
+    Element edited = configuration().withChildren(all.values());
+    return cib.withChildren(
+        cib.children().stream().map(part -> part.is("configuration") ? edited : part).toList());
+  }
+
+  /** The last object that some edits write. The section is left without their new objects. */
+  public Element tryOut(String section, List<ConfigurationEdit> edits) throws AdminException {
+    int before = section(section).size();
+    lastPut = Element.of(section);
+    try {
+      for (ConfigurationEdit edit : edits) {
+        edit.edit(this);
+      }
+      return lastPut;
+    } finally {
+      while (section(section).size() > before) {
+        remove(section, section(section).lastEntry().getValue());
+      }
+    }
+  }
+
+  boolean replays() {
+    return replays;
+  }
+
+  AgentMetadata metadata(AgentName agent) throws AdminException {
+    return agents.orElseThrow().describe(agent);
+  }
+
+  public List<Element> objects(String section) {
+    return List.copyOf(section(section).values());
+  }
+
+  /** Adds an object to the end of a section, or replaces the one with its name and id. */
+  void put(String section, Element object) {
+    String key = ConfigurationFile.key(object);
+    Optional.ofNullable(section(section).put(key, object)).ifPresent(this::forget);
+    ids(object).forEach(id -> owners.put(id, key));
+    lastPut = object;
+    touched.add(section);
+  }
+
+  void remove(String section, Element object) {
+    Optional.ofNullable(section(section).remove(ConfigurationFile.key(object)))
+        .ifPresent(this::forget);
+    touched.add(section);
+  }
+
+  /** Puts any number of objects in the place of one. */
+  void replace(String section, Element object, List<Element> others) {
+    String key = ConfigurationFile.key(object);
+    if (others.size() == 1 && ConfigurationFile.key(others.getFirst()).equals(key)) {
+      put(section, others.getFirst());
+      return;
+    }
+    List<Element> later = new ArrayList<>();
+    while (!others.isEmpty() && !section(section).lastEntry().getKey().equals(key)) {
+      later.add(section(section).pollLastEntry().getValue());
+    }
+    remove(section, object);
+    others.forEach(other -> put(section, other));
+    later.reversed().forEach(other -> section(section).put(ConfigurationFile.key(other), other));
+  }
+
+  /** The resource and the resources around it, the outermost first; empty if there is none. */
+  List<Element> path(String id) {
+    Element top = section(RESOURCES).get(owners.getOrDefault(id, ""));
+    return top == null ? List.of() : path(top, id);
+  }
+
+  private static List<Element> path(Element here, String id) {
+    if (here.id().equals(id)) {
+      return List.of(here);
+    }
+    for (Element member : members(here)) {
+      List<Element> rest = path(member, id);
+      if (!rest.isEmpty()) {
+        return ImmutableList.<Element>builder().add(here).addAll(rest).build();
+      }
+    }
+    return List.of();
+  }
+
+  static List<Element> members(Element resource) {
+    return resource.children().stream().filter(CibFragments::isResource).toList();
+  }
+
+  /** A resource or template. Fails with suggestions if there is none. */
+  Element resource(String id) throws AdminException {
+    List<Element> path = path(id);
+    if (path.isEmpty()) {
+      throw AdminException.noSuch("resource", id, CibFragments.resourceIds(cib()));
+    }
+    return path.getLast();
+  }
+
+  /** Puts any number of resources in the place of one, at any depth. */
+  void replaceResource(String id, List<Element> others) {
+    List<Element> path = path(id);
+    List<Element> replacement = others;
+    for (int depth = path.size() - 1; depth > 0; depth--) {
+      Element parent = path.get(depth - 1);
+      List<Element> children = new ArrayList<>(parent.children());
+      int at = children.indexOf(path.get(depth));
+      children.remove(at);
+      children.addAll(at, replacement);
+      replacement = List.of(parent.withChildren(children));
+    }
+    replace(RESOURCES, path.getFirst(), replacement);
+  }
+
+  /** The {@code <node>} of a node, in any letter case. */
+  Element node(String name) throws AdminException {
+    Element listed = section("nodes").get(ConfigurationFile.key(Element.of("node", "uname", name)));
+    if (listed != null) {
+      return listed;
+    }
+    if (replays) {
+      boolean remote = !path(name).isEmpty();
+      Element node = Element.of("node", "id", name, "uname", name);
+      return remote ? node.with("type", "remote") : node;
+    }
+    return CibFragments.node(cib, CibFragments.knownNode(cib, name)).orElseThrow();
+  }
+
+  boolean hasId(String id) {
+    return owners.containsKey(id);
+  }
+
+  /** Checks the id of a new object. */
+  String newId(String id) throws AdminException {
+    if (!ID.matcher(id).matches()) {
+      throw AdminException.usage(
+          "'" + id + "' can't be an id",
+          "Begin with a letter, and use letters, digits, '_', '-' and '.'.");
+    }
+    if (hasId(id)) {
+      throw new AdminException(
+          Kind.EXISTS,
+          (path(id).isEmpty() ? "the id '" : "the resource '") + id + "' exists already",
+          "Choose another name.");
+    }
+    return id;
+  }
+
+  /** Reserves an id that is as close to the wanted one as possible. */
+  String freeId(String wanted) {
+    String base = wanted.replaceAll("[^\\p{L}0-9_.-]", ".");
+    String id = base;
+    for (int count = 2; hasId(id); count++) {
+      id = base + "-" + count;
+    }
+    owners.put(id, "");
+    return id;
+  }
+
+  /** A new part of an object, with free ids at any depth. */
+  Element withFreeIds(Element part) {
+    Element own =
+        part.has("id") && !REFERENCES.contains(part.name())
+            ? part.with("id", freeId(part.id()))
+            : part;
+    return own.withChildren(part.children().stream().map(this::withFreeIds).toList());
+  }
+
+  private void forget(Element object) {
+    String key = ConfigurationFile.key(object);
+    ids(object).forEach(id -> owners.remove(id, key));
+  }
+
+  /** The id of a remote node is that of its resource. */
+  private static Stream<String> ids(Element object) {
+    return object
+        .descendants()
+        .filter(one -> one.has("id") && !one.is("node") && !REFERENCES.contains(one.name()))
+        .map(Element::id);
+  }
+
+  private SequencedMap<String, Element> section(String name) {
+    return sections.computeIfAbsent(name, _ -> new LinkedHashMap<>());
+  }
+
+  private Element configuration() {
+    return cib.child("configuration").orElseGet(() -> Element.of("configuration"));
+  }
+}

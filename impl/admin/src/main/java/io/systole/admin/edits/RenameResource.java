@@ -1,0 +1,37 @@
+package io.systole.admin.edits;
+
+import io.systole.admin.AdminException;
+import io.systole.admin.AdminException.Kind;
+import io.systole.admin.agents.AgentCatalog;
+import io.systole.cib.resources.SetKind;
+import io.systole.node.secrets.Secrets;
+import io.systole.xml.Element;
+import java.util.List;
+
+/** Gives a resource another id, also in all references to it. */
+public record RenameResource(String from, String to) implements ConfigurationEdit {
+
+  @Override
+  public void edit(Draft draft) throws AdminException {
+    Element resource = draft.resource(from);
+    if (Pairs.of(resource, SetKind.PARAMETERS).containsValue(Secrets.ELSEWHERE)) {
+      throw new AdminException(
+          Kind.UNSAFE,
+          "the secrets of " + from + " are stored under its id",
+          "Run cibsecret unstash for each, rename it, and run cibsecret stash.");
+    }
+    if (AgentCatalog.nameOf(resource).isConnection()) {
+      throw new AdminException(
+          Kind.UNSAFE,
+          from + " is the name of a remote node too",
+          "Delete the resource, and create it with the new name.");
+    }
+    draft.replaceResource(from, List.of(resource.with("id", draft.newId(to))));
+    ResourceReferences.rename(draft, from, to);
+  }
+
+  @Override
+  public List<String> words() {
+    return List.of("resource", "rename", from, to);
+  }
+}

@@ -1,0 +1,118 @@
+package io.systole.admin.edits;
+
+import com.google.common.base.Splitter;
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Iterables;
+import com.google.common.collect.Sets;
+import io.systole.xml.Element;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Keeps the references to resources right when these are renamed or deleted. */
+final class ResourceReferences {
+
+  private static final ImmutableSet<String> ATTRIBUTES =
+      ImmutableSet.of("rsc", "with-rsc", "first", "then", "reference", "template");
+  private static final ImmutableList<String> SECTIONS =
+      ImmutableList.of("tags", Draft.CONSTRAINTS, "fencing-topology", "acls");
+  private static final ImmutableSet<String> NEED_MEMBERS =
+      ImmutableSet.of(
+          "resource_set", "tag", "rsc_location", "rsc_colocation", "rsc_order", "rsc_ticket");
+
+  private ResourceReferences() {}
+
+  /** Makes constraints, tags, fencing levels, permissions and other resources name another id. */
+  static void rename(Draft draft, String from, String to) {
+    for (String section : Iterables.concat(SECTIONS, List.of(Draft.RESOURCES))) {
+      rename(draft, section, from, to);
+    }
+  }
+
+  /** Makes the constraints alone name another id. */
+  static void redirectConstraints(Draft draft, String from, String to) {
+    rename(draft, Draft.CONSTRAINTS, from, to);
+  }
+
+  private static void rename(Draft draft, String section, String from, String to) {
+    for (Element object : draft.objects(section)) {
+      Element renamed = renamed(object, from, to);
+      if (!renamed.equals(object)) {
+        draft.put(section, renamed);
+      }
+    }
+  }
+
+  private static Element renamed(Element element, String from, String to) {
+    Element result =
+        element.withChildren(
+            element.children().stream().map(child -> renamed(child, from, to)).toList());
+    for (String attribute : naming(element)) {
+      result = element.attribute(attribute, "").equals(from) ? result.with(attribute, to) : result;
+    }
+    return element.is("fencing-level")
+        ? result.with(
+            "devices",
+            devices(element).map(id -> id.equals(from) ? to : id).collect(Collectors.joining(",")))
+        : result;
+  }
+
+  /**
+   * Removes all that names one of these ids. A fencing level goes as a whole: its other devices
+   * alone might not cut all power.
+   */
+  static void remove(Draft draft, Set<String> ids) {
+    Set<String> gone = new HashSet<>(ids);
+    for (String section : SECTIONS) {
+      for (Element object : draft.objects(section)) {
+        Optional<Element> rest = without(object, gone);
+        if (rest.isEmpty()) {
+          gone.add(object.id());
+          draft.remove(section, object);
+        } else if (!rest.get().equals(object)) {
+          draft.put(section, rest.get());
+        }
+      }
+    }
+  }
+
+  private static Optional<Element> without(Element element, Set<String> gone) {
+    if (Stream.concat(
+            naming(element).stream().map(name -> element.attribute(name, "")), devices(element))
+        .anyMatch(gone::contains)) {
+      return Optional.empty();
+    }
+    Element rest =
+        element.withChildren(
+            element.children().stream().flatMap(child -> without(child, gone).stream()).toList());
+    boolean emptied =
+        NEED_MEMBERS.contains(element.name()) && hasMembers(element) && !hasMembers(rest);
+    return emptied ? Optional.empty() : Optional.of(rest);
+  }
+
+  private static boolean hasMembers(Element element) {
+    return element.descendants().anyMatch(ResourceReferences::isMember);
+  }
+
+  private static boolean isMember(Element element) {
+    return element.is("resource_ref") || element.is("obj_ref");
+  }
+
+  /** The attributes of an element whose values are ids of resources. */
+  private static Set<String> naming(Element element) {
+    if (element.is("nvpair")) {
+      return element.attribute("name", "").equals("container") ? Set.of("value") : Set.of();
+    }
+    return isMember(element)
+        ? Set.of("id")
+        : Sets.intersection(ATTRIBUTES, element.attributes().keySet());
+  }
+
+  private static Stream<String> devices(Element level) {
+    return Splitter.on(',').omitEmptyStrings().splitToStream(level.attribute("devices", ""));
+  }
+}

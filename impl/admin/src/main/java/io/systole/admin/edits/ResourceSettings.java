@@ -1,0 +1,97 @@
+package io.systole.admin.edits;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Maps;
+import io.systole.admin.AdminException;
+import io.systole.admin.AdminException.Kind;
+import io.systole.admin.agents.NewResource;
+import io.systole.agents.AgentMetadata;
+import io.systole.cib.options.OptionScope;
+import io.systole.cib.resources.SetKind;
+import io.systole.cib.values.Values;
+import io.systole.xml.Element;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The settings that a resource is created with, or those that an update changes. */
+public record ResourceSettings(
+    ImmutableMap<String, String> parameters,
+    ImmutableMap<String, String> meta,
+    ImmutableMap<String, String> utilization,
+    ImmutableList<OperationSettings> operations) {
+
+  /** Meta-attributes alone. */
+  public static ResourceSettings ofMeta(Map<String, String> meta) {
+    return new ResourceSettings(
+        ImmutableMap.of(), ImmutableMap.copyOf(meta), ImmutableMap.of(), ImmutableList.of());
+  }
+
+  /** The settings that a resource has without a condition. */
+  public static ResourceSettings of(Element resource) {
+    return new ResourceSettings(
+        Pairs.of(resource, SetKind.PARAMETERS),
+        Pairs.of(resource, SetKind.OPTIONS),
+        Pairs.of(resource, SetKind.UTILIZATION),
+        OperationSettings.all(resource).stream()
+            .map(OperationSettings::of)
+            .collect(ImmutableList.toImmutableList()));
+  }
+
+  public boolean isEmpty() {
+    return parameters.isEmpty() && meta.isEmpty() && utilization.isEmpty() && operations.isEmpty();
+  }
+
+  /** Whether a command line gives these settings again. */
+  public boolean survivesAsWords() {
+    return Stream.of(parameters, meta, utilization)
+            .flatMap(pairs -> pairs.keySet().stream())
+            .noneMatch(name -> name.contains("="))
+        && operations.stream()
+            .flatMap(one -> one.values().values().stream())
+            .noneMatch(value -> value.contains(" "));
+  }
+
+  /** Checks names and values. Without an agent, any parameter passes. */
+  void check(Optional<NewResource> agent) throws AdminException {
+    OptionRules.requirePlausible(OptionScope.RESOURCE, meta);
+    for (OperationSettings operation : operations) {
+      operation.check(agent.map(NewResource::metadata));
+    }
+    for (Map.Entry<String, String> use : utilization.entrySet()) {
+      if (!use.getValue().isEmpty() && Values.strictNumber(use.getValue()).isEmpty()) {
+        throw new AdminException(
+            Kind.INVALID_PARAMETER,
+            "'" + use.getValue() + "' is no amount of " + use.getKey(),
+            "Write a whole number.");
+      }
+    }
+    if (agent.isPresent()) {
+      checkParameters(agent.get());
+    }
+  }
+
+  private void checkParameters(NewResource agent) throws AdminException {
+    for (String name : Maps.filterValues(parameters, value -> !value.isEmpty()).keySet()) {
+      if (!agent.knows(name)) {
+        throw AdminException.noSuch(
+            "parameter",
+            name,
+            agent.metadata().parameters().stream().map(AgentMetadata.Parameter::name).toList());
+      }
+    }
+    if (agent.agent().isFenceDevice()) {
+      OptionRules.requireKnown(
+          OptionScope.FENCING, Maps.filterKeys(parameters, name -> name.startsWith("pcmk_")));
+    }
+  }
+
+  Words appendTo(Words words) {
+    return words
+        .pairs("", parameters)
+        .pairs("--meta", meta)
+        .pairs("--utilization", utilization)
+        .values("--op", operations);
+  }
+}

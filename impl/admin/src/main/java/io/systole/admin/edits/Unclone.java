@@ -1,0 +1,30 @@
+package io.systole.admin.edits;
+
+import io.systole.admin.AdminException;
+import io.systole.xml.Element;
+import java.util.List;
+
+/**
+ * Makes a cloned resource run once. References to the clone go to the resource.
+ *
+ * @param id of the clone or of its resource
+ */
+public record Unclone(String id) implements ConfigurationEdit {
+
+  @Override
+  public void edit(Draft draft) throws AdminException {
+    Element _ = draft.resource(id);
+    Element clone = draft.path(id).getFirst();
+    if (!clone.is("clone") && !clone.is("master")) {
+      throw AdminException.usage(id + " is not cloned", "See: systole status");
+    }
+    List<Element> content = Draft.members(clone);
+    draft.replaceResource(clone.id(), content);
+    content.forEach(resource -> ResourceReferences.rename(draft, clone.id(), resource.id()));
+  }
+
+  @Override
+  public List<String> words() {
+    return List.of("resource", "unclone", id);
+  }
+}

@@ -1,0 +1,100 @@
+package io.systole.admin.edits;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Maps;
+import io.systole.admin.AdminException;
+import io.systole.admin.agents.AgentCatalog;
+import io.systole.admin.agents.NewResource;
+import io.systole.cib.resources.SetKind;
+import io.systole.kernel.AgentName;
+import io.systole.xml.Element;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Changes the settings of a resource.
+ *
+ * @param settings an empty value removes the setting
+ * @param added operations beside those of the same name
+ * @param force whether names and values are accepted without a check
+ */
+public record UpdateResource(
+    String id,
+    ResourceSettings settings,
+    ImmutableList<OperationSettings> added,
+    ImmutableList<OperationSettings> removed,
+    boolean force)
+    implements ConfigurationEdit {
+
+  public UpdateResource(String id, ResourceSettings settings, boolean force) {
+    this(id, settings, ImmutableList.of(), ImmutableList.of(), force);
+  }
+
+  @Override
+  public void edit(Draft draft) throws AdminException {
+    Element resource = draft.resource(id);
+    boolean operations = !(settings.operations().isEmpty() && added.isEmpty() && removed.isEmpty());
+    boolean container = !resource.is("primitive") && !resource.is("template");
+    if (container && (operations || !(settings.parameters().isEmpty() || force))) {
+      throw AdminException.usage(
+          id + " is a " + resource.name() + " and has no agent",
+          "Name a member: "
+              + String.join(", ", Draft.members(resource).stream().map(Element::id).toList())
+              + ".");
+    }
+    if (!force) {
+      check(draft, resource, operations || !settings.parameters().isEmpty());
+    }
+    resource = Pairs.updated(draft, resource, SetKind.PARAMETERS, settings.parameters());
+    resource = Pairs.updated(draft, resource, SetKind.OPTIONS, settings.meta());
+    resource = Pairs.updated(draft, resource, SetKind.UTILIZATION, settings.utilization());
+    for (OperationSettings operation : removed) {
+      resource = operation.removeFrom(resource);
+    }
+    for (OperationSettings operation : settings.operations()) {
+      resource = operation.setIn(draft, resource);
+    }
+    for (OperationSettings operation : added) {
+      resource = operation.addTo(draft, resource);
+    }
+    draft.replaceResource(id, List.of(resource));
+  }
+
+  private void check(Draft draft, Element resource, boolean concernsAgent) throws AdminException {
+    Optional<NewResource> agent =
+        concernsAgent ? Optional.of(advice(draft, resource)) : Optional.empty();
+    settings.check(agent);
+    for (OperationSettings operation : added) {
+      operation.check(agent.map(NewResource::metadata));
+    }
+    Set<String> present = Pairs.of(resource, SetKind.PARAMETERS).keySet();
+    for (String name : Maps.filterValues(settings.parameters(), String::isEmpty).keySet()) {
+      if (!present.contains(name)) {
+        throw AdminException.noSuch("parameter of " + id + " named", name, present);
+      }
+      if (agent.orElseThrow().required().contains(name)) {
+        throw AdminException.usage(
+            "the parameter '" + name + "' is required", "--force removes it.");
+      }
+    }
+  }
+
+  /** The agent of a primitive, or that of its template. */
+  static NewResource advice(Draft draft, Element primitive) throws AdminException {
+    Optional<String> template = primitive.attribute("template");
+    AgentName agent =
+        AgentCatalog.nameOf(template.isPresent() ? draft.resource(template.get()) : primitive);
+    return new NewResource(primitive.id(), agent, draft.metadata(agent));
+  }
+
+  @Override
+  public List<String> words() {
+    return settings
+        .appendTo(new Words("resource", "update", id))
+        .values("--add-op", added)
+        .values("--remove-op", removed)
+        .flag("--force", force)
+        .list();
+  }
+}

@@ -1,0 +1,159 @@
+package io.systole.admin.file;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
+import io.systole.admin.AdminException;
+import io.systole.admin.access.CibFragments;
+import io.systole.admin.agents.AgentCatalog;
+import io.systole.admin.edits.AddConstraint;
+import io.systole.admin.edits.AddElement;
+import io.systole.admin.edits.AddFenceLevel;
+import io.systole.admin.edits.CloneResource;
+import io.systole.admin.edits.ConfigurationEdit;
+import io.systole.admin.edits.CreateAlert;
+import io.systole.admin.edits.CreateResource;
+import io.systole.admin.edits.Draft;
+import io.systole.admin.edits.GroupPosition;
+import io.systole.admin.edits.Pairs;
+import io.systole.admin.edits.ResourceSettings;
+import io.systole.admin.edits.SetNodeAttributes;
+import io.systole.admin.edits.SetOptions;
+import io.systole.admin.edits.UpdateResource;
+import io.systole.cib.configuration.ConfigurationFile;
+import io.systole.cib.configuration.Equivalence;
+import io.systole.cib.resources.SetKind;
+import io.systole.kernel.AgentName;
+import io.systole.xml.Element;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Writes a configuration as commands. The commands for each object are tried on a draft. If they do
+ * not give that object, it is written as XML, so nothing is lost.
+ */
+public final class CommandExport {
+
+  private final Equivalence equivalence;
+  private final Draft trial;
+  private final List<List<String>> commands = new ArrayList<>();
+
+  private CommandExport(Element exported) {
+    this.equivalence = new Equivalence(exported);
+    this.trial = Draft.forReplay(exported, Optional.empty());
+  }
+
+  /** The arguments of {@code systole} for each command, in the order in which they have to run. */
+  public static List<List<String>> of(Element cib) throws AdminException {
+    Element exported = ConfigurationFile.exported(cib);
+    CommandExport export = new CommandExport(exported);
+    for (String section : ConfigurationFile.SECTIONS) {
+      List<Element> objects =
+          exported.at("configuration", section).map(Element::children).orElse(ImmutableList.of());
+      for (Element object : objects) {
+        export.add(section, object, objects.size() == 1);
+      }
+    }
+    return List.copyOf(export.commands);
+  }
+
+  private void add(String section, Element object, boolean alone) throws AdminException {
+    Optional<List<ConfigurationEdit>> edits =
+        tried(section, object, alone, false).or(() -> tried(section, object, alone, true));
+    AddElement verbatim = new AddElement(section, object);
+    // Later objects refer to this one.
+    verbatim.edit(trial);
+    edits.orElse(List.of(verbatim)).forEach(edit -> commands.add(edit.words()));
+  }
+
+  private Optional<List<ConfigurationEdit>> tried(
+      String section, Element object, boolean alone, boolean force) {
+    try {
+      List<ConfigurationEdit> edits = edits(section, object, alone, force);
+      boolean fits = edits.isEmpty() || equivalence.same(trial.tryOut(section, edits), object);
+      return Optional.of(edits)
+          .filter(_ -> fits && edits.stream().allMatch(CommandExport::isPlain));
+    } catch (AdminException inexpressible) {
+      return Optional.empty();
+    }
+  }
+
+  /** An empty word, or a name that begins with a minus, would be read as something else. */
+  private static boolean isPlain(ConfigurationEdit edit) {
+    return edit.words().stream()
+        .noneMatch(word -> word.isEmpty() || word.matches("(?s)-[^-].*|=.*|\".*"));
+  }
+
+  private static List<ConfigurationEdit> edits(
+      String section, Element object, boolean alone, boolean force) throws AdminException {
+    for (SetOptions.Scope scope : SetOptions.Scope.values()) {
+      if (scope.section().equals(section) && alone) {
+        return List.of(
+            new SetOptions(scope, Pairs.of(Element.of(section).plus(object), scope.kind()), force));
+      }
+    }
+    return switch (section) {
+      case "nodes" ->
+          object.children().isEmpty()
+              ? List.of()
+              : List.of(
+                  new SetNodeAttributes(
+                      object.attribute("uname", object.id()),
+                      Pairs.of(object, SetKind.PARAMETERS),
+                      Pairs.of(object, SetKind.UTILIZATION)));
+      case "resources" -> resource(object, Optional.empty(), force);
+      case "constraints" -> List.of(AddConstraint.of(object));
+      case "fencing-topology" -> List.of(AddFenceLevel.of(object));
+      case "alerts" -> List.of(CreateAlert.of(object));
+      default -> throw inexpressible(object);
+    };
+  }
+
+  private static List<ConfigurationEdit> resource(
+      Element resource, Optional<GroupPosition> group, boolean force) throws AdminException {
+    ResourceSettings settings = ResourceSettings.of(resource);
+    if (resource.is("primitive")) {
+      AgentName agent = AgentCatalog.nameOf(resource);
+      if (!AgentCatalog.parse(agent.toString()).equals(agent) || !settings.survivesAsWords()) {
+        throw inexpressible(resource);
+      }
+      return List.of(
+          new CreateResource(
+              resource.id(),
+              agent,
+              settings,
+              group,
+              force
+                  ? ImmutableSet.of(CreateResource.Flag.BARE, CreateResource.Flag.FORCE)
+                  : ImmutableSet.of(CreateResource.Flag.BARE)));
+    }
+    List<Element> members = resource.children().stream().filter(CibFragments::isResource).toList();
+    if (members.isEmpty() || !(resource.is("group") || resource.is("clone"))) {
+      throw inexpressible(resource);
+    }
+    List<ConfigurationEdit> edits = new ArrayList<>();
+    for (Element member : members) {
+      edits.addAll(
+          resource(
+              member,
+              Optional.of(GroupPosition.end(resource.id())).filter(_ -> resource.is("group")),
+              force));
+    }
+    if (resource.is("clone")) {
+      String member = members.getFirst().id();
+      edits.add(
+          new CloneResource(
+              member,
+              Optional.of(resource.id()).filter(id -> !id.equals(member + "-clone")),
+              false,
+              settings.meta()));
+    } else if (!settings.isEmpty()) {
+      edits.add(new UpdateResource(resource.id(), settings, force));
+    }
+    return edits;
+  }
+
+  private static AdminException inexpressible(Element object) {
+    return AdminException.usage("no command makes this <" + object.name() + ">", "");
+  }
+}

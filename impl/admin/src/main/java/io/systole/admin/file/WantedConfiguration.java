@@ -1,0 +1,127 @@
+package io.systole.admin.file;
+
+import com.google.common.collect.Iterables;
+import io.systole.admin.AdminException;
+import io.systole.admin.AdminException.Kind;
+import io.systole.admin.InputFiles;
+import io.systole.admin.change.Target;
+import io.systole.admin.edits.ConfigurationEdit;
+import io.systole.admin.edits.Draft;
+import io.systole.cib.configuration.ConfigurationFile;
+import io.systole.xml.Element;
+import io.systole.xml.Xml;
+import io.systole.xml.XmlException;
+import io.systole.xml.XmlLimits;
+import java.nio.charset.StandardCharsets;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** The content of a file for {@code apply}: XML, or commands. */
+@FunctionalInterface
+public interface WantedConfiguration {
+
+  /** The wanted CIB. Commands build it on the nodes and the schema of the present one. */
+  Element on(Target target) throws AdminException;
+
+  /** Reads the edit of one command line. */
+  @FunctionalInterface
+  interface Parser {
+    ConfigurationEdit edit(List<String> words) throws AdminException;
+  }
+
+  /** Reads a file, or standard input where its name is {@code -}. */
+  static WantedConfiguration read(String file, Parser parser) throws AdminException {
+    byte[] bytes = InputFiles.bytes(file);
+    String name = file.equals("-") ? "standard input" : file;
+    if (bytes.length > XmlLimits.FILE.maxBytes()) {
+      throw new AdminException(
+          Kind.DATA,
+          name + " has more than " + (XmlLimits.FILE.maxBytes() >> 20) + " MiB",
+          "Name a configuration.");
+    }
+    // Byte order marks and the zeros of UTF-16 may precede the first sign.
+    String start = new String(bytes, 0, Math.min(bytes.length, 4096), StandardCharsets.ISO_8859_1);
+    try {
+      return start.matches("(?s)[\\s\\x00\\x80-\\xff]*<.*")
+          ? ofXml(Xml.parse(bytes, XmlLimits.FILE))
+          : ofCommands(InputFiles.text(bytes), parser);
+    } catch (XmlException e) {
+      throw new AdminException(Kind.DATA, name + ": " + e.getMessage(), "Nothing was changed.");
+    } catch (AdminException e) {
+      throw new AdminException(e.kind(), name + ": " + e.getMessage(), e.remedy());
+    }
+  }
+
+  static WantedConfiguration ofXml(Element document) throws AdminException {
+    Element cib = document.is("configuration") ? Element.of("cib").plus(document) : document;
+    Element configuration =
+        Optional.of(cib)
+            .filter(root -> root.is("cib"))
+            .flatMap(root -> root.child("configuration"))
+            .orElseThrow(() ->
+                new AdminException(
+                    Kind.DATA,
+                    "<" + document.name() + "> is no whole configuration",
+                    "Give a file like that of 'systole export'. For a part, use 'systole cib"
+                        + " modify'."));
+    Set<String> seen = new HashSet<>();
+    for (Element section : configuration.children()) {
+      if (!ConfigurationFile.SECTIONS.contains(section.name())) {
+        throw AdminException.noSuch("section", section.name(), ConfigurationFile.SECTIONS);
+      }
+      for (Element part : Iterables.concat(List.of(section), section.children())) {
+        if (!seen.add(ConfigurationFile.key(part)) && (part.equals(section) || part.has("id"))) {
+          throw new AdminException(
+              Kind.DATA,
+              "line " + part.line() + ": " + ConfigurationFile.key(part).strip() + " appears twice",
+              "Remove one.");
+        }
+      }
+    }
+    return _ -> cib;
+  }
+
+  private static WantedConfiguration ofCommands(String text, Parser parser) throws AdminException {
+    Map<Integer, ConfigurationEdit> edits = new LinkedHashMap<>();
+    List<CommandFile.Line> lines = CommandFile.parse(text);
+    // A truncated or mistaken file must not delete everything.
+    if (lines.isEmpty()) {
+      throw new AdminException(
+          Kind.DATA,
+          "there is neither XML nor a command",
+          "To empty a cluster, apply <configuration/>.");
+    }
+    for (CommandFile.Line line : lines) {
+      List<String> words = line.words();
+      try {
+        if (!words.equals(List.of("set", "-e"))) {
+          edits.put(
+              line.number(),
+              parser.edit(words.subList(words.getFirst().equals("systole") ? 1 : 0, words.size())));
+        }
+      } catch (AdminException e) {
+        throw onLine(line.number(), e);
+      }
+    }
+    return target -> {
+      Draft draft = Draft.forReplay(target.cib(), Optional.of(target.session().agentCatalog()));
+      for (Map.Entry<Integer, ConfigurationEdit> edit : edits.entrySet()) {
+        try {
+          edit.getValue().edit(draft);
+        } catch (AdminException e) {
+          throw onLine(edit.getKey(), e);
+        }
+      }
+      return draft.cib();
+    };
+  }
+
+  private static AdminException onLine(int number, AdminException cause) {
+    return new AdminException(
+        cause.kind(), "line " + number + ": " + cause.getMessage(), cause.remedy());
+  }
+}

@@ -1,0 +1,78 @@
+package io.systole.admin.listing;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Iterables;
+import com.google.common.collect.Maps;
+import io.systole.admin.AdminException;
+import io.systole.admin.access.CibFragments;
+import io.systole.admin.edits.AddConstraint;
+import io.systole.kernel.NodeName;
+import io.systole.xml.Element;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** The constraints of a configuration. */
+public record ConstraintList(ImmutableList<Constraint> constraints) {
+
+  /**
+   * One constraint.
+   *
+   * @param subjects the resources, and the node or ticket
+   * @param rule on node attributes and dates, in words
+   */
+  public record Constraint(
+      String id,
+      AddConstraint.Type kind,
+      ImmutableList<String> subjects,
+      Optional<String> rule,
+      ImmutableMap<String, String> settings) {
+
+    /** One line, without the id. */
+    public String text() {
+      String joiner =
+          switch (kind) {
+            case LOCATION -> " on ";
+            case COLOCATION -> " with ";
+            case ORDER -> " then ";
+            case TICKET -> " needs ";
+          };
+      return kind.word()
+          + " "
+          + String.join(joiner, subjects)
+          + rule.map(words -> " where " + words).orElse("")
+          + settings.entrySet().stream()
+              .map(one -> " " + one.getKey() + "=" + one.getValue())
+              .collect(Collectors.joining());
+    }
+  }
+
+  /** All constraints, or those that name a resource or node. */
+  public static ConstraintList of(Element cib, Optional<String> subject) throws AdminException {
+    if (subject.isPresent()
+        && CibFragments.resource(cib, subject.get()).isEmpty()
+        && CibFragments.node(cib, subject.get()).isEmpty()) {
+      throw AdminException.noSuch(
+          "resource or node",
+          subject.get(),
+          ImmutableList.copyOf(
+              Iterables.concat(CibFragments.resourceIds(cib), CibFragments.nodeNames(cib))));
+    }
+    ImmutableList.Builder<Constraint> found = ImmutableList.builder();
+    for (Element element :
+        cib.at("configuration", "constraints").map(Element::children).orElse(ImmutableList.of())) {
+      AddConstraint read = AddConstraint.of(element);
+      if (subject.isEmpty()
+          || read.subjects().stream().anyMatch(one -> NodeName.same(one, subject.get()))) {
+        found.add(
+            new Constraint(
+                element.id(),
+                read.type(),
+                read.subjects(),
+                read.rule(),
+                ImmutableMap.copyOf(Maps.filterKeys(read.settings(), name -> !name.equals("id")))));
+      }
+    }
+    return new ConstraintList(found.build());
+  }
+}

@@ -1,0 +1,26 @@
+package io.systole.admin.listing;
+
+import com.google.common.collect.ImmutableList;
+import io.systole.admin.edits.AddFenceLevel;
+import io.systole.admin.edits.LevelTarget;
+import io.systole.xml.Element;
+import java.util.Comparator;
+
+/** The fencing levels of a configuration, by target and number. */
+public record FenceLevelList(ImmutableList<Level> levels) {
+
+  /** One level. All its devices have to succeed. */
+  public record Level(String id, LevelTarget target, int index, ImmutableList<String> devices) {}
+
+  public static FenceLevelList of(Element cib) {
+    return new FenceLevelList(
+        cib.at("configuration", "fencing-topology").stream()
+            .flatMap(all -> all.children().stream())
+            .map(AddFenceLevel::of)
+            .map(one -> new Level(one.id().orElse(""), one.target(), one.index(), one.devices()))
+            .sorted(
+                Comparator.comparing((Level level) -> level.target().text())
+                    .thenComparingInt(Level::index))
+            .collect(ImmutableList.toImmutableList()));
+  }
+}

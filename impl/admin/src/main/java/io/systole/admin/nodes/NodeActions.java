@@ -1,0 +1,71 @@
+package io.systole.admin.nodes;
+
+import com.google.common.base.Preconditions;
+import com.google.common.collect.ImmutableList;
+import io.systole.admin.AdminException;
+import io.systole.admin.access.CibFragments;
+import io.systole.admin.change.Action;
+import io.systole.xml.Element;
+import java.util.List;
+import java.util.Optional;
+
+/** Standby and maintenance of a node. */
+public final class NodeActions {
+
+  public static final String STANDBY = "standby";
+  public static final String MAINTENANCE = "maintenance";
+
+  private NodeActions() {}
+
+  /**
+   * Sets a lasting attribute, and removes a value that was set until the node leaves. The end of a
+   * standby also releases a node that is held back. Returns the node's name as the CIB spells it.
+   */
+  public static Action<String> set(String node, String attribute, boolean on) {
+    return target -> {
+      Element cib = target.cib();
+      String name = CibFragments.knownNode(cib, node);
+      target.access().modify("nodes", fragment(cib, name, attribute, Boolean.toString(on)));
+      String id = CibFragments.node(cib, name).orElseThrow().id();
+      for (String passing :
+          attribute.equals(STANDBY) && !on
+              ? List.of(attribute, "fencing-hold")
+              : List.of(attribute)) {
+        if (CibFragments.isSetUntilReboot(cib, id, passing)) {
+          target.access().setTransient(name, passing, Optional.empty());
+        }
+      }
+      return name;
+    };
+  }
+
+  /** For a preview only: the node asks to leave. */
+  public static Action<String> asIfStopping(String node) {
+    return marked(node, "shutdown");
+  }
+
+  /** For a preview only: the node has to be fenced. */
+  public static Action<String> asIfFenced(String node) {
+    return marked(node, "terminate");
+  }
+
+  private static Action<String> marked(String node, String attribute) {
+    return target -> {
+      Preconditions.checkState(!target.isRunning(), "this action is for previews");
+      String name = CibFragments.knownNode(target.cib(), node);
+      target.access().setTransient(name, attribute, Optional.of("1"));
+      return name;
+    };
+  }
+
+  /** The fragment that sets a lasting attribute of a node. */
+  public static Element fragment(Element cib, String node, String name, String value)
+      throws AdminException {
+    Element listed = CibFragments.node(cib, CibFragments.knownNode(cib, node)).orElseThrow();
+    return listed
+        .withChildren(ImmutableList.of())
+        .plus(
+            CibFragments.attribute(
+                listed.with("id", "nodes-" + listed.id()), "instance_attributes", name, value));
+  }
+}

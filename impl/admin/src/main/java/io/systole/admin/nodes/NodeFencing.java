@@ -1,0 +1,78 @@
+package io.systole.admin.nodes;
+
+import io.systole.admin.AdminException;
+import io.systole.admin.AdminException.Kind;
+import io.systole.admin.Session;
+import io.systole.admin.access.CibFragments;
+import io.systole.agents.FenceAgents;
+import io.systole.protocol.fencing.Conclusion;
+import io.systole.xml.Element;
+import java.time.Duration;
+
+/** Fences a node at the request of an administrator. */
+public final class NodeFencing {
+
+  private NodeFencing() {}
+
+  /**
+   * A request to have a node fenced.
+   *
+   * @param timeout of each fence device that is configured with none
+   */
+  public static Element request(String target, String action, Duration timeout) {
+    return Element.of(
+        "fence",
+        "target",
+        target,
+        "action",
+        action,
+        "timeout-millis",
+        Long.toString(timeout.toMillis()));
+  }
+
+  /** Sends a {@code <fence>} request, and gives the result when the cluster knows it. */
+  public static Element fence(Session session, Element request) throws AdminException {
+    Element known = withKnownTarget(session, request);
+    return succeeded(known, session.cluster().fenceKnownToAll(known));
+  }
+
+  /**
+   * The same, as soon as the devices have done it. The target may be any machine that a device
+   * knows, also one that is not in the CIB.
+   */
+  public static void fenceAtOnce(Session session, Element request) throws AdminException {
+    String target =
+        CibFragments.spelling(session.cluster().query(""), request.attribute("target", ""));
+    Element spelled = request.with("target", target);
+    succeeded(spelled, session.cluster().fencer(spelled));
+  }
+
+  private static Element withKnownTarget(Session session, Element request) throws AdminException {
+    String target = request.attribute("target", "");
+    Element cib = session.cluster().query("");
+    return request.with("target", CibFragments.knownNode(cib, target));
+  }
+
+  private static Element succeeded(Element request, Element fenced) throws AdminException {
+    String target = request.attribute("target", "");
+    if (!fenced.attribute("status", "").equals("ok")) {
+      String reason = fenced.attribute("reason", "no reason given");
+      throw new AdminException(
+          kind(reason),
+          request.attribute("action", "") + " of " + target + " failed: " + reason,
+          "See 'systole fence-test "
+              + target
+              + "', 'systole fence-history' and the log of the fencer on "
+              + fenced.attribute("executor", "the nodes")
+              + ".");
+    }
+    return fenced;
+  }
+
+  private static Kind kind(String reason) {
+    if (reason.startsWith(Conclusion.NO_DEVICE) || FenceAgents.tellsOfMissingAgent(reason)) {
+      return Kind.NO_SUCH;
+    }
+    return reason.startsWith(Conclusion.TIME_OVER) ? Kind.TIMEOUT : Kind.ERROR;
+  }
+}

@@ -1,0 +1,67 @@
+package io.systole.admin.status;
+
+import io.systole.admin.AdminException;
+import io.systole.admin.access.CibFragments;
+import io.systole.scheduler.state.ClusterState;
+import io.systole.scheduler.state.Node;
+import io.systole.scheduler.state.Resource;
+import io.systole.scheduler.state.Role;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Finds the primitives of a resource, and the nodes on which they are active. */
+public final class Running {
+
+  private Running() {}
+
+  /** The resource of an id, or all its instances if it is cloned. Fails if there is none. */
+  public static List<Resource> instances(ClusterState cluster, String id) throws AdminException {
+    List<Resource> found =
+        cluster.resources().stream()
+            .filter(one -> one.id().equals(id) || one.configId().equals(id))
+            .toList();
+    if (found.isEmpty()) {
+      throw AdminException.noSuch("resource", id, CibFragments.resourceIds(cluster.cib()));
+    }
+    return found;
+  }
+
+  /** A node in any letter case. Fails if there is none. */
+  public static Node node(ClusterState cluster, String name) throws AdminException {
+    Node node = cluster.node(name);
+    if (node == null) {
+      throw AdminException.noSuch("node", name, CibFragments.nodeNames(cluster.cib()));
+    }
+    return node;
+  }
+
+  public static Stream<Resource> primitives(Resource resource) {
+    return resource.isPrimitive()
+        ? Stream.of(resource)
+        : resource.children().stream().flatMap(Running::primitives);
+  }
+
+  public static List<Node> nodes(Resource resource) {
+    return nodes(List.of(resource), false);
+  }
+
+  /** In the order of the nodes. A bundle is on its hosts. */
+  public static List<Node> nodes(List<Resource> instances, boolean promoted) {
+    boolean onHosts = instances.getFirst().isBundle();
+    return instances.stream()
+        .flatMap(Running::primitives)
+        .filter(primitive -> !promoted || primitive.status().role() == Role.PROMOTED)
+        .flatMap(primitive -> primitive.status().running().stream())
+        .flatMap(node -> onHosts ? hosts(node) : Stream.of(node))
+        .distinct()
+        .sorted(Comparator.comparingInt(Node::index))
+        .toList();
+  }
+
+  private static Stream<Node> hosts(Node node) {
+    Resource connection = node.isReplica() ? node.connection() : null;
+    Resource container = connection == null ? null : connection.container();
+    return container == null ? Stream.of(node) : container.status().running().stream();
+  }
+}

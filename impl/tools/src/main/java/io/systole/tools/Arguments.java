@@ -1,0 +1,68 @@
+package io.systole.tools;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
+import io.systole.admin.AdminException;
+import io.systole.admin.edits.Pairs;
+import io.systole.tools.Command.Usage;
+import java.util.List;
+import java.util.Optional;
+import org.apache.commons.cli.CommandLine;
+
+/** The words and options of a command line, with messages that name the command's usage. */
+public record Arguments(Usage usage, CommandLine line) {
+
+  /** The word at a place, from 0. */
+  public String word(int place) throws AdminException {
+    return from(place).getFirst();
+  }
+
+  /** The words from a place on; there has to be one. */
+  public ImmutableList<String> from(int place) throws AdminException {
+    if (place >= line.getArgList().size()) {
+      throw wrong("an argument is missing");
+    }
+    return rest(place);
+  }
+
+  /** The words from a place on, if any. */
+  public ImmutableList<String> rest(int place) {
+    return line.getArgList().stream().skip(place).collect(ImmutableList.toImmutableList());
+  }
+
+  /** The word at a place, which has to be the last. */
+  public String last(int place) throws AdminException {
+    return optionalLast(place).orElseThrow(() -> wrong("an argument is missing"));
+  }
+
+  public Optional<String> optionalLast(int place) throws AdminException {
+    List<String> words = rest(place);
+    if (words.size() > 1) {
+      throw wrong("'" + words.get(1) + "' is one argument too many");
+    }
+    return words.stream().findFirst();
+  }
+
+  public boolean has(String option) {
+    return line.hasOption(option);
+  }
+
+  public Optional<String> value(String option) {
+    return Optional.ofNullable(line.getOptionValue(option));
+  }
+
+  /** The values of an option that may be repeated. */
+  public ImmutableList<String> values(String option) {
+    return ImmutableList.copyOf(LongOptions.values(line, option));
+  }
+
+  /** The values of a repeated option that have the form {@code NAME=VALUE}. */
+  public ImmutableMap<String, String> pairs(String option) throws AdminException {
+    return Pairs.parse(values(option));
+  }
+
+  public AdminException wrong(String problem) {
+    return AdminException.usage(
+        problem, "Write: systole " + usage.words() + " " + usage.arguments());
+  }
+}

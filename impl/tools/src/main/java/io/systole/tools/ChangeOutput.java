@@ -1,0 +1,115 @@
+package io.systole.tools;
+
+import io.systole.admin.AdminException;
+import io.systole.admin.change.Action;
+import io.systole.admin.change.Changes;
+import io.systole.admin.change.Outcome;
+import io.systole.admin.change.Preview;
+import io.systole.admin.plan.Step;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.apache.commons.cli.CommandLine;
+import org.apache.commons.cli.Option;
+
+/** The options and the output that all changing commands share. */
+public final class ChangeOutput {
+
+  public static final String DRY_RUN = "dry-run";
+  public static final String WAIT = "wait";
+
+  private static final int MAX_NOTES = 20;
+
+  private ChangeOutput() {}
+
+  public static List<Option> options() {
+    return List.of(
+        dryRunOption(),
+        LongOptions.flag(WAIT, "Wait for the result. The status is 1 if a service does not run."),
+        LongOptions.value("timeout", "SECONDS", "How long each wait may take (default: 600)."));
+  }
+
+  public static Option dryRunOption() {
+    return LongOptions.flag(DRY_RUN, "Print the difference and the plan, and change nothing.");
+  }
+
+  public static Duration limit(Context context, CommandLine line) throws AdminException {
+    return context.seconds(line, "timeout", Outcome.DEFAULT_LIMIT);
+  }
+
+  /** Previews the command's action, or applies it. */
+  public static <R> ExitCode run(ChangingCommand<R> command, Context context, CommandLine line)
+      throws AdminException {
+    Action<R> action = command.action(context, line);
+    if (line.hasOption(DRY_RUN)) {
+      command.printPreview(context, line, Changes.preview(context, action, Instant.now()));
+      return ExitCode.OK;
+    }
+    checkWait(context, line);
+    Changes.Done<R> done =
+        Changes.apply(context, action, Instant.now(), preview -> interruptions(context, preview));
+    command.print(context, line, done.result());
+    return await(context, line, done.preview());
+  }
+
+  /** Prints the effect of an action without performing it. */
+  public static ExitCode preview(Context context, Action<?> action) throws AdminException {
+    preview(context, Changes.preview(context, action, Instant.now()));
+    return ExitCode.OK;
+  }
+
+  public static void preview(Context context, Changes.Done<?> done) {
+    done.preview().ifPresent(preview -> preview.lines().forEach(context.terminal()::line));
+    context.terminal().line("Nothing was changed.");
+  }
+
+  /** Refuses a {@code --wait} that cannot work, before anything is changed. */
+  public static void checkWait(Context context, CommandLine line) throws AdminException {
+    Duration _ = limit(context, line);
+    if (line.hasOption(WAIT)) {
+      context.requireOwnCluster();
+    }
+  }
+
+  /** With {@code --wait}, waits until the cluster is idle and reports the services concerned. */
+  public static ExitCode await(Context context, CommandLine line, Optional<Preview> preview)
+      throws AdminException {
+    if (!line.hasOption(WAIT)) {
+      return ExitCode.OK;
+    }
+    Set<String> concerned = new HashSet<>(line.getArgList());
+    preview.ifPresent(known -> concerned.addAll(known.concerned()));
+    Outcome outcome = Outcome.await(context, concerned, limit(context, line));
+    Terminal out = context.terminal();
+    for (Outcome.Service service : outcome.services()) {
+      String place =
+          service.nodes().isEmpty()
+              ? " is stopped"
+              : " runs on " + String.join(", ", service.nodes());
+      out.line(
+          service.asWanted()
+              ? service.id() + place
+              : out.bad(
+                      service.id()
+                          + (service.nodes().isEmpty() ? " does not run" : " is not as wanted"))
+                  + "; see: systole why "
+                  + service.id());
+    }
+    outcome.failures().forEach(failure -> out.line("  failed: " + failure));
+    return outcome.isAsWanted() ? ExitCode.OK : ExitCode.ERROR;
+  }
+
+  private static void interruptions(Context context, Preview preview) {
+    List<Step> steps = preview.plan().interruptions();
+    steps.stream()
+        .limit(MAX_NOTES)
+        .forEach(step ->
+            context.caller().notices().accept("note: this interrupts a service: " + step.text()));
+    if (steps.size() > MAX_NOTES) {
+      context.caller().notices().accept("note: and " + (steps.size() - MAX_NOTES) + " more");
+    }
+  }
+}

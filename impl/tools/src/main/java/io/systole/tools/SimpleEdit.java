@@ -1,0 +1,21 @@
+package io.systole.tools;
+
+import io.systole.admin.AdminException;
+import io.systole.admin.edits.ConfigurationEdit;
+import io.systole.tools.Command.Usage;
+import org.apache.commons.cli.CommandLine;
+
+/** An edit command that needs no output of its own. */
+public record SimpleEdit(Usage usage, Reader reader) implements EditCommand {
+
+  /** Reads the arguments. */
+  @FunctionalInterface
+  public interface Reader {
+    ConfigurationEdit read(Arguments arguments) throws AdminException;
+  }
+
+  @Override
+  public ConfigurationEdit edit(Context context, CommandLine line) throws AdminException {
+    return reader.read(new Arguments(usage, line));
+  }
+}

@@ -1,0 +1,48 @@
+package io.systole.tools;
+
+import com.google.common.collect.ImmutableList;
+import io.systole.tools.Command.Example;
+import io.systole.tools.Command.Usage;
+import org.apache.commons.cli.Options;
+
+/** Builds the usage of a command. */
+public final class UsageBuilder {
+
+  private final String words;
+  private final String arguments;
+  private final String summary;
+  private final ImmutableList.Builder<Example> examples = ImmutableList.builder();
+  private final Options options = new Options();
+  private String description = "";
+
+  public UsageBuilder(String words, String arguments, String summary) {
+    this.words = words;
+    this.arguments = arguments;
+    this.summary = summary;
+  }
+
+  public UsageBuilder description(String text) {
+    description = text;
+    return this;
+  }
+
+  /** An example, given by what follows the command's words. */
+  public UsageBuilder example(String rest, String effect) {
+    examples.add(new Example(("systole " + words + " " + rest).strip(), effect));
+    return this;
+  }
+
+  public UsageBuilder flag(String name, String text) {
+    options.addOption(LongOptions.flag(name, text));
+    return this;
+  }
+
+  public UsageBuilder value(String name, String argument, String text) {
+    options.addOption(LongOptions.value(name, argument, text));
+    return this;
+  }
+
+  public Usage build() {
+    return new Usage(words, arguments, summary, description, examples.build(), options);
+  }
+}

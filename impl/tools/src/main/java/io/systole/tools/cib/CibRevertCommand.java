@@ -1,0 +1,52 @@
+package io.systole.tools.cib;
+
+import io.systole.admin.AdminException;
+import io.systole.admin.actions.Revert;
+import io.systole.admin.change.Action;
+import io.systole.admin.change.Changes;
+import io.systole.tools.ChangeOutput;
+import io.systole.tools.ChangingCommand;
+import io.systole.tools.Command.Usage;
+import io.systole.tools.Context;
+import io.systole.tools.UsageBuilder;
+import org.apache.commons.cli.CommandLine;
+
+/** {@code systole cib revert}: goes back to an earlier configuration. */
+final class CibRevertCommand implements ChangingCommand<Revert.Reverted> {
+
+  @Override
+  public Usage usage() {
+    return new UsageBuilder("cib revert", "NUMBER", "Go back to an earlier configuration")
+        .description(
+            "The configuration becomes what it was, as a change of its own: the version rises, and"
+                + " the status stays.")
+        .example("7", "makes entry 7 the configuration again")
+        .example("7 --dry-run", "shows the difference and the plan")
+        .build();
+  }
+
+  @Override
+  public Action<Revert.Reverted> action(Context context, CommandLine line) throws AdminException {
+    return new Revert(context.oneArgument(line, "NUMBER"));
+  }
+
+  @Override
+  public void print(Context context, CommandLine line, Revert.Reverted result) {
+    context
+        .terminal()
+        .line(
+            "version "
+                + result.version()
+                + (result.changed() ? "" : ": that is the configuration already"));
+  }
+
+  @Override
+  public void printPreview(Context context, CommandLine line, Changes.Done<Revert.Reverted> done) {
+    if (done.result().changed()) {
+      context.terminal().line("would be version " + done.result().version());
+      ChangeOutput.preview(context, done);
+    } else {
+      print(context, line, done.result());
+    }
+  }
+}

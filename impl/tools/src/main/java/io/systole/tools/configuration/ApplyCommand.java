@@ -1,0 +1,136 @@
+package io.systole.tools.configuration;
+
+import io.systole.admin.AdminException;
+import io.systole.admin.change.Action;
+import io.systole.admin.change.Changes;
+import io.systole.admin.change.Preview;
+import io.systole.admin.file.Apply;
+import io.systole.admin.file.WantedConfiguration;
+import io.systole.cib.values.Values;
+import io.systole.tools.ChangeOutput;
+import io.systole.tools.Command;
+import io.systole.tools.Command.Usage;
+import io.systole.tools.Confirmation;
+import io.systole.tools.Context;
+import io.systole.tools.EditCommand;
+import io.systole.tools.ExitCode;
+import io.systole.tools.UsageBuilder;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import org.apache.commons.cli.CommandLine;
+import org.apache.commons.cli.Option;
+
+/** {@code systole apply}: makes a file the configuration. */
+public final class ApplyCommand implements Command {
+
+  private static final String REVERT = "revert-unless-healthy";
+  private static final Duration MAX_REVERT = Duration.ofDays(7);
+
+  @Override
+  public Usage usage() {
+    Usage usage =
+        new UsageBuilder("apply", "FILE", "Make a file the configuration")
+            .description(
+                "FILE has XML or commands, as 'systole export' prints them. Whatever it lacks is"
+                    + " removed. The command shows the difference and the plan, asks, and applies"
+                    + " only if nobody has changed the configuration meanwhile.")
+            .example("cluster.xml", "shows, asks and applies")
+            .example("cluster.xml --check", "ends with 1 if the cluster differs")
+            .example(
+                "cluster.xml --yes --revert-unless-healthy 5min",
+                "goes back if a service does not run after five minutes")
+            .flag("check", "Change nothing. The status is 1 if the cluster differs.")
+            .flag("no-restart", "Refuse with status 107 if a running service would be interrupted.")
+            .value(
+                REVERT,
+                "TIME",
+                "The cluster goes back if a service that runs now does not run after this time.")
+            .flag("confirm", "Without FILE: keep the configuration, and cancel the pending revert.")
+            .build();
+    usage.options().addOption(Option.builder("y").longOpt("yes").desc("Do not ask.").get());
+    ChangeOutput.options().forEach(usage.options()::addOption);
+    return usage;
+  }
+
+  @Override
+  public ExitCode run(Context context, CommandLine line) throws AdminException {
+    if (line.hasOption("confirm")) {
+      return confirm(context, line);
+    }
+    ChangeOutput.checkWait(context, line);
+    String file = context.oneArgument(line, "FILE");
+    Apply apply =
+        new Apply(WantedConfiguration.read(file, EditCommand.parser(context)), revertAfter(line));
+    Changes.Done<Apply.Applied> planned = Changes.preview(context, apply, Instant.now());
+    Preview preview = planned.preview().orElseThrow();
+    planned
+        .result()
+        .foreignNodes()
+        .forEach(node ->
+            context
+                .caller()
+                .notices()
+                .accept("warning: " + node + " is no node of this cluster, and is left out"));
+    if (!planned.result().changes()) {
+      context.terminal().line("The configuration is as in " + file + ".");
+      return ChangeOutput.await(context, line, Optional.empty());
+    }
+    preview.lines().forEach(context.terminal()::line);
+    if (line.hasOption("check")) {
+      return ExitCode.ERROR;
+    }
+    if (line.hasOption("no-restart")) {
+      preview.requireNoInterruption();
+    }
+    if (line.hasOption(ChangeOutput.DRY_RUN)) {
+      context.terminal().line("Nothing was changed.");
+      return ExitCode.OK;
+    }
+    Confirmation.require(line, "apply " + file, "Apply this?", "nothing was changed");
+    Action<Apply.Applied> action =
+        line.hasOption("no-restart") ? Changes.withoutInterruption(apply, Instant.now()) : apply;
+    report(context, Changes.applyAsPreviewed(context, action, preview.basis()));
+    return ChangeOutput.await(context, line, planned.preview());
+  }
+
+  private static void report(Context context, Apply.Applied applied) {
+    context.terminal().line("version " + applied.version());
+    applied
+        .revert()
+        .ifPresent(order ->
+            context
+                .terminal()
+                .line(
+                    "The cluster goes back at "
+                        + Instant.ofEpochSecond(order.deadline())
+                        + " unless these run then: "
+                        + (order.services().isEmpty()
+                            ? "none"
+                            : String.join(", ", order.services()))));
+  }
+
+  private static ExitCode confirm(Context context, CommandLine line) throws AdminException {
+    context.noArguments(line);
+    if (line.hasOption(ChangeOutput.DRY_RUN) || line.hasOption("check")) {
+      return ChangeOutput.preview(context, Apply.confirm());
+    }
+    boolean pending = Changes.apply(context, Apply.confirm(), Instant.now(), _ -> {}).result();
+    context.terminal().line(pending ? "The revert is cancelled." : "No revert is pending.");
+    return ExitCode.OK;
+  }
+
+  private static Optional<Duration> revertAfter(CommandLine line) throws AdminException {
+    String text = line.getOptionValue(REVERT);
+    if (text == null) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        Values.strictDuration(text)
+            .filter(time -> time.toSeconds() > 0 && time.compareTo(MAX_REVERT) <= 0)
+            .orElseThrow(() ->
+                AdminException.usage(
+                    "--" + REVERT + " '" + text + "' is no time",
+                    "Give 1 s to 7 days, as in 90s or 5min.")));
+  }
+}

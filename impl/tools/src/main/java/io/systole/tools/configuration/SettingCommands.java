@@ -1,0 +1,103 @@
+package io.systole.tools.configuration;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Maps;
+import io.systole.admin.AdminException;
+import io.systole.admin.AdminException.Kind;
+import io.systole.admin.edits.AddElement;
+import io.systole.admin.edits.ConfigurationEdit;
+import io.systole.admin.edits.Pairs;
+import io.systole.admin.edits.SetNodeAttributes;
+import io.systole.admin.edits.SetOptions;
+import io.systole.tools.Arguments;
+import io.systole.tools.Command;
+import io.systole.tools.SimpleEdit;
+import io.systole.tools.UsageBuilder;
+import io.systole.xml.Element;
+import io.systole.xml.Xml;
+import io.systole.xml.XmlException;
+
+/** The commands that set options, defaults and node attributes. */
+public final class SettingCommands {
+
+  private SettingCommands() {}
+
+  public static ImmutableList<Command> all() {
+    return ImmutableList.of(
+        new SimpleEdit(
+            scoped(
+                    new UsageBuilder(
+                        "options set", "NAME=VALUE...", "Set cluster options or defaults"))
+                .description("Names and values are checked against the table of 'systole options'.")
+                .example("no-quorum-policy=freeze", "sets a cluster option")
+                .example(
+                    "--resource-defaults resource-stickiness=100", "keeps resources where they run")
+                .flag("force", "Accept unknown names and values.")
+                .build(),
+            arguments ->
+                new SetOptions(
+                    scope(arguments), Pairs.parse(arguments.from(0)), arguments.has("force"))),
+        new SimpleEdit(
+            scoped(
+                    new UsageBuilder(
+                        "options unset", "NAME...", "Remove cluster options or defaults"))
+                .example("no-quorum-policy", "goes back to the default")
+                .build(),
+            arguments ->
+                new SetOptions(scope(arguments), Maps.toMap(arguments.from(0), _ -> ""), false)),
+        new SimpleEdit(
+            new UsageBuilder(
+                    "node attribute", "NODE [NAME=VALUE...]", "Set lasting attributes of a node")
+                .description(
+                    "Rules of constraints test them. An empty value, as in NAME=, removes the"
+                        + " attribute.")
+                .example("node1 site=east", "sets an attribute")
+                .value("utilization", "NAME=AMOUNT", "Set a capacity of the node; may be repeated.")
+                .build(),
+            SettingCommands::attributes),
+        new SimpleEdit(
+            new UsageBuilder(
+                    "cib put", "SECTION XML", "Add or replace one element that no command makes")
+                .description(
+                    "Files of commands use it for bundles, templates, tags, access lists and rules"
+                        + " on time.")
+                .example("tags '<tag id=\"shop\"><obj_ref id=\"web\"/></tag>'", "adds a tag")
+                .build(),
+            arguments -> new AddElement(arguments.word(0), parse(arguments.last(1)))));
+  }
+
+  private static ConfigurationEdit attributes(Arguments arguments) throws AdminException {
+    if (arguments.rest(1).isEmpty() && !arguments.has("utilization")) {
+      throw arguments.wrong("there is nothing to change");
+    }
+    return new SetNodeAttributes(
+        arguments.word(0), Pairs.parse(arguments.rest(1)), arguments.pairs("utilization"));
+  }
+
+  private static UsageBuilder scoped(UsageBuilder usage) {
+    return usage
+        .flag("resource-defaults", "The defaults of all resources are meant.")
+        .flag("operation-defaults", "The defaults of all operations are meant.");
+  }
+
+  private static SetOptions.Scope scope(Arguments arguments) throws AdminException {
+    if (arguments.has("resource-defaults") && arguments.has("operation-defaults")) {
+      throw AdminException.usage("both kinds of defaults are named", "Use a command for each.");
+    }
+    if (arguments.has("resource-defaults")) {
+      return SetOptions.Scope.RESOURCE_DEFAULTS;
+    }
+    return arguments.has("operation-defaults")
+        ? SetOptions.Scope.OPERATION_DEFAULTS
+        : SetOptions.Scope.CLUSTER;
+  }
+
+  private static Element parse(String xml) throws AdminException {
+    try {
+      return Xml.parse(xml);
+    } catch (XmlException e) {
+      throw new AdminException(
+          Kind.DATA, "the XML is not well-formed: " + e.getMessage(), "Nothing was changed.");
+    }
+  }
+}

@@ -1,0 +1,177 @@
+package io.systole.tools.resource;
+
+import com.google.common.collect.ImmutableList;
+import io.systole.admin.AdminException;
+import io.systole.admin.actions.StopFirst;
+import io.systole.admin.change.Action;
+import io.systole.admin.edits.CloneResource;
+import io.systole.admin.edits.ConfigurationEdit;
+import io.systole.admin.edits.DeleteResources;
+import io.systole.admin.edits.GroupResources;
+import io.systole.admin.edits.RenameResource;
+import io.systole.admin.edits.Unclone;
+import io.systole.admin.edits.Ungroup;
+import io.systole.admin.edits.UpdateResource;
+import io.systole.cib.CibVersion;
+import io.systole.tools.ChangeOutput;
+import io.systole.tools.Command;
+import io.systole.tools.Command.Usage;
+import io.systole.tools.Context;
+import io.systole.tools.EditCommand;
+import io.systole.tools.SimpleEdit;
+import io.systole.tools.UsageBuilder;
+import org.apache.commons.cli.CommandLine;
+
+/** The commands that change the definition of resources. */
+public final class ResourceEditCommands {
+
+  private ResourceEditCommands() {}
+
+  public static ImmutableList<Command> all() {
+    return ImmutableList.of(
+        new CreateCommand(),
+        update(),
+        delete(),
+        rename(),
+        group(),
+        ungroup(),
+        cloning(),
+        unclone());
+  }
+
+  private static Command update() {
+    return new SimpleEdit(
+        ResourceArguments.withSettings(
+                new UsageBuilder(
+                    "resource update",
+                    "RESOURCE [PARAMETER=VALUE...]",
+                    "Change parameters, options or operations of a resource"))
+            .description(
+                "Names and values are checked as by 'resource create'. An empty value, as in NAME=,"
+                    + " removes the setting. --op changes the operation of that name and role, or"
+                    + " adds it.")
+            .example("address ip=192.0.2.11", "changes a parameter, which restarts the resource")
+            .example("web --op 'monitor interval=30s'", "changes the monitor")
+            .example("web --meta migration-threshold=3", "moves web after three failures")
+            .value("add-op", "OPERATION", "Add an operation beside those of the same name.")
+            .value("remove-op", "OPERATION", "Remove an operation, as in 'monitor interval=10s'.")
+            .build(),
+        arguments -> {
+          UpdateResource update =
+              new UpdateResource(
+                  arguments.word(0),
+                  ResourceArguments.settings(arguments, 1),
+                  ResourceArguments.operations(arguments, "add-op"),
+                  ResourceArguments.operations(arguments, "remove-op"),
+                  arguments.has("force"));
+          if (update.settings().isEmpty()
+              && update.added().isEmpty()
+              && update.removed().isEmpty()) {
+            throw arguments.wrong("there is nothing to change");
+          }
+          return update;
+        });
+  }
+
+  private static Command delete() {
+    return new StoppingEdit(
+        new SimpleEdit(
+            new UsageBuilder("resource delete", "RESOURCE...", "Stop resources and remove them")
+                .description(
+                    "Their members go too, and so do their constraints, their fencing levels, and a"
+                        + " group or clone that becomes empty.")
+                .example("web", "stops and removes web")
+                .flag("force", "Do not stop them first. Unmanaged ones keep running.")
+                .build(),
+            arguments -> new DeleteResources(arguments.from(0))));
+  }
+
+  private static Command rename() {
+    return new StoppingEdit(
+        new SimpleEdit(
+            new UsageBuilder("resource rename", "RESOURCE NAME", "Give a resource another name")
+                .description(
+                    "All references follow. A primitive is stopped under its old name and started"
+                        + " under the new one. The members of a group or clone keep running.")
+                .example("web shop", "renames web")
+                .flag("force", "Do not stop it first.")
+                .build(),
+            arguments -> new RenameResource(arguments.word(0), arguments.last(1))));
+  }
+
+  private static Command group() {
+    return new SimpleEdit(
+        ResourceArguments.withPosition(
+                new UsageBuilder(
+                    "resource group",
+                    "GROUP RESOURCE...",
+                    "Put resources into a group, or change their order in it"))
+            .description(
+                "The members of a group run on one node. They start in their order, and stop in"
+                    + " reverse. The group may be new.")
+            .example("shop address web", "makes the group shop")
+            .example("shop data --before web", "starts data before web")
+            .build(),
+        arguments ->
+            new GroupResources(
+                ResourceArguments.position(arguments, arguments.word(0)), arguments.from(1)));
+  }
+
+  private static Command ungroup() {
+    return new SimpleEdit(
+        new UsageBuilder(
+                "resource ungroup",
+                "RESOURCE",
+                "Take a member out of its group, or dissolve a group")
+            .description(
+                "The constraints of a dissolved group are removed, unless it had only one member.")
+            .example("web", "takes web out of its group")
+            .build(),
+        arguments -> new Ungroup(arguments.last(0)));
+  }
+
+  private static Command cloning() {
+    return new SimpleEdit(
+        new UsageBuilder("resource clone", "RESOURCE", "Run a resource or a group on every node")
+            .description("Its constraints go to the clone.")
+            .example("web --meta clone-max=2", "runs web on two nodes")
+            .flag("promotable", "Promote one instance.")
+            .value("name", "NAME", "The name of the clone (default: RESOURCE-clone).")
+            .value("meta", "NAME=VALUE", "Set a meta-attribute of the clone; may be repeated.")
+            .build(),
+        arguments ->
+            new CloneResource(
+                arguments.last(0),
+                arguments.value("name"),
+                arguments.has("promotable"),
+                arguments.pairs("meta")));
+  }
+
+  private static Command unclone() {
+    return new SimpleEdit(
+        new UsageBuilder("resource unclone", "RESOURCE", "Run a cloned resource on one node only")
+            .description("The constraints of the clone go to the resource.")
+            .example("web-clone", "removes the clone and keeps web")
+            .build(),
+        arguments -> new Unclone(arguments.last(0)));
+  }
+
+  /** An edit that takes ids out of the configuration. */
+  private record StoppingEdit(SimpleEdit command) implements EditCommand {
+    @Override
+    public Usage usage() {
+      return command.usage();
+    }
+
+    @Override
+    public ConfigurationEdit edit(Context context, CommandLine line) throws AdminException {
+      return command.edit(context, line);
+    }
+
+    @Override
+    public Action<CibVersion> action(Context context, CommandLine line) throws AdminException {
+      return new StopFirst(
+          edit(context, line), line.hasOption("force"), ChangeOutput.limit(context, line));
+    }
+  }
+}
