@@ -3,7 +3,6 @@ package io.systole.tools;
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import org.apache.commons.cli.CommandLine;
-import org.apache.commons.cli.Option;
 import org.apache.commons.cli.Options;
 
 /** One command of the command line, such as {@code systole node standby}. */
@@ -38,13 +37,4 @@ public interface Command {
    * @return the exit status where the command did what it was asked; failures are thrown
    */
   ExitCode run(Context context, CommandLine line) throws AdminException;
-
-  /**
-   * An option with a long name.
-   *
-   * @param value what its value is called; empty if it has none
-   */
-  static Option option(String name, String value, String text) {
-    return Option.builder().longOpt(name).hasArg(!value.isEmpty()).argName(value).desc(text).get();
-  }
 }

@@ -8,9 +8,11 @@ import io.systole.admin.InputFiles;
 import io.systole.cib.Finding;
 import io.systole.cib.schema.CibSchemas;
 import io.systole.cib.schema.GrammarName;
+import io.systole.cib.values.Values;
 import io.systole.xml.Element;
 import io.systole.xml.XmlException;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.Optional;
 
@@ -18,6 +20,12 @@ import java.util.Optional;
 public final class SavedCib {
 
   private SavedCib() {}
+
+  /** The time at which a CIB is judged, in seconds since 1970: that of a saved one, or now. */
+  public static long now(Element cib) {
+    long own = Values.leadingNumber(cib.attribute("execution-date", "")).orElse(0);
+    return own != 0 ? own : Instant.now().getEpochSecond();
+  }
 
   /** The document in a file, or on standard input where the file is {@code -}. */
   public static Element read(String file) throws AdminException {

@@ -10,6 +10,15 @@ public final class RecordJson {
 
   /** The JSON text, on one line. */
   public static String of(Record value) {
-    return Canonical.json(value, part -> part instanceof Element xml ? XmlTree.of(xml) : part);
+    return Canonical.json(value, RecordJson::written);
+  }
+
+  /** JSON has no infinite numbers. The largest finite one stands for them. */
+  private static Object written(Object part) {
+    return switch (part) {
+      case Element xml -> XmlTree.of(xml);
+      case Double number -> Math.clamp(number, -Double.MAX_VALUE, Double.MAX_VALUE);
+      default -> part;
+    };
   }
 }

@@ -31,7 +31,7 @@ public final class NodeMetrics implements AutoCloseable {
     this.watcher = new ClusterClient(node.run());
   }
 
-  public synchronized String scrape() {
+  public synchronized Metrics scrape() {
     Exposition out = new Exposition();
     collect("pacemaker", this::ofCib, out);
     collect("systole", this::ofDaemons, out);
@@ -39,7 +39,7 @@ public final class NodeMetrics implements AutoCloseable {
       collect("corosync", NodeMetrics::ofCorosync, out);
     }
     availability.write(out, now());
-    return out.toString();
+    return out.metrics();
   }
 
   @Override

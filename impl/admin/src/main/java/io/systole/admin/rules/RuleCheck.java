@@ -76,6 +76,22 @@ public final class RuleCheck {
         .findFirst();
   }
 
+  /** Finds the named node and resource. */
+  public Asked asked(
+      Optional<String> node, Optional<String> resource, Optional<RuleInput.Operation> operation)
+      throws AdminException {
+    Asked asked = new Asked(node.map(cluster::node), resource.map(cluster::resource), operation);
+    if (node.isPresent() && asked.node().isEmpty()) {
+      throw AdminException.noSuch(
+          "node", node.get(), cluster.nodes().stream().map(Node::name).toList());
+    }
+    if (resource.isPresent() && asked.resource().isEmpty()) {
+      throw AdminException.noSuch(
+          "resource", resource.get(), cluster.resources().stream().map(Resource::id).toList());
+    }
+    return asked;
+  }
+
   /** Evaluates a rule, on each node if it asks about nodes and none was named. */
   public ImmutableList<Answer> answers(Element rule, Asked asked) {
     boolean asksAboutNodes = rule.descendants().anyMatch(e -> e.is("expression"));

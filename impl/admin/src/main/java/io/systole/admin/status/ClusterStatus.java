@@ -7,6 +7,7 @@ import io.systole.kernel.PlainText;
 import io.systole.scheduler.state.ClusterState.FailedOperation;
 import io.systole.scheduler.state.HistoryEntry;
 import io.systole.xml.Element;
+import java.time.Instant;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -121,6 +122,8 @@ public record ClusterStatus(
   /**
    * An operation that failed.
    *
+   * @param intervalMillis of a recurring operation, else 0
+   * @param time when the result was recorded, if the history has that
    * @param returnCode what the agent returned
    * @param result that code in words, or why the agent returned none
    * @param reason the agent's own words, or the empty string
@@ -128,7 +131,9 @@ public record ClusterStatus(
   public record Failure(
       String resource,
       String operation,
+      long intervalMillis,
       String node,
+      Optional<Instant> time,
       int returnCode,
       String result,
       String reason) {
@@ -140,11 +145,12 @@ public record ClusterStatus(
     public static Failure of(FailedOperation failed) {
       HistoryEntry entry = failed.entry();
       int code = entry.rc() < 0 ? OCF_ERROR : entry.rc();
-      io.systole.scheduler.state.Resource resource = failed.resource();
       return new Failure(
-          resource.uniqueInstance() ? resource.id() : resource.configId(),
+          StatusSummary.name(failed.resource()),
           entry.task(),
+          entry.intervalMillis(),
           failed.node().name(),
+          Optional.of(entry.changed()).filter(seconds -> seconds > 0).map(Instant::ofEpochSecond),
           code,
           AgentResult.describe(entry.status(), code),
           entry.xml().attribute("exit-reason", ""));
@@ -178,6 +184,11 @@ public record ClusterStatus(
 
   /** Reads the present status out of a CIB. */
   public static ClusterStatus of(Element cib) {
-    return new StatusSummary(cib, System.currentTimeMillis() / 1000).read();
+    return of(cib, Instant.now().getEpochSecond());
+  }
+
+  /** Reads the status at a given time. */
+  public static ClusterStatus of(Element cib, long nowEpochSeconds) {
+    return new StatusSummary(cib, nowEpochSeconds).read();
   }
 }

@@ -54,7 +54,7 @@ public record ResourceGraph(
   }
 
   public static ResourceGraph of(Element cib, long nowEpochSeconds) {
-    ClusterStatus status = new StatusSummary(cib, nowEpochSeconds).read();
+    ClusterStatus status = ClusterStatus.of(cib, nowEpochSeconds);
     ClusterState cluster = ClusterState.read(EffectiveCib.of(cib), nowEpochSeconds, Origin.LIVE);
     return new ResourceGraph(
         status.nodes().values().asList(),

@@ -36,6 +36,15 @@ final class StatusSummary {
         Multimaps.index(cluster.resources(), io.systole.scheduler.state.Resource::configId);
   }
 
+  ClusterState cluster() {
+    return cluster;
+  }
+
+  /** The instances of an anonymous clone share their name and their failures. */
+  static String name(io.systole.scheduler.state.Resource resource) {
+    return resource.uniqueInstance() ? resource.id() : resource.configId();
+  }
+
   ClusterStatus read() {
     return new ClusterStatus(
         cib.attribute("admin_epoch", "0")

@@ -4,8 +4,6 @@ import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.access.ClusterClient;
 import io.systole.cib.options.WatchdogWait;
-import io.systole.kernel.PlainText;
-import io.systole.scheduler.simulate.Services;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.xml.Element;
 
@@ -25,22 +23,5 @@ public final class WatchdogRefusals {
     return isReliedOn(cluster)
         ? client.fencer(Element.of("fence-devices")).children("watchdog-refusal")
         : ImmutableList.of();
-  }
-
-  /** The lines of the status. */
-  public static ImmutableList<String> lines(ClusterClient client, Element cib) {
-    ImmutableList.Builder<String> lines = ImmutableList.builder();
-    try {
-      for (Element refusal : of(client, Services.present(cib))) {
-        lines.add(
-            "",
-            PlainText.line(
-                refusal.attribute("targets", "") + ": " + refusal.attribute("reason", "")),
-            "  " + PlainText.line(refusal.attribute("remedy", "")));
-      }
-    } catch (AdminException e) {
-      lines.add("", "The state of watchdog fencing can't be read: " + e.getMessage());
-    }
-    return lines.build();
   }
 }

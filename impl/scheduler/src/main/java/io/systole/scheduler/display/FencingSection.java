@@ -1,5 +1,8 @@
 package io.systole.scheduler.display;
 
+import static io.systole.scheduler.display.FenceEvent.hasFailed;
+import static io.systole.scheduler.display.FenceEvent.isPending;
+
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Lists;
 import io.systole.cib.values.Values;
@@ -55,14 +58,6 @@ final class FencingSection {
     return one.attribute(attribute, "").equals(other.attribute(attribute, ""));
   }
 
-  private static boolean hasFailed(Element operation) {
-    return operation.attribute("status", "").equals("failed");
-  }
-
-  private static boolean isPending(Element operation) {
-    return !hasFailed(operation) && !operation.attribute("status", "").equals("ok");
-  }
-
   /** Writes the operations that failed. */
   boolean writeFailed(Outline out, boolean apart) {
     if (!sections.contains(Section.FENCING_FAILED)) {
@@ -109,7 +104,7 @@ final class FencingSection {
     String client = operation.attribute("client", "");
     String origin = operation.attribute("client-node", "");
     String state = ended ? (hasFailed(operation) ? "failed" : "successful") : "pending";
-    StringBuilder line = new StringBuilder(action(operation.attribute("action", "")));
+    StringBuilder line = new StringBuilder(FenceEvent.action(operation));
     line.append(" of ").append(operation.attribute("target", ""));
     if (!full) {
       line.append(delegate.isEmpty() ? "" : " by " + delegate);
@@ -145,14 +140,6 @@ final class FencingSection {
     return "";
   }
 
-  private static String action(String word) {
-    return switch (word) {
-      case "off" -> "turning off";
-      case "on" -> "unfencing";
-      default -> word;
-    };
-  }
-
   private String moment(Element operation) {
     long finished = Values.leadingNumber(operation.attribute("finished", "")).orElse(0);
     return source.moments().withZone(finished);
@@ -171,22 +158,9 @@ final class FencingSection {
                 .withChildren(operations.stream().map(this::xml).toList()));
   }
 
+  /** Only a failure shows its reason here. */
   private Element xml(Element operation) {
-    Element.Builder xml =
-        Element.builder("fence_event")
-            .attribute("action", operation.attribute("action", ""))
-            .attribute("target", operation.attribute("target", ""))
-            .attribute("client", operation.attribute("client", ""))
-            .attribute("origin", operation.attribute("client-node", ""));
-    if (isPending(operation)) {
-      return xml.attribute("status", "pending").attribute("extended-status", "0").build();
-    }
-    xml.attribute("status", hasFailed(operation) ? "failed" : "success");
-    if (hasFailed(operation)) {
-      xml.attribute("exit-reason", operation.attribute("reason").filter(r -> !r.isEmpty()));
-    }
-    return xml.attribute("delegate", operation.attribute("executor"))
-        .attribute("completed", moment(operation))
-        .build();
+    return FenceEvent.xml(
+        hasFailed(operation) ? operation : operation.without("reason"), "0", moment(operation));
   }
 }

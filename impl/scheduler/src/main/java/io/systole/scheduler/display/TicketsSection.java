@@ -4,9 +4,8 @@ import io.systole.cib.values.Values;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.ClusterState.Ticket;
 import io.systole.xml.Element;
-import java.util.Map;
+import java.util.List;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /** The tickets that are known, and those that constraints ask for. */
 final class TicketsSection {
@@ -17,16 +16,6 @@ final class TicketsSection {
   TicketsSection(ClusterState cluster, Moments moments) {
     this.cluster = cluster;
     this.moments = moments;
-  }
-
-  private Map<String, Ticket> tickets() {
-    Map<String, Ticket> tickets = new TreeMap<>();
-    cluster.cib().at("configuration", "constraints").stream()
-        .flatMap(constraints -> constraints.children("rsc_ticket").stream())
-        .map(constraint -> constraint.attribute("ticket", ""))
-        .forEach(name -> tickets.put(name, new Ticket(name, false, false)));
-    tickets.putAll(cluster.tickets());
-    return tickets;
   }
 
   private Optional<Element> state(Ticket ticket) {
@@ -44,7 +33,7 @@ final class TicketsSection {
 
   boolean write(Outline out, boolean apart) {
     LazyList list = new LazyList(out, "Tickets", apart);
-    for (Ticket ticket : tickets().values()) {
+    for (Ticket ticket : cluster.knownTickets()) {
       list.entry()
           .item(
               ticket.id()
@@ -58,11 +47,10 @@ final class TicketsSection {
 
   /** Empty if there are none. */
   Optional<Element> xml() {
-    Map<String, Ticket> tickets = tickets();
+    List<Ticket> tickets = cluster.knownTickets();
     return tickets.isEmpty()
         ? Optional.empty()
-        : Optional.of(
-            Element.of("tickets").withChildren(tickets.values().stream().map(this::xml).toList()));
+        : Optional.of(Element.of("tickets").withChildren(tickets.stream().map(this::xml).toList()));
   }
 
   private Element xml(Ticket ticket) {

@@ -10,7 +10,9 @@ import io.systole.cib.rules.RuleInput;
 import io.systole.kernel.NodeName;
 import io.systole.scheduler.Origin;
 import io.systole.xml.Element;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** The parsed content of the CIB. The result of the first phase. */
@@ -173,6 +175,17 @@ public final class ClusterState {
 
   public ImmutableMap<String, Ticket> tickets() {
     return tickets;
+  }
+
+  /** The tickets of the status and those that constraints ask for, sorted by name. */
+  public ImmutableList<Ticket> knownTickets() {
+    Map<String, Ticket> known = new TreeMap<>();
+    cib.at("configuration", "constraints").stream()
+        .flatMap(constraints -> constraints.children("rsc_ticket").stream())
+        .map(constraint -> constraint.attribute("ticket", ""))
+        .forEach(name -> known.put(name, new Ticket(name, false, false)));
+    known.putAll(tickets());
+    return ImmutableList.copyOf(known.values());
   }
 
   /** A tag's (or template's) members. */

@@ -7,9 +7,9 @@ import io.systole.admin.AdminException;
 import io.systole.client.AtomicCommit;
 import io.systole.client.Coordinator;
 import io.systole.ipc.IpcException;
-import io.systole.tools.Command;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
+import io.systole.tools.LongOptions;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -34,15 +34,17 @@ final class CommitCommand implements StoreTool {
                 "systole commit v2 --among n1,n2 --prepare ./stage",
                 "commits if ./stage succeeds on both")),
         new Options()
-            .addOption(Command.option("among", "LIST", "All participants, with commas."))
-            .addOption(Command.option("as", "NAME", "This participant (the node's name)."))
+            .addOption(LongOptions.value("among", "LIST", "All participants, with commas."))
+            .addOption(LongOptions.value("as", "NAME", "This participant (the node's name)."))
             .addOption(
-                Command.option("prepare", "COMMAND", "A shell command whose success is the vote."))
+                LongOptions.value(
+                    "prepare", "COMMAND", "A shell command whose success is the vote."))
             .addOption(
-                Command.option(
+                LongOptions.value(
                     "pre-commit", "COMMAND", "Adds a third phase: it runs when all are prepared."))
-            .addOption(Command.option("timeout", "SECONDS", "How long to wait in each phase (60)."))
-            .addOption(Command.option("forget", "", "Remove the commit from the store.")));
+            .addOption(
+                LongOptions.value("timeout", "SECONDS", "How long to wait in each phase (60)."))
+            .addOption(LongOptions.flag("forget", "Remove the commit from the store.")));
   }
 
   @Override

@@ -7,9 +7,9 @@ import io.systole.client.ClusterLock;
 import io.systole.client.Coordinator;
 import io.systole.client.Lease;
 import io.systole.ipc.IpcException;
-import io.systole.tools.Command;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
+import io.systole.tools.LongOptions;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -45,8 +45,9 @@ record LockCommand(boolean elect) implements StoreTool {
                 "systole " + word + " reports -- ./make-reports", "runs on one node at a time")),
         new Options()
             .addOption(
-                Command.option("ttl", "SECONDS", "How long the lease lasts without renewal (20)."))
-            .addOption(Command.option("timeout", "SECONDS", "How long to wait (for ever).")));
+                LongOptions.value(
+                    "ttl", "SECONDS", "How long the lease lasts without renewal (20)."))
+            .addOption(LongOptions.value("timeout", "SECONDS", "How long to wait (for ever).")));
   }
 
   @Override

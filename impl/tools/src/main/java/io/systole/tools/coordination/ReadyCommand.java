@@ -5,9 +5,9 @@ import io.systole.admin.AdminException;
 import io.systole.client.Coordinator;
 import io.systole.client.Readiness;
 import io.systole.ipc.IpcException;
-import io.systole.tools.Command;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
+import io.systole.tools.LongOptions;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.TimeoutException;
@@ -31,9 +31,10 @@ final class ReadyCommand implements StoreTool {
             new Example("systole ready --name db", "is what db calls then")),
         new Options()
             .addOption(
-                Command.option("name", "NAME", "The service (the resource of the calling agent)."))
-            .addOption(Command.option("wait", "", "Only wait for the report."))
-            .addOption(Command.option("timeout", "SECONDS", "How long to wait (for ever).")));
+                LongOptions.value(
+                    "name", "NAME", "The service (the resource of the calling agent)."))
+            .addOption(LongOptions.flag("wait", "Only wait for the report."))
+            .addOption(LongOptions.value("timeout", "SECONDS", "How long to wait (for ever).")));
   }
 
   @Override

@@ -5,9 +5,9 @@ import io.systole.admin.AdminException;
 import io.systole.client.Coordinator;
 import io.systole.ipc.IpcException;
 import io.systole.kernel.PlainText;
-import io.systole.tools.Command;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
+import io.systole.tools.LongOptions;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Options;
 
@@ -21,7 +21,7 @@ final class WatchCommand implements StoreTool {
         "Show keys of the store, and each change",
         "Each line has the revision, put or delete, the key and the value, with" + " tabs between.",
         ImmutableList.of(new Example("systole watch /service/", "follows Patroni, until Ctrl-C")),
-        new Options().addOption(Command.option("once", "", "Show the keys and end.")));
+        new Options().addOption(LongOptions.flag("once", "Show the keys and end.")));
   }
 
   @Override

@@ -7,11 +7,15 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
+import io.systole.admin.metrics.Metrics;
 import io.systole.admin.metrics.NodeMetrics;
 import io.systole.tools.Command;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
+import io.systole.tools.JsonOutput;
 import io.systole.tools.LongOptions;
+import io.systole.tools.OutputFormat;
+import io.systole.tools.ReadingCommand;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
@@ -21,7 +25,7 @@ import org.apache.commons.cli.Options;
 
 /** {@code systole metrics}: prints or serves them. No daemon shares a process with the port. */
 @SuppressForbidden("java.base has no HTTP server; jdk.httpserver exports this one")
-public final class MetricsCommand implements Command {
+public final class MetricsCommand implements ReadingCommand<Metrics> {
   private static final int PORT = 9664;
   private static final int MAX_CONNECTIONS = 32;
   private static final int MAX_REQUEST_SECONDS = 10;
@@ -47,17 +51,39 @@ public final class MetricsCommand implements Command {
   }
 
   @Override
+  public Class<Metrics> result() {
+    return Metrics.class;
+  }
+
+  @Override
+  public Metrics ask(Context context, CommandLine line) throws AdminException {
+    try (NodeMetrics metrics = new NodeMetrics(context.configuration())) {
+      return metrics.scrape();
+    }
+  }
+
+  @Override
+  public void print(Context context, CommandLine line, Metrics metrics) {
+    context.terminal().out().print(metrics.text());
+  }
+
+  @Override
   public ExitCode run(Context context, CommandLine line) throws AdminException {
     context.noArguments(line);
+    if (!line.hasOption("listen")) {
+      return ReadingCommand.super.run(context, line);
+    }
+    OutputFormat.check(this, line);
+    if (JsonOutput.isAsked(line)) {
+      throw AdminException.usage("--listen serves text only", "Leave --output-as=json out.");
+    }
     try (NodeMetrics metrics = new NodeMetrics(context.configuration())) {
-      String first = metrics.scrape();
-      if (line.hasOption("listen")) {
-        HttpServer server = serve(line.getOptionValue("listen"), metrics);
-        context.terminal().line("serving on port " + server.getAddress().getPort());
-        context.terminal().out().flush();
-        Uninterruptibles.awaitUninterruptibly(new CountDownLatch(1));
-      }
-      context.terminal().out().print(first);
+      // The first scrape begins to count the availability.
+      Metrics _ = metrics.scrape();
+      HttpServer server = serve(line.getOptionValue("listen"), metrics);
+      context.terminal().line("serving on port " + server.getAddress().getPort());
+      context.terminal().out().flush();
+      Uninterruptibles.awaitUninterruptibly(new CountDownLatch(1));
       return ExitCode.OK;
     }
   }
@@ -73,7 +99,7 @@ public final class MetricsCommand implements Command {
               new InetSocketAddress(place.getHost(), place.getPort()),
               MAX_CONNECTIONS,
               "/metrics",
-              exchange -> answer(exchange, metrics.scrape()));
+              exchange -> answer(exchange, metrics.scrape().text()));
       server.setExecutor(Thread::startVirtualThread);
       server.start();
       return server;

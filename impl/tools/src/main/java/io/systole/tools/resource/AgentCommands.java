@@ -1,21 +1,15 @@
 package io.systole.tools.resource;
 
-import com.google.common.base.Ascii;
 import com.google.common.base.CharMatcher;
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
-import io.systole.admin.AdminException.Kind;
-import io.systole.admin.agents.AgentCatalog;
-import io.systole.admin.agents.NewResource;
+import io.systole.admin.agents.AgentDescription;
+import io.systole.admin.agents.AgentList;
 import io.systole.agents.AgentMetadata;
-import io.systole.agents.ResourceClass;
-import io.systole.kernel.AgentName;
 import io.systole.tools.Command;
 import io.systole.tools.Context;
-import io.systole.tools.ExitCode;
+import io.systole.tools.ReadingCommand;
 import io.systole.tools.Terminal;
-import java.util.List;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Options;
@@ -28,7 +22,7 @@ public final class AgentCommands {
     return ImmutableList.of(new ListAll(), new Show());
   }
 
-  private static final class ListAll implements Command {
+  private static final class ListAll implements ReadingCommand<AgentList> {
     @Override
     public Usage usage() {
       return new Usage(
@@ -43,29 +37,23 @@ public final class AgentCommands {
     }
 
     @Override
-    public ExitCode run(Context context, CommandLine line) throws AdminException {
-      String text =
-          line.getArgList().isEmpty() ? "" : Ascii.toLowerCase(context.oneArgument(line, "TEXT"));
-      AgentCatalog catalog = context.agentCatalog();
-      Optional<ResourceClass> standard = ResourceClass.of(text);
-      List<AgentName> agents = standard.isPresent() ? catalog.of(standard.get()) : catalog.all();
-      List<String> names =
-          agents.stream()
-              .map(AgentName::toString)
-              .filter(name -> Ascii.toLowerCase(name).contains(text))
-              .toList();
-      if (names.isEmpty()) {
-        throw new AdminException(
-            Kind.NO_SUCH,
-            "no agent has '" + text + "' in its name",
-            "The packages resource-agents and fence-agents have most agents.");
-      }
-      names.forEach(context.terminal()::line);
-      return ExitCode.OK;
+    public Class<AgentList> result() {
+      return AgentList.class;
+    }
+
+    @Override
+    public AgentList ask(Context context, CommandLine line) throws AdminException {
+      String text = line.getArgList().isEmpty() ? "" : context.oneArgument(line, "TEXT");
+      return AgentList.of(context.agentCatalog(), text);
+    }
+
+    @Override
+    public void print(Context context, CommandLine line, AgentList list) {
+      list.agents().forEach(context.terminal()::line);
     }
   }
 
-  private static final class Show implements Command {
+  private static final class Show implements ReadingCommand<AgentDescription> {
     @Override
     public Usage usage() {
       return new Usage(
@@ -79,17 +67,25 @@ public final class AgentCommands {
     }
 
     @Override
-    public ExitCode run(Context context, CommandLine line) throws AdminException {
-      AgentCatalog catalog = context.agentCatalog();
-      AgentName agent = catalog.find(context.oneArgument(line, "AGENT"));
-      AgentMetadata metadata = catalog.describe(agent);
-      NewResource example = new NewResource("NAME", agent, metadata);
+    public Class<AgentDescription> result() {
+      return AgentDescription.class;
+    }
+
+    @Override
+    public AgentDescription ask(Context context, CommandLine line) throws AdminException {
+      return AgentDescription.of(context.agentCatalog(), context.oneArgument(line, "AGENT"));
+    }
+
+    @Override
+    public void print(Context context, CommandLine line, AgentDescription description) {
+      String agent = description.agent();
+      AgentMetadata metadata = description.metadata();
       Terminal out = context.terminal();
       out.line(agent + ": " + oneLine(metadata.description()));
       out.line("");
       out.line(metadata.parameters().isEmpty() ? "No parameters." : "Parameters:");
       for (AgentMetadata.Parameter parameter : metadata.parameters()) {
-        String required = example.required().contains(parameter.name()) ? ", required" : "";
+        String required = description.required().contains(parameter.name()) ? ", required" : "";
         String otherwise =
             parameter
                 .defaultValue()
@@ -104,10 +100,9 @@ public final class AgentCommands {
       out.line(
           "  systole resource create NAME "
               + agent
-              + example.required().stream()
+              + description.required().stream()
                   .map(name -> " " + name + "=VALUE")
                   .collect(Collectors.joining()));
-      return ExitCode.OK;
     }
 
     private static String oneLine(String text) {

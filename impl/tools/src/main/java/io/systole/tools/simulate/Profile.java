@@ -7,6 +7,7 @@ import io.systole.cib.upgrade.EffectiveCib;
 import io.systole.scheduler.Origin;
 import io.systole.scheduler.Plan;
 import io.systole.tools.ExitCode;
+import io.systole.tools.OutputFormat;
 import io.systole.tools.Terminal;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
@@ -27,7 +28,7 @@ final class Profile {
 
   static ExitCode run(CommandLine line, Terminal terminal, long clock) throws AdminException {
     int repetitions = repetitions(line.getOptionValue("repeat", "1"));
-    boolean xml = SimulateOptions.asXml(line);
+    boolean xml = OutputFormat.isXml(line);
     Element.Builder timings = Element.builder("timings");
     if (!xml) {
       terminal.line("Timings:");

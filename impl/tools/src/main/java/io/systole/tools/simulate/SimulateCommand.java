@@ -2,16 +2,20 @@ package io.systole.tools.simulate;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
-import io.systole.tools.Command;
+import io.systole.admin.plan.SimulationResult;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
+import io.systole.tools.JsonOutput;
+import io.systole.tools.ReadingCommand;
 import java.nio.file.Path;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Option;
 import org.apache.commons.cli.Options;
 
 /** {@code systole simulate}: what {@code crm_simulate} does, and whole suites in one process. */
-public final class SimulateCommand implements Command {
+public final class SimulateCommand implements ReadingCommand<SimulationResult> {
+
+  private static final String WORDS = "systole simulate";
 
   @Override
   public Usage usage() {
@@ -41,11 +45,38 @@ public final class SimulateCommand implements Command {
   }
 
   @Override
+  public Class<SimulationResult> result() {
+    return SimulationResult.class;
+  }
+
+  @Override
+  public SimulationResult ask(Context context, CommandLine line) throws AdminException {
+    return new SimulateRun(context, line).ask(WORDS);
+  }
+
+  @Override
+  public void print(Context context, CommandLine line, SimulationResult result) {
+    new SimulateRun(context, line).print(result.complaints(), result.report());
+  }
+
+  @Override
+  public ExitCode exitCode(SimulationResult result) {
+    return SimulateRun.exitCode(result.end());
+  }
+
+  @Override
   public ExitCode run(Context context, CommandLine line) throws AdminException {
     context.noArguments(line);
     String suite = line.getOptionValue("suite");
+    if (suite == null && !line.hasOption("profile")) {
+      return ReadingCommand.super.run(context, line);
+    }
+    if (JsonOutput.isAsked(line)) {
+      throw AdminException.usage(
+          "--suite and --profile have no JSON output", "Leave --output-as=json out.");
+    }
     if (suite == null) {
-      return new SimulateRun(context, line).run("systole simulate");
+      return new SimulateRun(context, line).run(WORDS);
     }
     String out = line.getOptionValue("out");
     if (out == null) {

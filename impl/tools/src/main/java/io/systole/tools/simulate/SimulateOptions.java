@@ -12,6 +12,7 @@ import io.systole.scheduler.simulate.Presence;
 import io.systole.scheduler.simulate.Request;
 import io.systole.scheduler.simulate.SimulationException;
 import io.systole.tools.LongOptions;
+import io.systole.tools.OutputFormat;
 import java.util.OptionalLong;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Option;
@@ -104,7 +105,7 @@ final class SimulateOptions {
         line.hasOption("show-scores"),
         line.hasOption("show-utilization"),
         extras(line),
-        asXml(line) ? words : "",
+        OutputFormat.isXml(line) ? words : "",
         date.isEmpty() ? OptionalLong.empty() : OptionalLong.of(time(date)),
         date,
         CibSource.origin(line),
@@ -124,12 +125,11 @@ final class SimulateOptions {
     return extras.build();
   }
 
-  static boolean asXml(CommandLine line) throws AdminException {
+  static void checkFormat(CommandLine line) throws AdminException {
     String format = line.getOptionValue("output-as", "text");
     if (!format.equals("text") && !format.equals("xml")) {
       throw AdminException.usage("--output-as '" + format + "' is no format", "Give text or xml.");
     }
-    return format.equals("xml");
   }
 
   private static long time(String date) throws AdminException {

@@ -4,6 +4,7 @@ import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.access.CibAccess;
 import io.systole.admin.access.SavedCib;
+import io.systole.admin.plan.SimulationResult;
 import io.systole.posix.PrivateFiles;
 import io.systole.scheduler.Origin;
 import io.systole.scheduler.Plan;
@@ -14,9 +15,10 @@ import io.systole.tools.ExitCode;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import java.io.IOException;
-import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import org.apache.commons.cli.CommandLine;
 import org.jspecify.annotations.Nullable;
@@ -38,22 +40,56 @@ final class SimulateRun {
    * @param words the command line as it was given
    */
   ExitCode run(String words) throws AdminException {
-    long clock = System.currentTimeMillis() / 1000;
+    SimulateOptions.checkFormat(line);
     if (line.hasOption("profile")) {
-      return Profile.run(line, context.terminal(), clock);
+      return Profile.run(line, context.terminal(), Instant.now().getEpochSecond());
     }
-    Request request = SimulateOptions.request(line, words, clock);
+    Request request = SimulateOptions.request(line, words, Instant.now().getEpochSecond());
     Element cib = CibSource.of(context, line);
-    if (CibSource.origin(line) == Origin.SAVED || context.isOfFile()) {
-      Optional<String> refusal = SavedCib.refusal(cib);
-      if (refusal.isPresent()) {
-        context.terminal().err().println(refusal.get());
-        return ExitCode.CONFIGURATION;
-      }
+    Optional<String> refusal = refusal(cib);
+    if (refusal.isPresent()) {
+      context.terminal().err().println(refusal.get());
+      return ExitCode.CONFIGURATION;
     }
-    PrintStream err = context.terminal().err();
+    Simulation.Outcome outcome = simulate(cib, request);
+    print(outcome.complaints(), outcome.report());
+    return exitCode(outcome.end());
+  }
+
+  /** The same without printing. A CIB that cannot be used is a failure. */
+  SimulationResult ask(String words) throws AdminException {
+    Request request = SimulateOptions.request(line, words, Instant.now().getEpochSecond());
+    Element cib = CibSource.of(context, line);
+    Optional<String> refusal = refusal(cib);
+    if (refusal.isPresent()) {
+      throw new AdminException(Kind.CONFIGURATION, refusal.get(), "See systole verify.");
+    }
+    return SimulationResult.of(simulate(cib, request));
+  }
+
+  void print(List<String> complaints, String report) {
+    complaints.forEach(context.terminal().err()::println);
+    if (!hasReportFile()) {
+      context.terminal().out().print(report);
+    }
+  }
+
+  static ExitCode exitCode(Simulation.End end) {
+    return end == Simulation.End.DONE ? ExitCode.OK : ExitCode.ERROR;
+  }
+
+  private Optional<String> refusal(Element cib) throws AdminException {
+    return CibSource.origin(line) == Origin.SAVED || context.isOfFile()
+        ? SavedCib.refusal(cib)
+        : Optional.empty();
+  }
+
+  private boolean hasReportFile() {
+    return !line.getOptionValue("output-to", "-").equals("-");
+  }
+
+  private Simulation.Outcome simulate(Element cib, Request request) throws AdminException {
     Simulation.Outcome outcome = Simulation.run(cib, request);
-    outcome.complaints().forEach(err::println);
     save("save-input", Xml.writeBare(outcome.input()));
     Plan plan = outcome.plan();
     if (plan != null) {
@@ -61,12 +97,10 @@ final class SimulateRun {
       save("save-dotfile", outcome.dot(line.hasOption("all-actions")));
     }
     saveOutput(outcome.output());
-    if (line.hasOption("output-to") && !line.getOptionValue("output-to").equals("-")) {
+    if (hasReportFile()) {
       save("output-to", outcome.report());
-    } else {
-      context.terminal().out().print(outcome.report());
     }
-    return outcome.end() == Simulation.End.DONE ? ExitCode.OK : ExitCode.ERROR;
+    return outcome;
   }
 
   private void saveOutput(@Nullable Element output) throws AdminException {

@@ -4,14 +4,13 @@ import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.access.ClusterClient;
-import io.systole.admin.status.ClusterStatus;
-import io.systole.admin.status.FailingFencings;
-import io.systole.admin.status.WatchdogRefusals;
-import io.systole.node.config.NodeConfiguration.EngineType;
-import io.systole.tools.Command;
+import io.systole.admin.status.DaemonStatus;
+import io.systole.admin.status.StatusReport;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
+import io.systole.tools.JsonOutput;
 import io.systole.tools.OutputFormat;
+import io.systole.tools.ReadingCommand;
 import io.systole.tools.Terminal;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
@@ -24,7 +23,7 @@ import org.apache.commons.cli.Options;
 import org.jspecify.annotations.Nullable;
 
 /** {@code systole status}: what runs where. */
-public final class StatusCommand implements Command {
+public final class StatusCommand implements ReadingCommand<StatusReport> {
 
   @Override
   public Usage usage() {
@@ -47,55 +46,37 @@ public final class StatusCommand implements Command {
   }
 
   @Override
+  public Class<StatusReport> result() {
+    return StatusReport.class;
+  }
+
+  @Override
+  public StatusReport ask(Context context, CommandLine line) throws AdminException {
+    return StatusReport.of(context);
+  }
+
+  @Override
+  public void print(Context context, CommandLine line, StatusReport report) {
+    Terminal terminal = context.terminal();
+    if (OutputFormat.isXml(line)) {
+      var alerts = report.daemons().map(DaemonStatus::alerts).orElse(ImmutableList.of());
+      terminal.document(Xml.writeIndented(SummaryXml.of(report.cluster(), alerts)));
+    } else {
+      ReportText.lines(report, terminal, ZoneId.systemDefault()).forEach(terminal::line);
+    }
+  }
+
+  @Override
   public ExitCode run(Context context, CommandLine line) throws AdminException {
     context.noArguments(line);
-    boolean xml = OutputFormat.of(line) == OutputFormat.XML;
-    if (line.hasOption("watch")) {
-      if (xml) {
-        throw AdminException.usage("--watch shows text only", "Leave --output-as=xml out.");
-      }
-      return watch(context);
+    if (!line.hasOption("watch")) {
+      return ReadingCommand.super.run(context, line);
     }
-    Element cib = context.cib().query("");
-    ClusterStatus status = ClusterStatus.of(cib);
-    ImmutableList<Element> alerts =
-        context.redirection().isPresent()
-            ? ImmutableList.of()
-            : AlertResults.of(context.cluster(), cib);
-    Terminal terminal = context.terminal();
-    if (xml) {
-      terminal.document(Xml.writeIndented(SummaryXml.of(status, alerts)));
-    } else {
-      new SummaryText(terminal).lines(status).forEach(terminal::line);
-      if (context.redirection().isEmpty()) {
-        FailingFencings.of(context.cluster(), cib).forEach(terminal::line);
-        WatchdogRefusals.lines(context.cluster(), cib).forEach(terminal::line);
-      }
-      AlertResults.lines(alerts, terminal, ZoneId.systemDefault()).forEach(terminal::line);
-      strangers(context)
-          .forEach(
-              name -> terminal.line(name + " is not counted: it is no <member> in systole.xml"));
+    OutputFormat.check(this, line);
+    if (OutputFormat.isXml(line)) {
+      throw AdminException.usage("--watch shows text or JSON", "Leave --output-as=xml out.");
     }
-    return ExitCode.OK;
-  }
-
-  /**
-   * Returns the rejected nodes of the embedded engine. Corosync checks its own node list, and only
-   * root may ask.
-   */
-  private static ImmutableList<String> strangers(Context context) {
-    try {
-      return context.configuration().engine().type() == EngineType.JGROUPS
-          ? context.cluster().strangers()
-          : ImmutableList.of();
-    } catch (AdminException e) {
-      return ImmutableList.of();
-    }
-  }
-
-  /** Shows the status at each change, until the process is stopped. */
-  private static ExitCode watch(Context context) throws AdminException {
-    return watch(context, cib -> show(context.terminal(), cib));
+    return watch(context, cib -> show(context, line, StatusReport.of(cib)));
   }
 
   /** Draws a CIB. */
@@ -133,11 +114,16 @@ public final class StatusCommand implements Command {
     }
   }
 
-  /** Draws the whole status in the place of the last one. */
-  public static synchronized void show(Terminal terminal, Element cib) {
-    terminal.clear();
-    new SummaryText(terminal).lines(ClusterStatus.of(cib)).forEach(terminal::line);
-    terminal.line("");
+  /** Text takes the place of the last status. JSON is one more line. */
+  private synchronized void show(Context context, CommandLine line, StatusReport report) {
+    Terminal terminal = context.terminal();
+    if (JsonOutput.isAsked(line)) {
+      JsonOutput.print(terminal, usage().words(), report, ExitCode.OK);
+    } else {
+      terminal.clear();
+      print(context, line, report);
+      terminal.line("");
+    }
     terminal.out().flush();
   }
 }

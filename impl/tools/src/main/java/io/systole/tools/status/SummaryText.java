@@ -68,6 +68,9 @@ public final class SummaryText {
   }
 
   private String headline(ClusterStatus status) {
+    if (status.nodes().isEmpty()) {
+      return terminal.bold("no node has joined yet") + "; a cluster that starts needs some seconds";
+    }
     long online = status.nodes().values().stream().filter(Node::online).count();
     return terminal.bold(
             String.format(

@@ -6,6 +6,7 @@ import io.systole.admin.status.ClusterStatus.Condition;
 import io.systole.admin.status.ClusterStatus.Node;
 import io.systole.admin.status.ClusterStatus.Resource;
 import io.systole.admin.status.ClusterStatus.Role;
+import io.systole.admin.status.DaemonStatus.AlertResult;
 import io.systole.admin.status.FenceDeviceTest;
 import io.systole.xml.Element;
 import java.util.Map;
@@ -15,18 +16,15 @@ public final class SummaryXml {
 
   private SummaryXml() {}
 
-  /**
-   * The status with the last results of a node's alerts.
-   *
-   * @param alerts as the controller reports them
-   */
-  public static Element of(ClusterStatus status, ImmutableList<Element> alerts) {
+  /** The status with the last results of a node's alerts. */
+  public static Element of(ClusterStatus status, ImmutableList<AlertResult> alerts) {
     Element result = of(status);
     return alerts.isEmpty()
         ? result
         : result
             .withoutChildren(child -> child.is("status"))
-            .plus(AlertResults.xml(alerts))
+            .plus(
+                Element.of("alerts").withChildren(alerts.stream().map(SummaryXml::alert).toList()))
             .plus(result.child("status").orElseThrow());
   }
 
@@ -45,6 +43,15 @@ public final class SummaryXml {
         .child(failures(status))
         .child(deviceTests(status))
         .child(Element.of("status", "code", "0", "message", "OK"))
+        .build();
+  }
+
+  private static Element alert(AlertResult result) {
+    return Element.builder("alert")
+        .attributes("id", result.alert(), "recipient", result.recipient(), "kind", result.kind())
+        .attribute("finished", result.finished().getEpochSecond())
+        .attribute("status", result.status())
+        .attribute("reason", result.reason())
         .build();
   }
 

@@ -3,11 +3,12 @@ package io.systole.tools.verify;
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.verify.Verdict;
+import io.systole.admin.verify.Verdicts;
 import io.systole.cib.Finding;
-import io.systole.tools.Command;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
 import io.systole.tools.OutputFormat;
+import io.systole.tools.ReadingCommand;
 import io.systole.tools.Terminal;
 import io.systole.xml.Element;
 import java.util.List;
@@ -16,7 +17,7 @@ import org.apache.commons.cli.Option;
 import org.apache.commons.cli.Options;
 
 /** {@code systole verify}: whether configurations in files can be used. */
-public final class VerifyCommand implements Command {
+public final class VerifyCommand implements ReadingCommand<Verdicts> {
 
   private static final Option SCHEMA_ONLY =
       Option.builder()
@@ -42,37 +43,37 @@ public final class VerifyCommand implements Command {
   }
 
   @Override
-  public ExitCode run(Context context, CommandLine line) throws AdminException {
+  public Class<Verdicts> result() {
+    return Verdicts.class;
+  }
+
+  @Override
+  public Verdicts ask(Context context, CommandLine line) throws AdminException {
     List<String> files = line.getArgList();
     if (files.isEmpty()) {
       throw AdminException.usage("FILE is missing", "Name one or more files, or - for input.");
     }
-    boolean schemaOnly = line.hasOption("schema-only");
-    boolean failed = false;
-    return switch (OutputFormat.of(line)) {
-      case TEXT -> {
-        for (String file : files) {
-          Verdict verdict = Verdict.of(file, schemaOnly);
-          tell(verdict, context.terminal());
-          failed |= verdict.hasErrors();
-        }
-        yield failed ? ExitCode.CONFIGURATION : ExitCode.OK;
-      }
-      case XML -> {
-        Element.Builder result = Element.builder("verify");
-        for (String file : files) {
-          Verdict verdict = Verdict.of(file, schemaOnly);
-          result.child(xml(verdict));
-          failed |= verdict.hasErrors();
-        }
-        ExitCode code = failed ? ExitCode.CONFIGURATION : ExitCode.OK;
-        OutputFormat.print(context.terminal(), "verify", result.build(), code);
-        yield code;
-      }
-    };
+    return Verdicts.of(files, line.hasOption("schema-only"));
   }
 
-  private static void tell(Verdict verdict, Terminal terminal) {
+  @Override
+  public ExitCode exitCode(Verdicts verdicts) {
+    return verdicts.valid() ? ExitCode.OK : ExitCode.CONFIGURATION;
+  }
+
+  @Override
+  public void print(Context context, CommandLine line, Verdicts verdicts) {
+    if (OutputFormat.isXml(line)) {
+      Element all =
+          Element.of("verify")
+              .withChildren(verdicts.files().stream().map(VerifyCommand::xml).toList());
+      OutputFormat.print(context.terminal(), "verify", all, exitCode(verdicts));
+    } else {
+      verdicts.files().forEach(verdict -> text(verdict, context.terminal()));
+    }
+  }
+
+  private static void text(Verdict verdict, Terminal terminal) {
     for (Finding finding : verdict.findings()) {
       String place =
           finding.line() == 0
@@ -112,16 +113,16 @@ public final class VerifyCommand implements Command {
       file.attribute("schema", verdict.schema());
     }
     for (Finding finding : verdict.findings()) {
-      Element.Builder told =
+      Element.Builder element =
           Element.builder("finding").attribute("severity", finding.severity().word());
       if (finding.line() > 0) {
-        told.attribute("line", finding.line()).attribute("column", finding.column());
+        element.attribute("line", finding.line()).attribute("column", finding.column());
       }
-      told.attribute("where", finding.where()).attribute("reason", finding.reason());
+      element.attribute("where", finding.where()).attribute("reason", finding.reason());
       if (!finding.remedy().isEmpty()) {
-        told.attribute("remedy", finding.remedy());
+        element.attribute("remedy", finding.remedy());
       }
-      file.child(told.build());
+      file.child(element.build());
     }
     return file.build();
   }

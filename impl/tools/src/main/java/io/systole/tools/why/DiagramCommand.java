@@ -2,6 +2,7 @@ package io.systole.tools.why;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
+import io.systole.admin.access.SavedCib;
 import io.systole.admin.pictures.ClusterDiagram;
 import io.systole.admin.status.ResourceGraph;
 import io.systole.tools.Context;
@@ -48,7 +49,7 @@ public final class DiagramCommand implements ReadingCommand<ResourceGraph> {
             ? Optional.empty()
             : Optional.of(context.oneArgument(line, "RESOURCE"));
     Element cib = CibSource.named(context, line);
-    ResourceGraph graph = ResourceGraph.of(cib, Clocks.now(cib));
+    ResourceGraph graph = ResourceGraph.of(cib, SavedCib.now(cib));
     return resource.isPresent() ? graph.around(resource.get()) : graph;
   }
 

@@ -70,7 +70,7 @@ public final class PlanCommand implements ReadingCommand<PlanPreview> {
   public PlanPreview ask(Context context, CommandLine line) throws AdminException {
     context.noArguments(line);
     Element cib = CibSource.named(context, line);
-    long now = Clocks.now(cib);
+    long now = SavedCib.now(cib);
     Plan before = Plan.of(EffectiveCib.of(cib), now, CibSource.origin(line));
     String file = line.getOptionValue("with");
     Plan after =

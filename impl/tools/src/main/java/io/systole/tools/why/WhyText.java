@@ -2,15 +2,14 @@ package io.systole.tools.why;
 
 import com.google.common.base.Strings;
 import io.systole.admin.status.ClusterStatus.Failure;
+import io.systole.admin.why.Reasons;
+import io.systole.admin.why.ScoreTable;
 import io.systole.cib.values.Score;
-import io.systole.scheduler.preferences.Contribution;
-import io.systole.scheduler.state.Node;
-import io.systole.scheduler.why.Explanation;
 import io.systole.tools.Terminal;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
+import java.util.Optional;
 
 /** An explanation as text: the answer, the scores of each node, and what decided. */
 final class WhyText {
@@ -25,12 +24,8 @@ final class WhyText {
     this.terminal = terminal;
   }
 
-  /**
-   * Writes it.
-   *
-   * @param on the node that was asked about, or null for all
-   */
-  String write(Explanation explanation, List<Failure> failures, @Nullable Node on) {
+  String write(Reasons explanation) {
+    List<Failure> failures = explanation.failures();
     boolean first = true;
     for (String sentence : explanation.answer()) {
       line(first ? terminal.bold(sentence) : sentence);
@@ -45,7 +40,7 @@ final class WhyText {
           .distinct()
           .forEach(id -> line("Correct the cause, then run: systole resource cleanup " + id));
     }
-    explanation.tables().forEach(table -> table(table, on));
+    explanation.scores().forEach(table -> table(table, explanation.node()));
     if (!explanation.elements().isEmpty()) {
       line("");
       line(terminal.bold("What decided, in the configuration:"));
@@ -58,21 +53,21 @@ final class WhyText {
     text.append(words).append('\n');
   }
 
-  private void table(Explanation.Table table, @Nullable Node on) {
+  private void table(ScoreTable table, Optional<String> on) {
     line("");
     line(terminal.bold("Scores of " + table.resource() + ":"));
     int width = 0;
-    for (Explanation.Row row : table.rows()) {
+    for (ScoreTable.NodeScore row : table.nodes()) {
       width = Math.max(width, row.node().length());
     }
-    for (Explanation.Row row : table.rows()) {
-      if (on == null || row.chosen() || row.node().equals(on.name())) {
+    for (ScoreTable.NodeScore row : table.nodes()) {
+      if (on.isEmpty() || row.chosen() || row.node().equals(on.get())) {
         row(row, width);
       }
     }
   }
 
-  private void row(Explanation.Row row, int width) {
+  private void row(ScoreTable.NodeScore row, int width) {
     String total = row.allowed() ? Score.text(row.total()) : OUT;
     String remark = remark(row);
     String head =
@@ -80,20 +75,20 @@ final class WhyText {
             + Strings.padEnd(row.node(), width, ' ')
             + Strings.padStart(total, SCORE_WIDTH + 2, ' ');
     line(row.chosen() ? terminal.good(head + remark) : head + remark);
-    for (Contribution part : row.contributions()) {
+    for (ScoreTable.Part part : row.parts()) {
       String sign = part.score() > 0 ? "+" : "";
       String score = Strings.padStart(sign + Score.text(part.score()), SCORE_WIDTH + 2, ' ');
-      String element = part.element().isEmpty() ? "" : "  (" + part.element() + ")";
+      String element = part.element().map(id -> "  (" + id + ")").orElse("");
       line("  " + " ".repeat(width) + score + "  " + part.reason() + element);
     }
   }
 
-  private static String remark(Explanation.Row row) {
+  private static String remark(ScoreTable.NodeScore row) {
     if (row.chosen()) {
       return "  <- chosen";
     }
-    if (!row.condition().isEmpty()) {
-      return "  the node " + row.condition();
+    if (row.obstacle().isPresent()) {
+      return "  the node " + row.obstacle().get();
     }
     return row.allowed() ? "" : "  no location constraint allows it, as the cluster asks for";
   }

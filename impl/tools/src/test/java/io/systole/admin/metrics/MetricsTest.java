@@ -40,7 +40,7 @@ final class MetricsTest {
     assertHas("_node_attributes{name=\"note\",node=\"a\",value=\"a\\\"b\"} 1");
     assertHas("_nodes{node=\"b\",status=\"dc\",type=\"member\"} 1");
     assertHas("resource=\"web\",role=\"\"} -Inf");
-    assertFalse(out.toString().contains("swordfish"));
+    assertFalse(out.metrics().text().contains("swordfish"));
   }
 
   @Test
@@ -53,7 +53,7 @@ final class MetricsTest {
   }
 
   private void assertHas(String sample) {
-    assertTrue(out.toString().contains(sample + "\n"), out::toString);
+    assertTrue(out.metrics().text().contains(sample + "\n"), out::toString);
   }
 
   private static ClusterState state(String changes) throws XmlException {

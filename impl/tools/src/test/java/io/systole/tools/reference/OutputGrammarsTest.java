@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.status.ClusterStatus;
+import io.systole.admin.status.DaemonStatus.AlertResult;
 import io.systole.cib.Finding;
 import io.systole.cib.schema.MessageGrammars;
 import io.systole.tools.Invocation;
@@ -34,7 +35,7 @@ final class OutputGrammarsTest {
         Xml.parse(
             "<alert-result alert='a' recipient='r' kind='node' sequence='1' finished='1'"
                 + " status='failed' reason='none'><errors>x</errors></alert-result>");
-    assertAllowed("systole-status", SummaryXml.of(status, ImmutableList.of(alert)));
+    assertAllowed("systole-status", SummaryXml.of(status, ImmutableList.of(AlertResult.of(alert))));
   }
 
   @ParameterizedTest

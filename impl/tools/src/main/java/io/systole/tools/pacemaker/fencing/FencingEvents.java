@@ -1,8 +1,11 @@
 package io.systole.tools.pacemaker.fencing;
 
+import static io.systole.scheduler.display.FenceEvent.isPending;
+
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Lists;
 import io.systole.kernel.NodeName;
+import io.systole.scheduler.display.FenceEvent;
 import io.systole.tools.pacemaker.fencing.FencingOutput.Kind;
 import io.systole.xml.Element;
 import java.time.Instant;
@@ -96,10 +99,6 @@ final class FencingEvents {
         && !operation.attribute("action", "").equals("on");
   }
 
-  private static boolean isPending(Element operation) {
-    return operation.attribute("status", "").equals("pending");
-  }
-
   private void show(List<Element> shown) {
     if (output.xml()) {
       output.content(
@@ -111,32 +110,13 @@ final class FencingEvents {
   }
 
   private static Element xml(Element operation) {
-    String status = operation.attribute("status", "");
-    Element.Builder event =
-        Element.builder("fence_event")
-            .attribute("action", operation.attribute("action", ""))
-            .attribute("target", operation.attribute("target", ""))
-            .attribute("client", operation.attribute("client", ""))
-            .attribute("origin", operation.attribute("client-node", ""))
-            .attribute("status", status.equals("ok") ? "success" : status);
-    operation
-        .attribute("reason")
-        .filter(reason -> !reason.isEmpty())
-        .ifPresent(reason -> event.attribute("exit-reason", reason));
-    if (isPending(operation)) {
-      event.attribute("extended-status", status);
-    }
-    event.attribute("delegate", operation.attribute("executor"));
-    if (operation.has("finished")) {
-      event.attribute("completed", moment(operation, "finished"));
-    }
-    return event.build();
+    return FenceEvent.xml(operation, "pending", moment(operation, "finished"));
   }
 
   private static String text(Element operation) {
     String status = operation.attribute("status", "");
     String reason = operation.attribute("reason", "");
-    StringBuilder text = new StringBuilder(action(operation.attribute("action", "")));
+    StringBuilder text = new StringBuilder(FenceEvent.action(operation));
     text.append(" of ").append(operation.attribute("target", "")).append(' ');
     text.append(status.equals("ok") ? "successful" : status);
     if (!reason.isEmpty()) {
@@ -152,14 +132,6 @@ final class FencingEvents {
       text.append(", completed='").append(moment(operation, "finished")).append('\'');
     }
     return text.toString();
-  }
-
-  private static String action(String word) {
-    return switch (word) {
-      case "off" -> "turning off";
-      case "on" -> "unfencing";
-      default -> word;
-    };
   }
 
   private static String moment(Element operation, String attribute) {

@@ -1,0 +1,5 @@
+/** The options that a configuration may set. */
+@NullMarked
+package io.systole.admin.options;
+
+import org.jspecify.annotations.NullMarked;

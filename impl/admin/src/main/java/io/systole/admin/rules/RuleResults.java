@@ -1,0 +1,46 @@
+package io.systole.admin.rules;
+
+import com.google.common.collect.ImmutableList;
+import io.systole.admin.AdminException;
+import io.systole.cib.rules.Explanation;
+import io.systole.scheduler.state.Node;
+import io.systole.xml.Element;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Whether some rules hold, and why. */
+public record RuleResults(ImmutableList<Result> results) {
+
+  /**
+   * One rule, on one node if it asks about nodes.
+   *
+   * @param rule its id
+   */
+  public record Result(String rule, Optional<String> node, Explanation explanation) {}
+
+  /**
+   * Evaluates rules.
+   *
+   * @param ids none for all rules
+   */
+  public static RuleResults of(RuleCheck check, List<String> ids, RuleCheck.Asked asked)
+      throws AdminException {
+    List<Element> rules = new ArrayList<>(ids.isEmpty() ? check.rules() : List.of());
+    for (String id : ids) {
+      rules.add(
+          check
+              .rule(id)
+              .orElseThrow(() ->
+                  AdminException.noSuch(
+                      "rule", id, check.rules().stream().map(Element::id).toList())));
+    }
+    ImmutableList.Builder<Result> results = ImmutableList.builder();
+    for (Element rule : rules) {
+      for (RuleCheck.Answer answer : check.answers(rule, asked)) {
+        results.add(new Result(rule.id(), answer.node().map(Node::name), answer.explanation()));
+      }
+    }
+    return new RuleResults(results.build());
+  }
+}

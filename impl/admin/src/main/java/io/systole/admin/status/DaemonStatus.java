@@ -1,0 +1,134 @@
+package io.systole.admin.status;
+
+import static com.google.common.collect.ImmutableList.toImmutableList;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.primitives.Longs;
+import io.systole.admin.AdminException;
+import io.systole.admin.Session;
+import io.systole.admin.access.ClusterClient;
+import io.systole.node.config.NodeConfiguration.EngineType;
+import io.systole.scheduler.state.ClusterState;
+import io.systole.scheduler.state.Node;
+import io.systole.xml.Element;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The part of the status that is not in the CIB. The daemons of one node report it.
+ *
+ * @param alerts the last results of this node, by alert and recipient
+ * @param strangers nodes that the embedded engine has rejected
+ * @param unanswered a sentence for each question about fencing that got no answer
+ */
+public record DaemonStatus(
+    ImmutableList<FailingFencing> failingFencings,
+    ImmutableList<WatchdogRefusal> watchdogRefusals,
+    ImmutableList<AlertResult> alerts,
+    ImmutableList<String> strangers,
+    ImmutableList<String> unanswered) {
+
+  /**
+   * Why the cluster does not rely on the watchdogs of some nodes.
+   *
+   * @param targets the names of the nodes
+   */
+  public record WatchdogRefusal(String targets, String reason, String remedy) {}
+
+  /**
+   * The last call of an alert agent for one recipient.
+   *
+   * @param kind of the event, such as {@code node}
+   * @param status {@code ok}, or how it failed
+   */
+  public record AlertResult(
+      String alert,
+      String recipient,
+      String kind,
+      Instant finished,
+      String status,
+      Optional<String> reason) {
+
+    /** Reads a result as the controller reports it. */
+    public static AlertResult of(Element result) {
+      return new AlertResult(
+          result.attribute("alert", ""),
+          result.attribute("recipient", ""),
+          result.attribute("kind", ""),
+          Instant.ofEpochSecond(result.attribute("finished").map(Longs::tryParse).orElse(0L)),
+          result.attribute("status", ""),
+          result.attribute("reason"));
+    }
+  }
+
+  /** Asks a daemon only if the CIB shows that it can have something to report. */
+  static DaemonStatus of(Session session, ClusterState cluster) throws AdminException {
+    ClusterClient client = session.cluster();
+    ImmutableList.Builder<String> unanswered = ImmutableList.builder();
+    ImmutableList<FailingFencing> fencings = ImmutableList.of();
+    try {
+      fencings = failingFencings(client, cluster);
+    } catch (AdminException e) {
+      unanswered.add("The fencing history can't be read: " + e.getMessage());
+    }
+    ImmutableList.Builder<WatchdogRefusal> refusals = ImmutableList.builder();
+    try {
+      for (Element one : WatchdogRefusals.of(client, cluster)) {
+        refusals.add(
+            new WatchdogRefusal(
+                one.attribute("targets", ""),
+                one.attribute("reason", ""),
+                one.attribute("remedy", "")));
+      }
+    } catch (AdminException e) {
+      unanswered.add("The state of watchdog fencing can't be read: " + e.getMessage());
+    }
+    return new DaemonStatus(
+        fencings,
+        refusals.build(),
+        alerts(client, cluster.cib()),
+        strangers(session, client),
+        unanswered.build());
+  }
+
+  private static ImmutableList<FailingFencing> failingFencings(
+      ClusterClient client, ClusterState cluster) throws AdminException {
+    List<String> unclean = cluster.nodes().stream().filter(Node::unclean).map(Node::name).toList();
+    if (unclean.isEmpty()) {
+      return ImmutableList.of();
+    }
+    FenceHistory history = FenceHistory.of(client);
+    return unclean.stream()
+        .flatMap(node -> FailingFencing.of(node, history).stream())
+        .collect(toImmutableList());
+  }
+
+  private static ImmutableList<AlertResult> alerts(ClusterClient client, Element cib) {
+    if (cib.at("configuration", "alerts", "alert").isEmpty()) {
+      return ImmutableList.of();
+    }
+    try {
+      return client.alertResults().children().stream()
+          .map(AlertResult::of)
+          .sorted(Comparator.comparing(AlertResult::alert).thenComparing(AlertResult::recipient))
+          .collect(toImmutableList());
+    } catch (AdminException e) {
+      // The rest of the status is known, and shows whether the node takes part.
+      return ImmutableList.of();
+    }
+  }
+
+  /** Corosync checks its own node list. */
+  private static ImmutableList<String> strangers(Session session, ClusterClient client) {
+    try {
+      return session.configuration().engine().type() == EngineType.JGROUPS
+          ? client.strangers()
+          : ImmutableList.of();
+    } catch (AdminException e) {
+      // Only root may ask the engine.
+      return ImmutableList.of();
+    }
+  }
+}

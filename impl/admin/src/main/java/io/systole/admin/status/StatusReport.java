@@ -1,0 +1,97 @@
+package io.systole.admin.status;
+
+import static com.google.common.collect.ImmutableList.toImmutableList;
+
+import com.google.common.collect.ImmutableList;
+import io.systole.admin.AdminException;
+import io.systole.admin.Session;
+import io.systole.cib.configuration.PendingRevert;
+import io.systole.scheduler.state.ClusterState;
+import io.systole.scheduler.state.FailureHistory;
+import io.systole.scheduler.state.Node;
+import io.systole.scheduler.state.Resource;
+import io.systole.xml.Element;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The status of a cluster with all that restricts it or needs a person.
+ *
+ * @param bans the location constraints that give a negative score now
+ * @param tickets those that are known and those that constraints ask for, by name
+ * @param daemons empty if the CIB is not that of this node's running cluster
+ */
+public record StatusReport(
+    ClusterStatus cluster,
+    ImmutableList<FailCount> failCounts,
+    ImmutableList<ResourceGraph.Location> bans,
+    ImmutableList<ClusterState.Ticket> tickets,
+    Optional<Revert> pendingRevert,
+    Optional<DaemonStatus> daemons) {
+
+  /**
+   * How often a resource has failed on a node since its last cleanup.
+   *
+   * @param count 1000000 stands for INFINITY
+   * @param threshold the count at which the resource leaves the node; 0 for never
+   */
+  public record FailCount(
+      String resource, String node, int count, int threshold, Optional<Instant> lastFailure) {}
+
+  /** The cluster undoes the last change at the deadline, unless these services run then. */
+  public record Revert(Instant deadline, ImmutableList<String> services) {}
+
+  /** Asks for the CIB of the session, and the daemons if it is theirs. */
+  public static StatusReport of(Session session) throws AdminException {
+    StatusSummary summary =
+        new StatusSummary(session.cib().query(""), Instant.now().getEpochSecond());
+    return of(
+        summary,
+        session.redirection().isPresent()
+            ? Optional.empty()
+            : Optional.of(DaemonStatus.of(session, summary.cluster())));
+  }
+
+  /** The status as far as a CIB has it. */
+  public static StatusReport of(Element cib) {
+    return of(new StatusSummary(cib, Instant.now().getEpochSecond()), Optional.empty());
+  }
+
+  private static StatusReport of(StatusSummary summary, Optional<DaemonStatus> daemons) {
+    ClusterState cluster = summary.cluster();
+    return new StatusReport(
+        summary.read(),
+        failCounts(cluster),
+        ResourceGraph.Location.all(cluster).stream()
+            .filter(one -> one.score() < 0)
+            .collect(toImmutableList()),
+        cluster.knownTickets(),
+        PendingRevert.of(cluster.cib())
+            .map(one -> new Revert(Instant.ofEpochSecond(one.deadline()), one.services())),
+        daemons);
+  }
+
+  private static ImmutableList<FailCount> failCounts(ClusterState cluster) {
+    FailureHistory history = cluster.failCounts();
+    Map<List<String>, FailCount> counts = new LinkedHashMap<>();
+    for (Node node : cluster.nodes().stream().filter(history::anyOn).toList()) {
+      for (Resource resource : cluster.resources()) {
+        int count = resource.isPrimitive() ? history.remembered(resource, node) : 0;
+        if (count > 0) {
+          String name = StatusSummary.name(resource);
+          Optional<Instant> last =
+              Optional.of(history.last(resource, node))
+                  .filter(time -> time > 0)
+                  .map(Instant::ofEpochSecond);
+          counts.putIfAbsent(
+              List.of(name, node.name()),
+              new FailCount(name, node.name(), count, resource.migrationThreshold(), last));
+        }
+      }
+    }
+    return ImmutableList.copyOf(counts.values());
+  }
+}

@@ -1,0 +1,104 @@
+package io.systole.admin.why;
+
+import static com.google.common.collect.ImmutableList.toImmutableList;
+
+import com.google.common.collect.ImmutableList;
+import io.systole.admin.AdminException;
+import io.systole.admin.plan.Step;
+import io.systole.admin.status.ClusterStatus.Failure;
+import io.systole.scheduler.Plan;
+import io.systole.scheduler.state.Node;
+import io.systole.scheduler.state.Resource;
+import io.systole.scheduler.why.Explanation;
+import io.systole.scheduler.why.Why;
+import io.systole.xml.Element;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Why a resource is where it is, or why a node is treated as it is.
+ *
+ * @param resource empty if the question is about a node
+ * @param node the node that the question names
+ * @param answer one sentence each, the most important first
+ * @param steps the planned steps of the resource, or those on the node
+ * @param scores one table for each primitive of the resource
+ * @param elements the elements of the configuration that decided
+ */
+public record Reasons(
+    Optional<String> resource,
+    Optional<String> node,
+    ImmutableList<String> answer,
+    ImmutableList<Step> steps,
+    ImmutableList<Failure> failures,
+    ImmutableList<ScoreTable> scores,
+    ImmutableList<Element> elements) {
+
+  /**
+   * Answers from a plan that {@link Plan#explained} has made.
+   *
+   * @param name of a resource, or else of a node
+   * @param onNode the node on which the resource is expected
+   */
+  public static Reasons of(Plan plan, String name, Optional<String> onNode) throws AdminException {
+    Node on = onNode.isPresent() ? node(plan, onNode.get()) : null;
+    Resource resource = Why.find(plan, name);
+    Explanation explanation = explain(plan, name, resource, on);
+    return new Reasons(
+        Optional.ofNullable(resource).map(Resource::id),
+        resource == null ? Optional.of(name) : Optional.ofNullable(on).map(Node::name),
+        explanation.answer(),
+        Step.of(plan).stream()
+            .filter(step ->
+                resource == null
+                    ? isOn(step, name)
+                    : isPart(plan.cluster().resource(step.resource()), resource))
+            .collect(toImmutableList()),
+        plan.cluster().failedOperations().stream()
+            .filter(failed ->
+                resource == null
+                    ? failed.node().name().equals(name)
+                    : isPart(failed.resource(), resource))
+            .filter(failed -> on == null || failed.node().equals(on))
+            .map(Failure::of)
+            .collect(toImmutableList()),
+        explanation.tables().stream().map(ScoreTable::of).collect(toImmutableList()),
+        explanation.elements());
+  }
+
+  private static boolean isOn(Step step, String node) {
+    return step.from().equals(Optional.of(node)) || step.to().equals(Optional.of(node));
+  }
+
+  /** The instances of an anonymous clone count as one resource. */
+  private static boolean isPart(@Nullable Resource one, Resource asked) {
+    return one != null && (one.isWithin(asked) || one.configId().equals(asked.configId()));
+  }
+
+  private static Explanation explain(
+      Plan plan, String name, @Nullable Resource resource, @Nullable Node on)
+      throws AdminException {
+    if (resource != null) {
+      return Why.of(plan, resource, on);
+    }
+    Node node = plan.cluster().node(name);
+    if (node == null) {
+      List<String> known = new ArrayList<>();
+      plan.cluster().resources().forEach(r -> known.add(r.id()));
+      plan.cluster().nodes().forEach(n -> known.add(n.name()));
+      throw AdminException.noSuch("resource or node", name, known);
+    }
+    return Why.ofNode(plan, node);
+  }
+
+  private static Node node(Plan plan, String name) throws AdminException {
+    Node node = plan.cluster().node(name);
+    if (node == null) {
+      List<String> known = plan.cluster().nodes().stream().map(Node::name).toList();
+      throw AdminException.noSuch("node", name, known);
+    }
+    return node;
+  }
+}

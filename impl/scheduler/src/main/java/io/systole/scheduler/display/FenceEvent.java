@@ -1,0 +1,50 @@
+package io.systole.scheduler.display;
+
+import io.systole.xml.Element;
+
+/** One {@code <fenced>} element of the fencer in the forms of Pacemaker's tools. */
+public final class FenceEvent {
+
+  private FenceEvent() {}
+
+  /** An action as it stands in a sentence. */
+  public static String action(Element operation) {
+    String word = operation.attribute("action", "");
+    return switch (word) {
+      case "off" -> "turning off";
+      case "on" -> "unfencing";
+      default -> word;
+    };
+  }
+
+  public static boolean hasFailed(Element operation) {
+    return operation.attribute("status", "").equals("failed");
+  }
+
+  public static boolean isPending(Element operation) {
+    return !hasFailed(operation) && !operation.attribute("status", "").equals("ok");
+  }
+
+  /**
+   * The element {@code <fence_event>}. The tools differ in the two arguments.
+   *
+   * @param extendedStatus written for a pending operation
+   * @param completed the time of the end, written for all others
+   */
+  public static Element xml(Element operation, String extendedStatus, String completed) {
+    Element.Builder xml =
+        Element.builder("fence_event")
+            .attribute("action", operation.attribute("action", ""))
+            .attribute("target", operation.attribute("target", ""))
+            .attribute("client", operation.attribute("client", ""))
+            .attribute("origin", operation.attribute("client-node", ""));
+    if (isPending(operation)) {
+      return xml.attributes("status", "pending", "extended-status", extendedStatus).build();
+    }
+    return xml.attribute("status", hasFailed(operation) ? "failed" : "success")
+        .attribute("exit-reason", operation.attribute("reason").filter(r -> !r.isEmpty()))
+        .attribute("delegate", operation.attribute("executor"))
+        .attribute("completed", completed)
+        .build();
+  }
+}

@@ -1,0 +1,142 @@
+package io.systole.tools.status;
+
+import com.google.common.base.Strings;
+import io.systole.admin.status.DaemonStatus;
+import io.systole.admin.status.FailingFencing;
+import io.systole.admin.status.ResourceGraph;
+import io.systole.admin.status.StatusReport;
+import io.systole.cib.values.Score;
+import io.systole.kernel.PlainText;
+import io.systole.scheduler.state.ClusterState;
+import io.systole.tools.Terminal;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+
+/** The status for people, followed by each further section that has something to report. */
+final class ReportText {
+
+  private static final int NAME_WIDTH = 24;
+
+  private static final DateTimeFormatter TIME =
+      DateTimeFormatter.ofPattern("uuuu-MM-dd 'at' HH:mm:ss", Locale.ROOT);
+
+  private final Terminal terminal;
+  private final ZoneId zone;
+  private final List<String> lines = new ArrayList<>();
+
+  private ReportText(Terminal terminal, ZoneId zone) {
+    this.terminal = terminal;
+    this.zone = zone;
+  }
+
+  static List<String> lines(StatusReport report, Terminal terminal, ZoneId zone) {
+    ReportText text = new ReportText(terminal, zone);
+    text.lines.addAll(new SummaryText(terminal, zone).lines(report.cluster()));
+    text.section("Fail counts", report.failCounts().stream().map(text::failCount));
+    // Other bans are part of the design of the cluster. These are easily forgotten.
+    text.section(
+        "Bans by hand",
+        report.bans().stream()
+            .filter(ban -> ban.constraint().startsWith("cli-ban-"))
+            .map(ReportText::ban));
+    text.section("Tickets", report.tickets().stream().map(ReportText::ticket));
+    report.pendingRevert().ifPresent(text::revert);
+    report.daemons().ifPresent(text::daemons);
+    return text.lines;
+  }
+
+  private void section(String title, Stream<String> entries) {
+    List<String> all = entries.map(entry -> "  " + entry).toList();
+    if (!all.isEmpty()) {
+      add("", terminal.bold(title));
+      lines.addAll(all);
+    }
+  }
+
+  private String failCount(StatusReport.FailCount one) {
+    boolean limited = one.threshold() > 0 && one.threshold() < Score.INFINITY;
+    return name(one.resource())
+        + Score.text(one.count())
+        + (limited ? " of " + one.threshold() : "")
+        + " on "
+        + one.node()
+        + one.lastFailure().map(time -> ", last on " + time(time)).orElse("");
+  }
+
+  private static String ban(ResourceGraph.Location ban) {
+    return name(ban.resource())
+        + (ban.promoted() ? "not promoted on " : "not on ")
+        + ban.node()
+        + "; undo with: systole resource clear "
+        + ban.resource();
+  }
+
+  private static String ticket(ClusterState.Ticket ticket) {
+    return name(ticket.id())
+        + (ticket.granted() ? "granted" : "revoked")
+        + (ticket.standby() ? ", standby" : "");
+  }
+
+  private void revert(StatusReport.Revert revert) {
+    add(
+        "",
+        terminal.bold("Pending revert"),
+        "  The cluster undoes the applied change on "
+            + time(revert.deadline())
+            + ", unless these run then: "
+            + String.join(", ", revert.services()));
+  }
+
+  private void daemons(DaemonStatus daemons) {
+    for (FailingFencing one : daemons.failingFencings()) {
+      String times = one.attempts() == 1 ? "once" : one.attempts() + " times";
+      add(
+          "",
+          "Fencing of "
+              + one.node()
+              + " has failed "
+              + times
+              + ". The cluster tries again at growing intervals.",
+          "  last reason: " + PlainText.line(one.lastReason()),
+          "  Repair its device, or switch it off and run: stonith_admin --confirm " + one.node());
+    }
+    for (DaemonStatus.WatchdogRefusal one : daemons.watchdogRefusals()) {
+      add(
+          "",
+          PlainText.line(one.targets() + ": " + one.reason()),
+          "  " + PlainText.line(one.remedy()));
+    }
+    daemons.unanswered().forEach(problem -> add("", problem));
+    section("Last alerts of this node", daemons.alerts().stream().map(this::alert));
+    daemons
+        .strangers()
+        .forEach(name -> add(name + " is not counted: it is no <member> in systole.xml"));
+  }
+
+  private String alert(DaemonStatus.AlertResult result) {
+    boolean ok = result.status().equals("ok");
+    return name(result.alert())
+        + (ok ? terminal.good("ok") : terminal.bad("failed"))
+        + (result.recipient().isEmpty() ? "" : " to " + result.recipient())
+        + " on "
+        + time(result.finished())
+        + (ok ? "" : ": " + result.reason().orElse(""));
+  }
+
+  private static String name(String name) {
+    return Strings.padEnd(name + " ", NAME_WIDTH, ' ');
+  }
+
+  private String time(Instant time) {
+    return TIME.withZone(zone).format(time);
+  }
+
+  private void add(String... more) {
+    lines.addAll(List.of(more));
+  }
+}
