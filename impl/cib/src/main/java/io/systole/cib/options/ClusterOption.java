@@ -14,20 +14,21 @@ public enum ClusterOption implements CibOption {
   CLUSTER_NAME(
       text("cluster-name", "")
           .means(
-              "A name for the cluster. Rules see it as the node attribute #cluster-name, and agents"
-                  + " that have to tell clusters apart use it.")),
+              "The name of the cluster. Rules see it as the node attribute #cluster-name."
+                  + " Some agents use it to distinguish clusters.")),
   DC_VERSION(
       text("dc-version", "")
-          .means("The version that the coordinator runs, for people. The cluster sets it.")),
+          .means("The software version of the DC, for information. The cluster sets it.")),
   CLUSTER_INFRASTRUCTURE(
       text("cluster-infrastructure", "corosync")
           .means(
-              "The engine that carries the cluster's messages, for people. The cluster sets it.")),
+              "The engine that carries the cluster's messages, for information. The cluster"
+                  + " sets it.")),
   HAVE_WATCHDOG(
       flag("have-watchdog", false)
           .means(
-              "Whether nodes have a watchdog that an SBD daemon feeds. The cluster writes it; what"
-                  + " is set by hand is overwritten.")),
+              "Whether nodes have a watchdog that an SBD daemon feeds. The cluster sets it,"
+                  + " and overwrites a value set by hand.")),
   LAST_LRM_REFRESH(
       text("last-lrm-refresh", "")
           .adviseAgainst()
@@ -35,27 +36,28 @@ public enum ClusterOption implements CibOption {
   NO_QUORUM_POLICY(
       choice("no-quorum-policy", "stop", "stop", "freeze", "ignore", "demote", "fence", "suicide")
           .means(
-              "What a part of the cluster without quorum does: stop all its resources; freeze,"
-                  + " which lets run what runs and starts nothing new; ignore, as if it had quorum;"
-                  + " demote, which demotes what is promoted and stops the rest; fence, which"
-                  + " fences the nodes of the part, its own included. suicide is the older word for"
-                  + " fence.")),
+              "The reaction of a partition without quorum. stop stops all its resources."
+                  + " freeze keeps running resources and starts no others. ignore acts as if it"
+                  + " had quorum. demote demotes promoted resources and stops the others. fence"
+                  + " fences all nodes of the partition. suicide is the older name of fence.")),
   SHUTDOWN_LOCK(
       flag("shutdown-lock", false)
           .since("2.0.4")
           .means(
-              "Whether resources of a node that is shut down in order stay stopped until it is"
-                  + " back, and are not started elsewhere.")),
+              "Whether the resources of a node that is shut down in order stay stopped"
+                  + " until it returns, instead of starting elsewhere.")),
   SHUTDOWN_LOCK_LIMIT(
       time("shutdown-lock-limit", "0")
           .since("2.0.4")
-          .means("How long such a resource waits for its node at most; 0 is without end.")),
+          .means(
+              "The longest time that a resource waits for its node under shutdown-lock; 0"
+                  + " means no limit.")),
   ENABLE_ACL(
       flag("enable-acl", false)
           .since("1.1.5")
           .means(
-              "Whether the access control lists of the section acls hold. root and hacluster may do"
-                  + " all in any case.")),
+              "Whether the access control lists in the section acls apply. They never"
+                  + " restrict root and hacluster.")),
   SYMMETRIC_CLUSTER(
       flag("symmetric-cluster", true)
           .means(
@@ -64,8 +66,8 @@ public enum ClusterOption implements CibOption {
   MAINTENANCE_MODE(
       flag("maintenance-mode", false)
           .means(
-              "Whether the cluster keeps its hands off all resources: none is started, stopped or"
-                  + " monitored.")),
+              "Whether the cluster stops managing all resources: it starts, stops and"
+                  + " monitors none.")),
   TIME_ZONE(
       zone("time-zone", "UTC")
           .since("Systole 1.0")
@@ -75,42 +77,42 @@ public enum ClusterOption implements CibOption {
   START_FAILURE_IS_FATAL(
       flag("start-failure-is-fatal", true)
           .means(
-              "Whether one failed start keeps the resource from the node. If not, failures are"
-                  + " counted up to migration-threshold.")),
+              "Whether one failed start bans the resource from the node. If not, failures"
+                  + " count towards migration-threshold.")),
   ENABLE_STARTUP_PROBES(
       flag("enable-startup-probes", true)
           .adviseAgainst()
           .means(
-              "Whether a node that joins is asked which resources run on it already. Without this"
-                  + " one may run twice.")),
+              "Whether a joining node is probed for resources that already run there."
+                  + " Without probes a resource may run twice.")),
   FENCE_REMOTE_WITHOUT_QUORUM(
       flag("fence-remote-without-quorum", false)
           .since("3.0.0")
           .notObeyed()
           .means(
-              "Whether a part without quorum may fence the remote nodes that it has, though they"
-                  + " could be brought back in another way.")),
+              "Whether a partition without quorum may fence its remote nodes, even if they"
+                  + " could be recovered in another way.")),
   FENCING_ENABLED(
       flag("fencing-enabled", true)
           .older("stonith-enabled")
           .means(
-              "Whether nodes that are lost or that fail to stop a resource are fenced. Without"
-                  + " fencing no data are safe that two nodes can write.")),
+              "Whether nodes that are lost or fail to stop a resource are fenced. Without"
+                  + " fencing, two nodes may corrupt shared data.")),
   FENCING_ACTION(
       choice("fencing-action", "reboot", "reboot", "off", "poweroff")
           .older("stonith-action")
-          .means("What is done to a node that is fenced. poweroff is the older word for off.")),
+          .means("The action that fences a node. poweroff is the older name of off.")),
   FENCING_TIMEOUT(
       time("fencing-timeout", "60s")
           .older("stonith-timeout")
-          .means("How long a fence device may take for its action, unless it says otherwise.")),
+          .means("The timeout of a fence device's action, unless the device has its own.")),
   FENCING_REACTION(
       choice("fencing-reaction", "stop", "stop", "panic")
           .older("fence-reaction")
           .since("2.0.3")
           .means(
-              "What a node does that learns that it was fenced and yet is alive: stop its resources"
-                  + " and its cluster software at once, or panic, which restarts the machine at"
+              "The reaction of a running node that learns that it was fenced. stop ends its"
+                  + " resources and its cluster software at once. panic restarts the machine at"
                   + " once.")),
   FENCING_WATCHDOG_TIMEOUT(
       time("fencing-watchdog-timeout", "0")
@@ -118,25 +120,25 @@ public enum ClusterOption implements CibOption {
           .orElse("-1")
           .since("1.1.12")
           .means(
-              "How long a lost node is given until its watchdog has surely restarted it, where"
-                  + " fencing is left to watchdogs: at least twice the time after which they do so."
-                  + " A node may need longer, and is then given that time."
-                  + " 0 is not to trust in watchdogs; -1 is twice that time.")),
+              "How long the cluster waits until the watchdog of a lost node has certainly"
+                  + " reset it. It must be at least twice the watchdog's timeout; a node that"
+                  + " needs longer gets that time. 0 disables fencing by watchdog; -1 means twice"
+                  + " the watchdog's timeout.")),
   FENCING_MAX_ATTEMPTS(
       number("fencing-max-attempts", 10)
           .older("stonith-max-attempts")
           .atLeast(1)
           .since("1.1.17")
           .means(
-              "After so many failed fencings of one node in a row, the pause before the next"
-                  + " attempt grows to 5 minutes instead of 1 minute.")),
+              "After this many failed fencings of one node in a row, the pause before the"
+                  + " next attempt grows to 5 minutes instead of 1 minute.")),
   FENCING_HOLD_LIMIT(
       number("fencing-hold-limit", 3)
           .since("Systole 1.0")
           .means(
-              "How often the cluster has to fence a node within fencing-hold-period until the node"
-                  + " is held back: it joins in standby, and runs only what no other node can,"
-                  + " until an administrator releases it (systole node unstandby NODE). 0"
+              "A node that the cluster fences this often within fencing-hold-period is held"
+                  + " back. It joins in standby, and runs only resources that no other node can"
+                  + " run, until an administrator releases it (systole node unstandby NODE). 0"
                   + " holds no node back.")),
   FENCING_HOLD_PERIOD(
       time("fencing-hold-period", "10min")
@@ -150,32 +152,34 @@ public enum ClusterOption implements CibOption {
   STARTUP_FENCING(
       flag("startup-fencing", true)
           .means(
-              "Whether nodes that were never seen since the cluster started are fenced. Without"
-                  + " this one of them may run resources that are started here too.")),
+              "Whether nodes that were not seen since the cluster started are fenced."
+                  + " Without this, a resource may run both on such a node and on another.")),
   PRIORITY_FENCING_DELAY(
       time("priority-fencing-delay", "0")
           .since("2.0.4")
           .means(
-              "How much later the node is fenced whose resources have the greater priority, so"
-                  + " that it wins where two nodes would fence each other. A majority does not"
-                  + " wait. Twice the longest delay of the devices is a good value.")),
+              "Delays the fencing of the node whose resources have the higher priority, so"
+                  + " that it wins if two nodes fence each other. A majority does not wait. Twice"
+                  + " the longest delay of the devices is a good value.")),
   NODE_PENDING_TIMEOUT(
       time("node-pending-timeout", "0")
           .since("2.1.7")
           .means(
-              "How long a node that the engine knows may take until its controller has joined; then"
-                  + " it is fenced. 0 is without end.")),
+              "A node that the engine sees is fenced if its controller has not joined"
+                  + " within this time; 0 means no limit.")),
   CLUSTER_DELAY(
       time("cluster-delay", "60s")
-          .means("How long a message may take round the cluster, on top of an action's timeout.")),
+          .means(
+              "The time for messages between nodes, which is added to each action's"
+                  + " timeout.")),
   DC_DEADTIME(
       time("dc-deadtime", "20s")
-          .means("How long a node that starts waits for others before it elects a coordinator.")),
+          .means("How long a starting node waits for other nodes before it elects a DC.")),
   CLUSTER_RECHECK_INTERVAL(
       time("cluster-recheck-interval", "15min")
           .means(
-              "How often the cluster looks at its state again though nothing has changed, so that"
-                  + " rules about times and expired failures have effect. 0 is never.")),
+              "How often the cluster plans again without a change, so that time rules and"
+                  + " expired failures take effect; 0 means never.")),
   ELECTION_TIMEOUT(
       time("election-timeout", "2min")
           .notObeyed()
@@ -183,8 +187,8 @@ public enum ClusterOption implements CibOption {
   SHUTDOWN_ESCALATION(
       time("shutdown-escalation", "20min")
           .means(
-              "How long a node that shuts down waits for its resources to be stopped; then it goes"
-                  + " without.")),
+              "How long a node that shuts down waits for its resources to stop. After that"
+                  + " it leaves anyway.")),
   JOIN_INTEGRATION_TIMEOUT(
       time("join-integration-timeout", "3min")
           .means(
@@ -198,9 +202,7 @@ public enum ClusterOption implements CibOption {
   CONTROLLER_RETURN_TIMEOUT(
       time("controller-return-timeout", "60s")
           .since("Systole 1.0")
-          .means(
-              "How long a node whose controller has gone, while its engine is there, is given until"
-                  + " it is fenced.")),
+          .means("A reachable node whose controller is missing is fenced after this time.")),
   TRANSITION_DELAY(
       time("transition-delay", "0s")
           .notObeyed()
@@ -220,10 +222,12 @@ public enum ClusterOption implements CibOption {
           .means("How many actions one node may run at once; 0 is twice its processors.")),
   BATCH_LIMIT(
       number("batch-limit", 0)
-          .means("How many actions all nodes together may run at once; 0 is as many as fit.")),
+          .means("How many actions all nodes together may run at once; 0 means no fixed limit.")),
   MIGRATION_LIMIT(
       number("migration-limit", -1)
-          .means("How many live migrations one node may take part in at once; -1 is any number.")),
+          .means(
+              "How many live migrations one node may take part in at once; -1 means no"
+                  + " limit.")),
   STOP_ALL_RESOURCES(flag("stop-all-resources", false).means("Whether all resources are stopped.")),
   STOP_REMOVED_RESOURCES(
       flag("stop-removed-resources", true)
@@ -278,23 +282,27 @@ public enum ClusterOption implements CibOption {
               "progressive",
               "custom")
           .means(
-              "What node attributes that begin with #health do: nothing; migrate-on-red, which"
-                  + " moves resources off a node with a red one; only-green, which moves them off"
-                  + " one that is not all green; progressive, which adds up what the colours are"
-                  + " worth; custom, which leaves it to rules.")),
+              "The effect of node attributes that begin with #health. none ignores them."
+                  + " migrate-on-red moves resources off a node with a red one. only-green moves"
+                  + " them off a node unless all are green. progressive adds up the scores of the"
+                  + " colours. custom leaves the decision to rules.")),
   NODE_HEALTH_BASE(
       score("node-health-base", "0")
           .since("1.1.16")
-          .means("What a node's health is worth before its colours are added.")),
-  NODE_HEALTH_GREEN(score("node-health-green", "0").means("What green is worth.")),
-  NODE_HEALTH_YELLOW(score("node-health-yellow", "0").means("What yellow is worth.")),
-  NODE_HEALTH_RED(score("node-health-red", "-INFINITY").means("What red is worth.")),
+          .means("The health score of a node before the scores of its colours are added.")),
+  NODE_HEALTH_GREEN(
+      score("node-health-green", "0").means("The score of a green health attribute.")),
+  NODE_HEALTH_YELLOW(
+      score("node-health-yellow", "0").means("The score of a yellow health attribute.")),
+  NODE_HEALTH_RED(
+      score("node-health-red", "-INFINITY").means("The score of a red health attribute.")),
   PLACEMENT_STRATEGY(
       choice("placement-strategy", "default", "default", "utilization", "minimal", "balanced")
           .means(
-              "How what resources take and what nodes have is counted: default, not at all;"
-                  + " utilization, only to tell what fits; minimal, to use as few nodes as will do;"
-                  + " balanced, to spread the load.")),
+              "How the utilization of resources and the capacity of nodes affect placement."
+                  + " default ignores them. utilization excludes nodes without enough capacity."
+                  + " minimal also uses as few nodes as possible. balanced also spreads the"
+                  + " load.")),
   CLUSTER_IPC_LIMIT(
       number("cluster-ipc-limit", 500)
           .adviseAgainst()
@@ -302,15 +310,15 @@ public enum ClusterOption implements CibOption {
           .since("1.1.17")
           .notObeyed()
           .means(
-              "How many messages a client may leave unread until Pacemaker's daemons drop it."
-                  + " Here a slow client is told the newest alone.")),
+              "How many messages a client may leave unread before Pacemaker's daemons drop"
+                  + " it. In Systole a slow client receives only the newest.")),
   REMOTE_CLEAR_PORT(
       number("remote-clear-port", 0)
           .adviseAgainst()
-          .means("The port for clients of other machines without encryption; 0 is none.")),
+          .means("The port for remote clients without encryption; 0 disables it.")),
   REMOTE_TLS_PORT(
       number("remote-tls-port", 0)
-          .means("The port for clients of other machines with encryption; 0 is none."));
+          .means("The port for remote clients with encryption; 0 disables it."));
 
   private final OptionFacts facts;
 

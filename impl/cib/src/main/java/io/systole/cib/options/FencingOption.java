@@ -18,21 +18,25 @@ public enum FencingOption implements CibOption {
           .means("The nodes that the device can fence, with spaces or commas between them.")),
   HOST_MAP(
       text("pcmk_host_map", "")
-          .means("What the device calls each node, as in node1:1;node2:2,3 (ports of a switch).")),
+          .means(
+              "The device's name for each node, as in node1:1;node2:2,3 (ports of a"
+                  + " switch).")),
   HOST_CHECK(
       choice("pcmk_host_check", "", "static-list", "dynamic-list", "status", "none")
           .otherwise(
               "static-list where nodes are listed or mapped, else dynamic-list where the agent can"
-                  + " list, else status where it can tell, else none")
+                  + " list, else status where it has that, else none")
           .means(
-              "How it is found which nodes the device can fence: by the lists above, by asking the"
-                  + " device for a list, by asking it about each node, or not at all: all nodes.")),
+              "How the cluster finds the nodes that the device can fence. static-list uses"
+                  + " pcmk_host_list and pcmk_host_map. dynamic-list asks the device for a list."
+                  + " status asks it about each node. none assumes that it can fence all nodes.")),
   HOST_ARGUMENT(
       text("pcmk_host_argument", "")
-          .otherwise("plug, or port where the agent has that alone")
+          .otherwise("plug, or port if the agent has only that")
           .means(
-              "The agent's parameter that names the node; none has it told nothing. A parameter"
-                  + " that is configured keeps its value, unless that is dynamic.")),
+              "The agent's parameter that receives the name of the node; with none, no such"
+                  + " parameter is passed. A configured parameter keeps its value, unless that"
+                  + " value is dynamic.")),
   DELAY_BASE(
       text("pcmk_delay_base", "0s")
           .since("1.1.17")
@@ -42,12 +46,12 @@ public enum FencingOption implements CibOption {
                   + " other.")),
   DELAY_MAX(
       time("pcmk_delay_max", "0s")
-          .means("The longest wait, if it is drawn by chance from pcmk_delay_base on.")),
+          .means("The upper limit of a random delay. pcmk_delay_base is the lower limit.")),
   ACTION_LIMIT(
       number("pcmk_action_limit", 1)
           .atLeast(-1)
           .since("1.1.15")
-          .means("How many actions the device can do at once; -1 is any number.")),
+          .means("How many actions the device can run at once; -1 means no limit.")),
   FENCING_TIMEOUT(
       time("stonith-timeout", "")
           .older("fencing-timeout")
@@ -101,7 +105,7 @@ public enum FencingOption implements CibOption {
 
   private static FactsDraft action(String action) {
     return text("pcmk_" + action + "_action", action)
-        .means("What the agent is told to do instead of " + action + ".");
+        .means("The action that the agent receives in place of " + action + ".");
   }
 
   private static FactsDraft timeout(String action) {

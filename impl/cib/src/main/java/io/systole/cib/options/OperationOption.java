@@ -12,9 +12,9 @@ import static io.systole.cib.options.FactsDraft.time;
  */
 public enum OperationOption implements CibOption {
   NAME(text("name", "").means("The action, such as monitor.")),
-  DESCRIPTION(text("description", "").means("Words for people.")),
-  INTERVAL(time("interval", "0").means("How often it is repeated; 0 is not at all.")),
-  TIMEOUT(time("timeout", "20s").means("How long it may take until it has failed.")),
+  DESCRIPTION(text("description", "").means("A description for administrators.")),
+  INTERVAL(time("interval", "0").means("The time between repetitions; 0 runs the operation once.")),
+  TIMEOUT(time("timeout", "20s").means("The time after which the operation counts as failed.")),
   ON_FAIL(
       choice(
               "on-fail",
@@ -33,19 +33,20 @@ public enum OperationOption implements CibOption {
               "for stop: fence where fencing is enabled, otherwise block; for demote: as for the"
                   + " monitor of the promoted role; for a connection that is lost: fence its remote"
                   + " node; for others: restart")
-          .means("What follows when it fails.")),
-  ENABLED(flag("enabled", true).means("Whether it is done at all.")),
+          .means("The reaction to a failure of the operation.")),
+  ENABLED(flag("enabled", true).means("Whether the operation is enabled.")),
   ROLE(
       choice("role", "", "stopped", "started", "unpromoted", "slave", "promoted", "master")
           .otherwise("any role but Stopped")
-          .means("In which role of the resource it is repeated.")),
-  INTERVAL_ORIGIN(date("interval-origin").means("A moment that the repetitions are counted from.")),
-  START_DELAY(time("start-delay", "0").means("How long to wait before it is done first.")),
+          .means("The role of the resource in which a recurring operation runs.")),
+  INTERVAL_ORIGIN(
+      date("interval-origin").means("The time from which the repetitions are counted.")),
+  START_DELAY(time("start-delay", "0").means("The delay before the first run.")),
   RECORD_PENDING(
       flag("record-pending", true)
           .notObeyed()
           .adviseAgainst()
-          .means("Whether the status tells of it while it is under way."));
+          .means("Whether the status records the operation while it runs."));
 
   private final OptionFacts facts;
 

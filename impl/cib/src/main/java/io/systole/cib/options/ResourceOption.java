@@ -14,13 +14,14 @@ import static io.systole.cib.options.FactsDraft.time;
 public enum ResourceOption implements CibOption {
   PRIORITY(
       score("priority", "0")
-          .means("Which resources go without where not all can run: those with less.")),
+          .means("If not all resources can run, those with a lower priority are stopped first.")),
   CRITICAL(
       flag("critical", true)
           .since("2.1.0")
           .means(
-              "Whether the resource counts where those that it is colocated with are placed, and in"
-                  + " its group. If not, it is stopped rather than that they move.")),
+              "Whether the resource influences the placement of its group and of the"
+                  + " resources that it is colocated with. If not, it stops instead of making them"
+                  + " move.")),
   TARGET_ROLE(
       choice(
               "target-role",
@@ -32,42 +33,51 @@ public enum ResourceOption implements CibOption {
               "promoted",
               "master")
           .means(
-              "What the cluster tries to make of it: Stopped; Started, which leaves promotion to"
-                  + " the scores; Unpromoted; Promoted. Slave and Master are older words.")),
+              "The role that the cluster aims for: Stopped, Started, Unpromoted or"
+                  + " Promoted. Started leaves promotion to the scores. Slave and Master are older"
+                  + " names.")),
   IS_MANAGED(
       flag("is-managed", true)
-          .means("Whether the cluster may start and stop it. It is monitored.")),
+          .means(
+              "Whether the cluster may start and stop the resource. It is monitored in"
+                  + " either case.")),
   MAINTENANCE(
       flag("maintenance", false)
           .since("2.0.0")
-          .means("Whether the cluster keeps its hands off it and does not monitor it either.")),
+          .means("Whether the cluster neither starts, stops nor monitors the resource.")),
   RESOURCE_STICKINESS(
       score("resource-stickiness", "0")
           .otherwise("0, and 1 for instances of clones")
-          .means("How much it likes to stay where it runs.")),
+          .means(
+              "The score that the resource adds to the node on which it runs. A higher"
+                  + " value makes it less likely to move.")),
   REQUIRES(
       choice("requires", "", "nothing", "quorum", "fencing", "unfencing")
           .otherwise(
               "quorum for fence devices and where fencing is disabled, unfencing where a device"
                   + " provides it, otherwise fencing")
           .means(
-              "When it may be started: always; only with quorum; only when lost nodes are fenced;"
-                  + " only where its node was unfenced besides.")),
+              "The condition for a start. nothing sets none. quorum needs quorum. fencing"
+                  + " also needs all lost nodes to be fenced. unfencing also needs the node to be"
+                  + " unfenced.")),
   MIGRATION_THRESHOLD(
       score("migration-threshold", "INFINITY")
-          .means("How often it may fail on a node until it has to leave; 0 is any number.")),
+          .means(
+              "The number of failures on a node after which the resource leaves that node;"
+                  + " 0 means no limit.")),
   FAILURE_TIMEOUT(
-      time("failure-timeout", "0").means("How long a failure counts; 0 is until it is cleared.")),
+      time("failure-timeout", "0")
+          .means("The time after which a failure expires; 0 keeps it until it is cleaned up.")),
   MULTIPLE_ACTIVE(
       choice("multiple-active", "stop_start", "block", "stop_only", "stop_start", "stop_unexpected")
           .means(
-              "What is done where it is found active on several nodes: nothing until someone helps;"
-                  + " stop it everywhere; stop it everywhere and start it once; stop it where it"
-                  + " should not be.")),
+              "The reaction if the resource is active on several nodes. block waits for an"
+                  + " administrator. stop_only stops it everywhere. stop_start stops it everywhere"
+                  + " and starts it once. stop_unexpected stops it only where it should not run.")),
   ALLOW_MIGRATE(
       flag("allow-migrate", false)
           .otherwise("true for connections to remote nodes, otherwise false")
-          .means("Whether it can move while it runs.")),
+          .means("Whether the resource can move by live migration, without a stop.")),
   ALLOW_UNHEALTHY_NODES(
       flag("allow-unhealthy-nodes", false)
           .since("2.1.3")
@@ -76,17 +86,17 @@ public enum ResourceOption implements CibOption {
       choice("container-attribute-target", "", "host")
           .since("1.1.17")
           .means(
-              "Of a bundle: host has the attributes that its agent sets belong to the node that"
-                  + " the container runs on, and not to the container.")),
+              "Of a bundle: with host, the attributes that its agent sets belong to the"
+                  + " node that runs the container, and not to the container.")),
   PROVIDES(
       choice("provides", "", "unfencing")
-          .means("Of a fence device: unfencing says that nodes have to be unfenced by it.")),
+          .means("Of a fence device: unfencing means that nodes must be unfenced by it.")),
   REMOTE_NODE(
       text("remote-node", "").means("The name of the guest node that runs in this resource.")),
   REMOTE_ADDR(
       text("remote-addr", "")
           .otherwise("the value of remote-node")
-          .means("Where the guest node is reached.")),
+          .means("The address of the guest node.")),
   REMOTE_PORT(number("remote-port", 3121).atLeast(0).means("The port of the guest node.")),
   REMOTE_CONNECT_TIMEOUT(
       time("remote-connect-timeout", "60s")
@@ -108,15 +118,17 @@ public enum ResourceOption implements CibOption {
           .atLeast(0)
           .since("1.1.14")
           .means(
-              "Of a clone: how many instances have to run until what is ordered after it may"
-                  + " start.")),
+              "Of a clone: how many instances must run before resources ordered after it"
+                  + " may start.")),
   GLOBALLY_UNIQUE(
       flag("globally-unique", false)
           .otherwise("true where clone-node-max is more than 1, otherwise false")
-          .means("Of a clone: whether its instances do different things and are told apart.")),
+          .means("Of a clone: whether its instances are distinct and do different work.")),
   NOTIFY(
       flag("notify", false)
-          .means("Of a clone: whether instances are told before and after others start or stop.")),
+          .means(
+              "Of a clone: whether instances are notified before and after others start or"
+                  + " stop.")),
   ORDERED(
       flag("ordered", false)
           .otherwise("true for groups, false for clones")
