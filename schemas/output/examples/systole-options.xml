@@ -5,7 +5,7 @@
         <older-name name="fence-reaction"/>
         <choice value="stop"/>
         <choice value="panic"/>
-        <meaning>What a node does that hears that it was fenced and yet is alive.</meaning>
+        <meaning>The reaction of a running node that learns that it was fenced.</meaning>
       </option>
       <option kind="resource" name="clone-max" type="integer" default-in-words="the number of nodes, at least 1" least="0" since="1.0" advised-against="false" obeyed="true">
         <meaning>Of a clone: how many instances there are.</meaning>

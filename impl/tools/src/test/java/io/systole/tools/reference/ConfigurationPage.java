@@ -14,6 +14,9 @@ final class ConfigurationPage {
           "((?: *## .*\\n)+)(?: *\\[ a:defaultValue = \"(.*)\" \\]\\n)?"
               + " *attribute ([a-z-]+) \\{ (.*?) \\}(\\??)");
 
+  /** Attributes between lines with only {@code (} and {@code )?} may be omitted together. */
+  private static final Pattern OPTIONAL_GROUP = Pattern.compile("(?ms)^( *)\\($.*?^\\1\\)\\?");
+
   private static final Pattern COMMENT = Pattern.compile("(?m)^ *## ");
 
   private final SchemaText schema;
@@ -78,7 +81,9 @@ final class ConfigurationPage {
     Matcher attribute = ATTRIBUTE.matcher(definition.text());
     while (attribute.find()) {
       String value = attribute.group(2);
-      String otherwise = attribute.group(5).isEmpty() ? needed : "optional";
+      boolean optional =
+          !attribute.group(5).isEmpty() || inOptionalGroup(definition.text(), attribute.start());
+      String otherwise = optional ? "optional" : needed;
       row(
           ImmutableList.of(
               "`" + attribute.group(3) + "`",
@@ -86,6 +91,13 @@ final class ConfigurationPage {
               value == null ? otherwise : "`" + value + "`",
               COMMENT.matcher(attribute.group(1)).replaceAll("").strip().replace("\n", " ")));
     }
+  }
+
+  private static boolean inOptionalGroup(String text, int position) {
+    return OPTIONAL_GROUP
+        .matcher(text)
+        .results()
+        .anyMatch(group -> group.start() <= position && position < group.end());
   }
 
   private static String type(String pattern) {
