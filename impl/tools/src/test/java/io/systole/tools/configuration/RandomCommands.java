@@ -33,7 +33,12 @@ final class RandomCommands {
   List<String> next() {
     String node = one(List.of("node1", "node2"));
     String score = "score=" + one(List.of("0", "50", "-7", "INFINITY", "-INFINITY"));
-    return switch (random.nextInt(24)) {
+    int kind = random.nextInt(24);
+    return kind < 11 ? ofResources(kind, node) : ofTheRest(kind, node, score);
+  }
+
+  private List<String> ofResources(int kind, String node) {
+    return switch (kind) {
       case 0, 1 -> List.of("resource", "create", name(), "ocf:heartbeat:Dummy", "fake=" + text());
       case 2, 3 ->
           List.of(
@@ -75,7 +80,12 @@ final class RandomCommands {
               one(List.of("stop", "start", "unmanage", "delete", "ungroup", "clone", "unclone")),
               name());
       case 9 -> List.of("resource", one(List.of("group", "rename")), name(), name());
-      case 10 -> List.of("resource", one(List.of("move", "ban")), name(), node);
+      default -> List.of("resource", one(List.of("move", "ban")), name(), node);
+    };
+  }
+
+  private List<String> ofTheRest(int kind, String node, String score) {
+    return switch (kind) {
       case 11 -> List.of("constraint", "add", "location", name(), node, score);
       case 12 ->
           List.of(

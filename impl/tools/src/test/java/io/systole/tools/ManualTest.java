@@ -1,0 +1,51 @@
+package io.systole.tools;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.common.base.Splitter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs the commands of the manual's pages in their order, on a cluster in a file. */
+final class ManualTest {
+
+  private static final List<String> PAGES =
+      List.of("resources", "constraints", "fencing-levels", "alerts", "configuration-file");
+
+  /** An acceptance case runs these on a real cluster. */
+  private static final Pattern NEEDS_DAEMONS =
+      Pattern.compile("resource restart|alert test|--revert-unless-healthy");
+
+  @Test
+  void eachCommandSucceeds(@TempDir Path folder) throws Exception {
+    FileCluster cluster = new FileCluster(folder);
+    for (String page : PAGES) {
+      List<String> lines =
+          Files.readString(Path.of("../../docs/operate", page + ".md"))
+              .replace("\\\n", "")
+              .lines()
+              .filter(line -> line.matches(" {4,}systole .*"))
+              .map(line ->
+                  line.strip()
+                      .substring("systole ".length())
+                      .replace("cluster.", folder + "/cluster."))
+              .toList();
+      assertFalse(lines.isEmpty(), page);
+      for (String line : lines) {
+        List<String> parts = Splitter.on(" >").splitToList(line);
+        if (NEEDS_DAEMONS.matcher(line).find()) {
+          assertTrue(cluster.answer(line).text().contains("CIB_file"), line);
+        } else if (parts.size() == 2) {
+          Files.writeString(Path.of(parts.getLast()), cluster.run(parts.getFirst()));
+        } else {
+          cluster.run(line);
+        }
+      }
+    }
+  }
+}
