@@ -18,6 +18,8 @@
   <properties>
     <test.forks>2</test.forks>
     <test.tier>4</test.tier>
+    <!-- With class archives, the tests that start nodes take a third of the processor time. Making them takes 15 s. -->
+    <archives.skip>true</archives.skip>
   </properties>
 
   <dependencies>
@@ -146,6 +148,25 @@
 
   <build>
     <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>class-archives</id>
+            <phase>process-test-classes</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <skip>${archives.skip}</skip>
+              <target>
+                <exec executable="${project.basedir}/../impl/dist/target/systole/bin/systole-archive" failonerror="true"/>
+              </target>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
