@@ -159,6 +159,11 @@ class ArchitectureTest {
     rule.check(HOUSE_CLASSES);
   }
 
+  @Test
+  void adminNeitherPrintsNorParsesCommandLines() {
+    Rules.hasNoUserInterface(HOUSE + ".admin").check(HOUSE_CLASSES);
+  }
+
   /** What Pacemaker writes into its options for people to read. */
   private static final ImmutableSet<ClusterOption> TOLD =
       ImmutableSet.of(
@@ -201,6 +206,9 @@ class ArchitectureTest {
         Arguments.of(
             Rules.knowsOnly(FIXTURE, FIXTURE + ".low", ImmutableList.of()),
             ImmutableList.of("KnowsTooMuch")),
+        Arguments.of(
+            Rules.hasNoUserInterface(FIXTURE + ".high"),
+            ImmutableList.of("System.out", "System.err", "cli.Options")),
         Arguments.of(
             rules.get("world"),
             ImmutableList.of("clock()", "random()", "thread()", "file()", "Logger.getLogger")),

@@ -98,6 +98,23 @@ final class Rules {
         .because("imports go one way, as ARCHITECTURE.md's table says");
   }
 
+  /** Classes of {@code module} neither print nor read a command line. */
+  static ArchRule hasNoUserInterface(String module) {
+    return noClasses()
+        .that()
+        .resideInAPackage(module + "..")
+        .should()
+        .accessField(System.class, "out")
+        .orShould()
+        .accessField(System.class, "err")
+        .orShould()
+        .callMethod(System.class, "console")
+        .orShould()
+        .dependOnClassesThat()
+        .resideInAPackage("org.apache.commons.cli..")
+        .because("commands and other front ends share it");
+  }
+
   static ArchRule knowsNoWorld(DescribedPredicate<JavaClass> cores) {
     return noClasses()
         .that(cores)

@@ -1,7 +1,10 @@
 package io.systole.tools;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 
 /** Finds Pacemaker's test data, which lie in the folder that SYSTOLE_SUITES names. */
@@ -20,5 +23,12 @@ public final class Suites {
     Assumptions.assumeTrue(
         Files.exists(path), () -> "SKIPPED: there is no " + path + "; see ci/suites");
     return path;
+  }
+
+  /** The CIBs of the scheduler's regression suite, by name. */
+  public static List<Path> cibs() throws IOException {
+    try (Stream<Path> files = Files.list(require("cts-scheduler/xml"))) {
+      return files.filter(file -> file.toString().endsWith(".xml")).sorted().toList();
+    }
   }
 }

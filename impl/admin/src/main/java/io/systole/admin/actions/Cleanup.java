@@ -60,6 +60,9 @@ public final class Cleanup {
   /** The ids under which histories and fail counts have the resources that are meant. */
   private final Set<String> ids = new TreeSet<>();
 
+  /** Removed resources that still run. Their failures are counted, but not cleaned up. */
+  private final Set<String> protectedIds = new TreeSet<>();
+
   private final Optional<String> operation;
 
   /**
@@ -70,8 +73,10 @@ public final class Cleanup {
     this.operation = operation;
     for (Resource resource : meant) {
       // Nothing would probe, and so stop, a resource that is not configured.
-      if (resource.isPrimitive() && (!resource.orphan() || resource.status().running().isEmpty())) {
-        ids.add(resource.uniqueInstance() ? resource.id() : resource.configId());
+      boolean removed = resource.orphan() && !resource.status().running().isEmpty();
+      if (resource.isPrimitive()) {
+        (removed ? protectedIds : ids)
+            .add(resource.uniqueInstance() ? resource.id() : resource.configId());
       }
     }
   }
@@ -91,7 +96,10 @@ public final class Cleanup {
   /** The sum of the fail counts that are meant. */
   public int count(Node node) {
     return node.attributes().entrySet().stream()
-        .filter(pair -> FailCountKey.ofCount(pair.getKey()).filter(this::isMeant).isPresent())
+        .filter(pair ->
+            FailCountKey.ofCount(pair.getKey())
+                .filter(key -> isMeant(key) || isOf(protectedIds, key))
+                .isPresent())
         .mapToInt(pair -> Score.parse(pair.getValue(), 0))
         .reduce(0, Score::add);
   }
@@ -172,7 +180,14 @@ public final class Cleanup {
   }
 
   private boolean isMeant(FailCountKey key) {
-    return ids.contains(key.resource()) && operation.map(key.operation()::equals).orElse(true);
+    return isOf(ids, key);
+  }
+
+  /** Older versions of Pacemaker name an instance also for an anonymous clone. */
+  private boolean isOf(Set<String> resources, FailCountKey key) {
+    String anonymous = key.resource().replaceFirst(":\\d+$", "");
+    return (resources.contains(key.resource()) || resources.contains(anonymous))
+        && operation.map(key.operation()::equals).orElse(true);
   }
 
   /** The {@code <lrm_resource>} elements of a node. */

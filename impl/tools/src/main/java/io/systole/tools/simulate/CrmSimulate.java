@@ -25,7 +25,7 @@ public final class CrmSimulate {
 
   private final Terminal terminal;
 
-  CrmSimulate(Terminal terminal) {
+  public CrmSimulate(Terminal terminal) {
     this.terminal = terminal;
   }
 
@@ -35,7 +35,7 @@ public final class CrmSimulate {
     System.exit(code.status());
   }
 
-  ExitCode run(List<String> args) {
+  public ExitCode run(List<String> args) {
     try {
       Options options = SimulateOptions.all();
       options.addOption(Option.builder("h").longOpt("help").desc("Show this help.").get());

@@ -14,10 +14,10 @@ import io.systole.kernel.trace.JsonException;
 import io.systole.kernel.trace.TraceProblem;
 import io.systole.kernel.trace.TraceReader;
 import io.systole.kernel.trace.TraceReport;
-import io.systole.tools.Command;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
 import io.systole.tools.OutputFormat;
+import io.systole.tools.ReadingCommand;
 import io.systole.tools.Terminal;
 import io.systole.xml.Element;
 import java.nio.file.Files;
@@ -35,7 +35,7 @@ import org.apache.commons.cli.Option;
 import org.apache.commons.cli.Options;
 
 /** {@code systole trace validate}: whether a trace is one that a run has written. */
-public final class ValidateCommand implements Command {
+public final class ValidateCommand implements ReadingCommand<ValidateCommand.Verdicts> {
 
   private static final Option TOGETHER =
       Option.builder()
@@ -77,7 +77,10 @@ public final class ValidateCommand implements Command {
         new Options().addOption(TOGETHER).addOption(SPEC).addOption(OutputFormat.option()));
   }
 
-  private record Verdict(String name, TraceReport report, Optional<SpecCheck.Report> spec) {
+  /** The results of all traces. */
+  public record Verdicts(ImmutableList<Verdict> traces) {}
+
+  record Verdict(String name, TraceReport report, Optional<SpecCheck.Report> spec) {
 
     Verdict(String name, TraceReport report) {
       this(name, report, Optional.empty());
@@ -98,7 +101,12 @@ public final class ValidateCommand implements Command {
   }
 
   @Override
-  public ExitCode run(Context context, CommandLine line) throws AdminException {
+  public Class<Verdicts> result() {
+    return Verdicts.class;
+  }
+
+  @Override
+  public Verdicts ask(Context context, CommandLine line) throws AdminException {
     List<String> names = new ArrayList<>(line.getArgList());
     Set<Protocol> protocols = EnumSet.allOf(Protocol.class);
     String word = line.getOptionValue("spec");
@@ -112,16 +120,23 @@ public final class ValidateCommand implements Command {
     if (line.hasOption("spec")) {
       verdicts = specified(verdicts, files, protocols, line.hasOption("together"));
     }
-    ExitCode code = verdicts.stream().allMatch(Verdict::isGood) ? ExitCode.OK : ExitCode.DATA;
-    switch (OutputFormat.of(line)) {
-      case TEXT -> verdicts.forEach(verdict -> tell(verdict, context.terminal()));
-      case XML -> {
-        Element.Builder all = Element.builder("traces");
-        verdicts.forEach(verdict -> all.child(xml(verdict)));
-        OutputFormat.print(context.terminal(), "trace validate", all.build(), code);
-      }
+    return new Verdicts(verdicts);
+  }
+
+  @Override
+  public ExitCode exitCode(Verdicts verdicts) {
+    return verdicts.traces().stream().allMatch(Verdict::isGood) ? ExitCode.OK : ExitCode.DATA;
+  }
+
+  @Override
+  public void print(Context context, CommandLine line, Verdicts verdicts) {
+    if (OutputFormat.isXml(line)) {
+      Element.Builder all = Element.builder("traces");
+      verdicts.traces().forEach(verdict -> all.child(xml(verdict)));
+      OutputFormat.print(context.terminal(), "trace validate", all.build(), exitCode(verdicts));
+    } else {
+      verdicts.traces().forEach(verdict -> text(verdict, context.terminal()));
     }
-    return code;
   }
 
   private static ImmutableList<Verdict> judge(TraceFiles files, boolean together)
@@ -198,7 +213,7 @@ public final class ValidateCommand implements Command {
     return problems.putAll(RunCheck.of(parts)).build();
   }
 
-  private static void tell(Verdict verdict, Terminal terminal) {
+  private static void text(Verdict verdict, Terminal terminal) {
     TraceReport report = verdict.report();
     for (TraceProblem problem : report.problems()) {
       terminal.line(

@@ -2,16 +2,10 @@ package io.systole.tools.why;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
-import io.systole.admin.AdminException.Kind;
 import io.systole.admin.access.SavedCib;
 import io.systole.admin.pictures.PlanPicture;
 import io.systole.admin.plan.PlanPreview;
-import io.systole.cib.Cib;
-import io.systole.cib.CibEdit;
-import io.systole.cib.CibEditCodec;
-import io.systole.cib.CibEdits;
-import io.systole.cib.CibException;
-import io.systole.cib.EditResult;
+import io.systole.admin.plan.ProposedChange;
 import io.systole.cib.upgrade.EffectiveCib;
 import io.systole.scheduler.Plan;
 import io.systole.tools.Context;
@@ -76,40 +70,15 @@ public final class PlanCommand implements ReadingCommand<PlanPreview> {
     Plan after =
         file == null
             ? before
-            : Plan.of(
-                EffectiveCib.of(changed(cib, SavedCib.read(file), file)),
-                now,
-                CibSource.origin(line));
+            : Plan.of(EffectiveCib.of(changed(cib, file)), now, CibSource.origin(line));
     if (PictureFile.isAsked(line)) {
       PictureFile.write(line, PlanPicture.of(after, file != null));
     }
     return file == null ? PlanPreview.of(before) : PlanPreview.of(before, after);
   }
 
-  private static Element changed(Element cib, Element change, String file) throws AdminException {
-    try {
-      EditResult result = CibEdits.apply(Cib.of(cib), edits(change));
-      return switch (result) {
-        case EditResult.Applied applied -> applied.cib().root();
-        case EditResult.Refused refused ->
-            throw new AdminException(
-                Kind.DATA,
-                "the change in '" + file + "' would be refused: " + refused.reason(),
-                refused.remedy());
-      };
-    } catch (CibException e) {
-      throw new AdminException(
-          Kind.DATA, "'" + file + "' is no change: " + e.getMessage(), "Mend the document.");
-    }
-  }
-
-  private static ImmutableList<CibEdit> edits(Element change) throws CibException {
-    if (change.is(CibEditCodec.CHANGE)) {
-      return CibEditCodec.readChange(change).edits();
-    }
-    String section = CibCommands.sectionOf(change);
-    return change.is("cib")
-        ? ImmutableList.of(new CibEdit.Replace("", change))
-        : ImmutableList.of(new CibEdit.Modify(section, change, true));
+  private static Element changed(Element cib, String file) throws AdminException {
+    Element change = SavedCib.read(file);
+    return ProposedChange.applied(cib, change, CibCommands.sectionOf(change), file);
   }
 }

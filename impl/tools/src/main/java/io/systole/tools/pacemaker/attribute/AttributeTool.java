@@ -6,6 +6,7 @@ import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.access.CibAccess;
+import io.systole.admin.attributes.AttributeHome;
 import io.systole.admin.edits.OptionRules;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
@@ -125,7 +126,7 @@ public final class AttributeTool implements PacemakerCommand {
     CibAccess access = context.cib();
     Asked asked =
         new Asked(
-            AttributeHome.of(context, line, access.query("")), meant(line, name), name, answer);
+            HomeOptions.home(context, line, access.query("")), meant(line, name), name, answer);
     if (value != null) {
       try {
         set(access, line, asked, value);

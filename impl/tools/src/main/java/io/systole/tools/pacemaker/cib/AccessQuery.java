@@ -2,6 +2,7 @@ package io.systole.tools.pacemaker.cib;
 
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
+import io.systole.admin.documents.AccessView;
 import io.systole.cib.Cib;
 import io.systole.cib.CibException;
 import io.systole.cib.CibSection;

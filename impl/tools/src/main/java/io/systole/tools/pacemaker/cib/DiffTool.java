@@ -1,11 +1,14 @@
 package io.systole.tools.pacemaker.cib;
 
 import io.systole.admin.AdminException;
+import io.systole.admin.documents.DocumentDiff;
+import io.systole.admin.documents.DocumentPatch;
+import io.systole.admin.documents.Documents;
 import io.systole.cib.PatchCodec;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
+import io.systole.tools.ToolException;
 import io.systole.tools.pacemaker.Answer;
-import io.systole.tools.pacemaker.Documents;
 import io.systole.tools.pacemaker.PacemakerCommand;
 import io.systole.tools.pacemaker.PacemakerOptions;
 import io.systole.xml.Element;
@@ -57,7 +60,11 @@ public final class DiffTool implements PacemakerCommand {
     if (line.hasOption("no-version")) {
       answer.warn("Warning: -u/--no-version ignored with -p/--patch");
     }
-    answer.addDocument("updated", DocumentPatch.apply(before, other));
+    try {
+      answer.addDocument("updated", DocumentPatch.apply(before, other));
+    } catch (AdminException e) {
+      throw ToolException.inWords(e, "Could not apply patch: Application of update diff failed");
+    }
     return answer.end(ExitCode.OK);
   }
 

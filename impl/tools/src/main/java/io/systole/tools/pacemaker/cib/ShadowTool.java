@@ -5,6 +5,7 @@ import static com.google.common.base.Strings.lenientFormat;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.access.ShadowCopy;
+import io.systole.admin.documents.DocumentDiff;
 import io.systole.cib.Cib;
 import io.systole.cib.CibException;
 import io.systole.cib.schema.GrammarName;

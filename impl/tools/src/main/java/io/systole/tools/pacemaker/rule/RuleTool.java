@@ -3,13 +3,13 @@ package io.systole.tools.pacemaker.rule;
 import static com.google.common.base.Strings.lenientFormat;
 
 import io.systole.admin.AdminException;
+import io.systole.admin.documents.Documents;
 import io.systole.admin.rules.RuleCheck;
 import io.systole.cib.rules.RuleStatus;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
 import io.systole.tools.ToolException;
 import io.systole.tools.pacemaker.Answer;
-import io.systole.tools.pacemaker.Documents;
 import io.systole.tools.pacemaker.PacemakerCommand;
 import io.systole.tools.pacemaker.PacemakerOptions;
 import io.systole.xml.Element;

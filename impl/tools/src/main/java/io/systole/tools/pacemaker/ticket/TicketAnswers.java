@@ -4,6 +4,7 @@ import static com.google.common.base.Strings.lenientFormat;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
+import io.systole.admin.attributes.Tickets;
 import io.systole.cib.rules.Moment;
 import io.systole.cib.values.Values;
 import io.systole.scheduler.display.Bullets;

@@ -2,6 +2,8 @@ package io.systole.tools.pacemaker.cib;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.systole.admin.documents.DocumentDiff;
+import io.systole.admin.documents.DocumentPatch;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import io.systole.xml.XmlLimits;

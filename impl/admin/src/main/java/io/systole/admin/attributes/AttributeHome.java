@@ -1,21 +1,11 @@
-package io.systole.tools.pacemaker.attribute;
+package io.systole.admin.attributes;
 
-import static com.google.common.base.Strings.lenientFormat;
-
-import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableList;
-import io.systole.admin.AdminException;
 import io.systole.admin.access.CibFragments;
 import io.systole.cib.UtilizationAttributes;
-import io.systole.kernel.NodeName;
-import io.systole.tools.Context;
-import io.systole.tools.ExitCode;
-import io.systole.tools.ToolException;
-import io.systole.tools.pacemaker.LocalNode;
 import io.systole.xml.Element;
 import java.util.Optional;
 import java.util.function.Predicate;
-import org.apache.commons.cli.CommandLine;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param holder the element that the sets stand in; empty if it is not there
  * @param onlySet the id of the one set that is meant; empty for any
  */
-record AttributeHome(
+public record AttributeHome(
     String scope,
     String node,
     String nodeId,
@@ -39,62 +29,25 @@ record AttributeHome(
     String onlySet) {
 
   private static final String STATUS = "status";
-  private static final String NODES = "nodes";
 
-  /** The home that the options name. An attribute without a node is one of the local node. */
-  static AttributeHome of(Context context, CommandLine line, Element cib) throws AdminException {
-    String node = line.getOptionValue("node", "");
-    String only = line.getOptionValue("set-name", "");
-    String type = section(line.getOptionValue("type", ""));
-    String lifetime = section(line.getOptionValue("lifetime", ""));
-    boolean lasts = lifetime.equals(NODES) || type.equals(NODES);
-    if ((line.hasOption("promotion") && !lasts) || lifetime.equals(STATUS) || type.equals(STATUS)) {
-      return ofStatus(line, cib, known(cib, LocalNode.orNamed(context, node)));
-    }
-    if (!node.isEmpty()
-        || line.hasOption("utilization")
-        || type.equals(NODES)
-        || (lasts && type.isEmpty())) {
-      return ofNode(line, known(cib, LocalNode.orNamed(context, node)), only);
-    }
-    String scope = type.isEmpty() ? "crm_config" : type;
+  /** The home of cluster options or defaults; empty if the section has neither. */
+  public static Optional<AttributeHome> ofCluster(Element cib, String scope, String only) {
     Optional<Element> holder = cib.at("configuration", scope);
     return switch (scope) {
       case "crm_config" ->
-          new AttributeHome(
-              scope, "", "", "cluster_property_set", "cib-bootstrap-options", holder, only);
+          Optional.of(
+              new AttributeHome(
+                  scope, "", "", "cluster_property_set", "cib-bootstrap-options", holder, only));
       case "rsc_defaults", "op_defaults" ->
-          new AttributeHome(scope, "", "", "meta_attributes", scope + "-options", holder, only);
-      default ->
-          throw ToolException.terse(
-              ExitCode.NO_SUCH,
-              lenientFormat("--type '%s' is no place of options", scope),
-              "There are: crm_config, rsc_defaults, op_defaults, nodes, status.");
+          Optional.of(
+              new AttributeHome(
+                  scope, "", "", "meta_attributes", scope + "-options", holder, only));
+      default -> Optional.empty();
     };
   }
 
-  /** Both {@code --type} and {@code --lifetime} take a section or a lifetime. */
-  private static String section(String word) {
-    return switch (Ascii.toLowerCase(word)) {
-      case "reboot" -> STATUS;
-      case "forever" -> NODES;
-      default -> word;
-    };
-  }
-
-  private static Element known(Element cib, String name) throws AdminException {
-    return CibFragments.nodes(cib)
-        .filter(node -> NodeName.same(node.attribute("uname", ""), name) || node.id().equals(name))
-        .findFirst()
-        .orElseThrow(() ->
-            ToolException.terse(
-                ExitCode.NO_SUCH,
-                lenientFormat("Could not map name=%s to a UUID", name),
-                "There is no such node. Name a node by --node."));
-  }
-
-  private static AttributeHome ofNode(CommandLine line, Element node, String only) {
-    boolean utilization = line.hasOption("utilization");
+  /** The home of a node's permanent attributes. */
+  public static AttributeHome ofNode(Element node, boolean utilization, String only) {
     return new AttributeHome(
         "nodes",
         node.attribute("uname", ""),
@@ -105,33 +58,35 @@ record AttributeHome(
         only);
   }
 
-  private static AttributeHome ofStatus(CommandLine line, Element cib, Element node) {
+  /** The home of the attributes that a node has until it leaves. */
+  public static AttributeHome ofStatus(
+      Element cib, Element node, boolean utilization, String only) {
     return new AttributeHome(
         STATUS,
         node.attribute("uname", ""),
         node.id(),
-        line.hasOption("utilization") ? "utilization" : "instance_attributes",
+        utilization ? "utilization" : "instance_attributes",
         STATUS + "-" + node.id(),
         cib.child(STATUS).stream()
             .flatMap(status -> status.children("node_state").stream())
             .filter(state -> state.id().equals(node.id()))
             .flatMap(state -> state.children("transient_attributes").stream())
             .findFirst(),
-        line.getOptionValue("set-name", ""));
+        only);
   }
 
   /** Whether it is forgotten when the node leaves: the attribute manager has it then. */
-  boolean isTransient() {
+  public boolean isTransient() {
     return scope.equals(STATUS);
   }
 
   /** The name under which the attribute manager has a pair of this home. */
-  String transientName(String name) {
+  public String transientName(String name) {
     return sets.equals("utilization") ? UtilizationAttributes.attribute(name) : name;
   }
 
   /** The pairs that are meant, in the order of the document. */
-  ImmutableList<Element> pairs(Predicate<Element> meant) {
+  public ImmutableList<Element> pairs(Predicate<Element> meant) {
     return holder.stream()
         .flatMap(h -> h.children(sets).stream())
         .filter(set -> onlySet.isEmpty() || set.id().equals(onlySet))
@@ -141,7 +96,7 @@ record AttributeHome(
   }
 
   /** The edit that makes a pair, with the set that it stands in. */
-  Element creation(@Nullable String id, String name, String value) {
+  public Element creation(@Nullable String id, String name, String value) {
     // In a set with a rule it would hold only at times.
     String first =
         holder.stream()

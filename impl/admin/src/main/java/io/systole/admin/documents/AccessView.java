@@ -1,4 +1,4 @@
-package io.systole.tools.pacemaker.cib;
+package io.systole.admin.documents;
 
 import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableList;
@@ -10,7 +10,7 @@ import java.util.Optional;
  * Shows with each element what a user may do with it, in one of Pacemaker's three ways. Forms and
  * words are those of {@code cibadmin --show-access} of Pacemaker 2.1.5.
  */
-final class AccessView {
+public final class AccessView {
 
   private static final String PREFIX = "pcmk-access-";
   private static final String NAMESPACES = "http://clusterlabs.org/ns/pacemaker/access/";
@@ -24,7 +24,7 @@ final class AccessView {
   }
 
   /** A way to show it. */
-  enum How {
+  public enum How {
     /** Each line in the colour of what may be done: green, blue, red. */
     COLOR,
     /** A line of its own before what differs from the element around it. */
@@ -32,7 +32,7 @@ final class AccessView {
     /** A namespace for what differs from the element around it. */
     NAMESPACE;
 
-    static Optional<How> of(String word) {
+    public static Optional<How> of(String word) {
       for (How how : values()) {
         if (Ascii.toLowerCase(how.name()).equals(word)) {
           return Optional.of(how);
@@ -42,7 +42,7 @@ final class AccessView {
     }
   }
 
-  static String of(String user, AccessTree tree, How how) {
+  public static String of(String user, AccessTree tree, How how) {
     AccessView view = new AccessView(how);
     view.out.append("<!-- ACLs as evaluated for user ").append(user).append(" -->\n");
     view.element(tree, Optional.empty(), 0);

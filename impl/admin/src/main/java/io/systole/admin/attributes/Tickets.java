@@ -1,4 +1,4 @@
-package io.systole.tools.pacemaker.ticket;
+package io.systole.admin.attributes;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.cib.xpath.CibXPath;
@@ -8,18 +8,18 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /** The tickets of a CIB: those that it stores a state of, and those that constraints name. */
-record Tickets(Element cib) {
+public record Tickets(Element cib) {
 
   /** The element in which the state of a ticket is stored. */
-  static final String STATE = "ticket_state";
+  public static final String STATE = "ticket_state";
 
   /** Where the state of a ticket is in the CIB. */
-  static String path(String id) {
+  public static String path(String id) {
     return "/cib/status/tickets/" + STATE + "[@id=" + CibXPath.quoted(id) + "]";
   }
 
   /** All tickets as {@code <ticket_state>}, sorted by their ids. */
-  ImmutableList<Element> all() {
+  public ImmutableList<Element> all() {
     Map<String, Element> tickets = new TreeMap<>();
     for (Element constraint : constraints("")) {
       String id = constraint.attribute("ticket", "");
@@ -29,23 +29,23 @@ record Tickets(Element cib) {
     return ImmutableList.copyOf(tickets.values());
   }
 
-  Optional<Element> find(String id) {
+  public Optional<Element> find(String id) {
     return all().stream().filter(ticket -> ticket.id().equals(id)).findFirst();
   }
 
   /** Returns the stored state of a ticket. */
-  Optional<Element> stored(String id) {
+  public Optional<Element> stored(String id) {
     return states().stream().filter(state -> state.id().equals(id)).findFirst();
   }
 
-  ImmutableList<Element> states() {
+  public ImmutableList<Element> states() {
     return cib.at("status", "tickets")
         .map(tickets -> tickets.children(STATE))
         .orElse(ImmutableList.of());
   }
 
   /** The constraints that need a ticket, or any where the id is empty. */
-  ImmutableList<Element> constraints(String id) {
+  public ImmutableList<Element> constraints(String id) {
     return cib
         .at("configuration", "constraints")
         .map(constraints -> constraints.children("rsc_ticket"))

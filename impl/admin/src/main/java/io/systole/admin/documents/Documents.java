@@ -1,4 +1,4 @@
-package io.systole.tools.pacemaker;
+package io.systole.admin.documents;
 
 import com.google.common.hash.Hashing;
 import io.systole.admin.AdminException;

@@ -1,4 +1,4 @@
-package io.systole.tools.pacemaker.cib;
+package io.systole.admin.documents;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
@@ -19,7 +19,7 @@ import java.util.TreeMap;
  * document, with comments and with the order of attributes. Daemons use {@code Patchset}, which
  * knows neither and is faster.
  */
-final class DocumentDiff {
+public final class DocumentDiff {
   /** Begins a comment with the position of the next change in a CIB, which has no comments. */
   static final String PLAIN_POSITION = " position without comments: ";
 
@@ -39,7 +39,7 @@ final class DocumentDiff {
    *
    * @param attributeOrder whether an attribute in another place counts as changed
    */
-  static Element between(Element before, Element after, boolean attributeOrder)
+  public static Element between(Element before, Element after, boolean attributeOrder)
       throws AdminException {
     if (!step(before).equals(step(after)) || !isComparable(before, after)) {
       throw new AdminException(

@@ -1,13 +1,10 @@
-package io.systole.tools.pacemaker.cib;
+package io.systole.admin.documents;
 
 import com.google.common.collect.ListMultimap;
 import com.google.common.collect.MultimapBuilder;
 import com.google.common.primitives.Ints;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
-import io.systole.tools.ExitCode;
-import io.systole.tools.ToolException;
-import io.systole.tools.pacemaker.Documents;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import java.util.ArrayDeque;
@@ -17,7 +14,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /** Applies what {@link DocumentDiff} or Pacemaker's {@code crm_diff} has made to a document. */
-final class DocumentPatch {
+public final class DocumentPatch {
   /** The changes that have not been applied yet, by operation and path. */
   private final ListMultimap<String, Element> open =
       MultimapBuilder.linkedHashKeys().linkedListValues().build();
@@ -25,7 +22,7 @@ final class DocumentPatch {
   private DocumentPatch() {}
 
   /** All changes or none: each has to find its element, and a digest has to be right. */
-  static Element apply(Element document, Element diff) throws AdminException {
+  public static Element apply(Element document, Element diff) throws AdminException {
     if (!diff.is("diff") || !diff.attribute("format", "").equals("2")) {
       throw new AdminException(
           Kind.DATA,
@@ -58,7 +55,7 @@ final class DocumentPatch {
   }
 
   /** A patchset for a CIB, which holds no comments. */
-  static Element withoutComments(Element diff) {
+  public static Element withoutComments(Element diff) {
     List<Element> plain = new ArrayList<>();
     String position = "";
     for (Element change : diff.children()) {
@@ -147,7 +144,6 @@ final class DocumentPatch {
   }
 
   private static AdminException failed(String why) {
-    return ToolException.terse(
-        ExitCode.ERROR, "Could not apply patch: Application of update diff failed", why);
+    return new AdminException(AdminException.Kind.ERROR, why, "");
   }
 }

@@ -1,0 +1,68 @@
+package io.systole.tools.pacemaker.attribute;
+
+import static com.google.common.base.Strings.lenientFormat;
+
+import com.google.common.base.Ascii;
+import io.systole.admin.AdminException;
+import io.systole.admin.access.CibFragments;
+import io.systole.admin.attributes.AttributeHome;
+import io.systole.kernel.NodeName;
+import io.systole.tools.Context;
+import io.systole.tools.ExitCode;
+import io.systole.tools.ToolException;
+import io.systole.tools.pacemaker.LocalNode;
+import io.systole.xml.Element;
+import org.apache.commons.cli.CommandLine;
+
+/** Reads the options of {@code crm_attribute} that select where an attribute is stored. */
+final class HomeOptions {
+
+  private static final String STATUS = "status";
+  private static final String NODES = "nodes";
+
+  private HomeOptions() {}
+
+  /** The home that the options name. An attribute without a node is one of the local node. */
+  static AttributeHome home(Context context, CommandLine line, Element cib) throws AdminException {
+    String node = line.getOptionValue("node", "");
+    String only = line.getOptionValue("set-name", "");
+    String type = section(line.getOptionValue("type", ""));
+    String lifetime = section(line.getOptionValue("lifetime", ""));
+    boolean utilization = line.hasOption("utilization");
+    boolean lasts = lifetime.equals(NODES) || type.equals(NODES);
+    if ((line.hasOption("promotion") && !lasts) || lifetime.equals(STATUS) || type.equals(STATUS)) {
+      return AttributeHome.ofStatus(
+          cib, known(cib, LocalNode.orNamed(context, node)), utilization, only);
+    }
+    if (!node.isEmpty() || utilization || type.equals(NODES) || (lasts && type.isEmpty())) {
+      return AttributeHome.ofNode(known(cib, LocalNode.orNamed(context, node)), utilization, only);
+    }
+    String scope = type.isEmpty() ? "crm_config" : type;
+    return AttributeHome.ofCluster(cib, scope, only)
+        .orElseThrow(() ->
+            ToolException.terse(
+                ExitCode.NO_SUCH,
+                lenientFormat("--type '%s' is no place of options", scope),
+                "There are: crm_config, rsc_defaults, op_defaults, nodes, status."));
+  }
+
+  /** Both {@code --type} and {@code --lifetime} take a section or a lifetime. */
+  private static String section(String word) {
+    return switch (Ascii.toLowerCase(word)) {
+      case "reboot" -> STATUS;
+      case "forever" -> NODES;
+      default -> word;
+    };
+  }
+
+  private static Element known(Element cib, String name) throws AdminException {
+    return CibFragments.nodes(cib)
+        .filter(node -> NodeName.same(node.attribute("uname", ""), name) || node.id().equals(name))
+        .findFirst()
+        .orElseThrow(() ->
+            ToolException.terse(
+                ExitCode.NO_SUCH,
+                lenientFormat("Could not map name=%s to a UUID", name),
+                "There is no such node. Name a node by --node."));
+  }
+}
