@@ -11,7 +11,8 @@ import java.util.List;
 import java.util.Set;
 
 /** Asks the fencers of the online nodes. They run the agents' {@code list} where that is needed. */
-record RunningFencer(ClusterClient client, ClusterState cluster) implements FencingChecks.Fencer {
+public record RunningFencer(ClusterClient client, ClusterState cluster)
+    implements FencingChecks.Fencer {
   @Override
   public boolean canFence(String target) throws AdminException {
     Set<String> devices = new HashSet<>();

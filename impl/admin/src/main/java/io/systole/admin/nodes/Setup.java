@@ -35,7 +35,7 @@ public record Setup(String cluster, NodeName self, ImmutableList<Place> nodes, i
               "'" + name + "' can't be the name of a machine",
               "Use letters, digits, '-', '.' and '_', and begin with a letter or digit.");
         }
-        places.add(new Place(name, ImmutableList.copyOf(Splitter.on('+').split(sides.get(1)))));
+        places.add(new Place(name, addresses(sides.get(1))));
       } catch (IllegalArgumentException e) {
         throw AdminException.usage(part + ": " + e.getMessage(), "Give NAME=ADDRESS.");
       }
@@ -49,6 +49,26 @@ public record Setup(String cluster, NodeName self, ImmutableList<Place> nodes, i
       throw AdminException.usage("a name is given twice", "Give each node a name of its own.");
     }
     return all;
+  }
+
+  /** The name, if a line of {@code corosync.conf} can have it. */
+  public static String clusterName(String name) throws AdminException {
+    if (!name.matches("[^\\p{Cc}{}]+") || !name.strip().equals(name)) {
+      throw AdminException.usage(
+          "'" + name + "' can't be the name of a cluster", "Use letters, digits, '-' and '_'.");
+    }
+    return name;
+  }
+
+  private static ImmutableList<String> addresses(String text) throws AdminException {
+    ImmutableList<String> addresses = ImmutableList.copyOf(Splitter.on('+').split(text));
+    for (String address : addresses) {
+      if (!address.matches("[\\w:][\\w.:%-]*")) {
+        throw AdminException.usage(
+            "'" + address + "' is no address", "Give an IP address or a host name.");
+      }
+    }
+    return addresses;
   }
 
   public String corosyncConf() {

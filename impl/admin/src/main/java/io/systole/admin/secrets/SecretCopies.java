@@ -1,16 +1,16 @@
 package io.systole.admin.secrets;
 
 import com.google.common.base.Splitter;
-import com.google.common.net.InetAddresses;
+import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.Session;
+import io.systole.admin.shell.Neighbours;
 import io.systole.admin.shell.NodeShell;
 import io.systole.admin.shell.Shell;
 import io.systole.cib.resources.NodeDefinition;
 import io.systole.cib.resources.NodeKind;
 import io.systole.kernel.NodeName;
-import io.systole.node.config.ConfigurationException;
 import io.systole.node.config.NodeConfiguration;
 import io.systole.node.secrets.Secrets;
 import io.systole.xml.Element;
@@ -19,7 +19,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
-import java.util.Objects;
+import java.util.Map;
+import java.util.Optional;
 
 /**
  * The secrets on the other nodes. They travel by ssh, as with Pacemaker: the cluster's own messages
@@ -74,11 +75,24 @@ public final class SecretCopies {
 
   /** A parameter's value, under names that {@link Secrets#checkedName} has accepted. */
   public record Secret(String resource, String parameter, String value) {
+    public Name name() {
+      return new Name(resource, parameter);
+    }
+
+    /** Omits the value. */
+    @Override
+    public String toString() {
+      return "secret " + parameter + " of " + resource;
+    }
+
     private String line() {
       String encoded = Base64.getEncoder().encodeToString(value.getBytes(StandardCharsets.UTF_8));
       return String.join(" ", resource, parameter, Secrets.digest(value), encoded) + "\n";
     }
   }
+
+  /** A parameter of a resource. */
+  public record Name(String resource, String parameter) {}
 
   /** The copies on the other cluster nodes. Remote nodes receive values with each operation. */
   public SecretCopies(Session session, NodeConfiguration self, Element cib) {
@@ -93,6 +107,44 @@ public final class SecretCopies {
             .toList();
   }
 
+  /** The parameters whose values a CIB leaves to the secrets. */
+  public static List<Name> named(Element cib) {
+    return cib.children("configuration").stream()
+        .flatMap(Element::descendants)
+        .filter(element -> element.is("primitive"))
+        .flatMap(primitive ->
+            primitive.children("instance_attributes").stream()
+                .flatMap(set -> set.children("nvpair").stream())
+                .filter(pair -> pair.attribute("value", "").equals(Secrets.ELSEWHERE))
+                .map(pair -> new Name(primitive.id(), pair.attribute("name", ""))))
+        .toList();
+  }
+
+  /** All secrets of a node. Fails if one is damaged, or if the node lacks one of the CIB. */
+  public static ImmutableList<Secret> complete(Secrets secrets, Element cib) throws AdminException {
+    try {
+      for (Name name : named(cib)) {
+        String _ = secrets.checked(name.resource(), name.parameter());
+      }
+      ImmutableList.Builder<Secret> all = ImmutableList.builder();
+      for (Map.Entry<String, String> name : secrets.names().entries()) {
+        String value = secrets.checked(name.getKey(), name.getValue());
+        all.add(new Secret(name.getKey(), name.getValue(), value));
+      }
+      return all.build();
+    } catch (Secrets.SecretException e) {
+      throw new AdminException(Kind.NO_SUCH, String.valueOf(e.getMessage()), "");
+    }
+  }
+
+  /** Writes secrets into the folder of one machine, which need not be a node yet. */
+  public static void store(Shell machine, Path folder, List<Secret> secrets) throws AdminException {
+    String _ =
+        machine.must(
+            assignment("folder", folder.toString()) + PREPARE + RECEIVE,
+            Shell.bytes(lines(secrets)));
+  }
+
   /** Fails unless every node answers and can store secrets. */
   public void checkReach() throws AdminException {
     onAll(
@@ -104,7 +156,11 @@ public final class SecretCopies {
 
   /** Returns when every node has the secret on its disk. */
   public void send(Secret secret) throws AdminException {
-    onAll(RECEIVE, secret.line(), "The CIB was not changed. Repeat the command.");
+    send(List.of(secret));
+  }
+
+  public void send(List<Secret> secrets) throws AdminException {
+    onAll(RECEIVE, lines(secrets), "The CIB was not changed. Repeat the command.");
   }
 
   /** Gives every node that can be reached these secrets, and takes all others away. */
@@ -112,7 +168,7 @@ public final class SecretCopies {
     List<String> kept = secrets.stream().map(s -> s.resource() + "/" + s.parameter()).toList();
     onAll(
         RECEIVE + assignment("kept", String.join("\n", kept)) + PRUNE,
-        String.join("", secrets.stream().map(Secret::line).toList()),
+        lines(secrets),
         "Run cibsecret sync again when all nodes can be reached.");
   }
 
@@ -138,10 +194,10 @@ public final class SecretCopies {
   }
 
   private void run(String node, String script, String input) throws AdminException {
-    boolean local = isOnThisMachine(node);
-    Path folder = Secrets.of(local ? neighbour(node) : self).folder();
+    Optional<NodeConfiguration> neighbour = Neighbours.find(self, node);
+    Path folder = Secrets.of(neighbour.orElse(self)).folder();
     Shell.Result result =
-        (local ? NodeShell.local(NodeShell.BRIEF) : remote(node))
+        (neighbour.isPresent() ? NodeShell.local(NodeShell.BRIEF) : remote(node))
             .run(assignment("folder", folder.toString()) + PREPARE + script, Shell.bytes(input));
     if (result.status() != 0) {
       List<String> lines = Splitter.on('\n').omitEmptyStrings().splitToList(result.err());
@@ -155,26 +211,8 @@ public final class SecretCopies {
     return NodeShell.over(named.isEmpty() ? "ssh" : named, node, NodeShell.BRIEF);
   }
 
-  private NodeConfiguration neighbour(String node) throws AdminException {
-    Path own = Objects.requireNonNull(self.file().toAbsolutePath().getParent());
-    Path file = own.resolveSibling(node).resolve("systole.xml");
-    try {
-      return NodeConfiguration.read(file);
-    } catch (ConfigurationException e) {
-      throw new AdminException(
-          Kind.CONFIGURATION,
-          "it runs on this machine too, and its configuration is not " + file,
-          "");
-    }
-  }
-
-  /** A loopback address is of use to nodes of one machine alone. */
-  private boolean isOnThisMachine(String node) {
-    return self.engine().members().stream()
-        .filter(member -> NodeName.same(member.node().value(), node))
-        .anyMatch(member ->
-            InetAddresses.isInetAddress(member.address())
-                && InetAddresses.forString(member.address()).isLoopbackAddress());
+  private static String lines(List<Secret> secrets) {
+    return String.join("", secrets.stream().map(Secret::line).toList());
   }
 
   private static String assignment(String variable, String value) {

@@ -4,9 +4,12 @@ import io.systole.cib.Cib;
 import io.systole.cib.StoredCib;
 import io.systole.cib.store.CibStore;
 import io.systole.cib.store.LoadResult;
+import io.systole.cib.store.SaveResult;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.daemons.runtime.RoleException;
 import io.systole.node.disk.Checkpoints;
+import io.systole.node.disk.NewCib;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Optional;
@@ -36,7 +39,28 @@ final class InitialCib {
     if (!wanted.equals(stored)) {
       history.add("cib.xml", context.node().value(), stored.cib(), wanted.cib());
     }
-    return wanted;
+    return ofNewCluster(folder(context), checkpoints.get(), store, wanted);
+  }
+
+  /** The first CIB of a new cluster, if its setup has asked for one and there is no other CIB. */
+  static StoredCib ofNewCluster(Path folder, Checkpoints copies, CibStore store, StoredCib found)
+      throws RoleException {
+    if (!NewCib.isRequested(folder)) {
+      return found;
+    }
+    try {
+      StoredCib first = found;
+      if (found.equals(StoredCib.NOTHING) && copies.look() != Checkpoints.Finding.SIGNED) {
+        first = new StoredCib(NewCib.cib(), StoredCib.BEFORE_ALL, StoredCib.BEFORE_ALL);
+        if (store.save(first) instanceof SaveResult.Failed failed) {
+          throw new RoleException(failed.reason() + "; " + failed.remedy());
+        }
+      }
+      NewCib.withdraw(folder);
+      return first;
+    } catch (IOException e) {
+      throw new RoleException("the first CIB can't be stored: " + e + "; check the disk", e);
+    }
   }
 
   static Path folder(RoleContext context) {

@@ -22,6 +22,12 @@ public final class DefaultConfiguration {
   /** Where an installed node has its configuration, if it has one. */
   public static final Path FILE = Path.of("/etc/systole/systole.xml");
 
+  public static final Path STATE = Path.of("/var/lib/systole");
+  public static final Path RUN = Path.of("/run/systole");
+
+  /** The key of remote nodes. */
+  public static final Path REMOTE_KEY = Path.of("/etc/pacemaker/authkey");
+
   private static final Path HOST_NAME = Path.of("/proc/sys/kernel/hostname");
 
   private DefaultConfiguration() {}
@@ -31,6 +37,15 @@ public final class DefaultConfiguration {
     return Element.of("systole", "cluster", cluster, "node", node, "group", "haclient")
         .plus(Element.of("engine", "type", "corosync"))
         .plus(Element.of("agents", "ocf", "/usr/lib/ocf", "fence", "/usr/sbin"));
+  }
+
+  /** The name of this machine; empty if the kernel does not report one. */
+  public static String hostName() {
+    try {
+      return Files.readString(HOST_NAME).strip();
+    } catch (IOException noProc) {
+      return "";
+    }
   }
 
   /** Whether this machine is a node although it lacks the file. */
@@ -49,10 +64,8 @@ public final class DefaultConfiguration {
     }
     try {
       CorosyncConf conf = CorosyncConf.read(CorosyncConf.DEFAULT);
-      return conf.isExample()
-          ? Optional.empty()
-          : Optional.of(from(conf, Files.readString(HOST_NAME).strip()));
-    } catch (CorosyncConf.MalformedException | IOException e) {
+      return conf.isExample() ? Optional.empty() : Optional.of(from(conf, hostName()));
+    } catch (CorosyncConf.MalformedException e) {
       throw new ConfigurationException(FILE, 0, "there is no such file, and " + e.getMessage());
     }
   }

@@ -247,6 +247,6 @@ public record NodeConfiguration(
 
   /** Whether the node has its machine to itself, as the usual run folder shows. */
   public boolean isOnlyNode() {
-    return run.equals(Path.of("/run/systole"));
+    return run.equals(DefaultConfiguration.RUN);
   }
 }

@@ -10,7 +10,7 @@ import java.util.Optional;
  */
 public record RemoteNodeTrust(Path keyFile, Optional<NodeConfiguration.Certificates> certificates) {
   static final RemoteNodeTrust DEFAULT =
-      new RemoteNodeTrust(Path.of("/etc/pacemaker/authkey"), Optional.empty());
+      new RemoteNodeTrust(DefaultConfiguration.REMOTE_KEY, Optional.empty());
 
   static RemoteNodeTrust read(ConfigurationElement root) throws ConfigurationException {
     Optional<ConfigurationElement> found = root.child("remote-nodes");

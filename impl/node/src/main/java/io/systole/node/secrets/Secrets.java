@@ -57,12 +57,17 @@ public final class Secrets {
   }
 
   private Secrets(NodeConfiguration configuration, Reader reader) {
-    this(configuration.state().resolve("secrets"), reader);
+    this(folderIn(configuration.state()), reader);
   }
 
   private Secrets(Path folder, Reader reader) {
     this.folder = folder;
     this.reader = reader;
+  }
+
+  /** Their folder in a node's state folder. */
+  public static Path folderIn(Path state) {
+    return state.resolve("secrets");
   }
 
   /** Those in a folder, such as Pacemaker's. */

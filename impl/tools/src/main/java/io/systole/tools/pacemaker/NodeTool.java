@@ -1,9 +1,8 @@
 package io.systole.tools.pacemaker;
 
 import io.systole.admin.AdminException;
-import io.systole.admin.AdminException.Kind;
 import io.systole.admin.access.CibAccess;
-import io.systole.cib.NodeState;
+import io.systole.admin.nodes.NodeRemoval;
 import io.systole.kernel.NodeName;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
@@ -99,13 +98,7 @@ final class NodeTool implements PacemakerCommand {
             .filter(entry ->
                 entry.id().equals(given) || NodeName.same(entry.attribute("uname", ""), given))
             .toList();
-    if (entries.stream()
-        .filter(entry -> entry.is("node_state"))
-        .map(NodeState::new)
-        .anyMatch(state -> state.hasController() || state.isExpectedUp())) {
-      throw new AdminException(
-          Kind.UNSAFE, given + " may still run resources", "Stop the cluster there, or fence it.");
-    }
+    NodeRemoval.checkDown(entries, given);
     if (!entries.isEmpty()) {
       access.edit(
           entries.stream()

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.systole.node.disk.NewCib;
 import io.systole.tools.ExitCode;
 import io.systole.tools.Invocation;
 import java.nio.file.Files;
@@ -14,6 +15,8 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A node that gets another key than the rest is cut off from its cluster. */
 final class SetupCommandTest {
@@ -59,6 +62,37 @@ final class SetupCommandTest {
     String text = setUp().text();
     assertTrue(text.contains("scp -p " + key + " b:/etc/corosync/"), text);
     assertFalse(text.contains(" a:/etc/corosync/"), text);
+  }
+
+  @Test
+  void aDryRunPrintsTheFilesAndWritesNone() throws Exception {
+    Invocation.Answer answer = setUp("--dry-run");
+    assertTrue(answer.text().contains("ring0_addr: 10.0.0.2"), answer::text);
+    assertTrue(answer.text().contains("resource-stickiness=100"), answer::text);
+    assertArrayEquals(new String[0], root.toFile().list());
+  }
+
+  @Test
+  void aRefusalWritesNoFile() throws Exception {
+    Files.createDirectories(root.resolve("etc/systole"));
+    Files.writeString(root.resolve("etc/systole/systole.xml"), "<systole/>");
+    assertEquals(ExitCode.ERROR, setUp().code());
+    assertFalse(Files.exists(root.resolve("etc/corosync")));
+  }
+
+  @Test
+  void aNewClusterAsksForAStickiness() {
+    assertEquals(ExitCode.OK, setUp().code());
+    assertTrue(NewCib.isRequested(root.resolve("var/lib/systole/cib")));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"var/lib/systole/cib/cib-1.xml", "var/lib/pacemaker/cib/cib.xml"})
+  void aMachineWithACibAsksForNone(String file) throws Exception {
+    Files.createDirectories(root.resolve(file).getParent());
+    Files.writeString(root.resolve(file), "<cib/>");
+    assertEquals(ExitCode.OK, setUp("--force").code());
+    assertFalse(NewCib.isRequested(root.resolve("var/lib/systole/cib")));
   }
 
   private Invocation.Answer setUp(String... more) {

@@ -17,9 +17,7 @@ import io.systole.tools.pacemaker.PacemakerOptions;
 import io.systole.xml.Element;
 import java.nio.file.Files;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Options;
@@ -263,23 +261,8 @@ public final class SecretTool implements PacemakerCommand {
 
   /** A node that lacks a secret, such as a new one, must not take it from the others. */
   private static void sync(Context context, NodeConfiguration node, Secrets secrets)
-      throws AdminException, Secrets.SecretException {
+      throws AdminException {
     SecretCopies copies = copies(context, node);
-    Element cib = context.cib().query("");
-    for (Element primitive : cib.descendants().filter(e -> e.is("primitive")).toList()) {
-      for (Element set : primitive.children(SET)) {
-        for (Element pair : set.children("nvpair")) {
-          if (pair.attribute("value", "").equals(Secrets.ELSEWHERE)) {
-            String _ = secrets.checked(primitive.id(), pair.attribute("name", ""));
-          }
-        }
-      }
-    }
-    List<SecretCopies.Secret> all = new ArrayList<>();
-    for (Map.Entry<String, String> name : secrets.names().entries()) {
-      String value = secrets.checked(name.getKey(), name.getValue());
-      all.add(new SecretCopies.Secret(name.getKey(), name.getValue(), value));
-    }
-    copies.replaceAll(all);
+    copies.replaceAll(SecretCopies.complete(secrets, context.cib().query("")));
   }
 }

@@ -1,0 +1,105 @@
+package io.systole.admin.backup;
+
+import com.google.common.collect.ImmutableList;
+import io.systole.admin.AdminException;
+import io.systole.admin.AdminException.Kind;
+import io.systole.admin.Session;
+import io.systole.admin.Version;
+import io.systole.admin.nodes.Machine;
+import io.systole.admin.nodes.NodeFiles;
+import io.systole.admin.secrets.SecretCopies;
+import io.systole.admin.shell.Neighbours;
+import io.systole.kernel.NodeName;
+import io.systole.node.config.NodeConfiguration;
+import io.systole.node.secrets.Secrets;
+import io.systole.xml.Element;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Everything that a cluster needs besides its software and the data of its services.
+ *
+ * @param cib without its status
+ * @param nodes the files of each node that could be reached; first those of the node that made it
+ */
+public record Backup(
+    Origin origin,
+    Element cib,
+    ImmutableList<SecretCopies.Secret> secrets,
+    ImmutableList<NodeFiles> nodes) {
+
+  /**
+   * The source of a backup.
+   *
+   * @param version of Systole
+   */
+  public record Origin(String cluster, Instant time, String version) {}
+
+  /** Reads a running cluster. A node that cannot be reached is left out, with a notice. */
+  public static Backup of(Session session, Machine.Finder machines, Instant now)
+      throws AdminException {
+    Element cib = session.cluster().query("").withoutChildren(child -> child.is("status"));
+    NodeConfiguration self = session.configuration();
+    if (self.engine().type() == NodeConfiguration.EngineType.REMOTE) {
+      throw AdminException.usage("this is a remote node", "Run the command on a cluster node.");
+    }
+    Machine local = machines.of(self.node().value());
+    List<NodeFiles> nodes = new ArrayList<>();
+    try {
+      nodes.add(NodeFiles.read(local, self.file(), self.cluster()));
+    } catch (AdminException e) {
+      throw e.kind() == Kind.ERROR
+          ? new AdminException(Kind.NO_INPUT, e.remedy(), "A backup has keys. Make it as root.")
+          : e;
+    }
+    for (NodeConfiguration.Member member : self.engine().members()) {
+      if (!member.node().equals(self.node())) {
+        other(session, machines, member.node().value()).ifPresent(nodes::add);
+      }
+    }
+    return new Backup(
+        new Origin(self.cluster(), now.truncatedTo(ChronoUnit.SECONDS), Version.build()),
+        cib,
+        SecretCopies.complete(Secrets.of(self), cib),
+        ImmutableList.copyOf(nodes));
+  }
+
+  /** The names of all nodes of the cluster, also of those whose files are missing. */
+  public ImmutableList<String> members() throws AdminException {
+    return nodes.getFirst().members();
+  }
+
+  /** The files of a node. If they were not saved, they are derived from another node's. */
+  public NodeFiles filesOf(String node) throws AdminException {
+    Optional<NodeFiles> saved =
+        nodes.stream().filter(files -> NodeName.same(files.node(), node)).findFirst();
+    return saved.isPresent() ? saved.get() : nodes.getFirst().forNode(node);
+  }
+
+  private static Optional<NodeFiles> other(Session session, Machine.Finder machines, String node)
+      throws AdminException {
+    NodeConfiguration self = session.configuration();
+    Optional<NodeConfiguration> neighbour = Neighbours.find(self, node);
+    if (neighbour.isPresent()) {
+      Machine local = machines.of(self.node().value());
+      Machine machine = new Machine(node, local.shell(), local.root());
+      return Optional.of(NodeFiles.read(machine, neighbour.get().file(), self.cluster()));
+    }
+    Machine machine = machines.of(node);
+    try {
+      machine.reach();
+    } catch (AdminException unreachable) {
+      session
+          .caller()
+          .notices()
+          .accept(
+              "warning: %s; a restore derives its files from those of %s"
+                  .formatted(unreachable.getMessage(), self.node()));
+      return Optional.empty();
+    }
+    return Optional.of(NodeFiles.read(machine, self.file(), self.cluster()));
+  }
+}

@@ -1,0 +1,159 @@
+package io.systole.admin.nodes;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.systole.admin.AdminException;
+import io.systole.admin.AdminException.Kind;
+import io.systole.kernel.NodeName;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class MembershipTest {
+
+  private static final String BY_HAND =
+      """
+      # caf\u00e9 {
+      totem {
+      \tcluster_name: shop
+      \tconfig_version: 7
+      }
+      nodelist {
+      \tnode {
+      \t\t# the old one
+      \t\tring0_addr: 10.0.0.1
+      \t\tname: a
+      \t\tnodeid: 1
+      \t}
+      \tnode {
+      \t\tring0_addr: 10.0.0.2
+      \t\tname: b
+      \t\tnodeid: 2
+      \t}
+      }
+      quorum {
+      \tprovider: corosync_votequorum
+      %s}
+      """;
+
+  @Test
+  void twoNodeFollowsTheNumberOfNodes() throws Exception {
+    Membership two = add(setUp("a=10.0.0.1"), "b=10.0.0.2");
+    assertEquals(text(setUp("a=10.0.0.1,b=10.0.0.2")), text(two));
+    assertEquals(1, two.quorum());
+    Membership three = add(two, "c=10.0.0.3");
+    assertEquals(text(setUp("a=10.0.0.1,b=10.0.0.2,c=10.0.0.3")), text(three));
+    assertEquals(2, three.quorum());
+    assertTrue(three.without("a").text().conf().twoNode());
+    assertEquals(Optional.empty(), two.without("b").text().value("quorum.two_node"));
+  }
+
+  @Test
+  void noIdIsUsedTwice() throws Exception {
+    Membership left = setUp("a=10.0.0.1,b=10.0.0.2,c=10.0.0.3").without("c").without("b");
+    assertEquals(4, add(left, "c=10.0.0.3").node("c").orElseThrow().id());
+    assertEquals(1, text(left).lines().filter(line -> line.contains("Highest")).count());
+    Setup.Place place = Setup.places("d=10.0.0.4").getFirst();
+    assertEquals(10, left.with(place, 9).node("d").orElseThrow().id());
+  }
+
+  @Test
+  void aRepeatedChangeChangesNothing() throws Exception {
+    Membership three = add(byHand(""), "c=10.0.0.3");
+    assertEquals(text(three), text(add(three, "c=10.0.0.3")));
+    assertEquals(text(three.without("b")), text(three.without("b").without("b")));
+  }
+
+  @Test
+  void otherLinesKeepTheirBytesAndCountersFollow() throws Exception {
+    Membership two = byHand("\texpected_votes: 2\n\ttwo_node: 1\n");
+    String expected =
+        BY_HAND
+            .formatted("\texpected_votes: 3\n")
+            .replace("version: 7", "version: 8")
+            .replace(
+                "2\n\t}\n",
+                "2\n\t}\n\tnode {\n\t\tname: c\n\t\tnodeid: 3\n\t\tring0_addr: 10.0.0.3\n\t}\n");
+    assertEquals(expected, text(add(two, "c=10.0.0.3")));
+  }
+
+  @Test
+  void aDeviceThatSplitsEvenlyKeepsOneVote() throws Exception {
+    Membership three = add(byHand(device("", "ffsplit")), "c=10.0.0.3");
+    assertEquals(1, three.deviceVotes());
+    assertEquals(3, three.quorum());
+    assertTrue(three.warnings().getFirst().contains("even number"));
+    assertEquals(Optional.empty(), three.without("c").text().value("quorum.two_node"));
+    assertEquals(List.of(), three.without("c").warnings());
+  }
+
+  @Test
+  void aDeviceForTheLastNodeHasTheVotesOfAllOthers() throws Exception {
+    Membership two = byHand("expected_votes: 3\n" + device("votes: 1\n", "lms"));
+    Membership three = add(two, "c=10.0.0.3");
+    assertEquals(2, three.deviceVotes());
+    assertEquals(Optional.of("5"), three.text().value("quorum.expected_votes"));
+  }
+
+  @Test
+  void theNodeThatBreaksTiesStays() throws Exception {
+    Membership two = byHand("auto_tie_breaker: 1\nauto_tie_breaker_node: 2\n");
+    assertEquals(Kind.UNSAFE, assertThrows(AdminException.class, () -> two.without("b")).kind());
+    assertEquals(
+        Optional.empty(), add(two, "c=10.0.0.3").without("a").text().value("quorum.two_node"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "b=10.0.0.9, EXISTS",
+    "B=10.0.0.2, EXISTS",
+    "c=10.0.0.2, EXISTS",
+    "c=10.0.0.3+10.1.0.3, USAGE",
+    "c=fd00::3, USAGE",
+    "c=10.0.0.3 }, USAGE"
+  })
+  void aNodeThatCorosyncWouldNotTakeIsRefused(String place, Kind kind) {
+    assertEquals(kind, assertThrows(AdminException.class, () -> add(byHand(""), place)).kind());
+  }
+
+  @Test
+  void differencesAreNamed() throws Exception {
+    Membership two = byHand("two_node: 1\n");
+    assertEquals(
+        List.of(
+            "+ nodelist.node3.name: c",
+            "+ nodelist.node3.nodeid: 3",
+            "+ nodelist.node3.ring0_addr: 10.0.0.3",
+            "- quorum.two_node: 1",
+            "- totem.config_version: 7",
+            "+ totem.config_version: 8"),
+        two.difference(add(two, "c=10.0.0.3")));
+    assertEquals(Optional.of("quorum.two_node"), two.firstDifference(byHand("")));
+  }
+
+  private static String device(String votes, String algorithm) {
+    return "device {\nmodel: net\n" + votes + "net {\nalgorithm: " + algorithm + "\n}\n}\n";
+  }
+
+  private static Membership byHand(String quorum) throws AdminException {
+    return Membership.of(BY_HAND.formatted(quorum).getBytes(ISO_8859_1));
+  }
+
+  private static Membership setUp(String nodes) throws AdminException {
+    Setup setup = new Setup("shop", new NodeName("a"), Setup.places(nodes), 1000);
+    return Membership.of(setup.corosyncConf().getBytes(ISO_8859_1));
+  }
+
+  private static Membership add(Membership membership, String place) throws AdminException {
+    return membership.with(Setup.places(place).getFirst(), 0);
+  }
+
+  private static String text(Membership membership) {
+    return new String(membership.text().bytes(), ISO_8859_1);
+  }
+}

@@ -1,0 +1,66 @@
+package io.systole.tools.cluster;
+
+import static io.systole.tools.LongOptions.flag;
+
+import com.google.common.collect.ImmutableList;
+import io.systole.admin.AdminException;
+import io.systole.admin.backup.Backup;
+import io.systole.admin.backup.BackupArchive;
+import io.systole.admin.nodes.Machine;
+import io.systole.admin.nodes.NodeFiles;
+import io.systole.tools.Command;
+import io.systole.tools.Context;
+import io.systole.tools.ExitCode;
+import io.systole.tools.Terminal;
+import java.nio.file.Path;
+import java.time.Instant;
+import org.apache.commons.cli.CommandLine;
+import org.apache.commons.cli.Options;
+
+/** {@code systole backup}. */
+final class BackupCommand implements Command {
+
+  @Override
+  public Usage usage() {
+    return new Usage(
+        "backup",
+        "FILE",
+        "Save everything that the cluster needs in one file",
+        "Saves the configuration, the secrets, and of each node corosync.conf, systole.xml, keys,"
+            + " accounts, certificates and the settings of SBD. Other nodes are read by ssh. The"
+            + " file is a compressed tar file with mode 0600, and is not encrypted.",
+        ImmutableList.of(new Example("systole backup shop.tar.gz", "saves the cluster")),
+        new Options()
+            .addOption(flag("force", "Replace the file if it is there."))
+            .addOption(flag("dry-run", "List the content, and write no file.")));
+  }
+
+  @Override
+  public ExitCode run(Context context, CommandLine line) throws AdminException {
+    Path file = Path.of(context.oneArgument(line, "FILE"));
+    Machine.Finder machines = Machine.from(context.configuration().node().value());
+    Backup backup = Backup.of(context, machines, Instant.now());
+    Terminal terminal = context.terminal();
+    if (Procedures.isDryRun(line)) {
+      backup.secrets().forEach(secret -> terminal.line(secret.toString()));
+      for (NodeFiles node : backup.nodes()) {
+        node.files().forEach(one -> terminal.line(node.node() + ": " + one));
+      }
+    } else {
+      BackupArchive.write(backup, file, line.hasOption("force"));
+    }
+    Procedures.conclude(terminal, line, file + " has " + summary(backup));
+    return ExitCode.OK;
+  }
+
+  static String summary(Backup backup) {
+    int secrets = backup.secrets().size();
+    return "the configuration of %s at %s, %d %s, and the files of %s"
+        .formatted(
+            backup.origin().cluster(),
+            backup.origin().time(),
+            secrets,
+            secrets == 1 ? "secret" : "secrets",
+            String.join(", ", backup.nodes().stream().map(NodeFiles::node).toList()));
+  }
+}

@@ -1,0 +1,64 @@
+package io.systole.tools.cluster;
+
+import static io.systole.tools.LongOptions.flag;
+
+import com.google.common.collect.ImmutableList;
+import io.systole.admin.AdminException;
+import io.systole.admin.nodes.Machine;
+import io.systole.admin.nodes.NodeAddition;
+import io.systole.admin.nodes.Procedure;
+import io.systole.admin.nodes.Setup;
+import io.systole.tools.Command;
+import io.systole.tools.Context;
+import io.systole.tools.ExitCode;
+import org.apache.commons.cli.CommandLine;
+import org.apache.commons.cli.Options;
+
+/** {@code systole node add}. */
+final class NodeAddCommand implements Command {
+
+  @Override
+  public Usage usage() {
+    return new Usage(
+        "node add",
+        "NAME=ADDRESS[+ADDRESS]",
+        "Add a node to the running cluster",
+        "Gives the machine corosync.conf, systole.xml, keys and secrets, changes corosync.conf on"
+            + " all nodes, and starts the new one. No running service is moved: if one would move,"
+            + " the node begins in standby. The machine needs the package, and all nodes need ssh"
+            + " as root. The same command continues after an interruption, and sets up a node"
+            + " whose machine was installed anew.",
+        ImmutableList.of(
+            new Example("systole node add node4=192.0.2.14 --dry-run", "prints the steps"),
+            new Example("systole node add node4=192.0.2.14", "adds node4")),
+        new Options()
+            .addOption(flag("standby", "Let the node begin in standby."))
+            .addOption(flag("force", "Replace the files of another cluster on the machine."))
+            .addOption(Procedures.dryRun())
+            .addOption(Procedures.timeout()));
+  }
+
+  @Override
+  public ExitCode run(Context context, CommandLine line) throws AdminException {
+    ImmutableList<Setup.Place> places = Setup.places(context.oneArgument(line, "NAME=ADDRESS"));
+    if (places.size() > 1) {
+      throw AdminException.usage("several nodes are given", "Add one node after another.");
+    }
+    Setup.Place place = places.getFirst();
+    NodeAddition.Request request =
+        new NodeAddition.Request(
+            place,
+            line.hasOption("standby"),
+            line.hasOption("force"),
+            Procedures.limit(context, line));
+    Machine.Finder machines = Machine.from(context.configuration().node().value());
+    Procedure procedure = new NodeAddition(context, machines, request).plan();
+    if (procedure.steps().isEmpty()) {
+      context.terminal().line(place.node() + " is a node of the cluster already");
+      return ExitCode.OK;
+    }
+    Procedures.follow(procedure, context.terminal(), line);
+    Procedures.conclude(context.terminal(), line, place.node() + " has joined the cluster");
+    return ExitCode.OK;
+  }
+}

@@ -1,0 +1,48 @@
+package io.systole.tools.cluster;
+
+import static io.systole.tools.LongOptions.flag;
+
+import com.google.common.collect.ImmutableList;
+import io.systole.admin.AdminException;
+import io.systole.admin.nodes.Machine;
+import io.systole.admin.nodes.NodeRemoval;
+import io.systole.tools.Command;
+import io.systole.tools.Context;
+import io.systole.tools.ExitCode;
+import org.apache.commons.cli.CommandLine;
+import org.apache.commons.cli.Options;
+
+/** {@code systole node remove}. */
+final class NodeRemoveCommand implements Command {
+
+  @Override
+  public Usage usage() {
+    return new Usage(
+        "node remove",
+        "NODE",
+        "Remove a node from the running cluster",
+        "Stops the node, deletes its keys and secrets, changes corosync.conf on all other nodes,"
+            + " and deletes the node with its location constraints and fencing levels from the CIB."
+            + " Drain the node first; a lost node must have been fenced. All nodes need ssh as"
+            + " root. The same command continues after an interruption.",
+        ImmutableList.of(
+            new Example("systole node remove node4 --dry-run", "prints the steps"),
+            new Example("systole node remove node4", "removes node4")),
+        new Options()
+            .addOption(flag("skip-offline", "Go on although other offline nodes can't be reached."))
+            .addOption(Procedures.dryRun())
+            .addOption(Procedures.timeout()));
+  }
+
+  @Override
+  public ExitCode run(Context context, CommandLine line) throws AdminException {
+    String node = context.oneArgument(line, "NODE");
+    NodeRemoval.Request request =
+        new NodeRemoval.Request(
+            node, line.hasOption("skip-offline"), Procedures.limit(context, line));
+    Machine.Finder machines = Machine.from(context.configuration().node().value());
+    Procedures.follow(new NodeRemoval(context, machines, request).plan(), context.terminal(), line);
+    Procedures.conclude(context.terminal(), line, node + " has left the cluster");
+    return ExitCode.OK;
+  }
+}

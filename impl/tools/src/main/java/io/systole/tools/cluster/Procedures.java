@@ -1,0 +1,57 @@
+package io.systole.tools.cluster;
+
+import io.systole.admin.AdminException;
+import io.systole.admin.nodes.Drain;
+import io.systole.admin.nodes.Procedure;
+import io.systole.tools.Context;
+import io.systole.tools.LongOptions;
+import io.systole.tools.Terminal;
+import java.time.Duration;
+import org.apache.commons.cli.CommandLine;
+import org.apache.commons.cli.Option;
+
+/** Prints and runs the procedures of the commands that set up machines. */
+final class Procedures {
+
+  private static final String DRY_RUN = "dry-run";
+  private static final String TIMEOUT = "timeout";
+
+  private Procedures() {}
+
+  static Option dryRun() {
+    return LongOptions.flag(DRY_RUN, "Make all checks and print the steps, but change nothing.");
+  }
+
+  static Option timeout() {
+    return LongOptions.value(TIMEOUT, "SECONDS", "How long each wait may take (default: 600).");
+  }
+
+  static Duration limit(Context context, CommandLine line) throws AdminException {
+    return context.seconds(line, TIMEOUT, Drain.DEFAULT_LIMIT);
+  }
+
+  static boolean isDryRun(CommandLine line) {
+    return line.hasOption(DRY_RUN);
+  }
+
+  /** Prints each step, and runs it unless this is a dry run. Warnings come last. */
+  static void follow(Procedure procedure, Terminal terminal, CommandLine line)
+      throws AdminException {
+    if (isDryRun(line)) {
+      procedure.steps().forEach(step -> print(step, terminal));
+    } else {
+      procedure.run(step -> print(step, terminal));
+    }
+    procedure.warnings().forEach(warning -> terminal.err().println("warning: " + warning));
+  }
+
+  /** Prints the last line. */
+  static void conclude(Terminal terminal, CommandLine line, String result) {
+    terminal.line(isDryRun(line) ? "dry run: nothing was changed" : result);
+  }
+
+  private static void print(Procedure.Step step, Terminal terminal) {
+    terminal.line(step.title());
+    step.details().forEach(detail -> terminal.line(("    " + detail).stripTrailing()));
+  }
+}
