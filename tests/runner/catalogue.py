@@ -21,6 +21,11 @@ CONCERNS: dict[str, Sequence[str]] = {
     "package": (*MACHINES, "lab/trials/package", "impl/dist/", "impl/demo/src/main/", "pom.xml"),
     "manual": (*MACHINES, "lab/trials/newcomer", "docs/install.md", "docs/start.md",
                f"{TOOLS}cluster/"),
+    "week": (*MACHINES, "lab/trials/week", f"{TOOLS}cluster/", f"{TOOLS}resource/",
+             *(f"impl/admin/src/main/java/io/systole/admin/{name}/"
+               for name in ("nodes", "backup", "change")),
+             *(f"docs/operate/{name}.md"
+               for name in ("add-and-remove-nodes", "two-nodes", "backup", "uninstall"))),
     "takeover": (*MACHINES, "lab/trials/upgrades", f"{TOOLS}takeover/", f"{TOOLS}report/",
                  f"{TOOLS}preflight/", f"{TOOLS}metrics/"),
     "update": (*MACHINES, "lab/trials/upgrades", f"{TOOLS}cluster/", "schemas/ipc/",
@@ -117,6 +122,7 @@ class Catalogue:
         return [
             on_image("package", "lab/trials/package", 180, PACKAGES),
             on_image("manual", "lab/trials/newcomer", 270, PACKAGES),
+            on_image("week", "lab/trials/week", 240, PACKAGES),
             on_image("takeover", "lab/trials/upgrades --kills yes takeover", 300, PACKAGES),
             on_image("update", "lab/trials/upgrades --kills yes update", 300, PACKAGES),
             routine, services,

@@ -265,13 +265,28 @@ class Machines:
         unpack(archive, self.work / "installed")
         self.start(self.work / "installed", files)
 
-    def start(self, debian: Path, files: Sequence[Path]) -> None:
-        for node in self.nodes:
+    def start(self, debian: Path, files: Sequence[Path], only: Sequence[Node] = ()) -> None:
+        for node in only or self.nodes:
             node.install(debian, files)
             self.switches[node] = PowerSwitch(node.tree, self.outlets)
             node.power("on")
         with ThreadPoolExecutor() as pool:
-            list(pool.map(Node.await_boot, self.nodes))
+            list(pool.map(Node.await_boot, only or self.nodes))
+
+    def wipe(self, nodes: Sequence[Node], debian: Path, files: Sequence[Path]) -> None:
+        """Switches machines off, and boots them from new disks. That counts as no power cut."""
+        for node in nodes:
+            cuts = list(node.cut_times)
+            node.power("off")
+            node.cut_times = cuts
+        for node in nodes:
+            switch = self.switches.pop(node)
+            switch.shutdown()
+            switch.server_close()
+            call("umount", "--lazy", str(node.tree))
+            for suffix in ("", ".changes", ".work"):
+                shutil.rmtree(f"{node.tree}{suffix}")
+        self.start(debian, files, nodes)
 
     def __enter__(self) -> Machines:
         call("ip", "netns", "add", self.network)

@@ -9,8 +9,8 @@ from machines.cluster import INSTALL, WEB, Cluster, primitive
 NEEDED = "corosync, libvotequorum8, pcs, resource-agents, fence-agents, ipmitool, nginx-light"
 UNWANTED = "pacemaker, pacemaker-cli-utils"
 LEDGER = "ocf:lab:Ledger"
-PREPARE = f"""
-{INSTALL} ./new.deb
+# Lets the agent Ledger and the web server write to a node's ledger.
+RECORD = """
 install -D Ledger /usr/lib/ocf/resource.d/lab/Ledger
 touch /var/log/ledger
 mkdir /etc/systemd/system/nginx.service.d
@@ -20,8 +20,8 @@ cat >/etc/systemd/system/nginx.service.d/ledger.conf <<X
 ExecStartPre=/bin/sh -c "date '+%%s.%%N server start' >>/var/log/ledger"
 ExecStopPost=/bin/sh -c "date '+%%s.%%N server stop' >>/var/log/ledger"
 X
-systemctl daemon-reload
 """
+PREPARE = f"{INSTALL} ./new.deb{RECORD}systemctl daemon-reload"
 WEB_GROUP = ("server", "app")
 MOVE_SECONDS = 30  # for the client, on a busy machine
 

@@ -1,0 +1,63 @@
+"""The machines of lab/trials/week: three nodes, a spare one, and an arbiter."""
+import shutil
+from collections.abc import Sequence
+from pathlib import Path
+
+from machines.cluster import INSTALL, Cluster, table
+from machines.nodes import NODE_TOOL, TOP, Failure, Machines, Node, call, debian_archive, unpack
+from machines.pages import debian_packages, read_blocks, run_blocks
+from machines.shop import RECORD, Shop
+
+TABLE = [*table(4), ("arbiter", "192.0.2.15", "192.0.2.25")]
+UNITS = "nginx corosync corosync-qdevice corosync-qnetd"
+
+
+def installed_tree(package: Path, work: Path) -> Path:
+    """The disk of a machine that has the package and the services, and is no node yet."""
+    tree = work / "installed"
+    unpack(debian_archive(debian_packages(package, read_blocks(TOP / "docs/install.md")), work),
+           tree)
+    shutil.copy(package, tree / "root/new.deb")
+    shutil.copy(TOP / "lab/agents/Ledger", tree / "root")
+    script = (f"cd /root; apt-get update -qq; {INSTALL} ./new.deb corosync-qdevice corosync-qnetd"
+              f"{RECORD}systemctl --quiet --root=/ disable {UNITS}")
+    call(NODE_TOOL, "prepare", str(tree), "sh", "-euc", script, seconds=900)
+    return tree
+
+
+class Office(Shop):
+    """A shop whose cluster the steps make."""
+
+    def __init__(self, hardware: Machines, debian: Path) -> None:
+        hardware.start(debian, [])
+        Cluster.__init__(self, hardware.nodes, units="nginx")
+        self.hardware = hardware
+        self.debian = debian
+        self.name_machines(self.machines)
+        self.use(3)
+
+    def use(self, count: int) -> None:
+        """The cluster has the first so many machines."""
+        self.nodes = self.machines[:count]
+
+    def name_machines(self, nodes: Sequence[Node]) -> None:
+        hosts = "".join(f"{address} {name}\n" for name, address, _ in TABLE)
+        for node in nodes:
+            (node.tree / "etc/hosts").write_text(f"127.0.0.1 localhost\n{hosts}", encoding="utf-8")
+
+    def wipe(self, nodes: Sequence[Node], files: Sequence[Path] = ()) -> None:
+        """Replaces machines by freshly installed ones, with files in root's home."""
+        self.hardware.wipe(nodes, self.debian, files)
+        self.name_machines(nodes)
+
+    def follow(self, page: str, *sections: str) -> None:
+        """Runs the commands of sections of a page in docs/operate."""
+        blocks = read_blocks(TOP / f"docs/operate/{page}.md")
+        for section in sections:
+            chosen = [block for block in blocks if block.section == section]
+            if not chosen:
+                raise Failure(f"{page}.md has no commands in a section '{section}'")
+            run_blocks(chosen, self.machines)
+
+    def refuses(self, command: str, status: int, *texts: str) -> None:
+        self.expect(f"{command} 2>&1 && false || echo \"(status $?)\"", f"(status {status})", *texts)

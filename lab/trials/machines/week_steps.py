@@ -1,0 +1,137 @@
+"""The steps of lab/trials/week. All but the last two end with three nodes and all services."""
+import shutil
+from collections.abc import Callable
+from pathlib import Path
+
+from machines.cluster import WEB
+from machines.nodes import Failure
+from machines.office import Office
+from machines.shop import LEDGER, WEB_GROUP
+
+STEPS: dict[str, Callable[[Office], None]] = {}
+NODES = "add-and-remove-nodes"
+USAGE, NO_QUORUM, UNSAFE, EXISTS = 64, 106, 107, 108
+
+
+def step(function: Callable[[Office], None]) -> Callable[[Office], None]:
+    STEPS[function.__name__] = function
+    return function
+
+
+@step
+def install(office: Office) -> None:
+    places = ",".join(f"{node.name}={node.address}" for node in office.nodes)
+    setup = f"systole cluster setup --name shop --token 5000 --nodes {places}"
+    office.run(f"{setup}; for node in node2 node3; do"
+               " scp -qp /etc/corosync/authkey $node:/etc/corosync; done")
+    office.each(f"{setup}; systole cluster start")
+    office.await_members()
+    office.run(f"""
+        for n in 1 2 3; do
+          systole resource create power-node$n stonith:fence_ipmilan pcmk_host_list=node$n \\
+            ip=192.0.2.2$n lanplus=1 username=admin password=secret
+        done
+        systole resource create address ocf:heartbeat:IPaddr2 ip={WEB} --group web
+        systole resource create server systemd:nginx --group web
+        systole resource create app {LEDGER} --group web
+        systole resource create db {LEDGER} --promotable
+        cibsecret set app token first-secret""")
+    office.settle()
+    office.expect("systole cib query", 'name="resource-stickiness" value="100"')
+
+
+@step
+def grow(office: Office) -> None:
+    """A fourth node, as the manual adds and removes it."""
+    spare = office.machines[3]
+    office.each("sed -i 's|</systole>|<supervision ping-timeout=\"40s\"/>&|'"
+                " /etc/systole/systole.xml")
+    office.expect("systole node add node4=192.0.2.14 --dry-run 2>&1",
+                  "no fence device can fence node4", "+ nodelist.node4.nodeid: 4")
+    spare.run("test ! -e /etc/systole/systole.xml; systemctl start nginx")
+    office.refuses("systole node add node4=192.0.2.14", UNSAFE, "nginx runs on node4")
+    spare.run("systemctl stop nginx; : >/var/log/ledger")
+    with office.work("a node is added", ["db@node4"]):
+        office.follow(NODES, "Add a node")
+        office.use(4)
+    office.each("grep 40s /etc/systole/systole.xml; cibsecret get app token | grep first-secret")
+    office.refuses("systole node remove node4", UNSAFE, "node4 still runs db")
+    office.refuses("systole node remove node1", USAGE, "node1 is this node")
+    with office.work("a node is removed", ["db@node4"]):
+        office.run("systole resource ban web node4")
+        office.follow(NODES, "Remove a node")
+        office.use(3)
+    office.run("! systole cib query | grep node4")
+    spare.run("! ls /etc/corosync/authkey && ! ls /var/lib/systole/secrets && ! pgrep corosync")
+
+
+@step
+def interruption(office: Office) -> None:
+    """Both commands are killed and repeated. The service prefers the new node, and has to stay."""
+    add, remove = "systole node add node4=192.0.2.14", "systole node remove node4"
+    with office.work("an addition is killed and repeated"):
+        office.interrupt(add, "write corosync.conf")
+        office.run("systole constraint add location web node4 INFINITY")
+        office.interrupt(add, "node4: start")
+        office.expect(f"{add} 2>&1", "node4 is in standby", "server")
+        office.use(4)
+    office.expect("crm_node --list", "5 node4 member")
+    with office.work("a removal is killed and repeated"):
+        office.interrupt(remove, "write corosync.conf")
+        office.nodes[1].run(remove)
+        office.use(3)
+    office.run("! systole cib query | grep node4")
+
+
+@step
+def backup(office: Office) -> None:
+    office.run("rm -f shop.tar.gz")
+    office.follow("backup", "Save")
+    office.expect("stat -c %a shop.tar.gz", "600")
+    before = office.run("systole export")
+    with office.work("a running cluster is restored"):
+        office.run("systole options set batch-limit=7; cibsecret set app token second-secret")
+        office.follow("backup", "Restore a running cluster")
+    check_restored(office, before)
+    saved = shutil.copy(office.nodes[0].tree / "root/shop.tar.gz", office.hardware.work)
+    office.wipe(office.nodes, [Path(saved)])
+    office.follow("backup", "Restore lost nodes")
+    office.settle()
+    check_restored(office, before)
+    starts = sorted(entry.resource for entry in office.ledger()
+                    if entry.change == "start" and entry.node != "node4")
+    if starts != sorted([*WEB_GROUP, "db", "db", "db"]) or office.power_cuts():
+        raise Failure(f"a node was fenced, or the restore has started {starts}")
+
+
+def check_restored(office: Office, before: str) -> None:
+    office.each("cibsecret get app token | grep -x first-secret")
+    if (after := office.run("systole export")) != before:
+        raise Failure(f"the configuration was\n{before}\nand is now\n{after}")
+
+
+@step
+def shrink(office: Office) -> None:
+    """Two nodes, as the manual sets them up. Then a third comes and goes beside the arbiter."""
+    with office.work("two nodes remain", office.moved_from(office.nodes[2])):
+        office.follow("two-nodes", "Without a third machine")
+        office.use(2)
+    with office.work("a quorum device is added"):
+        office.follow("two-nodes", "With a quorum device")
+    with office.work("a third node joins the quorum device"):
+        office.expect("systole node add node3=192.0.2.13 --standby 2>&1", "even number of nodes")
+        office.use(3)
+        office.until("corosync-quorumtool | grep -c ' A,V,' | grep -x 3")
+        office.run("systole node remove node3; ! grep two_node /etc/corosync/corosync.conf")
+        office.use(2)
+        office.until("corosync-quorumtool | grep 'Total votes: *3'")
+
+
+@step
+def uninstall(office: Office) -> None:
+    """It follows the step shrink."""
+    office.follow("uninstall", "Stop the cluster", "Remove the package")
+    office.each("! pgrep 'java|corosync$|nginx' && ! grep -rs first-secret /etc /var/lib/systole"
+                " && ! ls -d /usr/lib/systole && ! ls /var/lib/pacemaker/cib/cib.xml")
+    if office.power_cuts() or office.holders():
+        raise Failure(f"a node was fenced, or these still run: {office.holders()}")
