@@ -59,5 +59,7 @@ class Office(Shop):
                 raise Failure(f"{page}.md has no commands in a section '{section}'")
             run_blocks(chosen, self.machines)
 
-    def refuses(self, command: str, status: int, *texts: str) -> None:
-        self.expect(f"{command} 2>&1 && false || echo \"(status $?)\"", f"(status {status})", *texts)
+    def refuses(self, command: str, status: int | None, *texts: str) -> None:
+        """Runs a command that must fail, with any status if none is given."""
+        self.expect(f"if {command} 2>&1; then false; else echo \"(status $?)\"; fi",
+                    f"(status {status})" if status else "(status", *texts)

@@ -10,7 +10,7 @@ from machines.shop import LEDGER, WEB_GROUP
 
 STEPS: dict[str, Callable[[Office], None]] = {}
 NODES = "add-and-remove-nodes"
-USAGE, NO_QUORUM, UNSAFE, EXISTS = 64, 106, 107, 108
+USAGE, UNSAFE = 64, 107
 
 
 def step(function: Callable[[Office], None]) -> Callable[[Office], None]:
@@ -38,6 +38,90 @@ def install(office: Office) -> None:
         cibsecret set app token first-secret""")
     office.settle()
     office.expect("systole cib query", 'name="resource-stickiness" value="100"')
+
+
+@step
+def resources(office: Office) -> None:
+    """Resources are inserted, changed and deleted. Only those that are named may restart."""
+    with office.work("a group gets members", ["app", "cache", "queue"]):
+        office.run(f"systole resource create queue {LEDGER} --group web --after app"
+                   " --op 'monitor interval=7s';"
+                   f"systole resource create cache {LEDGER} --group web --before app --wait")
+    office.expect("systole resource show web | grep -o 'primitive id=.[a-z]*' | cut -c15-",
+                  "address server cache app queue")
+    with office.work("a monitor is changed"):
+        office.run("systole resource update server --op 'monitor interval=3s' --wait")
+    office.expect("systole resource show server", 'interval="3s"')
+    office.refuses("systole resource update address ipp=192.0.2.101", None, "'ip'")
+    with office.work("a change is previewed"):
+        office.expect("systole resource update queue token=new --dry-run", "Restart queue")
+    restarts(office, "queue", "systole resource update queue token=new --wait")
+    restarts(office, "queue", "systole resource restart queue")
+    with office.work("resources are deleted", ["app", "cache", "queue"]):
+        office.run(f"systole resource move queue {office.holder('queue').name};"
+                   "systole resource delete queue cache --wait")
+    office.run("! systole export | grep -E 'queue|cache'")
+
+
+def restarts(office: Office, resource: str, command: str) -> None:
+    before = len(office.ledger())
+    with office.work(command, [resource]):
+        office.run(command)
+    if (changes := [entry.change for entry in office.ledger()[before:]]) != ["stop", "start"]:
+        raise Failure(f"`{command}` has not restarted {resource} once: {changes}")
+
+
+@step
+def rules(office: Office) -> None:
+    """Constraints, options, a fencing level and an alert."""
+    office.each("printf '#!/bin/sh\\necho $CRM_alert_rsc >>$CRM_alert_recipient\\n' >/srv/note;"
+                "chmod 755 /srv/note; install -m 666 /dev/null /var/log/alerts")
+    office.refuses("systole options set no-quorum-polcy=freeze", None, "no-quorum-policy")
+    office.refuses("systole options set no-quorum-policy=frezze", None, "freeze")
+    office.refuses("systole options set resource-stickiness=1", None, "--resource-defaults")
+    away = office.other(office.holder("app"))
+    with office.work("rules are added", ["report"]):
+        office.run(f"""
+            systole options set no-quorum-policy=freeze
+            systole options set --resource-defaults resource-stickiness=200
+            systole fence-level add node3 1 power-node3
+            systole alert create notes /srv/note --recipient /var/log/alerts --select resources
+            systole resource create report {LEDGER} --meta target-role=Stopped
+            systole constraint add order web then report
+            systole constraint add colocation report with web score=-INFINITY
+            systole constraint add location report on {away.name} score=50 id=report-place
+            systole resource start report --wait""")
+    if office.holder("report") is not away:
+        raise Failure(f"report is not on {away.name}")
+    away.run("timeout 30 sh -c 'until grep -x report /var/log/alerts; do sleep 0.2; done'")
+    office.expect("systole constraint list report", "report-place", "order", "colocation")
+    with office.work("rules are deleted", ["report"]):
+        office.run("systole constraint delete report-place; systole alert delete notes;"
+                   "systole resource delete report --wait")
+    office.run("systole export >all.xml; systole apply all.xml --check; ! grep report all.xml")
+
+
+@step
+def failure(office: Office) -> None:
+    """A start fails on one node. The commands explain it on another one, while ssh is off."""
+    broken, asked = office.nodes[1], office.nodes[2]
+    office.each("systemctl stop ssh")
+    with office.work("a failed start is explained", ["job"]):
+        broken.run("touch /run/ledger-refuses")
+        office.run(f"systole resource create job {LEDGER} --meta target-role=Stopped;"
+                   f"systole constraint add location job on {broken.name} score=1000;"
+                   "systole resource start job --wait || true")
+        for command in ("status", "timeline", "incidents"):
+            office.expect(f"systole {command} 2>&1", "job", broken.name, "the volume is locked")
+        findings = asked.run("systole cluster check 2>&1 || true")
+        if "ssh" in findings or "job" not in findings:
+            raise Failure(f"the check needs ssh, or misses the failure:\n{findings}")
+        broken.run("rm /run/ledger-refuses")
+        office.run("systole resource cleanup job --wait")
+        if office.holder("job") is not broken:
+            raise Failure(f"job has not returned to {broken.name}")
+        office.run("systole resource delete job --wait")
+    office.each("systemctl start ssh")
 
 
 @step
@@ -71,7 +155,7 @@ def interruption(office: Office) -> None:
     add, remove = "systole node add node4=192.0.2.14", "systole node remove node4"
     with office.work("an addition is killed and repeated"):
         office.interrupt(add, "write corosync.conf")
-        office.run("systole constraint add location web node4 INFINITY")
+        office.run("systole constraint add location web on node4")
         office.interrupt(add, "node4: start")
         office.expect(f"{add} 2>&1", "node4 is in standby", "server")
         office.use(4)

@@ -18,6 +18,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * Everything that a cluster needs besides its software and the data of its services.
@@ -70,6 +71,24 @@ public record Backup(
   /** The names of all nodes of the cluster, also of those whose files are missing. */
   public ImmutableList<String> members() throws AdminException {
     return nodes.getFirst().members();
+  }
+
+  /** The node that a machine of this name is, by its whole or its short name. */
+  public String member(String host) throws AdminException {
+    List<UnaryOperator<String>> forms =
+        List.of(name -> name, name -> name.replaceFirst("[.].*", ""));
+    for (UnaryOperator<String> form : forms) {
+      List<String> found =
+          members().stream()
+              .filter(node -> NodeName.same(form.apply(node), form.apply(host)))
+              .toList();
+      if (found.size() == 1) {
+        return found.getFirst();
+      }
+    }
+    throw AdminException.usage(
+        "this machine, '%s', is none of the nodes %s".formatted(host, String.join(", ", members())),
+        "Run the command on one of them, and name it with --self.");
   }
 
   /** The files of a node. If they were not saved, they are derived from another node's. */

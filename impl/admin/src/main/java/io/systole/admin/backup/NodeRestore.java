@@ -8,6 +8,7 @@ import io.systole.admin.access.ClusterClient;
 import io.systole.admin.access.WaitForIdle;
 import io.systole.admin.nodes.Machine;
 import io.systole.admin.nodes.NodeInstallation;
+import io.systole.admin.nodes.NodeProcess;
 import io.systole.admin.nodes.Procedure;
 import io.systole.cib.NodeState;
 import io.systole.xml.Element;
@@ -29,6 +30,16 @@ public record NodeRestore(Session session, Backup backup, Machine.Finder machine
    * @param limit of the wait for the nodes
    */
   public record Request(boolean force, boolean skipOffline, Duration limit) {}
+
+  /** Whether Systole runs on this machine already. */
+  public static boolean isNeedless(Session session) {
+    try {
+      return new NodeProcess(session.configuration()).isRunning();
+    } catch (AdminException noNode) {
+      // The check of each machine refuses a node that runs although its files are wrong.
+      return false;
+    }
+  }
 
   /** Checks all machines, and changes nothing. */
   public Procedure plan(Request request) throws AdminException {
@@ -75,7 +86,7 @@ public record NodeRestore(Session session, Backup backup, Machine.Finder machine
     if (node.runs()) {
       throw new AdminException(
           Kind.UNSAFE,
-          "Systole runs on " + name + ", but not on this node",
+          "Systole runs on " + name + ", but does not answer on this node",
           ("To set up this machine, run 'systole node add' on %1$s. To restore the configuration,"
                   + " run this command on %1$s.")
               .formatted(name));

@@ -7,10 +7,13 @@ import io.systole.admin.AdminException.Kind;
 import io.systole.admin.Session;
 import io.systole.admin.access.CibFragments;
 import io.systole.admin.checks.RunningFencer;
+import io.systole.admin.plan.PlanPreview;
+import io.systole.admin.plan.Step;
 import io.systole.admin.secrets.SecretCopies;
 import io.systole.admin.shell.Shell;
 import io.systole.kernel.NodeName;
 import io.systole.node.secrets.Secrets;
+import io.systole.scheduler.Origin;
 import io.systole.scheduler.simulate.Services;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
@@ -102,19 +105,6 @@ public final class NodeAddition {
         .flatMap(node -> Optional.ofNullable(Ints.tryParse(node.id())).stream())
         .max(Integer::compare)
         .orElse(0);
-  }
-
-  /** The resources that a transition graph stops, demotes or migrates, apart from fence devices. */
-  static List<String> interrupted(Element graph) {
-    return graph
-        .descendants()
-        .filter(action -> action.is("rsc_op"))
-        .filter(action -> action.attribute("operation", "").matches("stop|demote|migrate_to"))
-        .flatMap(action -> action.child("primitive").stream())
-        .filter(resource -> !resource.attribute("class", "").equals("stonith"))
-        .map(Element::id)
-        .distinct()
-        .toList();
   }
 
   private void checkName(Element cib, Membership membership) throws AdminException {
@@ -244,12 +234,16 @@ public final class NodeAddition {
   /** Takes the ban away. The node goes into standby if a running service would move to it. */
   private void release() throws AdminException {
     Drain drain = new Drain(session, name, request.limit());
-    ClusterState _ = drain.await(node -> node.online() && !node.pending());
+    ClusterState joined = drain.await(node -> node.online() && !node.pending());
     Element cib = session.cluster().query("");
     Element free =
         CibFragments.merged(
             cib, "constraints", bareBan().toBuilder().attribute("score", "0").build());
-    List<String> moved = interrupted(session.cluster().schedule(free));
+    List<String> moved =
+        PlanPreview.of(cib, free, joined.now(), Origin.LIVE).interruptions().stream()
+            .map(Step::resource)
+            .distinct()
+            .toList();
     List<Element> edits = new ArrayList<>();
     if (request.standby() || !moved.isEmpty()) {
       edits.add(

@@ -25,6 +25,7 @@ public final class ClusterCommands {
         new NodeAddCommand(),
         new NodeRemoveCommand(),
         new BackupCommand(),
+        new RestoreCommand(),
         new CheckCommand(),
         new UpdateCommand(),
         new Units(

@@ -8,6 +8,7 @@ import io.systole.admin.nodes.Machine;
 import io.systole.admin.nodes.NodeAddition;
 import io.systole.admin.nodes.Procedure;
 import io.systole.admin.nodes.Setup;
+import io.systole.tools.ChangeOutput;
 import io.systole.tools.Command;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
@@ -50,7 +51,7 @@ final class NodeAddCommand implements Command {
             place,
             line.hasOption("standby"),
             line.hasOption("force"),
-            Procedures.limit(context, line));
+            ChangeOutput.limit(context, line));
     Machine.Finder machines = Machine.from(context.configuration().node().value());
     Procedure procedure = new NodeAddition(context, machines, request).plan();
     if (procedure.steps().isEmpty()) {

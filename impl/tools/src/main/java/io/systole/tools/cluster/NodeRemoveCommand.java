@@ -6,6 +6,7 @@ import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.nodes.Machine;
 import io.systole.admin.nodes.NodeRemoval;
+import io.systole.tools.ChangeOutput;
 import io.systole.tools.Command;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
@@ -39,7 +40,7 @@ final class NodeRemoveCommand implements Command {
     String node = context.oneArgument(line, "NODE");
     NodeRemoval.Request request =
         new NodeRemoval.Request(
-            node, line.hasOption("skip-offline"), Procedures.limit(context, line));
+            node, line.hasOption("skip-offline"), ChangeOutput.limit(context, line));
     Machine.Finder machines = Machine.from(context.configuration().node().value());
     Procedures.follow(new NodeRemoval(context, machines, request).plan(), context.terminal(), line);
     Procedures.conclude(context.terminal(), line, node + " has left the cluster");

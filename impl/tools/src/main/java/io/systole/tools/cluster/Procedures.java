@@ -1,37 +1,29 @@
 package io.systole.tools.cluster;
 
 import io.systole.admin.AdminException;
-import io.systole.admin.nodes.Drain;
 import io.systole.admin.nodes.Procedure;
-import io.systole.tools.Context;
+import io.systole.tools.ChangeOutput;
 import io.systole.tools.LongOptions;
 import io.systole.tools.Terminal;
-import java.time.Duration;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Option;
 
 /** Prints and runs the procedures of the commands that set up machines. */
 final class Procedures {
 
-  private static final String DRY_RUN = "dry-run";
-  private static final String TIMEOUT = "timeout";
-
   private Procedures() {}
 
   static Option dryRun() {
-    return LongOptions.flag(DRY_RUN, "Make all checks and print the steps, but change nothing.");
+    return LongOptions.flag(
+        ChangeOutput.DRY_RUN, "Make all checks and print the steps, but change nothing.");
   }
 
   static Option timeout() {
-    return LongOptions.value(TIMEOUT, "SECONDS", "How long each wait may take (default: 600).");
-  }
-
-  static Duration limit(Context context, CommandLine line) throws AdminException {
-    return context.seconds(line, TIMEOUT, Drain.DEFAULT_LIMIT);
+    return LongOptions.value("timeout", "SECONDS", "How long each wait may take (default: 600).");
   }
 
   static boolean isDryRun(CommandLine line) {
-    return line.hasOption(DRY_RUN);
+    return line.hasOption(ChangeOutput.DRY_RUN);
   }
 
   /** Prints each step, and runs it unless this is a dry run. Warnings come last. */
@@ -47,7 +39,7 @@ final class Procedures {
 
   /** Prints the last line. */
   static void conclude(Terminal terminal, CommandLine line, String result) {
-    terminal.line(isDryRun(line) ? "dry run: nothing was changed" : result);
+    terminal.line(isDryRun(line) ? "Nothing was changed." : result);
   }
 
   private static void print(Procedure.Step step, Terminal terminal) {

@@ -1,0 +1,105 @@
+package io.systole.tools.cluster;
+
+import io.systole.admin.AdminException;
+import io.systole.admin.backup.Backup;
+import io.systole.admin.backup.BackupArchive;
+import io.systole.admin.backup.ConfigurationRestore;
+import io.systole.admin.backup.NodeRestore;
+import io.systole.admin.nodes.Machine;
+import io.systole.admin.nodes.Procedure;
+import io.systole.node.config.DefaultConfiguration;
+import io.systole.tools.ChangeOutput;
+import io.systole.tools.Command;
+import io.systole.tools.Confirmation;
+import io.systole.tools.Context;
+import io.systole.tools.ExitCode;
+import io.systole.tools.Terminal;
+import io.systole.tools.UsageBuilder;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Optional;
+import org.apache.commons.cli.CommandLine;
+import org.apache.commons.cli.Option;
+
+/** {@code systole restore}. */
+final class RestoreCommand implements Command {
+
+  @Override
+  public Usage usage() {
+    Usage usage =
+        new UsageBuilder(
+                "restore", "FILE", "Restore a backup onto the cluster or onto new machines")
+            .description(
+                "If Systole runs on this node, the command restores the secrets and the"
+                    + " configuration. It shows the difference and the plan, and asks. Otherwise it"
+                    + " first writes the files of all nodes by ssh, and starts them. The whole file"
+                    + " is checked before anything is written.")
+            .example("shop.tar.gz --dry-run", "prints the changes")
+            .example("shop.tar.gz --yes --wait", "restores, and waits for the services")
+            .flag("force", "Accept another cluster's backup, or set a stopped node's CIB aside.")
+            .flag("skip-offline", "Leave out new machines that can't be reached.")
+            .value("self", "NODE", "This node, on a new machine (default: the machine's name).")
+            .build();
+    usage.options().addOption(Option.builder("y").longOpt("yes").desc("Do not ask.").get());
+    ChangeOutput.options().forEach(usage.options()::addOption);
+    return usage;
+  }
+
+  @Override
+  public ExitCode run(Context context, CommandLine line) throws AdminException {
+    ChangeOutput.checkWait(context, line);
+    Path file = Path.of(context.oneArgument(line, "FILE"));
+    Backup backup = BackupArchive.read(file);
+    Terminal terminal = context.terminal();
+    terminal.line(file + " has " + BackupCommand.summary(backup));
+    boolean running = NodeRestore.isNeedless(context);
+    if (!running) {
+      restoreNodes(context, line, backup);
+      if (Procedures.isDryRun(line)) {
+        terminal.line("cluster: restore the configuration");
+        Procedures.conclude(terminal, line, "");
+        return ExitCode.OK;
+      }
+    }
+    ConfigurationRestore restore = new ConfigurationRestore(context, backup);
+    ConfigurationRestore.Outlook outlook = restore.preview(line.hasOption("force"), Instant.now());
+    for (String node : outlook.foreignNodes()) {
+      terminal.err().println("warning: " + node + " is no node of this cluster, and is left out");
+    }
+    if (!outlook.changes()) {
+      terminal.line("The configuration and the secrets are as in the backup.");
+      return ChangeOutput.await(context, line, Optional.empty());
+    }
+    outlook.secrets().forEach(secret -> terminal.line("~ " + secret));
+    (running ? outlook.preview().lines() : outlook.preview().plan().lines())
+        .forEach(terminal::line);
+    if (Procedures.isDryRun(line)) {
+      Procedures.conclude(terminal, line, "");
+      return ExitCode.OK;
+    }
+    if (running) {
+      confirm(line, "Restore this?");
+    }
+    terminal.line("version " + restore.apply(outlook));
+    return ChangeOutput.await(context, line, Optional.of(outlook.preview()));
+  }
+
+  private static void restoreNodes(Context context, CommandLine line, Backup backup)
+      throws AdminException {
+    String self = backup.member(line.getOptionValue("self", DefaultConfiguration::hostName));
+    NodeRestore.Request request =
+        new NodeRestore.Request(
+            line.hasOption("force"),
+            line.hasOption("skip-offline"),
+            ChangeOutput.limit(context, line));
+    Procedure procedure = new NodeRestore(context, backup, Machine.from(self)).plan(request);
+    if (!Procedures.isDryRun(line)) {
+      confirm(line, "Set up " + String.join(", ", backup.members()) + ", and start the services?");
+    }
+    Procedures.follow(procedure, context.terminal(), line);
+  }
+
+  private static void confirm(CommandLine line, String question) throws AdminException {
+    Confirmation.require(line, "restore the backup", question, "nothing was changed");
+  }
+}
