@@ -72,7 +72,8 @@ final class DaemonFaultsTest {
 
   @BeforeAll
   void start() throws IOException, InterruptedException, AdminException {
-    cluster = RealCluster.started();
+    cluster = RealCluster.withProcessPerRole();
+    cluster.start();
   }
 
   @AfterAll

@@ -36,7 +36,8 @@ final class HostedCommandsTest {
   @BeforeAll
   void start() throws Exception {
     Assumptions.assumeTrue(Files.exists(Path.of("/usr/bin/python3")), "SKIPPED: no Python");
-    cluster = RealCluster.started();
+    cluster = RealCluster.withProcessPerRole();
+    cluster.start();
     node = cluster.nodes().getFirst();
     // The first greeting compiles a grammar, which on a busy machine outlasts the launcher's wait.
     assertTrue(shell("crm_node -n").endsWith("status 0\n"));

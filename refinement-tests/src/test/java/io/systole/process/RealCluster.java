@@ -74,8 +74,18 @@ final class RealCluster implements AutoCloseable {
 
   /** A cluster whose folder is there and whose nodes are not started yet. */
   static RealCluster prepared() throws IOException {
+    return prepared(false);
+  }
+
+  /** The same for tests that disturb single roles, or read their logs. */
+  static RealCluster withProcessPerRole() throws IOException {
+    return prepared(true);
+  }
+
+  private static RealCluster prepared(boolean processPerRole) throws IOException {
     Path _ = image();
-    LocalLayout layout = LocalLayout.create(Files.createTempDirectory("systole-test-"), SIZE);
+    LocalLayout layout =
+        LocalLayout.create(Files.createTempDirectory("systole-test-"), SIZE, processPerRole);
     Optional<Path> logs = Optional.ofNullable(System.getProperty(KEPT_LOGS)).map(Path::of);
     return new RealCluster(new LocalCluster(layout, logs));
   }

@@ -40,7 +40,7 @@ final class StorageFaultsTest {
 
   @BeforeAll
   void start() throws IOException, InterruptedException, AdminException {
-    cluster = RealCluster.prepared();
+    cluster = RealCluster.withProcessPerRole();
     node = cluster.nodes().get(2);
     other = cluster.nodes().getFirst();
     state = Files.createDirectories(node.folder().resolve("state"));

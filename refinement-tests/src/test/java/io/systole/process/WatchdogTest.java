@@ -28,7 +28,7 @@ final class WatchdogTest {
   @Test
   void aStuckRoleOrLostQuorumEndsTheFeedingAndAnOrderlyStopDisarms()
       throws IOException, InterruptedException, AdminException {
-    try (RealCluster cluster = RealCluster.prepared()) {
+    try (RealCluster cluster = RealCluster.withProcessPerRole()) {
       Map<LocalNode, WatchdogPipe> watchdogs = new HashMap<>();
       for (LocalNode each : cluster.nodes()) {
         WatchdogPipe pipe = WatchdogPipe.create(each.folder().resolve("watchdog"));

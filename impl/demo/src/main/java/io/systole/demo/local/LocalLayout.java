@@ -71,6 +71,16 @@ public record LocalLayout(
 
   /** Makes the folder with everything that the nodes need before they start. */
   public static LocalLayout create(Path folder, int size) throws IOException {
+    return create(folder, size, false);
+  }
+
+  /**
+   * The same with a choice of processes.
+   *
+   * @param processPerRole false for the processes of an installed node, which start much sooner
+   */
+  public static LocalLayout create(Path folder, int size, boolean processPerRole)
+      throws IOException {
     PrivateFiles.folder(folder);
     byte[] random = new byte[4];
     new SecureRandom().nextBytes(random);
@@ -83,11 +93,11 @@ public record LocalLayout(
     LocalLayout layout =
         new LocalLayout(
             folder, "demo-" + HexFormat.of().formatHex(random), nodes.build(), ports.getFirst());
-    layout.write();
+    layout.write(processPerRole ? "supervisor" : "node");
     return layout;
   }
 
-  private void write() throws IOException {
+  private void write(String mode) throws IOException {
     byte[] key = new byte[32];
     new SecureRandom().nextBytes(key);
     Path keyFile = folder.resolve("cluster.key");
@@ -97,7 +107,7 @@ public record LocalLayout(
       PrivateFiles.folder(node.folder());
       PrivateFiles.log(node.console());
       PrivateFiles.write(node.configuration(), Xml.writeIndented(configuration(node, keyFile)));
-      PrivateFiles.write(node.start(), startScript(node));
+      PrivateFiles.write(node.start(), startScript(node, mode));
       Files.setPosixFilePermissions(node.start(), PosixFilePermissions.fromString("rwx------"));
     }
   }
@@ -145,7 +155,7 @@ public record LocalLayout(
    * services, has the cluster name, node name and boot mark in its environment. A power cut finds
    * the processes by these.
    */
-  private String startScript(LocalNode node) {
+  private String startScript(LocalNode node, String mode) {
     return String.format(
         Locale.ROOT,
         """
@@ -154,13 +164,13 @@ public record LocalLayout(
         # What agents remember of a running machine lies where a machine loses it with its power.
         SYSTOLE_DEMO_CLUSTER='%2$s' SYSTOLE_DEMO_NODE='%1$s' SYSTOLE_AGENT_LOG='%3$s'
         JAVA_HOME='%7$s' HA_RSCTMP='%8$s' %9$s="%10$s$$.$(date +%%s%%N)"
-        # Daemons judge here what they say, and not only what they hear.
+        # The daemons also check the messages that they send.
         SYSTOLE_MESSAGES=strict
         export SYSTOLE_DEMO_CLUSTER SYSTOLE_DEMO_NODE SYSTOLE_AGENT_LOG SYSTOLE_MESSAGES
         export JAVA_HOME HA_RSCTMP %9$s
         [ "${1:-}" = again ] || rm -rf "$HA_RSCTMP" || exit 1
         mkdir -p "$HA_RSCTMP" || exit 1
-        exec setsid '%4$s' supervisor --config '%5$s' >>'%6$s' 2>&1 </dev/null
+        exec setsid '%4$s' %11$s --config '%5$s' >>'%6$s' 2>&1 </dev/null
         """,
         node.name(),
         cluster,
@@ -171,7 +181,8 @@ public record LocalLayout(
         System.getProperty("java.home"),
         node.folder().resolve("run/agents"),
         PowerSwitch.MARK,
-        PowerSwitch.markOf(cluster, node.name()));
+        PowerSwitch.markOf(cluster, node.name()),
+        mode);
   }
 
   /** Ports that nobody listened at a moment ago, all different. */
