@@ -84,6 +84,17 @@ final class JsonOutputTest {
   }
 
   @Test
+  void aboutAgents(@TempDir Path folder) throws Exception {
+    FileCluster cluster = new FileCluster(folder);
+    assertOutput(
+        "agent list",
+        "[\"ocf:heartbeat:nginx\"]",
+        cluster.run("agent list nginx --output-as=json"));
+    assertOutput(
+        "agent show", "\"required\":[\"ip\"]", cluster.run("agent show IPaddr2 --output-as=json"));
+  }
+
+  @Test
   void anInfiniteMetricIsStillJson() throws Exception {
     Metrics.Sample sample =
         new Metrics.Sample("m", ImmutableSortedMap.of(), Double.POSITIVE_INFINITY);

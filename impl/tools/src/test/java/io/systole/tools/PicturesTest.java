@@ -68,6 +68,17 @@ final class PicturesTest {
   }
 
   @Test
+  void aColocationAgainstAnOrderSharesItsArrow() throws Exception {
+    String cib =
+        Files.readString(GOLDEN.resolve("web.xml"))
+            .replace("first=\"db\" then=\"web\"", "first='web' then='db'");
+    Files.writeString(folder.resolve("turned.xml"), cib);
+    String picture = Invocation.of("diagram --cib turned.xml", folder);
+    assertTrue(texts(picture).contains("same node (500), reversed"), picture);
+    assertEquals(1, Xml.parse(picture).descendants().filter(part -> part.is("polyline")).count());
+  }
+
+  @Test
   void thePlanHasItsOperationsInOrder() throws Exception {
     Path file = folder.resolve("plan.svg");
     Invocation.of("plan --cib web.xml --picture " + file, GOLDEN);

@@ -105,7 +105,10 @@ public final class ClusterDiagram {
   }
 
   private Box box(Resource top) {
-    List<Resource> primitives = top.primitives();
+    List<Resource> primitives = new ArrayList<>(top.primitives());
+    if (top.kind().equals("bundle")) {
+      primitives.addFirst(top);
+    }
     List<Box.Row> rows = primitives.stream().limit(MAX_ROWS).map(one -> row(one, top)).toList();
     List<String> notes = new ArrayList<>(brief(locations(top), MAX_NOTES));
     if (primitives.size() > MAX_ROWS) {
@@ -117,7 +120,8 @@ public final class ClusterDiagram {
   }
 
   private static Box.Row row(Resource primitive, Resource top) {
-    String name = primitive.id().equals(top.id()) ? "" : primitive.id();
+    String own = top.kind().equals("bundle") ? "containers" : "";
+    String name = primitive.id().equals(top.id()) ? own : primitive.id();
     if (primitive.active().isEmpty()) {
       return primitive.wanted().filter("Stopped"::equalsIgnoreCase).isPresent()
           ? new Box.Row(primitive.id(), name, "Stopped (disabled)", Tone.NEUTRAL)
@@ -158,7 +162,10 @@ public final class ClusterDiagram {
     return "score " + (score > 0 ? "+" : "") + Score.text(score) + " on";
   }
 
-  /** All constraints between the same two resources share one arrow. */
+  /**
+   * All constraints between the same two resources share one arrow. Orders come first, so a
+   * colocation in the other direction joins their arrow and makes no loop.
+   */
   private List<Arrow> arrows() {
     Map<List<Arrow.End>, List<Dependency>> shared = new LinkedHashMap<>();
     for (Dependency one : graph.dependencies()) {
@@ -167,7 +174,9 @@ public final class ClusterDiagram {
       if (from != null && to != null) {
         List<Arrow.End> ends =
             List.of(new Arrow.End(from, one.primary()), new Arrow.End(to, one.dependent()));
-        shared.computeIfAbsent(ends, _ -> new ArrayList<>()).add(one);
+        boolean joins =
+            one.kind() == Dependency.Kind.COLOCATION && shared.containsKey(ends.reversed());
+        shared.computeIfAbsent(joins ? ends.reversed() : ends, _ -> new ArrayList<>()).add(one);
       }
     }
     List<Arrow> arrows = new ArrayList<>();
@@ -176,7 +185,16 @@ public final class ClusterDiagram {
             new Arrow(
                 ends.getFirst(),
                 ends.getLast(),
-                brief(all.stream().map(ClusterDiagram::label).distinct().toList(), MAX_NOTES),
+                brief(
+                    all.stream()
+                        .map(one ->
+                            label(one)
+                                + (one.primary().equals(ends.getFirst().part())
+                                    ? ""
+                                    : ", reversed"))
+                        .distinct()
+                        .toList(),
+                    MAX_NOTES),
                 all.stream().anyMatch(one -> one.score() < 0) ? Tone.WARNING : Tone.NEUTRAL,
                 all.stream().noneMatch(Dependency::mandatory),
                 all.stream().map(Dependency::constraint).collect(Collectors.joining(", ")))));

@@ -38,6 +38,9 @@ final class GraphLayout {
   /** The time for a layout grows faster than the number of arrows. */
   static final int MAX_ARROWS = 600;
 
+  /** Above this, quicker algorithms take the place of those with the best result. */
+  private static final int MAX_ARROWS_WITH_CARE = 100;
+
   private final ElkNode root = ElkGraphUtil.createGraph();
   private final Map<String, Box> boxes = new LinkedHashMap<>();
   private final Map<String, ElkNode> nodes = new LinkedHashMap<>();
@@ -82,7 +85,7 @@ final class GraphLayout {
   }
 
   private Drawing draw(List<Box> all, List<Arrow> arrows) {
-    configure();
+    configure(arrows.size() <= MAX_ARROWS_WITH_CARE);
     all.forEach(this::add);
     List<ElkEdge> edges = arrows.stream().map(this::add).toList();
     new LayeredLayoutProvider().layout(root, new BasicProgressMonitor());
@@ -103,7 +106,7 @@ final class GraphLayout {
     return new Drawing(new Svg.Size(root.getWidth(), root.getHeight()), parts);
   }
 
-  private void configure() {
+  private void configure(boolean withCare) {
     root.setProperty(
         LayeredOptions.DIRECTION, flow == Flow.RIGHT ? Direction.RIGHT : Direction.DOWN);
     root.setProperty(LayeredOptions.EDGE_ROUTING, EdgeRouting.ORTHOGONAL);
@@ -114,11 +117,12 @@ final class GraphLayout {
         LayeredOptions.SPACING_NODE_NODE_BETWEEN_LAYERS, flow == Flow.RIGHT ? 20.0 : 28.0);
     root.setProperty(LayeredOptions.SPACING_EDGE_NODE_BETWEEN_LAYERS, 16.0);
     root.setProperty(LayeredOptions.SPACING_EDGE_NODE, 16.0);
+    root.setProperty(LayeredOptions.THOROUGHNESS, withCare ? 7 : 1);
     root.setProperty(LayeredOptions.ASPECT_RATIO, 2.0);
     root.setProperty(LayeredOptions.EDGE_LABELS_SIDE_SELECTION, EdgeLabelSideSelection.ALWAYS_UP);
     root.setProperty(
         LayeredOptions.NODE_PLACEMENT_STRATEGY,
-        flow == Flow.RIGHT
+        withCare && flow == Flow.RIGHT
             ? NodePlacementStrategy.NETWORK_SIMPLEX
             : NodePlacementStrategy.BRANDES_KOEPF);
   }

@@ -74,7 +74,8 @@ public record ClusterStatus(
    *
    * @param kind {@code primitive}, {@code group}, {@code clone} or {@code bundle}
    * @param agent such as {@code ocf:systole:Dummy}; empty for all but primitives
-   * @param active where it is active, with its role there; empty for all but primitives
+   * @param active where it is active, with its role there; for a bundle where its containers are;
+   *     empty for groups and clones
    * @param wanted the role that its meta-attribute {@code target-role} asks for, if any
    */
   public record Resource(

@@ -22,6 +22,7 @@ import java.util.function.Predicate;
 /**
  * Resources with the nodes on which they run and the constraints between them.
  *
+ * @param dependencies the orders, then the colocations
  * @param resources those that are part of no other one, in the order of the configuration
  */
 public record ResourceGraph(

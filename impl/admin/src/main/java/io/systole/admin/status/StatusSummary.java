@@ -127,7 +127,7 @@ final class StatusSummary {
                   element.id(),
                   element.name(),
                   "",
-                  ImmutableSortedMap.of(),
+                  element.is("bundle") ? hosts(element.id()) : ImmutableSortedMap.of(),
                   wanted(element.id()),
                   element.children().stream()
                       .flatMap(child -> resource(child).stream())
@@ -163,6 +163,15 @@ final class StatusSummary {
       }
     }
     return ImmutableSortedMap.copyOfSorted(active);
+  }
+
+  /** The nodes on which the containers of a bundle are active. */
+  private ImmutableSortedMap<String, Role> hosts(String bundle) {
+    TreeMap<String, Role> hosts = new TreeMap<>();
+    instances.get(bundle).stream()
+        .flatMap(one -> one.instances().stream())
+        .forEach(container -> hosts.putAll(active(container.configId())));
+    return ImmutableSortedMap.copyOfSorted(hosts);
   }
 
   private static Role role(io.systole.scheduler.state.Resource instance) {
