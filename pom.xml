@@ -35,6 +35,7 @@
     <module>impl/simulation</module>
     <module>impl/conformance</module>
     <module>impl/admin</module>
+    <module>impl/console</module>
     <module>impl/tools</module>
     <module>impl/demo</module>
     <module>impl/dist</module>

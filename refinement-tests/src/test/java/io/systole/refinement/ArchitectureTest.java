@@ -50,7 +50,7 @@ class ArchitectureTest {
 
   /** The table of ARCHITECTURE.md; a module's package, and what it knows beside itself. */
   private static final ImmutableList<String> BELOW_TOOLS =
-      below("admin", below("conformance", below("daemons", BELOW_DAEMONS)));
+      below("console", below("admin", below("conformance", below("daemons", BELOW_DAEMONS))));
 
   private static final ImmutableMap<String, ImmutableList<String>> KNOWN =
       ImmutableMap.<String, ImmutableList<String>>builder()
@@ -92,6 +92,20 @@ class ArchitectureTest {
                   "agents",
                   "remote",
                   "node"))
+          .put(
+              "console",
+              ImmutableList.of(
+                  "kernel",
+                  "posix",
+                  "xml",
+                  "cib",
+                  "scheduler",
+                  "protocol",
+                  "cluster",
+                  "ipc",
+                  "agents",
+                  "node",
+                  "admin"))
           .put("daemons", BELOW_DAEMONS)
           .put("simulation", below("daemons", BELOW_DAEMONS))
           .put("conformance", ImmutableList.of("kernel", "xml", "cib", "protocol", "cluster"))

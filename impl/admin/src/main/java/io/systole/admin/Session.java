@@ -44,6 +44,11 @@ public class Session implements AutoCloseable {
     this.caller = caller;
   }
 
+  /** The file of the node's configuration. It need not exist. */
+  public Path configurationFile() {
+    return file;
+  }
+
   public Caller caller() {
     return caller;
   }
@@ -153,10 +158,15 @@ public class Session implements AutoCloseable {
     if (!environment(CibAccess.PORT_VARIABLE).isEmpty()) {
       requireOwnCluster();
     }
-    ClusterClient client = new ClusterClient(configuration().run(), caller.command());
+    ClusterClient client = new ClusterClient(configuration().run(), caller.command(), user());
     client.holdChanges(changeTimeout, caller.notices());
     clients.add(client);
     return client;
+  }
+
+  /** The user whose rights count at the daemons; empty for the user of this process. */
+  protected Optional<String> user() {
+    return Optional.empty();
   }
 
   /** Sets how long changes wait for a fencing. */

@@ -254,9 +254,19 @@ public final class IpcClient implements Conversation {
 
   private void greet() throws IOException, IpcException {
     connection.startWriting(thread("writer"), () -> {});
-    connection.send(IpcMessages.hello(options.role(), options.build(), options.codec()));
+    Element hello = IpcMessages.hello(options.role(), options.build(), options.codec());
+    connection.send(options.user().map(user -> hello.with(IpcMessages.USER, user)).orElse(hello));
     Element said = read().orElseThrow(this::closedError);
     IpcMessages.Welcome welcome = IpcMessages.parseWelcome(said);
+    if (!said.attribute(IpcMessages.USER).equals(options.user())) {
+      // An older server would give the user all rights of this process.
+      throw new IpcException(
+          IpcException.Kind.REFUSED,
+          new IpcError(
+              "no-delegation",
+              "the daemon is too old to serve a client with the rights of another user",
+              "restart this node, so that it runs the installed version"));
+    }
     connection.unpackBy(welcome.codec());
     connection.packBy(welcome.codec());
     serverBuild.complete(welcome.build());

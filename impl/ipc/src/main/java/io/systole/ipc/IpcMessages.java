@@ -11,6 +11,9 @@ final class IpcMessages {
   /** The only version of the protocol so far. */
   static final int VERSION = 1;
 
+  /** In a hello it names the user whose rights count. The welcome confirms it. */
+  static final String USER = "user";
+
   private static final String HELLO = "hello";
   private static final String WELCOME = "welcome";
   private static final String REFUSED = "refused";

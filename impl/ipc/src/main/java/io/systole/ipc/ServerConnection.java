@@ -148,6 +148,22 @@ final class ServerConnection implements Peer {
     }
   }
 
+  /** The other user gets no group of this process. */
+  private Credentials onBehalfOf(String user) throws IpcException {
+    if (user.equals(credentials.user())) {
+      return credentials;
+    }
+    if (!new Access(server.options().access().owner(), Optional.empty()).allows(credentials)) {
+      throw new IpcException(
+          IpcException.Kind.REFUSED,
+          new IpcError(
+              "permission-denied",
+              "the user '" + credentials.user() + "' may not act for another user",
+              "run this as root"));
+    }
+    return new Credentials(user, "");
+  }
+
   /**
    * Reads the hello before any refusal, because a client that is still writing cannot read the
    * reason.
@@ -173,10 +189,14 @@ final class ServerConnection implements Peer {
       throw new IpcException(IpcException.Kind.REFUSED, fault.get());
     }
     Codec codec = hello.codec();
+    Element welcome = IpcMessages.welcome(server.options().build(), codec);
+    Optional<String> user = said.get().attribute(IpcMessages.USER);
+    if (user.isPresent()) {
+      credentials = onBehalfOf(user.get());
+      welcome = welcome.with(IpcMessages.USER, user.get());
+    }
     connection.unpackBy(codec);
-    sent(
-        connection.send(
-            IpcMessages.welcome(server.options().build(), codec), () -> connection.packBy(codec)));
+    sent(connection.send(welcome, () -> connection.packBy(codec)));
     return true;
   }
 

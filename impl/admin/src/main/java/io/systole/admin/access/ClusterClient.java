@@ -45,6 +45,7 @@ public final class ClusterClient implements AutoCloseable {
 
   private final Path run;
   private final String command;
+  private final Optional<String> user;
   private final TreeMap<String, IpcClient> clients = new TreeMap<>();
   private Duration hold = FENCING;
   private Consumer<String> notices = _ -> {};
@@ -58,6 +59,12 @@ public final class ClusterClient implements AutoCloseable {
 
   /** A client that the daemons know by the name of its command. */
   public ClusterClient(Path run, String command) {
+    this(run, command, Optional.empty());
+  }
+
+  /** A client whose requests have the rights of {@code user}, at every daemon. */
+  public ClusterClient(Path run, String command, Optional<String> user) {
+    this.user = user;
     this.run = run;
     this.command = command;
   }
@@ -149,7 +156,7 @@ public final class ClusterClient implements AutoCloseable {
   /** Waits for a state of the CIB manager; false if the deadline came first. */
   private boolean await(Predicate<Element> wanted, long deadline) throws AdminException {
     CountDownLatch agreed = new CountDownLatch(1);
-    try (ClusterClient watching = new ClusterClient(run)) {
+    try (ClusterClient watching = new ClusterClient(run, command, user)) {
       watching.subscribe(
           "cib",
           event -> {
@@ -203,6 +210,11 @@ public final class ClusterClient implements AutoCloseable {
         closed);
   }
 
+  /** Reports only that the CIB has changed. That costs the CIB manager less than whole CIBs. */
+  public void watchChanges(Runnable changed, Runnable closed) throws AdminException {
+    subscribe("cib", Element.of("subscribe", "patches", "true"), _ -> changed.run(), closed);
+  }
+
   /** The result of each fencing operation that ends, until this client is closed. */
   public void watchFencing(Consumer<Element> watcher) throws AdminException {
     subscribe(
@@ -221,7 +233,7 @@ public final class ClusterClient implements AutoCloseable {
    */
   public Element fenceKnownToAll(Element request) throws AdminException {
     BlockingQueue<String> known = new LinkedBlockingQueue<>();
-    try (ClusterClient watching = new ClusterClient(run, command)) {
+    try (ClusterClient watching = new ClusterClient(run, command, user)) {
       watching.subscribe("fencer", event -> known.add(event.id()), () -> known.add(""));
       Element fenced = fencer(request);
       if (fenced.attribute("status", "").equals("ok")) {
@@ -363,6 +375,11 @@ public final class ClusterClient implements AutoCloseable {
   /** A subscription has a connection of its own, so that no answer waits behind its events. */
   private void subscribe(String role, Consumer<Element> watcher, Runnable closed)
       throws AdminException {
+    subscribe(role, Element.of("subscribe"), watcher, closed);
+  }
+
+  private void subscribe(String role, Element request, Consumer<Element> watcher, Runnable closed)
+      throws AdminException {
     try {
       IpcClient client =
           IpcClient.connect(
@@ -381,7 +398,7 @@ public final class ClusterClient implements AutoCloseable {
       synchronized (this) {
         clients.put(role + " subscription", client);
       }
-      Element first = client.request(Element.of("subscribe"));
+      Element first = client.request(request);
       if (first.is("cib")) {
         watcher.accept(Element.of("cib-changed").plus(first));
       }
@@ -391,7 +408,8 @@ public final class ClusterClient implements AutoCloseable {
   }
 
   private ClientOptions options(String role) {
-    ClientOptions plain = ClientOptions.of(run.resolve(role + ".sock"), command, Version.build());
+    ClientOptions own = ClientOptions.of(run.resolve(role + ".sock"), command, Version.build());
+    ClientOptions plain = user.map(own::onBehalfOf).orElse(own);
     // On one machine it costs more than it saves, but the socket may be forwarded to another.
     return Caller.ofProcess(COMPRESS).equals("yes") ? plain.withCompression() : plain;
   }

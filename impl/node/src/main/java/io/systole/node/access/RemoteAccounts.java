@@ -92,6 +92,13 @@ public final class RemoteAccounts {
     return admitted;
   }
 
+  /** The line of a user's account. It changes with the password. */
+  public Optional<String> entry(String user) throws IOException {
+    return Files.readAllLines(file).stream()
+        .filter(line -> !line.startsWith("#") && line.startsWith(user + ":"))
+        .findFirst();
+  }
+
   private static byte[] random() {
     byte[] bytes = new byte[BYTES];
     new SecureRandom().nextBytes(bytes);

@@ -1,0 +1,70 @@
+package io.systole.console.access;
+
+import com.google.common.collect.Maps;
+import io.systole.console.http.Limits;
+import io.systole.console.http.Refusal;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+
+/** Keys that stand for users until they expire. A new key replaces the oldest of its user. */
+final class Grants {
+
+  private record Grant(User user, long begun, long used) {}
+
+  private final Map<String, Grant> byHash = new LinkedHashMap<>();
+  private final LongSupplier nanoClock;
+  private final Duration idle;
+  private final Duration longest;
+
+  Grants(LongSupplier nanoClock, Duration idle, Duration longest) {
+    this.nanoClock = nanoClock;
+    this.idle = idle;
+    this.longest = longest;
+  }
+
+  synchronized String add(User user) throws Refusal {
+    byHash.values().removeIf(this::hasExpired);
+    List<String> own =
+        List.copyOf(
+            Maps.filterValues(byHash, grant -> grant.user().name().equals(user.name())).keySet());
+    if (own.size() >= Limits.MAX_PER_USER) {
+      byHash.remove(own.getFirst());
+    }
+    if (byHash.size() >= Limits.MAX_OF_ALL_USERS) {
+      throw Refusal.busy("too many users have logged in");
+    }
+    String key = Keys.random();
+    long now = nanoClock.getAsLong();
+    byHash.put(Keys.hash(key), new Grant(user, now, now));
+    return key;
+  }
+
+  /** The user of a key. With {@code renew} its idle time begins again. */
+  synchronized Optional<User> find(String key, boolean renew) {
+    String hash = Keys.hash(key);
+    Grant grant = byHash.get(hash);
+    if (grant == null || hasExpired(grant)) {
+      return Optional.empty();
+    }
+    if (renew) {
+      byHash.put(hash, new Grant(grant.user(), grant.begun(), nanoClock.getAsLong()));
+    }
+    return Optional.of(grant.user());
+  }
+
+  /** The user of a key, which is invalid afterwards. */
+  synchronized Optional<User> take(String key) {
+    Optional<User> user = find(key, false);
+    byHash.remove(Keys.hash(key));
+    return user;
+  }
+
+  private boolean hasExpired(Grant grant) {
+    long now = nanoClock.getAsLong();
+    return now - grant.used() >= idle.toNanos() || now - grant.begun() >= longest.toNanos();
+  }
+}

@@ -1,0 +1,5 @@
+/** Identifies users: accounts, links, tokens and sessions. */
+@NullMarked
+package io.systole.console.access;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,178 @@
+package io.systole.console.http;
+
+import com.google.common.base.Ascii;
+import com.google.common.collect.ImmutableMap;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.SimpleChannelInboundHandler;
+import io.netty.handler.codec.http.DefaultFullHttpResponse;
+import io.netty.handler.codec.http.DefaultHttpContent;
+import io.netty.handler.codec.http.DefaultHttpResponse;
+import io.netty.handler.codec.http.FullHttpRequest;
+import io.netty.handler.codec.http.HttpResponse;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.handler.codec.http.HttpUtil;
+import io.netty.handler.codec.http.HttpVersion;
+import io.netty.handler.codec.http.LastHttpContent;
+import io.systole.admin.AdminException;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+
+/** One connection. It has one request at a time, which a thread of its own answers. */
+final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> {
+
+  private static final Logger LOG = Logger.getLogger(HttpConnection.class.getName());
+
+  private final Channel channel;
+  private final InetAddress from;
+  private final Function<Incoming, Response> handler;
+  private final Duration patience;
+
+  // Only the thread of the loop uses these two.
+  private Future<?> deadline;
+  private boolean answering;
+
+  HttpConnection(
+      Channel channel, InetAddress from, Function<Incoming, Response> handler, Duration patience) {
+    this.channel = channel;
+    this.from = from;
+    this.handler = handler;
+    this.patience = patience;
+    this.deadline = closeLater();
+  }
+
+  @Override
+  protected void channelRead0(ChannelHandlerContext context, FullHttpRequest request) {
+    if (answering) {
+      // Pipelined requests would need a queue, and no browser sends them.
+      close();
+      return;
+    }
+    answering = true;
+    deadline.cancel(false);
+    if (request.decoderResult().isFailure()) {
+      Response refusal = Response.text("The request is malformed or too long.\n").withStatus(400);
+      Thread.startVirtualThread(() -> answer(() -> refusal, false));
+      return;
+    }
+    Map<String, String> headers = new HashMap<>();
+    for (Map.Entry<String, String> header : request.headers()) {
+      headers.merge(Ascii.toLowerCase(header.getKey()), header.getValue(), (a, b) -> a + "; " + b);
+    }
+    Incoming incoming =
+        new Incoming(
+            request.method().name(),
+            request.uri(),
+            ImmutableMap.copyOf(headers),
+            request.content().toString(StandardCharsets.UTF_8),
+            from);
+    boolean keep = HttpUtil.isKeepAlive(request);
+    // The kernel shares the processors among platform threads, so a long plan holds up no event.
+    Thread.ofPlatform()
+        .daemon()
+        .name("request")
+        .start(() -> answer(() -> handler.apply(incoming), keep));
+  }
+
+  @Override
+  public void channelInactive(ChannelHandlerContext context) {
+    deadline.cancel(false);
+  }
+
+  /** A client that reads nothing must not make refusals pile up. */
+  @Override
+  public void channelWritabilityChanged(ChannelHandlerContext context) {
+    channel.config().setAutoRead(channel.isWritable());
+  }
+
+  @Override
+  public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+    LOG.log(Level.FINE, "a connection has failed", cause);
+    close();
+  }
+
+  private void answer(Supplier<Response> source, boolean keep) {
+    boolean reusable = false;
+    try {
+      Response response = source.get();
+      HttpResponseStatus status = HttpResponseStatus.valueOf(response.status());
+      if (response.stream().isPresent()) {
+        stream(response, new DefaultHttpResponse(HttpVersion.HTTP_1_1, status));
+        return;
+      }
+      byte[] body = response.body().read();
+      HttpResponse whole =
+          new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, status, Unpooled.wrappedBuffer(body));
+      response.headers().forEach(whole.headers()::set);
+      HttpUtil.setContentLength(whole, body.length);
+      HttpUtil.setKeepAlive(whole, keep);
+      if (keep) {
+        channel.eventLoop().execute(() -> finish(whole));
+        reusable = true;
+      } else {
+        write(whole);
+      }
+    } catch (IOException | AdminException e) {
+      LOG.log(Level.FINE, "an answer was not completed", e);
+    } finally {
+      if (!reusable) {
+        close();
+      }
+    }
+  }
+
+  /** The client may send its next request as soon as it has the answer. */
+  private void finish(HttpResponse whole) {
+    deadline = closeLater();
+    var _ = channel.writeAndFlush(whole).addListener(_ -> answering = false);
+  }
+
+  private void stream(Response response, HttpResponse head) throws IOException, AdminException {
+    response.headers().forEach(head.headers()::set);
+    HttpUtil.setTransferEncodingChunked(head, true);
+    HttpUtil.setKeepAlive(head, false);
+    // The source runs also if the client has gone, so that it can release what it holds.
+    var _ = channel.writeAndFlush(head);
+    response.stream()
+        .orElseThrow()
+        .run((name, data) -> {
+          String event = "event: " + name + "\ndata: " + data.replaceAll("\r\n|\r|\n", "\ndata: ");
+          write(
+              new DefaultHttpContent(
+                  Unpooled.copiedBuffer(event + "\n\n", StandardCharsets.UTF_8)));
+        });
+    write(LastHttpContent.EMPTY_LAST_CONTENT);
+  }
+
+  private void write(Object part) throws IOException {
+    if (!channel.isActive()) {
+      throw new IOException("the client has gone");
+    }
+    ChannelFuture written = channel.writeAndFlush(part);
+    if (!written.awaitUninterruptibly(patience.toMillis()) || !written.isSuccess()) {
+      throw new IOException("the client has gone or is too slow", written.cause());
+    }
+  }
+
+  private Future<?> closeLater() {
+    return channel.eventLoop().schedule(this::close, patience.toMillis(), TimeUnit.MILLISECONDS);
+  }
+
+  private void close() {
+    if (channel.isOpen()) {
+      var _ = channel.close();
+    }
+  }
+}

@@ -1,0 +1,44 @@
+package io.systole.console.http;
+
+import com.google.common.base.Splitter;
+import com.google.common.collect.ImmutableMap;
+import io.systole.admin.AdminException;
+import java.net.InetAddress;
+import java.util.Optional;
+
+/**
+ * A request as it has arrived.
+ *
+ * @param target the path and the query, not decoded
+ * @param headers by their names in lower case
+ */
+public record Incoming(
+    String method,
+    String target,
+    ImmutableMap<String, String> headers,
+    String body,
+    InetAddress from) {
+
+  public Optional<String> header(String name) {
+    return Optional.ofNullable(headers.get(name));
+  }
+
+  public String path() {
+    return target.contains("?") ? target.substring(0, target.indexOf('?')) : target;
+  }
+
+  public Fields query() throws AdminException {
+    return target.contains("?")
+        ? Fields.parse(target.substring(target.indexOf('?') + 1))
+        : Fields.NONE;
+  }
+
+  public Optional<String> cookie(String name) {
+    return Splitter.on(';')
+        .trimResults()
+        .splitToStream(header("cookie").orElse(""))
+        .filter(pair -> pair.startsWith(name + "="))
+        .map(pair -> pair.substring(name.length() + 1))
+        .findFirst();
+  }
+}

@@ -1,0 +1,64 @@
+package io.systole.console.http;
+
+import com.google.common.collect.ImmutableMap;
+import com.google.common.io.ByteSource;
+import io.systole.xml.Element;
+import io.systole.xml.Xml;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+
+/** An answer: a body, or a stream of events. */
+public record Response(
+    int status,
+    ImmutableMap<String, String> headers,
+    ByteSource body,
+    Optional<Events.Source> stream) {
+
+  private static final String TYPE = "Content-Type";
+
+  public static Response of(String type, byte[] body) {
+    return new Response(200, ImmutableMap.of(TYPE, type), ByteSource.wrap(body), Optional.empty());
+  }
+
+  public static Response of(String type, String body) {
+    return of(type + "; charset=utf-8", body.getBytes(StandardCharsets.UTF_8));
+  }
+
+  public static Response html(String page) {
+    return of("text/html", page);
+  }
+
+  public static Response text(String text) {
+    return of("text/plain", text);
+  }
+
+  public static Response json(String document) {
+    return of("application/json", document + "\n");
+  }
+
+  public static Response svg(Element picture) {
+    return of("image/svg+xml", Xml.writeIndented(picture));
+  }
+
+  /** Sends the browser to a path of this console. */
+  public static Response redirect(String path) {
+    return text("").withStatus(303).withHeader("Location", path);
+  }
+
+  public static Response events(Events.Source source) {
+    return new Response(
+        200, ImmutableMap.of(TYPE, "text/event-stream"), ByteSource.empty(), Optional.of(source));
+  }
+
+  public Response withStatus(int other) {
+    return new Response(other, headers, body, stream);
+  }
+
+  public Response withHeader(String name, String value) {
+    return new Response(
+        status,
+        ImmutableMap.<String, String>builder().putAll(headers).put(name, value).buildKeepingLast(),
+        body,
+        stream);
+  }
+}

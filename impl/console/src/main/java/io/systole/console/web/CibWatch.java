@@ -1,0 +1,81 @@
+package io.systole.console.web;
+
+import com.google.common.util.concurrent.Uninterruptibles;
+import io.systole.admin.AdminException;
+import io.systole.admin.access.ClusterClient;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+
+/** The one subscription of a console. It counts changes, and passes on nothing of their content. */
+final class CibWatch implements AutoCloseable {
+
+  private static final Logger LOG = Logger.getLogger(CibWatch.class.getName());
+
+  /** Changes that follow each other more closely are counted as one. */
+  private static final Duration GAP = Duration.ofMillis(150);
+
+  private static final Duration RETRY = Duration.ofMillis(400);
+
+  private final Semaphore changes = new Semaphore(0);
+  private final CountDownLatch closed = new CountDownLatch(1);
+  private volatile CountDownLatch next = new CountDownLatch(1);
+
+  /** The latch that the next change opens. It also identifies the time since the last change. */
+  CountDownLatch next() {
+    return next;
+  }
+
+  void start(Path run) {
+    Thread.ofPlatform()
+        .daemon()
+        .name("watch")
+        .start(() -> {
+          do {
+            follow(run);
+            publish();
+          } while (!Uninterruptibles.awaitUninterruptibly(closed, RETRY));
+        });
+  }
+
+  synchronized void publish() {
+    CountDownLatch reached = next;
+    next = new CountDownLatch(1);
+    reached.countDown();
+  }
+
+  boolean isClosed() {
+    return closed.getCount() == 0;
+  }
+
+  @Override
+  public void close() {
+    closed.countDown();
+    changes.release();
+    publish();
+  }
+
+  private void follow(Path run) {
+    AtomicBoolean lost = new AtomicBoolean();
+    try (ClusterClient client = new ClusterClient(run, Cluster.COMMAND)) {
+      client.watchChanges(
+          changes::release,
+          () -> {
+            lost.set(true);
+            changes.release();
+          });
+      do {
+        changes.acquireUninterruptibly();
+        int _ = changes.drainPermits();
+        publish();
+      } while (!lost.get() && !Uninterruptibles.awaitUninterruptibly(closed, GAP));
+    } catch (AdminException e) {
+      // Each user's own query reports the reason.
+      LOG.log(Level.FINE, "the CIB cannot be watched", e);
+    }
+  }
+}

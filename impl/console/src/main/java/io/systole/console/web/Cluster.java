@@ -1,0 +1,112 @@
+package io.systole.console.web;
+
+import com.google.common.cache.CacheBuilder;
+import io.systole.admin.AdminException;
+import io.systole.admin.Caller;
+import io.systole.admin.Session;
+import io.systole.admin.access.CibAccess;
+import io.systole.console.access.User;
+import io.systole.node.config.NodeConfiguration;
+import io.systole.xml.Element;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/** The cluster, or the saved CIB, that a console shows. */
+public final class Cluster implements AutoCloseable {
+
+  static final String COMMAND = "console";
+
+  /** The groups of a user can change without a change of the CIB. */
+  private static final Duration OLDEST_VIEW = Duration.ofSeconds(10);
+
+  private static final int MAX_VIEWS = 8;
+
+  /** A CIB as one user may read it, and when it was read. It has that user's secrets. */
+  public record View(Element cib, Instant time) {}
+
+  private record Known(View view, CountDownLatch until) {}
+
+  /** The requests of one user share one query. */
+  private static final class Slot {
+    @Nullable Known known;
+  }
+
+  private final Path configuration;
+  private final Optional<Path> file;
+  private final CibWatch watch = new CibWatch();
+  private final com.google.common.cache.LoadingCache<String, Slot> views =
+      CacheBuilder.newBuilder()
+          .maximumSize(MAX_VIEWS)
+          .concurrencyLevel(1)
+          .build(com.google.common.cache.CacheLoader.from(Slot::new));
+
+  private Cluster(Path configuration, Optional<Path> file) {
+    this.configuration = configuration;
+    this.file = file;
+  }
+
+  public static Cluster of(NodeConfiguration node) {
+    Cluster cluster = new Cluster(node.file(), Optional.empty());
+    cluster.watch.start(node.run());
+    return cluster;
+  }
+
+  /**
+   * A saved CIB.
+   *
+   * @param configuration of a node, for its agents; it need not exist
+   */
+  public static Cluster ofFile(Path file, Path configuration) {
+    return new Cluster(configuration, Optional.of(file));
+  }
+
+  /** The saved CIB; empty for a cluster that runs. */
+  public Optional<Path> file() {
+    return file;
+  }
+
+  /** A session with a user's rights. The environment of this process has no effect on it. */
+  Session session(User user, Consumer<String> notices) {
+    UnaryOperator<String> environment =
+        name -> name.equals(CibAccess.FILE_VARIABLE) ? file.map(Path::toString).orElse("") : "";
+    return new Session(configuration, new Caller(COMMAND, environment, false, notices)) {
+      @Override
+      protected Optional<String> user() {
+        return Optional.of(user.name());
+      }
+    };
+  }
+
+  View view(User user) throws AdminException {
+    Slot slot = views.getUnchecked(user.name());
+    synchronized (slot) {
+      Known known = slot.known;
+      if (known == null
+          || known.until().getCount() == 0
+          || Duration.between(known.view().time(), Instant.now()).abs().compareTo(OLDEST_VIEW)
+              > 0) {
+        CountDownLatch until = watch.next();
+        try (Session session = session(user, _ -> {})) {
+          known = new Known(new View(session.cib().query(""), Instant.now()), until);
+        }
+        slot.known = known;
+      }
+      return known.view();
+    }
+  }
+
+  CibWatch watch() {
+    return watch;
+  }
+
+  @Override
+  public void close() {
+    watch.close();
+  }
+}

@@ -1,0 +1,161 @@
+package io.systole.console.web;
+
+import com.google.common.collect.HashMultiset;
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Multiset;
+import com.google.common.util.concurrent.Uninterruptibles;
+import io.systole.admin.AdminException;
+import io.systole.console.access.Logins;
+import io.systole.console.http.Events;
+import io.systole.console.http.Incoming;
+import io.systole.console.http.Limits;
+import io.systole.console.http.Refusal;
+import io.systole.console.http.Response;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.Semaphore;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+
+/** Passes each request through the guards and limits to its route. */
+public final class Dispatcher {
+
+  private static final Logger LOG = Logger.getLogger(Dispatcher.class.getName());
+
+  /** Makes the answer to a request that has failed. */
+  @FunctionalInterface
+  public interface Failures {
+    Response answer(Incoming incoming, AdminException failure);
+  }
+
+  private final Site site;
+  private final ImmutableList<Route> routes;
+  private final Failures failures;
+  private final Semaphore questions = new Semaphore(Limits.MAX_QUESTIONS, true);
+  private final Semaphore actions = new Semaphore(Limits.MAX_ACTIONS, true);
+  private final Multiset<String> streams = HashMultiset.create();
+
+  /** The first route that matches answers. */
+  public Dispatcher(Site site, ImmutableList<Route> routes, Failures failures) {
+    this.site = site;
+    this.routes = routes;
+    this.failures = failures;
+  }
+
+  public Response answer(Incoming incoming) {
+    Response response;
+    try {
+      Guards.requireOwnSite(site.address(), incoming);
+      response = route(incoming);
+    } catch (AdminException e) {
+      response = failures.answer(incoming, e);
+    } catch (RuntimeException e) {
+      LOG.log(Level.SEVERE, "a request has failed", e);
+      response =
+          failures.answer(
+              incoming,
+              new AdminException(
+                  AdminException.Kind.SOFTWARE,
+                  "the console has a defect",
+                  "Its log has the details."));
+    }
+    return Guards.restricted(response);
+  }
+
+  private Response route(Incoming incoming) throws AdminException {
+    String method = incoming.method().equals("HEAD") ? "GET" : incoming.method();
+    Set<String> allowed = new TreeSet<>();
+    for (Route route : routes) {
+      Optional<ImmutableMap<String, String>> segments = route.match(incoming.path());
+      if (segments.isPresent() && route.method().equals(method)) {
+        try (Request request =
+            new Request(site, incoming, segments.get(), identity(route, incoming))) {
+          Guards.requireCsrf(request);
+          Response response = inTurn(route, request);
+          return response.stream().isPresent() ? guardedStream(request, response) : response;
+        }
+      }
+      segments.ifPresent(_ -> allowed.add(route.method()));
+    }
+    if (allowed.isEmpty()) {
+      throw new AdminException(AdminException.Kind.NO_SUCH, "there is nothing at this address", "");
+    }
+    String methods = String.join(", ", allowed);
+    return failures
+        .answer(
+            incoming,
+            new Refusal(405, AdminException.Kind.USAGE, "this address takes only " + methods, ""))
+        .withHeader("Allow", methods);
+  }
+
+  private Optional<Identity> identity(Route route, Incoming incoming) throws AdminException {
+    if (route.kind() == Route.Kind.OPEN) {
+      return Optional.empty();
+    }
+    Optional<Identity> identity = Identity.of(site, incoming);
+    if (identity.isEmpty()) {
+      throw Logins.unknown(
+          "you are not logged in", "Log in, or send a token of 'systole console token create'.");
+    }
+    return identity;
+  }
+
+  private Response inTurn(Route route, Request request) throws AdminException {
+    if (route.kind() == Route.Kind.OPEN || route.kind() == Route.Kind.LONG) {
+      return route.handler().handle(request);
+    }
+    Semaphore turns = route.kind() == Route.Kind.ACTION ? actions : questions;
+    if (!Uninterruptibles.tryAcquireUninterruptibly(turns, Limits.QUEUE)) {
+      throw Refusal.busy("the console is busy");
+    }
+    try {
+      return route.handler().handle(request);
+    } finally {
+      turns.release();
+      if (route.kind() == Route.Kind.ACTION) {
+        // The next page must show the change, also if the watch has not received it yet.
+        site.cluster().watch().publish();
+      }
+    }
+  }
+
+  /** A stream counts against the limits, and ends with the session or token of its user. */
+  private Response guardedStream(Request request, Response response) throws Refusal {
+    String user = request.user();
+    synchronized (streams) {
+      if (streams.size() >= Limits.MAX_STREAMS
+          || streams.count(user) >= Limits.MAX_STREAMS_PER_USER) {
+        throw Refusal.busy("too many streams are open");
+      }
+      streams.add(user);
+    }
+    return Response.events(events -> {
+      try (request) {
+        response.stream()
+            .orElseThrow()
+            .run((name, data) -> {
+              requireValid(request, events);
+              events.send(name, data);
+            });
+      } finally {
+        synchronized (streams) {
+          streams.remove(user);
+        }
+      }
+    });
+  }
+
+  private void requireValid(Request request, Events events) throws IOException {
+    try {
+      if (!request.identity().orElseThrow().isStillValid(site.logins())) {
+        events.send("expired", "{}");
+        throw new IOException("the session has ended");
+      }
+    } catch (AdminException e) {
+      throw new IOException(e);
+    }
+  }
+}

@@ -1,0 +1,82 @@
+package io.systole.console.web;
+
+import com.google.common.collect.ImmutableMap;
+import io.systole.admin.AdminException;
+import io.systole.console.http.Incoming;
+import io.systole.console.http.Refusal;
+import io.systole.console.http.Response;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/** Refuses requests that other sites have caused, and restricts what browsers do with answers. */
+final class Guards {
+
+  private static final ImmutableMap<String, String> HEADERS =
+      ImmutableMap.of(
+          "Content-Security-Policy",
+          "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self';"
+              + " connect-src 'self'; form-action 'self'; base-uri 'none'; frame-ancestors 'none'",
+          "X-Content-Type-Options",
+          "nosniff",
+          "Referrer-Policy",
+          "same-origin",
+          "Cross-Origin-Opener-Policy",
+          "same-origin",
+          "Cross-Origin-Resource-Policy",
+          "same-origin",
+          "Cache-Control",
+          "no-store");
+
+  private Guards() {}
+
+  static void requireOwnSite(Address address, Incoming incoming) throws Refusal {
+    String host = incoming.header("host").orElse("");
+    if (!address.accepts(host)) {
+      throw new Refusal(
+          421,
+          AdminException.Kind.NOT_ALLOWED,
+          "this console does not answer to that host name",
+          "Start it with --name for each name that browsers use.");
+    }
+    String site = incoming.header("sec-fetch-site").orElse("none");
+    boolean followsLink =
+        incoming.method().equals("GET")
+            && incoming.header("sec-fetch-dest").orElse("").equals("document");
+    if (incoming
+            .header("origin")
+            .filter(origin -> !origin.equals(address.scheme() + host))
+            .isPresent()
+        || !(site.equals("none") || site.equals("same-origin") || followsLink)) {
+      throw forbidden("the request comes from another site", "");
+    }
+  }
+
+  /** A browser adds a cookie by itself, but never a token. */
+  static void requireCsrf(Request request) throws AdminException {
+    if (!request.incoming().method().equals("POST")
+        || request.identity().filter(Identity::isSession).isEmpty()) {
+      return;
+    }
+    Optional<String> header = request.incoming().header("x-csrf-token");
+    String given =
+        header.isPresent() ? header.get() : request.fields().optional(Request.CSRF).orElse("");
+    if (!MessageDigest.isEqual(
+        given.getBytes(StandardCharsets.UTF_8), request.csrf().getBytes(StandardCharsets.UTF_8))) {
+      throw forbidden("the form is not of this session", "Load the page again.");
+    }
+  }
+
+  static Response restricted(Response response) {
+    Map<String, String> headers = new LinkedHashMap<>(HEADERS);
+    headers.putAll(response.headers());
+    return new Response(
+        response.status(), ImmutableMap.copyOf(headers), response.body(), response.stream());
+  }
+
+  private static Refusal forbidden(String problem, String remedy) {
+    return new Refusal(403, AdminException.Kind.NOT_ALLOWED, problem, remedy);
+  }
+}

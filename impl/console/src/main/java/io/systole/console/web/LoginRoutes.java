@@ -1,0 +1,80 @@
+package io.systole.console.web;
+
+import com.google.common.collect.ImmutableList;
+import io.systole.admin.AdminException;
+import io.systole.console.http.Fields;
+import io.systole.console.http.Incoming;
+import io.systole.console.http.Limits;
+import io.systole.console.http.Response;
+import java.time.Duration;
+
+/** Begins and ends sessions. The pages have the form, at {@code GET /login}. */
+public final class LoginRoutes {
+
+  public static final String LOGIN = "/login";
+
+  private LoginRoutes() {}
+
+  public static ImmutableList<Route> routes() {
+    return ImmutableList.of(
+        Route.get(LOGIN + "/{key}", LoginRoutes::byLink).as(Route.Kind.OPEN),
+        Route.post(LOGIN, LoginRoutes::byPassword).as(Route.Kind.OPEN),
+        Route.post("/logout", LoginRoutes::logout).as(Route.Kind.LONG));
+  }
+
+  /** Sends a browser to the form, and afterwards back to the page that it wanted. */
+  public static Response toForm(Incoming incoming) {
+    return Response.redirect(
+        incoming.target().equals("/")
+            ? LOGIN
+            : LOGIN + "?next=" + Fields.encode(incoming.target()));
+  }
+
+  private static Response byLink(Request request) throws AdminException {
+    if (request.incoming().method().equals("HEAD")) {
+      return Response.text("");
+    }
+    return begun(
+        request, request.site().logins().byLink(request.segment("key"), request.incoming().from()));
+  }
+
+  private static Response byPassword(Request request) throws AdminException {
+    Fields form = request.fields();
+    return begun(
+        request,
+        request
+            .site()
+            .logins()
+            .byPassword(
+                form.required("user"), form.required("password"), request.incoming().from()));
+  }
+
+  private static Response begun(Request request, String session) throws AdminException {
+    // Browsers read "//host" and "/\host" as other sites.
+    String next =
+        request
+            .fields()
+            .optional("next")
+            .filter(path -> path.matches("/(?!/)[!-\\[\\]-~]*"))
+            .orElse("/");
+    return withCookie(Response.redirect(next), request, session, Limits.LONGEST_SESSION);
+  }
+
+  private static Response logout(Request request) {
+    request.site().logins().end(request.identity().orElseThrow().key());
+    return withCookie(Response.redirect(LOGIN), request, "", Duration.ZERO);
+  }
+
+  private static Response withCookie(
+      Response response, Request request, String value, Duration age) {
+    Address address = request.site().address();
+    return response.withHeader(
+        "Set-Cookie",
+        address.cookie()
+            + "="
+            + value
+            + "; Path=/; HttpOnly; SameSite=Lax; Max-Age="
+            + age.toSeconds()
+            + (address.tls() ? "; Secure" : ""));
+  }
+}

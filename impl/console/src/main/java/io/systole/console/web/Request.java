@@ -1,0 +1,143 @@
+package io.systole.console.web;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
+import io.systole.admin.AdminException;
+import io.systole.admin.Session;
+import io.systole.admin.rehearse.Rehearsal;
+import io.systole.console.access.Logins;
+import io.systole.console.http.Fields;
+import io.systole.console.http.Incoming;
+import io.systole.console.http.Limits;
+import io.systole.console.http.Refusal;
+import io.systole.node.secrets.HiddenSecrets;
+import io.systole.xml.Element;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+
+/** A request that has passed the guards. */
+public final class Request implements AutoCloseable {
+
+  /** The field of a form that carries {@link #csrf}. The header {@code X-CSRF-Token} does too. */
+  public static final String CSRF = "csrf";
+
+  private static final int MAX_NOTICES = 100;
+
+  private final Site site;
+  private final Incoming incoming;
+  private final ImmutableMap<String, String> segments;
+  private final Optional<Identity> identity;
+  private final BlockingQueue<String> notices = new LinkedBlockingQueue<>(MAX_NOTICES);
+  private Optional<Session> session = Optional.empty();
+
+  Request(
+      Site site,
+      Incoming incoming,
+      ImmutableMap<String, String> segments,
+      Optional<Identity> identity) {
+    this.site = site;
+    this.incoming = incoming;
+    this.segments = segments;
+    this.identity = identity;
+  }
+
+  public Incoming incoming() {
+    return incoming;
+  }
+
+  public Site site() {
+    return site;
+  }
+
+  /** The value of {@code {name}} in the route's pattern. */
+  public String segment(String name) {
+    return Objects.requireNonNull(segments.get(name), name);
+  }
+
+  /** The fields of the query of a GET, or of the form of a POST. */
+  public Fields fields() throws AdminException {
+    return incoming.method().equals("POST") ? Fields.parse(incoming.body()) : incoming.query();
+  }
+
+  /** The name of the user. It is empty on an open route. */
+  public String user() {
+    return identity.map(known -> known.user().name()).orElse("");
+  }
+
+  public String csrf() {
+    return identity.filter(Identity::isSession).map(known -> Logins.csrf(known.key())).orElse("");
+  }
+
+  /** Access to the cluster with the user's rights. It ends with the answer, or with its stream. */
+  public Session session() {
+    if (session.isEmpty()) {
+      session = Optional.of(site.cluster().session(identity.orElseThrow().user(), notices::offer));
+    }
+    return session.get();
+  }
+
+  /** The first warnings and reasons of waits that the session has reported. */
+  public ImmutableList<String> notices() {
+    return ImmutableList.copyOf(notices);
+  }
+
+  /** The CIB as the user may read it. All pages of a user share one query per change. */
+  public Cluster.View view() throws AdminException {
+    return site.cluster().view(identity.orElseThrow().user());
+  }
+
+  /**
+   * The CIB of {@link #view}. It has secrets, since plans depend on them. Pass each element that is
+   * shown through {@link #withoutSecrets}.
+   */
+  public Element cib() throws AdminException {
+    return view().cib();
+  }
+
+  public static Element withoutSecrets(Element element) {
+    return (Element) HiddenSecrets.in(element);
+  }
+
+  /**
+   * Rehearses within the console's limits.
+   *
+   * @param progress receives percents
+   */
+  public Rehearsal.Findings rehearse(
+      Rehearsal rehearsal, int pairs, java.util.function.IntConsumer progress)
+      throws AdminException {
+    if (!site.rehearsals().tryAcquire()) {
+      throw Refusal.busy("another rehearsal is running");
+    }
+    long end = System.nanoTime() + Limits.LONGEST_REHEARSAL.toNanos();
+    try {
+      return rehearsal.run(
+          pairs,
+          percent -> {
+            if (System.nanoTime() - end > 0) {
+              throw new java.util.concurrent.CancellationException();
+            }
+            progress.accept(percent);
+          });
+    } catch (java.util.concurrent.CancellationException e) {
+      throw new AdminException(
+          AdminException.Kind.TIMEOUT,
+          "the rehearsal takes more than " + Limits.LONGEST_REHEARSAL.toSeconds() + " s",
+          "Rehearse fewer pairs, or run 'systole rehearse'.");
+    } finally {
+      site.rehearsals().release();
+    }
+  }
+
+  Optional<Identity> identity() {
+    return identity;
+  }
+
+  @Override
+  public void close() {
+    session.ifPresent(Session::close);
+    session = Optional.empty();
+  }
+}

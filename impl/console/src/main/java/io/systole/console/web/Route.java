@@ -1,0 +1,68 @@
+package io.systole.console.web;
+
+import com.google.common.base.Splitter;
+import com.google.common.collect.ImmutableMap;
+import io.systole.admin.AdminException;
+import io.systole.console.http.Fields;
+import io.systole.console.http.Response;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * One entry of the table of routes.
+ *
+ * @param pattern a path; a segment {@code {name}} matches any one segment
+ */
+public record Route(String method, String pattern, Kind kind, Handler handler) {
+
+  /** The guards and the limit that apply. */
+  public enum Kind {
+    /** It needs no login, and has no access to the cluster. */
+    OPEN,
+    /** It computes an answer and waits for nothing. */
+    QUESTION,
+    /** It may wait for the cluster. */
+    ACTION,
+    /** It returns a stream, or limits its work itself, as {@link Request#rehearse} does. */
+    LONG
+  }
+
+  /** Answers a request. */
+  @FunctionalInterface
+  public interface Handler {
+    Response handle(Request request) throws AdminException;
+  }
+
+  public static Route get(String pattern, Handler handler) {
+    return new Route("GET", pattern, Kind.QUESTION, handler);
+  }
+
+  /** A form must carry {@link Request#csrf} in the field {@link Request#CSRF}. */
+  public static Route post(String pattern, Handler handler) {
+    return new Route("POST", pattern, Kind.ACTION, handler);
+  }
+
+  public Route as(Kind other) {
+    return new Route(method, pattern, other, handler);
+  }
+
+  /** The decoded values of the pattern's names, if the path matches. */
+  Optional<ImmutableMap<String, String>> match(String path) throws AdminException {
+    List<String> wanted = Splitter.on('/').splitToList(pattern);
+    List<String> given = Splitter.on('/').splitToList(path);
+    if (wanted.size() != given.size()) {
+      return Optional.empty();
+    }
+    ImmutableMap.Builder<String, String> values = ImmutableMap.builder();
+    for (int at = 0; at < wanted.size(); at++) {
+      String part = wanted.get(at);
+      if (part.startsWith("{") && !given.get(at).isEmpty()) {
+        values.put(
+            part.substring(1, part.length() - 1), Fields.decode(given.get(at).replace("+", "%2B")));
+      } else if (!part.equals(given.get(at))) {
+        return Optional.empty();
+      }
+    }
+    return Optional.of(values.buildOrThrow());
+  }
+}

@@ -1,0 +1,5 @@
+/** Routes, the guards of all requests, and each user's view of the cluster. */
+@NullMarked
+package io.systole.console.web;
+
+import org.jspecify.annotations.NullMarked;
