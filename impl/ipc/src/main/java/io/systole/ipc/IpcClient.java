@@ -3,6 +3,7 @@ package io.systole.ipc;
 import io.systole.xml.Element;
 import io.systole.xml.XmlLimits;
 import java.io.IOException;
+import java.net.BindException;
 import java.net.ConnectException;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
@@ -247,6 +248,15 @@ public final class IpcClient implements Conversation {
       channel.connect(UnixDomainSocketAddress.of(options.socket()));
     } catch (ConnectException e) {
       throw absent(e);
+    } catch (BindException e) {
+      // The JDK reports EACCES in this way.
+      throw new IpcException(
+          IpcException.Kind.REFUSED,
+          new IpcError(
+              "permission-denied",
+              "this user may not use " + options.socket(),
+              "run this as root, or join the socket's group"),
+          e);
     } catch (IOException e) {
       throw Files.exists(options.socket()) ? broken(options, e) : absent(e);
     }

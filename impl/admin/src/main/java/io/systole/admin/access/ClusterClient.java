@@ -432,7 +432,12 @@ public final class ClusterClient implements AutoCloseable {
               Kind.DISCONNECTED, "the " + role + ": " + e.error().reason(), e.error().remedy());
       case FAILED ->
           new AdminException(code(e.error().code()), e.error().reason(), e.error().remedy());
-      case REFUSED, BUSY, MALFORMED, UNUSABLE ->
+      case REFUSED ->
+          new AdminException(
+              e.error().code().equals("permission-denied") ? Kind.NOT_ALLOWED : Kind.UNAVAILABLE,
+              e.error().reason(),
+              e.error().remedy());
+      case BUSY, MALFORMED, UNUSABLE ->
           new AdminException(Kind.UNAVAILABLE, e.error().reason(), e.error().remedy());
     };
   }

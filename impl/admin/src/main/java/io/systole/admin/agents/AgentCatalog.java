@@ -3,6 +3,7 @@ package io.systole.admin.agents;
 import com.google.common.base.Ascii;
 import com.google.common.base.Joiner;
 import com.google.common.base.Splitter;
+import com.google.common.collect.ImmutableMap;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.agents.AgentException;
@@ -28,6 +29,10 @@ public final class AgentCatalog {
   public interface Settings {
     AgentSettings read() throws AdminException;
   }
+
+  /** Debian's packages for the providers of OCF agents. */
+  private static final ImmutableMap<String, String> PACKAGES =
+      ImmutableMap.of("heartbeat", "resource-agents", "pacemaker", "pacemaker-resource-agents");
 
   private final Settings settings;
   private final Map<AgentName, AgentMetadata> described = new ConcurrentHashMap<>();
@@ -107,8 +112,13 @@ public final class AgentCatalog {
       }
       return metadata;
     } catch (AgentException e) {
-      throw new AdminException(
-          Kind.NO_SUCH, String.valueOf(e.getMessage()), "See: systole agent list");
+      throw new AdminException(Kind.NO_SUCH, String.valueOf(e.getMessage()), remedy(agent));
     }
+  }
+
+  private static String remedy(AgentName agent) {
+    String holder = agent.isFenceDevice() ? "fence-agents" : PACKAGES.get(agent.provider());
+    return (holder == null ? "" : "Such agents are in the package " + holder + ". ")
+        + "See: systole agent list";
   }
 }

@@ -10,6 +10,7 @@ import io.systole.cib.values.Values;
 import io.systole.kernel.OcfResult;
 import io.systole.scheduler.preferences.DiscoveryTable;
 import io.systole.scheduler.preferences.Preferences.Discovery;
+import io.systole.scheduler.state.FenceCause;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.state.Role;
@@ -46,7 +47,7 @@ final class Probes {
     List<Resource> open = actions.cluster.topLevel().stream().filter(this::mayNeedProbe).toList();
     for (Node node : actions.cluster.nodes()) {
       if (!actions.conditions.online(node) && isCutOff(node)) {
-        actions.conditions = actions.conditions.lost(node, "the connection is unrecoverable");
+        actions.conditions = actions.conditions.lost(node, FenceCause.UNREACHABLE_FOR_PROBES);
       }
       if (!actions.conditions.clean(node) || !node.probesAllowed()) {
         continue;

@@ -7,6 +7,7 @@ import static io.systole.scheduler.preferences.Relation.THEN_IMPLIES_FIRST;
 import static io.systole.scheduler.preferences.Relation.UNRUNNABLE_FIRST_BLOCKS;
 
 import io.systole.scheduler.preferences.Relation;
+import io.systole.scheduler.state.FenceCause;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.state.Role;
@@ -154,8 +155,7 @@ final class RemoteOrders {
     switch (reach) {
       case REACHED -> before(stop, connection, THEN_IMPLIES_FIRST);
       case BROKEN ->
-          actions.conditions =
-              actions.conditions.lost(node, "resources are active but connection is unrecoverable");
+          actions.conditions = actions.conditions.lost(node, FenceCause.UNREACHABLE_WITH_RESOURCES);
       case MOVING, UNSURE, CLOSED -> {
         if (actions.nextRole(connection) == Role.STOPPED) {
           before(stop, connection, THEN_IMPLIES_FIRST);
@@ -169,9 +169,7 @@ final class RemoteOrders {
   private void addOther(Action action, Node node, Resource connection, RemoteReach reach) {
     boolean probe = action.is("monitor") && action.interval == 0;
     if (probe && reach == RemoteReach.BROKEN) {
-      actions.conditions =
-          actions.conditions.lost(
-              node, "resources are in unknown state and connection is unrecoverable");
+      actions.conditions = actions.conditions.lost(node, FenceCause.UNREACHABLE_AND_UNKNOWN);
     }
     boolean closing = reach == RemoteReach.CLOSED && !connection.status().running().isEmpty();
     if (action.interval == 0 && closing) {

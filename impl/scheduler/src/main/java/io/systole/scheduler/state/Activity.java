@@ -65,7 +65,7 @@ final class Activity {
     if (node.isGuest()) {
       resource.status.failed = true;
       resource.status.stopFirst = true;
-      cluster.fence(node, resource.id + " is thought to be active there", false);
+      cluster.fence(node, FenceCause.RESOURCE_MAY_RUN, resource.id);
     } else if (cluster.options.fencing()) {
       Resource connection = node.connection;
       boolean revocable = node.isRemote() && connection != null && !connection.status.failed;
@@ -74,12 +74,8 @@ final class Activity {
       }
       cluster.fence(
           node,
-          resource.id
-              + (revocable
-                  ? " is active there (fencing will be revoked if remote connection can be"
-                      + " re-established elsewhere)"
-                  : " is thought to be active there"),
-          false);
+          revocable ? FenceCause.RESOURCE_ON_LOST_REMOTE : FenceCause.RESOURCE_MAY_RUN,
+          resource.id);
     }
   }
 
@@ -94,7 +90,7 @@ final class Activity {
         status.failed = true;
         status.requireDemotion(node);
       }
-      case FENCE -> cluster.fence(node, resource.id + " failed there", false);
+      case FENCE -> cluster.fence(node, FenceCause.RESOURCE_FAILED, resource.id);
       case STANDBY -> {
         node.standby = true;
         node.standbyOnFail = true;
@@ -143,7 +139,7 @@ final class Activity {
     Node remote = cluster.nodesByName.get(resource.id);
     if (cluster.options.fencing() && remote != null && remote.isRemote()) {
       if (!remote.remoteWasFenced) {
-        cluster.fence(remote, "remote connection is unrecoverable", false);
+        cluster.fence(remote, FenceCause.CONNECTION_FAILED);
       }
     }
     if (active) {

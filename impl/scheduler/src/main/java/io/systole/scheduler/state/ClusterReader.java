@@ -153,8 +153,12 @@ final class ClusterReader {
     return Fencing.possible(node, options.fencing() && hasFenceDevice, quorate, noQuorumPolicy);
   }
 
+  void fence(Node node, FenceCause cause) {
+    fence(node, cause, "");
+  }
+
   /** Marks a node as one whose state is not known for sure, so that it must be fenced. */
-  void fence(Node node, String reason, boolean delayed) {
+  void fence(Node node, FenceCause cause, String resource) {
     if (node.isGuest()) {
       fenceGuest(node);
       return;
@@ -165,10 +169,10 @@ final class ClusterReader {
       node.remoteRequiresReset = true;
     }
     if (!node.unclean) {
-      node.fenceReasons.add(new Node.FenceReason(reason, delayed));
+      node.fenceReasons.add(new Node.FenceReason(cause, resource));
       node.unclean = true;
     } else if (node.fenceReasons.isEmpty()) {
-      node.fenceReasons.add(new Node.FenceReason(reason, delayed));
+      node.fenceReasons.add(new Node.FenceReason(cause, resource));
     }
   }
 

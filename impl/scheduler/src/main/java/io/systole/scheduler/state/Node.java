@@ -51,10 +51,19 @@ public final class Node {
   /**
    * Why a node must be fenced.
    *
-   * @param text in plain words
-   * @param delayed whether {@code priority-fencing-delay} may count
+   * @param resource the resource that causes it, or the empty string
    */
-  public record FenceReason(String text, boolean delayed) {}
+  public record FenceReason(FenceCause cause, String resource) {
+
+    public String text() {
+      return cause.text(resource);
+    }
+
+    /** Whether {@code priority-fencing-delay} may count. */
+    public boolean delayed() {
+      return cause == FenceCause.LEFT;
+    }
+  }
 
   Node(int index, String id, String name, NodeKind kind) {
     this.index = index;

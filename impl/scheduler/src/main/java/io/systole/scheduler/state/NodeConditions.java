@@ -61,11 +61,11 @@ public final class NodeConditions {
   }
 
   /** The node turns out to hold what can be reached by fencing only. */
-  public NodeConditions lost(Node node, String reason) {
+  public NodeConditions lost(Node node, FenceCause cause) {
     NodeConditions changed = new NodeConditions(this);
     changed.unclean[node.index] = true;
     if (changed.fenceReasons[node.index] == null) {
-      changed.fenceReasons[node.index] = new Node.FenceReason(reason, false);
+      changed.fenceReasons[node.index] = new Node.FenceReason(cause, "");
     }
     return changed;
   }

@@ -94,7 +94,7 @@ final class StatusReader {
       node.score = -Score.INFINITY;
     }
     if (!cluster.quorate && node.online && cluster.noQuorumPolicy == Options.NoQuorumPolicy.FENCE) {
-      cluster.fence(node, "cluster does not have quorum", false);
+      cluster.fence(node, FenceCause.NO_QUORUM);
     }
   }
 
@@ -108,7 +108,7 @@ final class StatusReader {
       return state.hasJoined();
     }
     if (node.expectedUp) {
-      cluster.fence(node, "peer is unexpectedly down", false);
+      cluster.fence(node, FenceCause.UNEXPECTEDLY_DOWN);
     }
     return false;
   }
@@ -121,32 +121,32 @@ final class StatusReader {
     }
     String join = state.join();
     if (member < 0) {
-      cluster.fence(node, "peer has not been seen by the cluster", false);
+      cluster.fence(node, FenceCause.UNSEEN);
       return false;
     }
     if (join.equals("banned")) {
-      cluster.fence(node, "peer failed Pacemaker membership criteria", false);
+      cluster.fence(node, FenceCause.BANNED);
     } else if (terminates(node)) {
       if (member == 0 && process <= 0 && join.equals("down")) {
         return false;
       }
-      cluster.fence(node, "fencing was requested", false);
+      cluster.fence(node, FenceCause.REQUESTED);
     } else if (state.isExpectedDown() || !state.element().has("expected")) {
       if (pendingTooLong(member, process)) {
-        cluster.fence(node, "peer pending timed out on joining the process group", false);
+        cluster.fence(node, FenceCause.JOIN_TIMEOUT);
       } else if (member > 0 || process > 0) {
         node.standby = true;
         node.pending = true;
       }
     } else if (member == 0) {
-      cluster.fence(node, "peer is no longer part of the cluster", true);
+      cluster.fence(node, FenceCause.LEFT);
     } else if (process <= 0) {
-      cluster.fence(node, "peer process is no longer available", false);
+      cluster.fence(node, FenceCause.CONTROLLER_LOST);
     } else if (join.equals("pending") || join.equals("down")) {
       node.standby = true;
       node.pending = true;
     } else if (!join.equals("member")) {
-      cluster.fence(node, "peer was in an unknown state", false);
+      cluster.fence(node, FenceCause.UNKNOWN_STATE);
     }
     return member > 0;
   }

@@ -137,7 +137,7 @@ final class TicketReader {
         if (concerned) {
           ban(resource, name + " was lost");
           for (Node node : List.copyOf(resource.status.running)) {
-            cluster.fence(node, "deadman ticket was lost", false);
+            cluster.fence(node, FenceCause.TICKET_LOST);
           }
         }
       }
