@@ -43,7 +43,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Peers that say anything, to a real role at a real socket. Each gets an answer or is closed, the
+ * Peers send random data to a real role at a real socket. Each gets an answer or is closed, the
  * role goes on, and a peer that behaves is served all the while.
  */
 final class ConversationFuzzTest {
@@ -185,7 +185,7 @@ final class ConversationFuzzTest {
     try (InputStream in = Channels.newInputStream(channel)) {
       ByteStreams.exhaust(in);
     } catch (SocketException e) {
-      // What was sent and not read makes an end a reset.
+      // The kernel reports a reset if the server closes with unread data.
       assertEquals("Connection reset", e.getMessage());
     }
   }

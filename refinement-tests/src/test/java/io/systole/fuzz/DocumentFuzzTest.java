@@ -103,7 +103,7 @@ final class DocumentFuzzTest {
   @Test
   void anyCibIsJudged() {
     for (GrammarName name : GrammarName.values()) {
-      // What it costs to compile a grammar is not a case's.
+      // Compile the grammar first, so that its cost is not charged to a case.
       assertFalse(CibSchemas.shared().accepts(Element.of("nothing"), name));
     }
     Fuzz.run(

@@ -5,7 +5,7 @@ import java.util.Random;
 
 /**
  * Runs random cases until the time is up: {@code -Dsystole.fuzz.seconds=N} of each kind, by default
- * two. A case that fails tells its seed, and {@code -Dsystole.fuzz.seed=S} runs it alone.
+ * two. A case that fails prints its seed, and {@code -Dsystole.fuzz.seed=S} runs it alone.
  */
 final class Fuzz {
 
@@ -21,7 +21,7 @@ final class Fuzz {
   @FunctionalInterface
   interface Case {
 
-    /** Runs it, and tells how many bytes it was given to work on. */
+    /** Runs the case, and returns the size of its input in bytes. */
     long run(Random random) throws Exception;
   }
 

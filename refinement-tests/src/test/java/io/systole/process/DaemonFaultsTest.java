@@ -51,9 +51,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * What a running cluster bears: daemons that die or stand still, bad peers, nodes without power.
- */
+/** Faults that a running cluster must survive: daemons that die or hang, bad peers, power loss. */
 @Tag("lab")
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -185,7 +183,7 @@ final class DaemonFaultsTest {
     assertTrue(cluster.process(node, "cib").isAlive());
   }
 
-  /** What a peer hears until it is cut off, which it is: otherwise this never ends. */
+  /** Reads until the peer is cut off. It never returns otherwise. */
   private static String readToTheEnd(SocketChannel peer) {
     ByteBuffer heard = ByteBuffer.allocate(100_000);
     try {
@@ -193,7 +191,7 @@ final class DaemonFaultsTest {
         assertTrue(heard.hasRemaining(), "that is more than a reason");
       }
     } catch (SocketException cutOff) {
-      // What it had said was not all read when it was cut off, but what it was told has arrived.
+      // The server closed with unread data, but its replies have arrived.
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

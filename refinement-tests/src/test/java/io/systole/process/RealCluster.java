@@ -56,14 +56,14 @@ final class RealCluster implements AutoCloseable {
     this.cluster = cluster;
   }
 
-  /** Starts a cluster and waits until everything runs; where there is no image, says so. */
+  /** Starts a cluster and waits until everything runs. A missing image is reported. */
   static RealCluster started() throws IOException, InterruptedException, AdminException {
     RealCluster cluster = prepared();
     cluster.start();
     return cluster;
   }
 
-  /** The image that was built; where there is none, says so. */
+  /** Returns the built image. A missing image is reported. */
   static Path image() {
     Path image = Path.of(System.getProperty(IMAGE, "impl/dist/target/systole"));
     if (!Files.isExecutable(image.resolve("bin/systoled"))) {

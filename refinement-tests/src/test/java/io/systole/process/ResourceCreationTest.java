@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Resources are made from what the image's own agents say of themselves. */
+/** Resources are created from the metadata of the image's own agents. */
 final class ResourceCreationTest {
   @TempDir private Path folder;
 

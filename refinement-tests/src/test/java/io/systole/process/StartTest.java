@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a daemon of the image does before it reads its configuration. */
+/** Tests the start of a daemon of the image, before it reads its configuration. */
 @Timeout(60)
 final class StartTest {
 

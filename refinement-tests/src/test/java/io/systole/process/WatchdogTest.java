@@ -39,7 +39,7 @@ final class WatchdogTest {
       // A node that holds nothing is fed for in any case.
       LocalNode node = cluster.serviceNode(cluster.nodes().getFirst());
       WatchdogPipe watchdog = Objects.requireNonNull(watchdogs.get(node));
-      // What runs here goes on without quorum.
+      // Running resources continue without quorum.
       cluster.setProperty(node, "no-quorum-policy", "freeze");
       watchdog.awaitFeed(RealCluster.PATIENCE);
 

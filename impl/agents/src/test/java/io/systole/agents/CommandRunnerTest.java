@@ -190,7 +190,7 @@ final class CommandRunnerTest {
     assertEquals(0, groups.killMarked("SYSTOLE_TEST_MARK", ImmutableSet.of(mark, "x")));
     String pid = Files.readString(pidFile, StandardCharsets.US_ASCII).strip();
     Path stat = Path.of("/proc", pid, "stat");
-    // Whether its parent has reaped it by now is not for us to say.
+    // The parent may or may not have reaped the process by now.
     assertTrue(Files.notExists(stat) || Files.readString(stat).contains(" Z "));
   }
 

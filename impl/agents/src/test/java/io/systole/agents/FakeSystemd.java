@@ -24,7 +24,7 @@ final class FakeSystemd implements Manager, AutoCloseable {
 
   private static final String OBJECT = "/org/freedesktop/systemd1";
 
-  /** What was asked, in order, as {@code start web.service}. */
+  /** The received calls, in order, such as {@code start web.service}. */
   final List<String> calls = new CopyOnWriteArrayList<>();
 
   private final Path units;

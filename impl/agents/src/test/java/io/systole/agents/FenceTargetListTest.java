@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import com.google.common.collect.ImmutableSet;
 import org.junit.jupiter.api.Test;
 
-/** What fence agents print for {@code list}. */
+/** Parses the output of fence agents for {@code list}. */
 final class FenceTargetListTest {
 
   private static ImmutableSet<String> names(String output) {

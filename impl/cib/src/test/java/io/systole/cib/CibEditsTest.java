@@ -321,7 +321,7 @@ final class CibEditsTest {
     assertEquals(EditFault.NONSENSE, refuse(cib, removal("/cib | //a")).fault());
   }
 
-  /** What was copied for each of them would take hours. */
+  /** Copying the parent for each element would take hours. */
   @Test
   @Timeout(60)
   void manyElementsAreCreatedAndMergedAtOnce() {

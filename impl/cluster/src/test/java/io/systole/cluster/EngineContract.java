@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What every engine promises, tried on each. */
+/** The guarantees of every engine, tested on each. */
 public abstract class EngineContract {
 
   private static final String GROUP = "controller";
@@ -222,7 +222,7 @@ public abstract class EngineContract {
     c.crash("b");
     join("b");
     c.await("b to be back", () -> recorder("b").hasMembers("a", "b", "c"));
-    // What b hears of its own return says nothing of when the others do.
+    // The others may see b return later than b itself does.
     for (String other : List.of("a", "c")) {
       c.await(other + " to see b go", () -> sawGo(other, "b"));
     }

@@ -16,7 +16,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
 import org.junit.jupiter.api.Test;
 
-/** What goes between nodes is packed where it is long, and unpacked within bounds. */
+/** Long messages between nodes are compressed, and are decompressed within limits. */
 final class PackingTest {
 
   private static final int MAX_COUNT = 1_000_000;

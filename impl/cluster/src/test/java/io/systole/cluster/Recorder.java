@@ -9,12 +9,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Writes down what a listener hears. */
+/** Records the events that a listener receives. */
 public final class Recorder implements EngineListener {
 
   private final List<Object> events = new ArrayList<>();
 
-  /** A message as it was heard. */
+  /** A received message. */
   public record Heard(NodeName sender, Element message) {}
 
   /** The end of a membership. */
@@ -67,7 +67,7 @@ public final class Recorder implements EngineListener {
         .isPresent();
   }
 
-  /** The texts heard, each as sender, colon, attribute {@code n}. */
+  /** The received texts, each as sender, colon, attribute {@code n}. */
   public ImmutableList<String> texts() {
     return all(Heard.class).stream()
         .map(heard -> heard.sender() + ":" + heard.message().attribute("n", ""))

@@ -46,7 +46,9 @@ final class AccessPage {
               .collect(ImmutableList.toImmutableList());
     }
 
-    /** What the request or an element in it says; without a node it is about the node itself. */
+    /**
+     * Returns an attribute of the request or of an element in it. A missing node means this node.
+     */
     private static String value(Element body, String placeholder) {
       String attribute = placeholder.toLowerCase(Locale.ROOT);
       return body.descendants()

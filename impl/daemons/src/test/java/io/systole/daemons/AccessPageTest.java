@@ -76,7 +76,7 @@ final class AccessPageTest {
     byte[] file = Files.readAllBytes(EXAMPLES.resolve(role + ".xml"));
     for (Element message : Xml.parse(file, XmlLimits.MESSAGE).children("request")) {
       Element body = message.children().getFirst();
-      // Whether the CIB has another version is told before anybody's rights are looked at.
+      // A version conflict is reported before any rights are checked.
       if (!body.has("if-version")) {
         Row row =
             rows.stream()
@@ -184,7 +184,9 @@ final class AccessPageTest {
     assertTrue(!answer.toString().contains("hidden"), answer::toString);
   }
 
-  /** Who knows all of the CIB but a password could try passwords until the digest is right. */
+  /**
+   * A user who knows all of the CIB but a password could try passwords until the digest matches.
+   */
   @Test
   void theDigestIsThatOfWhatMayBeRead() throws Exception {
     node.lists(

@@ -5,7 +5,7 @@ import io.systole.cluster.EngineException;
 import io.systole.daemons.runtime.Role;
 import java.util.function.Supplier;
 
-/** A program like {@code systoled}, with roles that do as they are told. */
+/** A program like {@code systoled}, with roles that the test controls. */
 public final class DummyDaemon {
 
   /** In the order in which they are started. */

@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A node with the sockets of all roles. Only the CIB manager is real. The others tell whether a
+ * A node with the sockets of all roles. Only the CIB manager is real. The others report whether a
  * request came through to them.
  */
 final class GuardedNode implements AutoCloseable {

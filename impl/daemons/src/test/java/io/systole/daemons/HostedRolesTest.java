@@ -176,7 +176,7 @@ class HostedRolesTest {
         ClientOptions.of(folder.resolve("run").resolve(role + ".sock"), "test", "test"));
   }
 
-  /** Says no. */
+  /** Refuses every request. */
   private static final class RefusingRole implements Role {
 
     @Override
@@ -196,7 +196,7 @@ class HostedRolesTest {
     public void stop() {}
   }
 
-  /** Keeps what it hears of another role. */
+  /** Records the events of another role. */
   private static final class LinkedRole implements Role, RoleLink.Listener, RoleLink.ReplyHandler {
 
     private final BlockingQueue<String> heard = new LinkedBlockingQueue<>();

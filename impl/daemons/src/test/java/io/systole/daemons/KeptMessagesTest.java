@@ -35,9 +35,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * What was ever said in a version of the protocol goes on being understood. {@code
- * schemas/ipc/kept} has a folder a version, with messages of each role as they were then; files are
- * added there, and never changed.
+ * Every message of a released protocol version stays valid. {@code schemas/ipc/kept} has one folder
+ * per version, with the messages of each role. Files are added there, and never changed.
  */
 @Timeout(120)
 final class KeptMessagesTest {
@@ -45,7 +44,7 @@ final class KeptMessagesTest {
   private static final Path KEPT = Path.of("../../schemas/ipc/kept");
   private static final String WORDS = "words";
 
-  /** Answers that say that a request was not understood. */
+  /** The error codes for a request that was not understood. */
   private static final ImmutableSet<String> NOT_UNDERSTOOD =
       ImmutableSet.of("bad-request", "unknown-request", "malformed", "internal-error");
 

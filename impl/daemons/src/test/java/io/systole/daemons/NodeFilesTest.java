@@ -33,13 +33,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Who may use what a node with a supervisor makes, and whether a trace has secrets. */
+/** Tests the modes of the files that a supervised node creates, and that a trace has no secrets. */
 @Timeout(value = 300, unit = TimeUnit.SECONDS)
 class NodeFilesTest {
 
   private static final String SECRET = "s3cret-of-the-test";
 
-  /** What may be used by others than the owner, or differs from 0700 and 0600; by its path. */
+  /** The modes that differ from 0700 and 0600, by path. */
   private static final ImmutableSortedMap<String, String> OTHER_MODES =
       ImmutableSortedMap.of(
           "run", "rwxr-xr-x",

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What {@code systoled} says to who calls it wrongly. */
+/** Tests the messages of {@code systoled} for a wrong command line. */
 class SystoledTest {
 
   @TempDir private Path folder;

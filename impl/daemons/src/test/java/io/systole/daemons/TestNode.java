@@ -43,7 +43,7 @@ final class TestNode implements AutoCloseable {
             .replace("%SUPERVISION%", supervision));
   }
 
-  /** What the image says it is from now on. */
+  /** Sets the build id of the image. */
   void installBuild(String build) throws IOException {
     Files.writeString(folder.resolve("image").resolve("build-id"), build + "\n");
   }
@@ -148,7 +148,7 @@ final class TestNode implements AutoCloseable {
     return Files.readString(folder.resolve("log").resolve(role + ".log"), StandardCharsets.UTF_8);
   }
 
-  /** What lies in the run folder. */
+  /** Lists the files in the run folder. */
   List<String> left() throws IOException {
     try (var files = Files.list(folder.resolve("run"))) {
       return files.map(file -> file.getFileName().toString()).sorted().toList();

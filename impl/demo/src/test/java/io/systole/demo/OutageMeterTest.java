@@ -85,7 +85,7 @@ final class OutageMeterTest {
     assertOutage(1400);
   }
 
-  /** Requests that run at the same time may be told in another order than they ended. */
+  /** Concurrent requests may be reported in another order than they ended. */
   @Test
   void countsAnAnswerFromBeforeTheLossThatIsToldAfterIt() {
     answer(60, 62, "node1");

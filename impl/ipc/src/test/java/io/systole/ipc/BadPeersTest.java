@@ -27,7 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Whatever a client does, it hears why it is cut off, and others are served meanwhile. */
+/** A misbehaving client receives the reason why it is cut off, and others are served meanwhile. */
 @Timeout(30)
 class BadPeersTest {
 

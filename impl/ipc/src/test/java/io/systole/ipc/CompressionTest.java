@@ -40,7 +40,7 @@ final class CompressionTest {
     }
   }
 
-  /** What was agreed on is what goes over the socket, both ways. */
+  /** The negotiated codec is used on the socket, in both directions. */
   @Test
   void whatIsAgreedOnIsDone() throws Exception {
     Element body = body(3000);
@@ -98,7 +98,7 @@ final class CompressionTest {
     assertTrue(refused.error().reason().contains("needs the dictionary 0"));
   }
 
-  /** What a little frame becomes is bounded by the limits of a message. */
+  /** The limits of a message also bound the decompressed size of a small frame. */
   @Test
   void aBombIsCutOff() {
     byte[] bomb =

@@ -239,7 +239,7 @@ class ConversationTest {
     }
   }
 
-  /** Keeps what it hears. */
+  /** Records the received events. */
   private record Recorder(BlockingQueue<Element> heard, CompletableFuture<IpcException> end)
       implements ClientListener {
 

@@ -75,7 +75,7 @@ final class RawPeer implements AutoCloseable {
     return Optional.of(Xml.parse(payload.array(), XmlLimits.MESSAGE));
   }
 
-  /** What the server said last, before it ended the connection. */
+  /** Returns the server's last message before it closed the connection. */
   Element lastWords() throws IOException, XmlException {
     Element last = Element.of("nothing");
     Optional<Element> heard = hear();
@@ -92,7 +92,7 @@ final class RawPeer implements AutoCloseable {
       try {
         count = channel.read(buffer);
       } catch (IOException e) {
-        // A server that closes with something unread makes the kernel say so.
+        // The kernel reports a reset if the server closes with unread data.
         return false;
       }
       if (count < 0) {

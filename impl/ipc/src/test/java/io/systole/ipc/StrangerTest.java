@@ -19,7 +19,7 @@ class StrangerTest {
   private static final Path SETPRIV = Path.of("/usr/bin/setpriv");
   private static final String NOBODY = "65534";
 
-  /** Says hello as a whole frame and prints what it hears. It knows the JDK alone. */
+  /** Sends a hello as a whole frame and prints the reply. It uses only the JDK. */
   private static final String PROGRAM =
       """
       import java.net.*;

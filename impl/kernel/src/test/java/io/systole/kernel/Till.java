@@ -5,10 +5,10 @@ import static io.systole.kernel.Invariants.invariant;
 /** The smallest machine that has all there is: a till that pays out and must not go below zero. */
 public final class Till implements Machine<Till.State, Till.Event, Till.Effect> {
 
-  /** What is in the till. */
+  /** The amount in the till. */
   public record State(int amount) {}
 
-  /** What happens to it. */
+  /** The inputs of the till. */
   public sealed interface Event {}
 
   public record PaidIn(int amount) implements Event {}
@@ -17,7 +17,7 @@ public final class Till implements Machine<Till.State, Till.Event, Till.Effect> 
 
   public record Robbed() implements Event {}
 
-  /** What it asks for. */
+  /** The commands of the till. */
   public sealed interface Effect {}
 
   public record Write(int amount) implements Effect, Durable {}

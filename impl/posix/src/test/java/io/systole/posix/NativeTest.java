@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/** When jnr-posix is loaded, and what is said where it can't be. */
+/** Tests when jnr-posix is loaded, and the error if it cannot be. */
 final class NativeTest {
 
   @Test

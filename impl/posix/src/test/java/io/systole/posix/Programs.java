@@ -13,7 +13,7 @@ final class Programs {
 
   private Programs() {}
 
-  /** What a program prints that has to succeed. */
+  /** Runs a program that must succeed, and returns its output. */
   static String run(String... argv) throws IOException, InterruptedException {
     return run(ImmutableList.copyOf(argv));
   }

@@ -10,7 +10,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What is written to a watchdog, with a file in place of the device. */
+/** Tests the writes to a watchdog, with a file in place of the device. */
 class WatchdogDeviceTest {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(15);

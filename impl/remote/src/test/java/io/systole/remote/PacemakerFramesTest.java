@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Frames as Pacemaker's tools send them. */
 final class PacemakerFramesTest {
 
-  /** What cibadmin sent first, up to the password. */
+  /** The first bytes that cibadmin sent, up to the password. */
   private static final String LOGIN_HEADER =
       "bddbdaba0100000001000000000000000000000000000000" + "7e000000280000000000000056000000";
 

@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What a failure or a changed parameter restarts, and what it leaves alone. */
+/** Tests which resources a failure or a changed parameter restarts. */
 class RecoveryScopeTest {
 
   @Test

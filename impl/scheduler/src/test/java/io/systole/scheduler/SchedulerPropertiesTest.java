@@ -19,8 +19,8 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 
 /**
- * What must be true of the plan for any cluster. The clusters are drawn from a seed: a few nodes in
- * all conditions, resources of all shapes, constraints between any of them, histories at random.
+ * Properties of the plan for any cluster. The clusters are drawn from a seed: a few nodes in all
+ * conditions, resources of all shapes, constraints between any of them, histories at random.
  */
 class SchedulerPropertiesTest {
 
@@ -105,7 +105,7 @@ class SchedulerPropertiesTest {
       return List.of("INFINITY", "100", "-100", "1", "-INFINITY").get(random.nextInt(5));
     }
 
-    /** What must be apart leaves before the other comes, so that no order may say otherwise. */
+    /** A mandatory anti-colocation implies an ordering, which a random order could contradict. */
     private String colocationScore() {
       return orders ? List.of("INFINITY", "100", "-100").get(random.nextInt(3)) : score();
     }

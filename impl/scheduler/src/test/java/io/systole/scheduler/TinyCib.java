@@ -170,7 +170,7 @@ public final class TinyCib {
     return this;
   }
 
-  /** What a node has room for, as {@code name=amount}. */
+  /** Sets a node's capacity, as {@code name=amount}. */
   public TinyCib room(String node, String... amounts) {
     room.merge(node, pairs(node + "-u", amounts), String::concat);
     return this;
@@ -190,7 +190,7 @@ public final class TinyCib {
     return this;
   }
 
-  /** What is written of a node instead of that it is up. */
+  /** Sets the attributes of a node's state. By default the node is up. */
   public TinyCib state(String node, String xmlAttributes) {
     states.put(node, xmlAttributes);
     return this;
@@ -207,7 +207,7 @@ public final class TinyCib {
   }
 
   /**
-   * What a node remembers of a resource, oldest first, as {@code
+   * Sets the history of a resource on a node, oldest first, as {@code
    * task[/interval][:source>target]=rc[@seconds][~][!]}, for example {@code start=0
    * monitor/10000=7}. With {@code ~} all parameters can be reloaded; with {@code !} it is kept as
    * the last failure.
@@ -299,12 +299,12 @@ public final class TinyCib {
     return Plan.explained(build(), 0, Origin.LIVE);
   }
 
-  /** What is to be done at the epoch. */
+  /** Returns the plan at time 0. */
   public GraphWords plan() {
     return plan(0);
   }
 
-  /** What is to be done at a moment. */
+  /** Returns the plan at the given time. */
   public GraphWords plan(long nowEpochSeconds) {
     return new GraphWords(Scheduler.schedule(build(), nowEpochSeconds).graph());
   }

@@ -12,7 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** What the nodes of a {@link TinyCib} remember of its resources. */
+/** The resource histories of the nodes of a {@link TinyCib}. */
 final class TinyHistory {
   private static final Pattern ENTRY =
       Pattern.compile(

@@ -21,7 +21,7 @@ class SabotageTest {
 
   private static final Duration LONG_ENOUGH = Duration.ofMinutes(2);
 
-  /** What is broken, what is done to the cluster, and the promise that this breaks. */
+  /** Each case has a sabotage, a fault, and the promise that they break. */
   static Stream<Arguments> sabotages() {
     return Stream.of(
         of(
@@ -91,7 +91,7 @@ class SabotageTest {
     run.nodes().values().forEach(run.chaos()::crash);
   }
 
-  /** What a coordinator says that was stopped before the present one came into office. */
+  /** Sends an order of a coordinator that was paused before the current one was elected. */
   private static void giveOldOrder(Simulation run) {
     Element operation =
         Element.of(

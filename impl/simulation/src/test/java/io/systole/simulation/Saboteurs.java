@@ -25,7 +25,7 @@ final class Saboteurs {
 
   private Saboteurs() {}
 
-  /** Power switches say that they have cut the power, and have not. */
+  /** Power switches report success without cutting the power. */
   static final Sabotage LYING_SWITCHES =
       new Sabotage() {
         @Override
@@ -34,7 +34,7 @@ final class Saboteurs {
         }
       };
 
-  /** After a crash disks have nothing of the changes that they said they had stored. */
+  /** After a crash, disks lack the changes that they had confirmed. */
   static final Sabotage LYING_DISKS =
       new Sabotage() {
         @Override
@@ -43,12 +43,12 @@ final class Saboteurs {
         }
       };
 
-  /** The scheduler is told that fencing is not wanted, whatever the configuration says. */
+  /** The scheduler receives a CIB with fencing disabled, regardless of the configuration. */
   static final Sabotage NO_FENCING =
       scheduling(
           cib -> edited(cib, e -> e.id().equals("option-fencing") ? e.with("value", "false") : e));
 
-  /** The scheduler is told that there are no resources. */
+  /** The scheduler receives a CIB without resources. */
   static final Sabotage NO_RESOURCES =
       scheduling(
           cib -> edited(cib, e -> e.is("resources") ? e.withChildren(ImmutableList.of()) : e));

@@ -16,9 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/**
- * What administrators ask of a cluster, one thing at a time. The promises are checked as always.
- */
+/** Runs administrators' tasks on a cluster, one at a time. The promises are checked as always. */
 class ScenarioTest {
 
   private static final NodeName N1 = new NodeName("n1");

@@ -16,7 +16,7 @@ import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.Size;
 import org.junit.jupiter.api.Test;
 
-/** What fails is made as small as it gets, and still fails for the same reason. */
+/** A failing schedule is reduced as far as possible, and still fails for the same reason. */
 class ShrinkerTest {
 
   private static final int PLENTY = 10_000;
@@ -55,7 +55,7 @@ class ShrinkerTest {
     assertTrue(left.contains(5) && left.size() < 1000, () -> left.size() + " are left");
   }
 
-  /** A cluster that is told not to fence starts again what may still run on a node that is lost. */
+  /** With fencing disabled, a cluster restarts resources that may still run on a lost node. */
   @Test
   void aPlantedFailureIsShrunkToTheFaultsThatItTakes() {
     SimulationOptions options =

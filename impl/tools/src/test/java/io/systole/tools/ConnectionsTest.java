@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a command leaves behind in its process. */
+/** Tests that a command leaves no connections behind in its process. */
 @Timeout(60)
 final class ConnectionsTest {
 
@@ -32,8 +32,8 @@ final class ConnectionsTest {
   }
 
   /**
-   * Those of the connections of clients that say they are {@code role}. A virtual thread is not
-   * among them: the JVM waits for those in a thread that nobody can end.
+   * Returns the reader threads of the clients named {@code role}. A virtual thread is not among
+   * them: the JVM waits for those in a thread that nobody can end.
    */
   private static List<Thread> readers(String role) {
     return Thread.getAllStackTraces().keySet().stream()

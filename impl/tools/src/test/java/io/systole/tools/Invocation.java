@@ -15,7 +15,7 @@ public final class Invocation {
   private Invocation() {}
 
   /**
-   * What a command line prints on standard output.
+   * Runs a command line and returns its standard output.
    *
    * @param folder where the files lie that it names, those whose names end in {@code .xml}
    */
@@ -31,7 +31,7 @@ public final class Invocation {
   /** How a command ended, and all that it printed. */
   public record Answer(ExitCode code, String text) {}
 
-  /** What becomes of a command line. */
+  /** Runs a command line and returns its result. */
   public static Answer answer(String... args) {
     return answer(Caller::ofProcess, args);
   }

@@ -91,7 +91,7 @@ public final class LoneNode implements AutoCloseable {
     return client.request(Xml.parse(request));
   }
 
-  /** What becomes of a command line of {@code systole} that is about this node. */
+  /** Runs a command line of {@code systole} against this node. */
   public Invocation.Answer systole(String... args) {
     List<String> line = new ArrayList<>(List.of(args));
     line.add("--config");
@@ -105,7 +105,7 @@ public final class LoneNode implements AutoCloseable {
     host.close();
   }
 
-  /** Has one member, which hears itself. */
+  /** An engine with one member, which receives its own messages. */
   private static final class LoneEngine implements ClusterEngine {
 
     @Override

@@ -13,7 +13,7 @@ import org.apache.commons.cli.Option;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Manual pages say what the tables say. */
+/** The manual pages match the tables. */
 final class ManPagesTest {
 
   @Test

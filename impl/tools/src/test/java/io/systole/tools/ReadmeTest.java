@@ -14,7 +14,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the README shows can be typed, and what it links to is there. */
+/** The README's commands are valid, and its links have targets. */
 final class ReadmeTest {
 
   private static final Path TOP = Path.of("..", "..");

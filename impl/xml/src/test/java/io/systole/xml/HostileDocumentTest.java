@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What must not be accepted, and must do no harm. */
+/** Hostile documents must be refused, and must do no harm. */
 final class HostileDocumentTest {
 
   private static final XmlLimits SMALL = new XmlLimits(1000, 4, 3, 10);

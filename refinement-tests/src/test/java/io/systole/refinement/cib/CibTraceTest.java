@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
-/** What three replicas do in a long time is what their specification says, step by step. */
+/** A long run of three replicas conforms to their specification, step by step. */
 class CibTraceTest {
 
   private static final List<Integer> RARE_WALKS = List.of(0, 1, 8, 51, 58, 59);

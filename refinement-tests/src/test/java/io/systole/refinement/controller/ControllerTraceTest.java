@@ -17,7 +17,9 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Simulated controllers treat orders, results and failures as {@code spec/controller} says. */
+/**
+ * Simulated controllers treat orders, results and failures as {@code spec/controller} specifies.
+ */
 class ControllerTraceTest {
 
   private static final int SEEDS = Integer.getInteger("systole.controller.seeds", 40);

@@ -32,9 +32,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/**
- * What elections on a weak bus do is what their specification says, far beyond a model's bounds.
- */
+/** Elections on a weak bus conform to their specification, far beyond a model's bounds. */
 public class ElectionTraceTest {
 
   private static final Names NAMES = Names.count(3);

@@ -12,7 +12,7 @@ import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What three fencers do in a long time is what their specification says, step by step. */
+/** A long run of three fencers conforms to their specification, step by step. */
 class FencingTraceTest {
 
   private static final List<Integer> RARE_WALKS = List.of(1, 13, 22, 23);

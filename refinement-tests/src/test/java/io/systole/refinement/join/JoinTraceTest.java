@@ -16,9 +16,7 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
-/**
- * What three nodes do in a long time, of which one speaks another version, is what is specified.
- */
+/** A long run of three nodes, one with another protocol version, conforms to the specification. */
 class JoinTraceTest {
 
   private static final List<Integer> RARE_WALKS = List.of(0, 2, 3, 4, 7, 9, 12, 25, 53, 56, 78, 79);

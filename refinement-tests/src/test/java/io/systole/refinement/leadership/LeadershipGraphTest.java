@@ -5,7 +5,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
-/** What controllers remember of who may lead, and its specification, have one graph. */
+/** The controllers' leadership state and its specification have the same graph. */
 class LeadershipGraphTest {
 
   @TestFactory

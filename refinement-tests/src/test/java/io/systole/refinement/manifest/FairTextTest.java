@@ -16,7 +16,7 @@ import java.io.IOException;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** What the CIB and the join call fair is read as it is meant. */
+/** The fairness conditions of the CIB and the join are parsed correctly. */
 class FairTextTest {
 
   private static FairText text(String protocol, String model) throws IOException {

@@ -1,4 +1,4 @@
-/** What manifests and the texts of specifications say. */
+/** Tests of manifests and of the texts of specifications. */
 @NullMarked
 package io.systole.refinement.manifest;
 

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What an edge and a traced step are counted for. */
+/** Tests the coverage rows of an edge and of a traced step. */
 class DecisionsTest {
 
   @ParameterizedTest

@@ -164,7 +164,7 @@ class NameParityTest {
     }
   }
 
-  /** Javadoc says which action a method is: {@code Spec: Election!VoteDelivered}. */
+  /** Javadoc names the action of a method: {@code Spec: Election!VoteDelivered}. */
   @ParameterizedTest
   @MethodSource("protocols")
   void javadocNamesOperators(Code code) throws IOException {

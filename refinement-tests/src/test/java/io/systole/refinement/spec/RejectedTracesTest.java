@@ -35,7 +35,7 @@ class RejectedTracesTest {
     assertTrue(problem.detail().contains("empty"), problem::detail);
   }
 
-  /** What the rejected ones were made from is good. */
+  /** The trace from which the rejected ones were made is valid. */
   @Test
   void theGoldenTraceIsNot() throws IOException {
     assertEquals(ImmutableList.of(), problems(TRACES.resolve("golden/till.ndjson")));

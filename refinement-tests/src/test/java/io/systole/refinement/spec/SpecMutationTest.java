@@ -24,7 +24,7 @@ class SpecMutationTest {
             .toList());
   }
 
-  /** What no property holds in place has a reason to be there, and the graphs hold it. */
+  /** Each guard that no property needs has a stated reason, and the graphs cover it. */
   @Test
   void everyOpenGuardHasItsReason() throws IOException {
     for (Manifest manifest : Specs.manifests()) {

@@ -92,7 +92,7 @@ public final class Specs {
 
   /**
    * Adds to the report of all protocols, and fails on what is missing without a reason. Where the
-   * code was changed to try the tests, its coverage says nothing.
+   * code was changed to try the tests, its coverage is ignored.
    */
   static void covers(Manifest manifest, Coverage coverage) throws IOException {
     if (!GraphCheck.KEPT.isEmpty()) {

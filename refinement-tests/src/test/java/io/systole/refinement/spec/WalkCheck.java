@@ -31,7 +31,7 @@ import java.util.function.UnaryOperator;
  *
  * @param walks how often and how far
  * @param told what the composition keeps of a state
- * @param hearing the actions by which a node hears something
+ * @param hearing the actions by which a node receives something
  * @param form how a step is put to the specification
  */
 public record WalkCheck<S, E, F>(

@@ -31,7 +31,10 @@ class StoreSimulationTest {
   private static final NodeName FIRST = new NodeName("n1");
   private static final NodeName SECOND = new NodeName("n2");
 
-  /** What clients have learnt. Revisions name the only possible order, so no search is needed. */
+  /**
+   * The results that clients have observed. Revisions name the only possible order, so no search is
+   * needed.
+   */
   private static final class Observations {
     final Map<Long, ByteString> values = new TreeMap<>();
     final List<String> faults = new ArrayList<>();

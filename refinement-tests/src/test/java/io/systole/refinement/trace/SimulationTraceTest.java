@@ -129,7 +129,7 @@ class SimulationTraceTest {
     return runs.stream().mapToInt(run -> run.parts().get(machine).size()).sum();
   }
 
-  /** What other tests in this process do with the memory is theirs. */
+  /** Frees the runs, so that other tests in this process have the memory. */
   @AfterAll
   static void forget() {
     RUNS.clear();

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 final class StepSamples {
   private static final int PER_KIND = 24;
 
-  /** The components of events and effects that tell their kinds apart. */
+  /** The components of events and effects that distinguish their kinds. */
   private static final ImmutableSet<String> TELLING =
       ImmutableSet.of("message", "timer", "outcome", "cause", "reason");
 

@@ -1,4 +1,4 @@
-/** What simulated clusters do is what is specified. */
+/** Checks that simulated clusters conform to the specifications. */
 @NullMarked
 package io.systole.refinement.trace;
 

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
-/** What a DC does with many transitions, one after another, is what is specified. */
+/** A DC that runs many transitions in sequence conforms to the specification. */
 class TransitionTraceTest {
 
   private static final List<Integer> RARE_WALKS = List.of(1, 2);

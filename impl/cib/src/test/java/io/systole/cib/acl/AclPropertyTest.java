@@ -26,8 +26,8 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 
 /**
- * Every element of a drawn CIB has a mark of its own, and who may see and change which is told a
- * second time here, by looking from each element outwards.
+ * Every element of a random CIB has its own mark. The test computes the rights to each a second
+ * time, by looking from the element outwards.
  */
 final class AclPropertyTest {
 
@@ -35,7 +35,7 @@ final class AclPropertyTest {
   private static final Pattern MARK = Pattern.compile("mark=\"(m[0-9]+)\"");
   private static final List<String> NAMES = List.of("primitive", "group", "nvpair", "clone");
 
-  /** A permission, with what it matches told plainly. */
+  /** A permission, with a plain description of the elements that it matches. */
   private record Drawn(String kind, String name, String id, String attribute) {
 
     Element xml(int number) {
@@ -139,7 +139,8 @@ final class AclPropertyTest {
     }
 
     /**
-     * The right to the last of {@code path}, told by the innermost element that anything matches.
+     * The right to the last of {@code path}, decided by the innermost element that anything
+     * matches.
      */
     Right right(List<Element> path) {
       for (Element element : path.reversed()) {
@@ -251,7 +252,7 @@ final class AclPropertyTest {
     Cib cib = world.cib();
     List<List<Element>> all = marked(cib.root());
     all.removeIf(p -> p.getLast().is("resources"));
-    // Which of several siblings of one name and id has gone, nobody can tell.
+    // It is impossible to know which of several siblings with one name and id was removed.
     all.removeIf(AclPropertyTest::hasTwin);
     if (all.isEmpty()) {
       return;

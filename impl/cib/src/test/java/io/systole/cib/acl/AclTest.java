@@ -134,7 +134,7 @@ final class AclTest {
         EditResult.class, change.by(Optional.empty()).applyTo(cib()), "the free are not asked");
   }
 
-  /** What a user tries who guesses the password of the resource web. */
+  /** The attempts of a user to guess the password of the resource web. */
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',

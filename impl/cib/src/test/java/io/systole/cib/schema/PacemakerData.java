@@ -11,7 +11,7 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Where Pacemaker's data lie; a test that needs them says so, and is skipped without them. */
+/** Locates Pacemaker's test data. A test that needs them is skipped if they are missing. */
 public final class PacemakerData {
 
   private PacemakerData() {}

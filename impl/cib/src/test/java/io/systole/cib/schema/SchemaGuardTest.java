@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What changes of the configuration are refused by the grammar that the CIB asks for. */
+/** Tests which configuration changes the CIB's grammar refuses. */
 final class SchemaGuardTest {
 
   private static final String VALID =

@@ -168,7 +168,7 @@ final class CibStoreTest {
     assertEquals(Optional.of(stored(4)), loaded(new CibStore(files)).stored(), at);
   }
 
-  /** What was acknowledged is there after a crash at once, whatever had not been synced. */
+  /** An acknowledged save survives an immediate crash that loses all unsynced data. */
   @Test
   void whatWasSavedOutlastsACrash() {
     CrashingFiles files = new CrashingFiles();

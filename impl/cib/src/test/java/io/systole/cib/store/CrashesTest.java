@@ -26,7 +26,7 @@ final class CrashesTest {
   private static final int CRASHES = 40;
   private static final int MAX_STEPS_TO_CRASH = 25;
 
-  /** A disk, what is on it, and what has been told about it. */
+  /** A disk, its content, and the saves that were acknowledged. */
   private static final class Life {
 
     private final CrashingFiles files = new CrashingFiles();
@@ -74,7 +74,7 @@ final class CrashesTest {
       if (found > 0) {
         assertEquals(stored(found), loaded.stored().orElseThrow());
       }
-      // What was found may be told to clients and other nodes from now on.
+      // The loaded CIB may be sent to clients and other nodes from now on.
       acknowledged = found;
     }
   }

@@ -44,7 +44,7 @@ final class CrashingFiles implements FileLayer {
     return steps;
   }
 
-  /** From now on a sync of a file says that it has been done, and does nothing. */
+  /** From now on a sync of a file reports success and does nothing. */
   void lie() {
     lies = true;
   }

@@ -12,9 +12,9 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Compares two CIBs by what they say. References to sets and pairs count as what they stand for;
+ * Compares two CIBs by their meaning. References to sets and pairs count as what they stand for;
  * ids that were not in the input may differ, if they differ everywhere alike; the order of the
- * sections, and of pairs in a set, says nothing.
+ * sections, and of pairs in a set, is ignored.
  */
 final class Meaning {
 
@@ -56,7 +56,7 @@ final class Meaning {
     return tree.descendants().map(Element::id).collect(ImmutableSet.toImmutableSet());
   }
 
-  /** Without references, in an order that says nothing. */
+  /** Resolves references, and normalises the order. */
   private Element plain(Element element, Element root) {
     Element meant = element;
     if (element.has("id-ref") && (SETS.contains(element.name()) || element.is("nvpair"))) {

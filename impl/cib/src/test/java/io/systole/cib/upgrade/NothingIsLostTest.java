@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Rules and comments outlive an upgrade, and what does not is told. */
+/** Rules and comments survive an upgrade, and each removal is reported. */
 final class NothingIsLostTest {
 
   private static final String RESOURCE =
@@ -88,7 +88,7 @@ final class NothingIsLostTest {
           "2030-01-01", set.at("rule", "date_expression").orElseThrow().attribute("start", ""));
     }
     assertTrue(holder(cib, "b1").child("rule").isEmpty());
-    // What holds by a rule comes before what holds always, as it did.
+    // A set with a rule still precedes the set without one.
     List<Element> sets = cib.at("configuration", "rsc_defaults").orElseThrow().children();
     assertTrue(sets.indexOf(holder(cib, "a1")) < sets.indexOf(holder(cib, "b1")), sets::toString);
   }
@@ -300,8 +300,8 @@ final class NothingIsLostTest {
   }
 
   /**
-   * All of Pacemaker's data becomes valid by the newest schema, but for what asks for none.
-   * Whatever has an id and is not there afterwards was told, or is in something that was told.
+   * All of Pacemaker's data becomes valid by the newest schema, unless it disables validation.
+   * Every removed element with an id was reported, itself or through an ancestor.
    */
   @Test
   void allOfTheFieldsDataIsUpgradedAndWhatIsGoneIsTold() throws IOException, XmlException {

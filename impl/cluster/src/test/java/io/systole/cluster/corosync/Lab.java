@@ -36,7 +36,9 @@ final class Lab {
     this.script = script;
   }
 
-  /** The lab, if it can be used here; if not, the test is skipped and says loudly why. */
+  /**
+   * Returns the lab if it can be used here. Otherwise the test is skipped, and prints the reason.
+   */
   static Lab find() {
     Path script = Path.of("..", "..", "lab", "nodes", "cluster.sh");
     Optional<String> obstacle = obstacle();
@@ -128,7 +130,7 @@ final class Lab {
     }
   }
 
-  /** Ends the lab, whose own status says nothing here; a lab that is still there does. */
+  /** Ends the lab. The command's exit status is ignored; only a lab that remains is an error. */
   void down() {
     try {
       Process ended =

@@ -15,7 +15,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * A process on a node of the lab: does with its engine what it is told, and tells what it hears.
+ * A process on a node of the lab. It runs commands on its engine, and reports the events that it
+ * receives.
  */
 final class Probe {
 

@@ -51,7 +51,7 @@ final class RemoteEngine implements ClusterEngine {
     return stay;
   }
 
-  /** Returns when all that the process heard before is known here. */
+  /** Returns when all earlier events of the process have arrived here. */
   @Override
   public void close() {
     write(Element.of("close"));

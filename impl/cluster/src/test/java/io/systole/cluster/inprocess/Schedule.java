@@ -130,9 +130,7 @@ final class Schedule {
     talkers.put(name, new Talker(name, network.engine(name)));
   }
 
-  /**
-   * A process that joins, says something every now and then, and joins again when it is put out.
-   */
+  /** A process that joins, sends a message now and then, and joins again when it is removed. */
   private final class Talker implements EngineListener {
 
     private final NodeName name;

@@ -19,7 +19,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Who is not taken into a cluster, and what the administrator is told. */
+/** Tests which nodes a cluster refuses, and the messages for the administrator. */
 final class JGroupsRefusalTest {
 
   private static final byte[] OTHER_KEY = new byte[32];
@@ -79,7 +79,7 @@ final class JGroupsRefusalTest {
       EngineException refused =
           assertThrows(EngineException.class, () -> cluster.startAt("c", "b"));
       assertTrue(refused.toString().contains("a node of this name is there"), refused.toString());
-      // What is said while the refused one leaves belongs to a view that ends, and may end with it.
+      // A message sent while the refused node leaves belongs to an ending view, and may be lost.
       cluster.await(
           "b's message",
           () -> {

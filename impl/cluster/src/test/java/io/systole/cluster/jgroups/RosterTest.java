@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Who stands in a view when the member lists of the nodes differ. */
+/** Tests the members of a view when the member lists of the nodes differ. */
 final class RosterTest {
 
   /** A node by its name, a colon and the members that it lists; the oldest comes first. */

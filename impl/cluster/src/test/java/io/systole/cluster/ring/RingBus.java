@@ -122,7 +122,7 @@ final class RingBus {
     }
   }
 
-  /** Tells all nodes that their ring is quorate, and settles. */
+  /** Reports to all nodes that their ring is quorate, and settles. */
   void quorate() {
     drain();
     QuorumState quorum = new QuorumState(true, 2);

@@ -106,7 +106,7 @@ final class RingGroupTest {
     assertEquals(ImmutableList.of(), bus.node("b").heard());
   }
 
-  /** Members answer the view of a newcomer at once, before it has been told what it missed. */
+  /** Members answer the view of a newcomer at once, before it has received the group's state. */
   @Test
   void aNewcomerHearsAllThatIsSaidInItsFirstView() {
     allStarted("a", "b");

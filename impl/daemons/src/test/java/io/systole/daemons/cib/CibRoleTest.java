@@ -157,7 +157,7 @@ final class CibRoleTest {
         for (int i = 1; i <= 200; i++) {
           String version =
               client.request(CibNode.xml("<change><bump/></change>")).attribute("version", "");
-          // What was read before the answer is in the queue by now.
+          // All events that preceded the answer are in the queue by now.
           assertTrue(
               events.stream()
                   .anyMatch(e -> e.is("cib-changed") && e.attribute("version", "").equals(version)),

@@ -157,7 +157,9 @@ final class CibSchemaTest {
     return nodes;
   }
 
-  /** The acknowledgement needs a quorum, and the last node may hear of it a moment later. */
+  /**
+   * The acknowledgement needs only a quorum, so the last node may apply the change a moment later.
+   */
   private static void awaitSame(CibNode one, CibNode two) throws IpcException {
     String wanted = one.ask("<state/>").attribute("digest", "");
     while (!two.ask("<state/>").attribute("digest", "").equals(wanted)) {

@@ -37,7 +37,7 @@ final class CibServiceTest {
     return node;
   }
 
-  /** Follows the CIB by what it is told, as a client does. */
+  /** Follows the CIB through its events, as a client does. */
   private static final class Follower implements ClientListener {
 
     private final BlockingQueue<Element> events = new LinkedBlockingQueue<>();

@@ -155,9 +155,8 @@ final class PacemakerToolsTest {
   }
 
   /**
-   * Its own timer is set to an hour, so what it shows it was told. Nobody sees when it has
-   * subscribed, which it does after it has shown the first page: so changes are made until one
-   * shows.
+   * Its own timer is set to an hour, so only a notification can update its page. It subscribes at
+   * an unknown time after the first page, so the test makes changes until one shows.
    */
   @Test
   void crmMonFollows() throws Exception {

@@ -11,7 +11,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What the controller says to the attribute manager and hears from it. */
+/** Tests the controller's connection to the attribute manager. */
 class AttributesClientTest extends DaemonClientTests {
 
   private static final Element UPDATE =

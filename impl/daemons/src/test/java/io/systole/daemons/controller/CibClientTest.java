@@ -27,7 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What the controller says to the CIB manager and hears from it. */
+/** Tests the controller's connection to the CIB manager. */
 class CibClientTest extends DaemonClientTests {
 
   private static final Cib FIRST = Cib.empty();

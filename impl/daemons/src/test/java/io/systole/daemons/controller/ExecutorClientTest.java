@@ -12,7 +12,7 @@ import io.systole.xml.Element;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What the controller says to the executor and hears from it. */
+/** Tests the controller's connection to the executor. */
 class ExecutorClientTest extends DaemonClientTests {
 
   private static final TransitionKey KEY = new TransitionKey(1, 2, 0, "u");

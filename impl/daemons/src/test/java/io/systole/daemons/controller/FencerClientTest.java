@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What the controller says to the fencer and hears from it. */
+/** Tests the controller's connection to the fencer. */
 class FencerClientTest extends DaemonClientTests {
 
   private static final ControllerEffect.Fence FENCE =

@@ -13,7 +13,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What the controller says to the scheduler and hears from it. */
+/** Tests the controller's connection to the scheduler. */
 class SchedulerClientTest extends DaemonClientTests {
 
   private static final Element FIRST = Cib.empty().root();

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the machines count on: the shells pass everything on, and nothing that was called off. */
+/** The machines rely on the shells to pass on every event, except cancelled ones. */
 @Timeout(20)
 class ShellPartsTest {
   private static final NodeName NODE = new NodeName("n1");

@@ -56,7 +56,7 @@ final class ExecutorRoleTest {
         .filter(element -> element.is("lrm_rsc_op"));
   }
 
-  /** The agent has the value, and what is remembered and told has not. */
+  /** The agent receives the value, but the journal and the reported results do not contain it. */
   @Test
   void aSecretIsForTheAgentAlone() throws Exception {
     try (ExecutorNode node = ExecutorNode.start(folder)) {

@@ -77,7 +77,7 @@ class EarlyRequestsTest {
     early.whenConfigured(Reply.to(request), () -> request.reply(Element.of("fenced")));
   }
 
-  /** Runs timers when the test says so. */
+  /** Runs timers when the test triggers them. */
   private static final class HeldTimers implements EventLoop.Driver {
 
     private final List<Duration> delays = new ArrayList<>();

@@ -4,7 +4,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
-/** What other threads hand to a test, in order. */
+/** A queue of values that other threads pass to a test. */
 public final class Inbox<T> {
 
   private static final long PATIENCE_SECONDS = 10;

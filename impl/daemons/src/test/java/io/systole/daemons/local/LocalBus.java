@@ -19,7 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-/** An engine for nodes of one JVM, on one thread of its own. It fails only when told to. */
+/** An engine for nodes of one JVM, on one thread of its own. It fails only on request. */
 public final class LocalBus implements AutoCloseable {
 
   /** For a member that only speaks. */

@@ -19,7 +19,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
-/** A node with one role, its socket, and a client that hears its events. */
+/** A node with one role, its socket, and a client that receives its events. */
 public final class LocalNode implements AutoCloseable {
 
   private static final long PATIENCE_SECONDS = 30;

@@ -9,7 +9,7 @@ import io.systole.xml.Element;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** Writes down what a listener hears. */
+/** Records the events that a listener receives. */
 final class Hearer implements EngineListener {
 
   private final List<View> views = new CopyOnWriteArrayList<>();

@@ -183,7 +183,7 @@ final class MessagingTest {
     return Element.of("m", "n", Integer.toString(n));
   }
 
-  /** A client that reads nothing more once it has heard something, until it goes on. */
+  /** A client that stops reading after its first event, until it is released. */
   private record Stopped(CountDownLatch goOn, CompletableFuture<IpcException> end)
       implements ClientListener {
 

@@ -55,7 +55,7 @@ final class SharedGroupsTest {
         }
       };
 
-  /** What one process of the node hears. */
+  /** Records the events of one process of the node. */
   private record Ear(List<String> heard) implements EngineListener {
     @Override
     public void viewChanged(View view) {

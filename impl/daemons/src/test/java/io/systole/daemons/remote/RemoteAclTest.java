@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the lists say holds for who comes by TLS: for queries, changes and notifications. */
+/** The access control lists apply to TLS clients: to queries, changes and notifications. */
 @Timeout(60)
 final class RemoteAclTest {
 
@@ -159,7 +159,7 @@ final class RemoteAclTest {
         Integer.toString(wanted));
   }
 
-  /** What a command is answered with, which ends as it should. */
+  /** Sends a command, checks its status, and returns its answer. */
   private Element answer(
       String operation, String section, int options, Optional<String> data, int status)
       throws Exception {

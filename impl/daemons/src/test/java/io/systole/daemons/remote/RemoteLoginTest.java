@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Who guesses passwords, or says nothing, does not keep out others. */
+/** A peer that guesses passwords or stays silent does not lock out others. */
 @Timeout(120)
 final class RemoteLoginTest {
 

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Who connects by TLS shows a certificate that the node's authority has signed. */
+/** A TLS client must show a certificate that the node's authority has signed. */
 @Timeout(60)
 final class RemoteTlsTest {
 
@@ -138,7 +138,7 @@ final class RemoteTlsTest {
     }
   }
 
-  /** In the place of the CIB manager: tells for whom it was asked. */
+  /** Stands in for the CIB manager, and replies with the name of the requesting user. */
   private static void answer(IpcRequest request) {
     request.reply(Element.of("nodes", "for", request.peer().credentials().user()));
   }

@@ -26,7 +26,7 @@ public final class TestCertificates {
     return certificates;
   }
 
-  /** What a side needs that shows {@code own} and trusts in {@code trusted}. */
+  /** Returns the certificates of a side that presents {@code own} and trusts {@code trusted}. */
   public NodeConfiguration.Certificates of(String own, String trusted) {
     return new NodeConfiguration.Certificates(
         folder.resolve(own + ".crt"),

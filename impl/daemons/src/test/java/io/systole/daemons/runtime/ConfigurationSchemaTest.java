@@ -31,7 +31,7 @@ final class ConfigurationSchemaTest {
   private static final Grammar GRAMMAR = MessageGrammars.shared().ofNode();
   private static final int VARIANTS = 1_000;
 
-  /** What the schema can't say: whether elements, and files, fit together. */
+  /** The errors that the schema cannot express: elements or files that do not fit together. */
   private static final ImmutableList<String> MEANING =
       ImmutableList.of(
           "is none of the engine's members", "already; each needs its own", "can't be read");
@@ -233,7 +233,7 @@ final class ConfigurationSchemaTest {
     return words.isEmpty() ? "color" : words.get(random.nextInt(words.size()));
   }
 
-  /** What the reader says against a file; empty if it accepts it. */
+  /** Returns the reader's error for a file, or empty if it accepts the file. */
   private String refusal(Element root) throws Exception {
     Path file = folder.resolve("systole.xml");
     Files.writeString(file, Xml.write(root));

@@ -85,7 +85,7 @@ final class EpochGroupTest {
     }
   }
 
-  /** Lets whoever joins hear what the test says. */
+  /** Delivers the test's messages to every listener that joins. */
   private static final class Engine implements ClusterEngine {
 
     final AtomicInteger refusals = new AtomicInteger();

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Messages are judged at the border of a role. */
 final class MessageGrammarTest {
 
-  /** A scheduler that answers a question of time {@code 1} with what no scheduler says. */
+  /** A scheduler that answers a question of time {@code 1} with an invalid reply. */
   private static final class OddScheduler implements Role {
 
     @Override
@@ -73,7 +73,7 @@ final class MessageGrammarTest {
     assertTrue(logged.getFirst().contains("<no_idea/>"), logged.getFirst());
   }
 
-  /** What lies deep in a message is data, and the check of a message must not grow with it. */
+  /** Deep content of a message is data. The cost of the check must not grow with it. */
   @Test
   void dataIsNotLookedInto() throws Exception {
     try (LocalNode node = start()) {

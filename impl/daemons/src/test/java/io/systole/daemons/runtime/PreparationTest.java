@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a request needs of the system, such as its user's groups, is not waited for by others. */
+/** A system lookup for one request, such as its user's groups, does not block other requests. */
 @Timeout(60)
 final class PreparationTest {
 

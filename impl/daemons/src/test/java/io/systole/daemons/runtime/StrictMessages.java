@@ -12,15 +12,15 @@ import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
- * Has every role that a test starts in its own process judge what it says, and fails the test in
- * which one says what its grammar does not allow. JUnit finds it by itself.
+ * Makes every role in a test's process validate its own messages, and fails the test if one
+ * violates its grammar. JUnit finds this extension by itself.
  */
 public final class StrictMessages implements BeforeAllCallback, AfterEachCallback {
 
   private static final Violations VIOLATIONS = new Violations();
   private static final Logger ROOT = Logger.getLogger("");
 
-  /** What has been logged of this kind since it was last asked for. */
+  /** Collects the logged violations until they are drained. */
   private static final class Violations extends Handler {
 
     private final SimpleFormatter formatter = new SimpleFormatter();
@@ -58,7 +58,7 @@ public final class StrictMessages implements BeforeAllCallback, AfterEachCallbac
     }
   }
 
-  /** What has been said wrong so far; for a test that expects it. */
+  /** Returns and clears the violations so far, for a test that expects some. */
   static ImmutableList<String> drain() {
     return VIOLATIONS.drain();
   }

@@ -90,7 +90,7 @@ class NodeLifecycleTest {
       };
     }
 
-    /** What processes that obey would make happen. */
+    /** Feeds the events that well-behaved processes would cause. */
     void behave() {
       now += LIMITS.pingInterval();
       for (String name : ROLES) {

@@ -7,7 +7,7 @@ import com.google.common.collect.ImmutableList;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Courses of events, told step by step. */
+/** Sequences of events, checked step by step. */
 class SupervisorMachineTest extends SupervisorSteps {
 
   @Test

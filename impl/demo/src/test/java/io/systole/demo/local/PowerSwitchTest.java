@@ -43,7 +43,7 @@ final class PowerSwitchTest {
   void leavesAloneANodeThatIsPoweredOnMeanwhile() throws Exception {
     PowerSwitch power = new PowerSwitch(CLUSTER);
     Process before = sleeper("one");
-    // What the fence agent of a peer does as soon as the node's processes have gone.
+    // Acts like a peer's fence agent as soon as the node's processes have ended.
     CompletableFuture<Process> after =
         before
             .onExit()

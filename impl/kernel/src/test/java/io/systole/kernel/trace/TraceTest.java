@@ -32,7 +32,7 @@ class TraceTest {
   private static final NodeName A = new NodeName("a");
   private static final NodeName B = new NodeName("b");
 
-  /** A run in which b's till hears of a's, is restarted, and refuses once. */
+  /** A run in which b's till receives a message from a's, is restarted, and refuses once. */
   private static ImmutableList<String> run() {
     List<String> lines = new ArrayList<>();
     TraceWriter trace =

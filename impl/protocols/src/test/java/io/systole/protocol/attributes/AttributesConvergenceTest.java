@@ -154,7 +154,7 @@ class AttributesConvergenceTest {
       boolean knows = alive.values().stream().allMatch(r -> r.state().isSynchronised());
       if (alive.size() > 1 && knows) {
         alive.remove(node);
-        // What it answered may have been heard by nobody else.
+        // The changes that it acknowledged may have reached no other node.
         answered.remove(node);
         bus.crash(node);
         view(ImmutableSortedSet.copyOf(alive.keySet()));

@@ -9,7 +9,7 @@ import io.systole.protocol.attributes.AttributeEdit.SetValue;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** What n2 keeps when it meets n1 again. */
+/** Tests which values n2 keeps when it meets n1 again. */
 class SnapshotMergeTest {
 
   private static final NodeName N1 = new NodeName("n1");

@@ -22,7 +22,7 @@ final class CibNode {
   StoredCib disk = StoredCib.NOTHING;
   Optional<StoredCib> storing = Optional.empty();
 
-  /** The view that the engine has; the replica may not have heard of it yet. */
+  /** The view that the engine has; the replica may not have received it yet. */
   View entered;
 
   private Runner<CibState, CibEvent, CibEffect> runner;

@@ -49,7 +49,7 @@ final class CibWorld {
 
   private final NavigableSet<Long> refused = new TreeSet<>();
 
-  /** What each position of each term was, whoever had it. */
+  /** The digest at each position of each term, on any node. */
   private final NavigableMap<ConfigurationVersion, Digest> configurations = new TreeMap<>();
 
   CibWorld(long seed) {
@@ -137,7 +137,7 @@ final class CibWorld {
     if (!node.up) {
       return;
     }
-    // What was being written may or may not have come to the disk.
+    // The write in progress may or may not have reached the disk.
     if (random.nextBoolean()) {
       node.storing.ifPresent(stored -> node.disk = stored);
     }

@@ -28,7 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** What the controller makes of fencings: its own, those of others, late ones and failed ones. */
+/** Tests the controller's handling of fencings: its own, those of others, late and failed ones. */
 class ControllerFencingTest {
 
   @Test

@@ -27,7 +27,7 @@ class LeadershipRulesTest {
                 && e.attribute("expected", "").equals("member"));
   }
 
-  /** Has the node fenced whose state says that it has to be. */
+  /** Returns a graph that fences the node whose state requires it. */
   private static Element fencing(Element cib) {
     for (int number = 1; number <= 2; number++) {
       if (isToFence(cib, number)) {

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What a node does that was fenced and yet runs, or that should be fenced and can't be. */
+/** Tests a node that was fenced but still runs, and one that should be fenced but cannot be. */
 class OwnFencingTest {
 
   private static final String FENCED = "the cluster has fenced this node (reboot)";

@@ -8,7 +8,7 @@ import io.systole.xml.Xml;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A fencer is told again whenever something changes that its devices depend on. */
+/** The devices are sent to the fencer again whenever one of their inputs changes. */
 class PushedDevicesTest {
 
   private final TestCluster cluster = new TestCluster(3).start(1, 2, 3);

@@ -29,13 +29,13 @@ import java.util.TreeSet;
 import java.util.function.Function;
 
 /**
- * Controllers on a bus that delivers at once and in one order, round one CIB that all replicas
- * share, one table of attributes, executors that do what they are told, and a fencer that succeeds
- * unless it is told otherwise. Everything that happens is noted, for comparison with what should.
+ * Controllers on a bus that delivers at once and in one order. They share one CIB and one table of
+ * attributes. Executors obey every order, and the fencer succeeds unless the test makes it fail.
+ * All events are recorded for comparison with the expected ones.
  */
 final class TestCluster {
 
-  /** The time that schedulers are told, in seconds since 1970. */
+  /** The time that schedulers receive, in seconds since 1970. */
   static final long NOW = 1_700_000_000;
 
   final TreeMap<NodeName, Node> nodes = new TreeMap<>();
@@ -80,18 +80,18 @@ final class TestCluster {
   boolean fencerDeclines;
   Function<Element, Element> scheduler = cib -> TestGraphs.graph();
 
-  /** One node's controller and what it has been told. */
+  /** One node's controller and its environment. */
   final class Node {
     final NodeName name;
     final Runner<ControllerState, ControllerEvent, ControllerEffect> runner;
 
-    /** What runs, and for how long it was set. */
+    /** The running timers, with their durations. */
     final TreeMap<Timer, Duration> timers = new TreeMap<>();
 
     final List<ControllerEffect> heldBack = new ArrayList<>();
     Optional<String> left = Optional.empty();
 
-    /** What its fencer was told last. */
+    /** The devices last sent to its fencer. */
     Element devices = Element.of("devices");
 
     Node(NodeName name, long incarnation) {
@@ -452,7 +452,7 @@ final class TestCluster {
     tell(node, new ControllerEvent.Executed(execute.key(), rc, result));
   }
 
-  /** What an executor remembers outlives the controller. */
+  /** An executor's history outlives the controller. */
   private Element history(Node node) {
     return histories.getOrDefault(node.name, Element.of("lrm_resources"));
   }

@@ -47,7 +47,7 @@ class UnseenStartsTest {
     cluster.fire(1, Timer.of(Timer.Kind.SCHEDULE_RETRY));
     assertFalse(cluster.story.contains(SECOND_START), cluster.story::toString);
 
-    // This executor's history says that the order never came.
+    // This executor's history shows that the order never arrived.
     cluster.restartController(2, 2);
     assertTrue(cluster.story.contains(SECOND_START), cluster.story::toString);
   }

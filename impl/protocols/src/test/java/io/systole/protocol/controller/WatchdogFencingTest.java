@@ -93,7 +93,7 @@ class WatchdogFencingTest {
         cluster.story::toString);
   }
 
-  /** A cluster whose second node has told that its watchdog takes 15 seconds. */
+  /** A cluster whose second node has reported that its watchdog takes 15 seconds. */
   private static TestCluster watched(int nodes) {
     TestCluster cluster = new TestCluster(nodes);
     int[] all = nodes == 2 ? new int[] {1, 2} : new int[] {1, 2, 3};

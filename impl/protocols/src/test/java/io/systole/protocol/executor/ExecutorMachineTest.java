@@ -201,7 +201,7 @@ final class ExecutorMachineTest {
     assertEquals(are("timer 1 10000", "tell 1 0:0"), step(ended(1, OK)));
   }
 
-  /** Readers tell the results of one call apart by when they changed, in whole seconds. */
+  /** Readers distinguish the results of one call by their change time, in whole seconds. */
   @Test
   void eachResultOfARecurringCallIsLaterThanTheOneBeforeThoughTheClockWasSetBack() {
     step(recurring(1, "a", 10_000));
@@ -215,7 +215,7 @@ final class ExecutorMachineTest {
     assertEquals(40_000, toldChanged(new Ended(1, FAILED, 40_000, 5)));
   }
 
-  /** Calls are told apart by their numbers, so that an expiry counts from what the clock says. */
+  /** Calls are distinguished by their numbers, so an expiry counts from the clock's time. */
   @Test
   void anotherCallIsDatedByTheClock() {
     step(recurring(1, "a", 10_000));

@@ -11,7 +11,7 @@ import io.systole.kernel.Trace;
 import io.systole.protocol.executor.ExecutorEvent.Ended;
 import io.systole.protocol.executor.ExecutorEvent.Ordered;
 
-/** What the tests order. */
+/** The orders that the tests use. */
 final class Samples {
 
   static final NodeName NODE = new NodeName("node1");

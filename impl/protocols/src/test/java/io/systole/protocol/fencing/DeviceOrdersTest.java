@@ -20,7 +20,7 @@ import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** How devices are used one after another, and what is said when none is left. */
+/** Tests the sequence in which devices are used, and the result when none is left. */
 class DeviceOrdersTest {
 
   private static final Offer IPMI =

@@ -17,7 +17,7 @@ import io.systole.protocol.fencing.FencingMessage.QueryReply;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** How a peer replies to a query whose devices do not all say by themselves what they can fence. */
+/** Tests a peer's reply to a query when some devices must be asked for their targets. */
 class DeviceQueryHandlerTest {
 
   private static final FenceDevice A = asked("a");

@@ -62,7 +62,7 @@ final class FencingCluster {
     }
   }
 
-  /** What a fencer did, a line a step. */
+  /** The fencers' actions, one line per step. */
   final List<String> transcript = new ArrayList<>();
 
   /** Steps so far, the only clock there is. */
@@ -95,7 +95,7 @@ final class FencingCluster {
     return ImmutableSortedSet.copyOf(alive.keySet());
   }
 
-  /** Gives the nodes a view of their own; what they have not heard by now they never hear. */
+  /** Gives the nodes their own view. Messages that they have not received yet are lost. */
   void view(NodeName... members) {
     view(ImmutableSortedSet.copyOf(members));
   }
@@ -122,7 +122,7 @@ final class FencingCluster {
     alive().stream().filter(this::canDeliver).forEach(this::deliver);
   }
 
-  /** Delivers, and lets agents answer as {@code agents} says, until nothing is left to do. */
+  /** Delivers, and lets agents answer as {@code agents} decides, until nothing is left to do. */
   void settle(Agents agents) {
     boolean busy = true;
     while (busy) {
@@ -143,7 +143,7 @@ final class FencingCluster {
     }
   }
 
-  /** What agents do. */
+  /** The behaviour of agents. */
   @FunctionalInterface
   interface Agents {
     Agents SUCCEED = (node, run) -> AgentOutcome.SUCCEEDED;

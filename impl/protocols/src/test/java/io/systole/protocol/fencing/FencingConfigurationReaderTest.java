@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What the parameters of devices mean. */
+/** Tests the meaning of device parameters. */
 class FencingConfigurationReaderTest {
 
   private static final NodeName N1 = new NodeName("n1");

@@ -21,7 +21,7 @@ import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Which orders a peer does not obey and what it says to them, and how devices share their time. */
+/** Tests which orders a peer refuses, its replies to them, and how devices share their time. */
 class FencingExecutorTest {
 
   private static final FenceDevice IPMI = FenceDevice.simple("ipmi", LOST);
@@ -146,7 +146,7 @@ class FencingExecutorTest {
     return fencer.hear(N2, order(number, device)).effects();
   }
 
-  /** The peer says so, and does nothing else. */
+  /** Asserts that the peer replies with the reason, and does nothing else. */
   private void assertObjection(String reason, Execute order) {
     FencingState before = fencer.state();
     Executed refused =

@@ -19,7 +19,7 @@ import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Whom a fencer tells that an operation has ended, when it hears of it by a history. */
+/** Tests whom a fencer notifies when it learns of an operation's end from a history. */
 class FencingHistoryHandlerTest {
 
   private static final FencingRecord DECIDED =

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What is accepted up to a limit, and what becomes of more. */
+/** Tests the behaviour at and beyond each limit. */
 class FencingLimitsTest {
 
   private static final Duration SECOND = Duration.ofSeconds(1);

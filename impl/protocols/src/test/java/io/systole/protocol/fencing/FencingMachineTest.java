@@ -95,8 +95,8 @@ class FencingMachineTest {
   }
 
   /**
-   * n3 hears n1, which was started anew, and only then n2, which had not heard n1 yet: by n2 it
-   * gets to know of an operation of n1 that nobody will decide.
+   * n3 receives the history of the restarted n1, and then that of n2, which had not received n1's
+   * yet. From n2 it learns of an operation of n1 that nobody will decide.
    */
   @Test
   void whoHearsOfItsOwnOldOperationTellsAllThatItIsLost() {

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** When a round is dated, how long it asks, and what is said of one whose time is over. */
+/** Tests the start time of a round, the length of its query, and its result on timeout. */
 class FencingOriginatorTest {
 
   private static final Duration MINUTE = Duration.ofMinutes(1);
@@ -115,7 +115,7 @@ class FencingOriginatorTest {
             new Attempt(N2, "ipmi", FencingAction.OFF)));
   }
 
-  /** What is cancelled when the only round leaves {@code phase}; the state stays as it is. */
+  /** Asserts the effects when the only round leaves {@code phase}. The state must not change. */
   private void assertLeft(ImmutableList<FencingEffect> expected, RoundPhase phase) {
     Round round = fencer.state().rounds().values().iterator().next().in(phase);
     assertEquals(

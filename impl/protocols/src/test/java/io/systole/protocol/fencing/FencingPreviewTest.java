@@ -14,7 +14,7 @@ import io.systole.protocol.fencing.FencingPreview.Order;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What a fencing operation would do, said before there is one. */
+/** Tests the prediction of a fencing operation. */
 class FencingPreviewTest {
 
   private static final Aim REBOOT = new Aim(LOST, FencingAction.REBOOT);

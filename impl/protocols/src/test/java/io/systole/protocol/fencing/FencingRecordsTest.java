@@ -9,7 +9,7 @@ import io.systole.xml.XmlException;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** What clients are told of operations. */
+/** Tests the form in which clients receive operations. */
 class FencingRecordsTest {
 
   private static final NodeName N2 = new NodeName("n2");

@@ -249,7 +249,7 @@ class FencingRoundsTest {
       assertTrue(alive ? answers == 1 : answers <= 1, () -> request + " has " + answers + last());
     }
 
-    /** Each subscriber hears of each decision once. */
+    /** Each subscriber receives each decision once. */
     private void checkNotices(FencingCluster.Fencer fencer) {
       long all = fencer.notices.stream().filter(FencingRecord::isDecided).count();
       long different =

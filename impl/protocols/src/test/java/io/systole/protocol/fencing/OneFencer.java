@@ -89,14 +89,14 @@ final class OneFencer {
     return step(new MessageDelivered(sender, message));
   }
 
-  /** What a step says to the peers. */
+  /** Returns the messages that a step sends to the peers. */
   static ImmutableList<FencingMessage> said(Step<FencingState, FencingEffect> step) {
     return step.effects().stream()
         .flatMap(effect -> effect instanceof Multicast say ? Stream.of(say.message()) : Stream.of())
         .collect(ImmutableList.toImmutableList());
   }
 
-  /** What {@link #N1} offers for an operation that is about a node that is lost. */
+  /** Returns the offer of {@link #N1} for an operation on a lost node. */
   static Offer offer(FenceDevice device, FencingAction wanted) {
     FencingRecord operation =
         new FencingRecord(

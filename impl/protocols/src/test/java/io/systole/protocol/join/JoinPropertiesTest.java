@@ -143,7 +143,7 @@ class JoinPropertiesTest {
     event(node, new JoinEvent.CibTold(held(node)));
   }
 
-  /** A view with an election that all members hear the end of before anything else. */
+  /** Forms a view, and delivers the result of its election to all members before anything else. */
   private void view(ImmutableSortedSet<NodeName> members, Random random) {
     if (members.isEmpty()) {
       return;

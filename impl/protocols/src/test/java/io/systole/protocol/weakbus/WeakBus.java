@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Agreed order within a view, and no more: whoever leaves a view has heard any prefix of what was
- * said in it, and what a member still says in a view that it has not seen the end of is lost.
+ * Agreed order within a view, and no other guarantee. A node that leaves a view has received some
+ * prefix of its messages. A message is lost if its sender's view has already ended.
  */
 public final class WeakBus<M> {
 
@@ -21,13 +21,13 @@ public final class WeakBus<M> {
   /** A message and who sent it. */
   public record Said<M>(NodeName sender, M message) {}
 
-  /** A view with what was said in it. */
+  /** A view with its messages. */
   private record Side<M>(View view, List<Said<M>> said) {}
 
-  /** How far a node has heard. */
+  /** The number of messages that a node has received. */
   private record Ear<M>(Side<M> side, int heard) {}
 
-  /** Gives these nodes a view of their own. What they have not heard by now they never hear. */
+  /** Gives these nodes their own view. Messages that they have not received yet are lost. */
   public View view(ImmutableSortedSet<NodeName> members) {
     ViewId id = new ViewId(++views, members.first());
     Side<M> side =

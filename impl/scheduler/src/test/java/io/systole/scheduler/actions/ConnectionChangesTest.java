@@ -17,7 +17,7 @@ import io.systole.scheduler.GraphWords;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What happens behind a connection that fails, moves or starts again. */
+/** Tests the resources behind a connection that fails, moves or restarts. */
 class ConnectionChangesTest {
   private static final long LATER = 1000;
 

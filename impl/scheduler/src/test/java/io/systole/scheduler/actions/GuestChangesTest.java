@@ -13,7 +13,7 @@ import io.systole.scheduler.TinyCib;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What is done on a guest whose machine stops, moves or has failed. */
+/** Tests the actions on a guest whose machine stops, moves or has failed. */
 class GuestChangesTest {
 
   private static TinyCib guestOnM(String role, String history) {

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What a live migration waits for, also one that has begun. */
+/** Tests the inputs of a live migration, including one that has begun. */
 class MigrationsTest {
   private static final String VM = primitive("vm", "allow-migrate=true");
 

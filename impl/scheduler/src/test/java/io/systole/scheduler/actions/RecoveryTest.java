@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What is done, and what is left alone, when something is not as it should be. */
+/** Tests which actions recover from a fault, and which resources stay untouched. */
 class RecoveryTest {
 
   @Test

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What the parts of the assignment promise by themselves. In a whole plan they often overlap. */
+/** Tests each part of the assignment alone. In a whole plan their effects often overlap. */
 class AssignmentStepsTest {
 
   private static Resource resource(Plan plan, String id) {

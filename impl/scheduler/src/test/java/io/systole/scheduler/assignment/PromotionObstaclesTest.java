@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What keeps an instance from being promoted, and what does not. */
+/** Tests which conditions prevent a promotion. */
 class PromotionObstaclesTest {
 
   private static TinyCib promotable(String... meta) {

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** How far, and how strongly, what a resource wishes is heard through colocations. */
+/** Tests how far and how strongly preferences propagate through colocations. */
 class WishesTest {
   private static final long SMALL_STACK = 512 * 1024;
 

@@ -16,7 +16,7 @@ import java.util.EnumSet;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** What {@code crm_mon} shows of small clusters. */
+/** Tests the display of {@code crm_mon} for small clusters. */
 final class ClusterDisplayTest {
 
   private static final TinyCib CLUSTER =

@@ -12,7 +12,7 @@ import io.systole.scheduler.GraphWords;
 import io.systole.scheduler.TinyCib;
 import org.junit.jupiter.api.Test;
 
-/** What a connection or an unfencing waits for does not wait for it in turn. */
+/** An action that a connection or an unfencing waits for does not wait for it in turn. */
 class AccessCyclesTest {
 
   private static void assertNoCycle(GraphWords plan) {

@@ -34,7 +34,7 @@ class ActionGraphTest {
       assertEquals(isNew, graph.link(first, then, relations), "link " + i);
       if (isNew) {
         linked.put(List.of(first, then), known | relations);
-        // What has proved not to apply is not asked for again.
+        // A link that has proved not to apply is not requested again.
         graph.after(first).getLast().flags = 0;
       }
     }

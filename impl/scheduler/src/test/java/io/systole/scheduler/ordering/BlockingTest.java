@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What must be with a resource that has a node and cannot start does not start either. */
+/** A resource does not start if it must run with an assigned resource that cannot start. */
 class BlockingTest {
 
   private static final String OFF = primitive("off", "target-role=Stopped");

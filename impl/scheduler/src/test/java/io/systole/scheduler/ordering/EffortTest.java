@@ -14,11 +14,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * The work must grow with resources times nodes and not faster. Steps are counted and not timed, so
- * that this says the same on every machine.
+ * that the result is the same on every machine.
  */
 class EffortTest {
 
-  /** What a step or two of rounding may add to linear growth. */
+  /** The margin above linear growth that rounding may cause. */
   private static final double TOLERANCE = 1.15;
 
   @ParameterizedTest
@@ -60,7 +60,7 @@ class EffortTest {
     assertTrue(effort.links() > 0 && effort.followed() > 0, effort::toString);
     if (!running) {
       assertTrue(effort.walked() > 0, effort::toString);
-      // All is looked for everywhere, or this says nothing about the work that is feared.
+      // Every resource must be probed on every node, or the test misses the expensive case.
       assertTrue(effort.actions() > (long) nodes * resources, effort::toString);
     }
     return effort;

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Whom a clone's instances are told of, and who is told. */
+/** Tests which instances of a clone are notified, and of which others. */
 class NotificationsTest {
 
   private static final String AVAILABLE = "CRM_meta_notify_available_uname";

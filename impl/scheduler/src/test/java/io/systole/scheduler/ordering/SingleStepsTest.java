@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What the parts of the phase promise by themselves. In a whole plan they often overlap. */
+/** Tests each part of the phase alone. In a whole plan their effects often overlap. */
 class SingleStepsTest {
 
   @Test

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import org.junit.jupiter.api.Test;
 
-/** A tally says of many actions what would else be asked of each. */
+/** A tally gives the same answer for many actions as asking each one. */
 class TallyTest {
 
   @Test

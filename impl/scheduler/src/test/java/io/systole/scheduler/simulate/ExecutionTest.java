@@ -15,7 +15,7 @@ import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 
-/** What holds of every transition, over clusters drawn from seeds. */
+/** Properties of every transition, on clusters drawn from seeds. */
 class ExecutionTest {
 
   private static final long NOW = 1_790_000_000L;

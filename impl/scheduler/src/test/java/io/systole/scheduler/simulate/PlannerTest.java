@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** A planner that is told of changes plans as a new one would. */
+/** A planner that receives changes plans as a new one would. */
 class PlannerTest {
 
   private static final long NOW = 1_790_000_000L;

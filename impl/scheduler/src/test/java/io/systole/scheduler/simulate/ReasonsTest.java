@@ -18,8 +18,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Of all that makes an action needed or impossible the nearest cause is told. What is expected here
- * is what Pacemaker's tool says of the same clusters.
+ * The nearest cause that makes an action required or impossible is reported. The expected texts are
+ * those of Pacemaker's tool for the same clusters.
  */
 class ReasonsTest {
 

@@ -46,7 +46,7 @@ class SuiteTest {
   private static final long CLOCK = 1_790_000_000L;
   private static final Pattern STEP = Pattern.compile("^\\s*\\w+:\\s+(?=\\S+ allocation score)");
 
-  /** What a case results in, each with a folder and a list of its own. */
+  /** The kinds of result of a case, each with its own folder and list. */
   private enum Kind {
     GRAPH("exp", "graph"),
     SUMMARY("summary", "summary"),
@@ -76,7 +76,7 @@ class SuiteTest {
       return CharMatcher.whitespace().removeFrom(line);
     }
 
-    /** The step of the assignment at which a score is told has another name in each version. */
+    /** The step of the assignment at which a score is printed has another name in each version. */
     private static String withoutStep(String line) {
       return bare(STEP.matcher(line).replaceFirst(""));
     }

@@ -12,12 +12,12 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Clones that were to have instances that are told apart, with services, which can't be. */
+/** Clones of system services are anonymous, even if they are configured as unique. */
 class ClonedServicesTest {
 
   private static final String SERVICE = "<primitive id='s' class='%s' type='D'/>";
 
-  /** By what names the nodes are told to start the members. */
+  /** Returns the names under which the members are started. */
   private static List<String> started(String content, int instances) {
     TinyCib cib =
         TinyCib.nodes("n", "m", "o")

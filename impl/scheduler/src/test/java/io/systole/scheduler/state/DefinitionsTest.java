@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What is read once serves all instances and later plans, unless it differs among them. */
+/** A definition is read once for all instances and later plans, unless it differs among them. */
 class DefinitionsTest {
 
   private static final String ON_N =

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What follows a failure where {@code on-fail} has a default of its own. */
+/** Tests the failures for which {@code on-fail} has a special default. */
 class OnFailTest {
 
   private static String with(String resource, String operation) {

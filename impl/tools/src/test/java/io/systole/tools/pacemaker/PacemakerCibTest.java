@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Pacemaker's commands on a CIB in a file, by {@code CIB_file}. Outputs and exit statuses are those
- * that Pacemaker 2.1.5 has for the same command lines, where nothing else is said.
+ * that Pacemaker 2.1.5 has for the same command lines, unless a test notes otherwise.
  */
 final class PacemakerCibTest {
 
@@ -234,7 +234,7 @@ final class PacemakerCibTest {
     assertEquals(105, run("cibadmin -Q"), this::said);
   }
 
-  /** What an agent of the resource d on n1 has in its environment. */
+  /** Returns a variable from the environment of the agent of resource d on n1. */
   private String variable(String name) {
     return switch (name) {
       case "CIB_file" -> file.toString();

@@ -20,7 +20,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What programs print for programs is what its grammar says. */
+/** The XML output of each program is valid by its grammar. */
 final class OutputGrammarsTest {
 
   private static final Path FOLDER = Path.of("src/test/resources/golden");

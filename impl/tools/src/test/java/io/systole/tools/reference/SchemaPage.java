@@ -42,7 +42,7 @@ final class SchemaPage {
     return page.page.toString();
   }
 
-  /** A page of what is said around all daemons' words, or of a program's output. */
+  /** A page for the messages common to all daemons, or for a program's output. */
   static String ofDocuments(String file, SchemaText schema, ImmutableList<Element> examples) {
     SchemaPage page = new SchemaPage(file, schema, examples);
     page.head("");

@@ -23,8 +23,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * The reference pages of what daemons and programs say are what their grammars say, and each
- * example on them is valid. With {@code -Dsystole.pages.write=true} the pages are written anew.
+ * The reference pages of messages and output match their grammars, and each example on them is
+ * valid. With {@code -Dsystole.pages.write=true} the pages are written anew.
  */
 final class SchemaPagesTest {
 
@@ -56,7 +56,7 @@ final class SchemaPagesTest {
     String file = "schemas/ipc/" + role + ".rnc";
     SchemaText schema = schema(file);
     ImmutableList<Element> examples = examples("ipc", role);
-    // What is said around all words has no bodies of its own, and takes those of a role.
+    // The common messages have no bodies of their own, so use those of a role.
     Grammar grammar =
         MessageGrammars.shared().ofRole(role.equals(WORDS) ? "cib" : role).orElseThrow();
     assertAllValid(grammar, examples);

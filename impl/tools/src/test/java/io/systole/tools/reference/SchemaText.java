@@ -9,7 +9,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A grammar as its file tells it to people: comments, and definitions with a blank line between.
+ * The text of a grammar file: comments, and definitions with a blank line between.
  *
  * @param title the first comment
  * @param groups by the name of an extension point (as in {@code request-body}) the definitions that
@@ -27,7 +27,7 @@ record SchemaText(
   /**
    * One definition.
    *
-   * @param told what its {@code ##} comment says; empty if it is but a part of others
+   * @param told its {@code ##} comment; empty if it is but a part of others
    * @param text the definition as it stands in the file
    */
   record Definition(String name, String told, String text) {
