@@ -73,7 +73,7 @@ public final class FenceAgents {
   }
 
   /** Whether the reason of a failed fencing is that a node lacks the agent. */
-  public static boolean tellsOfMissingAgent(String reason) {
+  public static boolean reportsMissingAgent(String reason) {
     return reason.contains(NOT_INSTALLED);
   }
 

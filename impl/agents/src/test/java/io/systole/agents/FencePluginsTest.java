@@ -93,7 +93,7 @@ final class FencePluginsTest {
     FenceAgents agents = recording();
     AgentResult result = ask(agents, plugin, Map.of(), FenceAction.REBOOT);
     assertEquals(OperationStatus.NOT_INSTALLED, result.status());
-    assertTrue(FenceAgents.tellsOfMissingAgent(result.reason()), result::reason);
+    assertTrue(FenceAgents.reportsMissingAgent(result.reason()), result::reason);
     assertThrows(AgentException.class, () -> agents.metadata(plugin));
   }
 

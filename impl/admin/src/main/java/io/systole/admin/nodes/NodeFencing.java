@@ -70,7 +70,7 @@ public final class NodeFencing {
   }
 
   private static Kind kind(String reason) {
-    if (reason.startsWith(Conclusion.NO_DEVICE) || FenceAgents.tellsOfMissingAgent(reason)) {
+    if (reason.startsWith(Conclusion.NO_DEVICE) || FenceAgents.reportsMissingAgent(reason)) {
       return Kind.NO_SUCH;
     }
     return reason.startsWith(Conclusion.TIME_OVER) ? Kind.TIMEOUT : Kind.ERROR;
