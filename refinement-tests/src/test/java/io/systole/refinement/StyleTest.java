@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Style as a test: what a reviewer should not have to say. */
+/** Checks the rules of style that a program can decide. */
 class StyleTest {
 
   private static final Path TOP = Path.of("..");
@@ -35,6 +35,9 @@ class StyleTest {
           "/protocol/controller/WatchdogFencing.java",
           "/scheduler/simulate/Watchdog.java",
           "/admin/rules/RuleCheck.java");
+
+  /** The limit for {@link UnclearComments} in main code. Lower it when the count falls. */
+  private static final int MAX_UNCLEAR_COMMENTS = 10;
 
   private static final ImmutableList<SourceFile> SOURCES = sources();
 
@@ -72,6 +75,45 @@ class StyleTest {
         "class Good { int f(String s) { return switch (s) { case \"a\" -> 1; default -> 2; }; } }";
     Files.writeString(path, source, StandardCharsets.UTF_8);
     assertEquals(ImmutableList.of(), Style.NO_DEFAULT_OVER_TYPES.faults(SourceFile.read(path)));
+  }
+
+  @Test
+  void fewCommentsAreUnclear() {
+    ImmutableList<String> places =
+        SOURCES.stream()
+            .filter(source -> source.path().toString().contains("src/main"))
+            .flatMap(source ->
+                UnclearComments.lines(String.join("\n", source.lines())).stream()
+                    .map(line -> TOP.relativize(source.path()) + ":" + line))
+            .collect(ImmutableList.toImmutableList());
+    assertTrue(
+        places.size() <= MAX_UNCLEAR_COMMENTS,
+        () ->
+            places.size()
+                + " comments begin with What or Who, or use say, tell or hear; the limit is "
+                + MAX_UNCLEAR_COMMENTS
+                + ". Rewrite yours (docs/develop/style.md):\n"
+                + String.join("\n", places));
+  }
+
+  @Test
+  void unclearCommentsAreFoundInProseOnly() {
+    String source =
+        """
+        /** What a node has. */
+        int a; // The peer
+        // is told twice.
+        /**
+         * Who asks.
+         */
+        String b = "// What it says";
+        char c = '"'; /* Says nothing. */
+        String d = \"""
+            "/* heard */"
+            \""";
+        /** Whether {@link #told} is what it was. @param heard the last reply */
+        """;
+    assertEquals(ImmutableList.of(1L, 2L, 4L, 8L), UnclearComments.lines(source));
   }
 
   private static String bad(Style rule) {

@@ -31,7 +31,10 @@ public final class Services {
                 Comparator.naturalOrder(), Resource::id, Services::works, (first, _) -> first));
   }
 
-  /** What works in the first state and not in the second. Fence devices need not run to be used. */
+  /**
+   * Returns the services that work in the first state and not in the second. Fence devices are
+   * omitted, because they need not run to be used.
+   */
   public static List<String> lost(ClusterState before, ClusterState after) {
     ImmutableSortedMap<String, Boolean> later = working(after);
     return before.topLevel().stream()
