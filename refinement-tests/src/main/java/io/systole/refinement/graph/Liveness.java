@@ -23,7 +23,7 @@ import java.util.function.Predicate;
  */
 public final class Liveness {
 
-  private static final int MAX_COUNT = Long.SIZE - 1;
+  private static final int MOST = Long.SIZE - 1;
 
   private final StateGraph graph;
   private final ImmutableList<Fairness> fair;
@@ -44,9 +44,8 @@ public final class Liveness {
    * @throws IllegalArgumentException if a fairness is of no step of the graph
    */
   public Liveness(StateGraph graph, ImmutableList<Fairness> fair) {
-    if (fair.size() > MAX_COUNT) {
-      throw new IllegalArgumentException(
-          fair.size() + " kinds of fair steps; at most " + MAX_COUNT);
+    if (fair.size() > MOST) {
+      throw new IllegalArgumentException(fair.size() + " kinds of fair steps; at most " + MOST);
     }
     this.graph = graph;
     this.fair = fair;
