@@ -12,6 +12,7 @@ PACKAGES = "target/*.deb"  # the trials on Debian machines make and delete these
 
 DAEMONS = "impl/daemons/src/main/java/io/systole/daemons/"
 TOOLS = "impl/tools/src/main/java/io/systole/tools/"
+ADMIN = "impl/admin/src/main/java/io/systole/admin/"
 PROTOCOLS = "impl/protocols/src/main/java/io/systole/protocol/"
 MACHINES = ("lab/nodes/debian-node", "lab/trials/machines/", "ci/package", "impl/dist/src/package/",
             "impl/dist/src/libexec/", "impl/dist/src/units/")
@@ -22,12 +23,11 @@ CONCERNS: dict[str, Sequence[str]] = {
     "manual": (*MACHINES, "lab/trials/newcomer", "docs/install.md", "docs/start.md",
                f"{TOOLS}cluster/"),
     "week": (*MACHINES, "lab/trials/week", f"{TOOLS}cluster/", f"{TOOLS}resource/",
-             *(f"impl/admin/src/main/java/io/systole/admin/{name}/"
-               for name in ("nodes", "backup", "change")),
+             *(f"{ADMIN}{name}/" for name in ("nodes", "backup", "change", "edits")),
              *(f"docs/operate/{name}.md"
                for name in ("add-and-remove-nodes", "two-nodes", "backup", "uninstall"))),
-    "takeover": (*MACHINES, "lab/trials/upgrades", f"{TOOLS}takeover/", f"{TOOLS}report/",
-                 f"{TOOLS}preflight/", f"{TOOLS}metrics/"),
+    "takeover": (*MACHINES, "lab/trials/upgrades", f"{TOOLS}takeover/",
+                 *(f"{ADMIN}{name}/" for name in ("takeover", "report", "checks", "metrics"))),
     "update": (*MACHINES, "lab/trials/upgrades", f"{TOOLS}cluster/", "schemas/ipc/",
                "impl/cluster/src/main/", PROTOCOLS),
     "routine": (*MACHINES, "lab/trials/routine", f"{TOOLS}node/", f"{DAEMONS}supervisor/",
@@ -36,8 +36,8 @@ CONCERNS: dict[str, Sequence[str]] = {
                  "impl/scheduler/src/main/", f"{TOOLS}pacemaker/"),
     "remote": ("lab/trials/remote", "lab/stacks/", "impl/remote/src/main/", f"{DAEMONS}remote/",
                f"{DAEMONS}executor/"),
-    "neighbours": (*MACHINES, "lab/trials/neighbour", "lab/agents/stand-ins/", f"{TOOLS}takeover/",
-                   f"{DAEMONS}cib/Ch", f"{DAEMONS}runtime/DefaultConfiguration"),
+    "neighbours": (*MACHINES, "lab/trials/neighbour", "lab/agents/stand-ins/", f"{ADMIN}takeover/",
+                   f"{DAEMONS}cib/Ch", "impl/node/src/main/"),
     "store": ("lab/trials/store/", "lab/trials/coordination", "impl/coordination/src/main/",
               "impl/client/src/main/", f"{DAEMONS}coordination/", f"{TOOLS}coordination/"),
     "lasting": ("lab/trials/lasting", "lab/stacks/", f"{PROTOCOLS}watchdog/",

@@ -15,6 +15,7 @@ import io.systole.admin.status.Running;
 import io.systole.cib.FailCountKey;
 import io.systole.cib.values.Score;
 import io.systole.cib.xpath.CibXPath;
+import io.systole.kernel.OcfResult;
 import io.systole.scheduler.simulate.Services;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.HistoryEntry;
@@ -38,7 +39,8 @@ public final class Cleanup {
   private static final int PATHS_PER_CHANGE = 50;
 
   /** The results of a probe that are no failure. */
-  private static final ImmutableSet<Integer> FOUND = ImmutableSet.of(0, 7, 8);
+  private static final ImmutableSet<Integer> FOUND =
+      ImmutableSet.of(OcfResult.OK, OcfResult.NOT_RUNNING, OcfResult.PROMOTED);
 
   /**
    * The extent of a clean-up.

@@ -3,6 +3,7 @@ package io.systole.admin.status;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
 import io.systole.agents.AgentResult;
+import io.systole.kernel.OcfResult;
 import io.systole.kernel.PlainText;
 import io.systole.scheduler.state.ClusterState.FailedOperation;
 import io.systole.scheduler.state.HistoryEntry;
@@ -139,13 +140,10 @@ public record ClusterStatus(
       String result,
       String reason) {
 
-    /** The result that counts if an operation returned nothing readable. */
-    private static final int OCF_ERROR = 1;
-
     /** A failure as the scheduler has read it. */
     public static Failure of(FailedOperation failed) {
       HistoryEntry entry = failed.entry();
-      int code = entry.rc() < 0 ? OCF_ERROR : entry.rc();
+      int code = entry.rc() < 0 ? OcfResult.ERROR : entry.rc();
       return new Failure(
           StatusSummary.name(failed.resource()),
           entry.task(),

@@ -52,7 +52,7 @@ final class CibUpgradeCommand implements Command {
     CibAccess access = context.cib();
     Element cib = access.query("");
     Upgraded upgraded = Upgrading.upgrade("the cluster's CIB", cib);
-    Upgrading.tell(upgraded, context.terminal());
+    Upgrading.report(upgraded, context.terminal());
     if (upgraded.isChanged() && line.hasOption("dry-run")) {
       Element edit = Element.of("replace", "section", "").plus(upgraded.result());
       return ChangeOutput.preview(

@@ -48,7 +48,7 @@ public final class UpgradeCommand implements Command {
   public ExitCode run(Context context, CommandLine line) throws AdminException {
     String file = context.oneArgument(line, "FILE");
     Upgraded upgraded = upgraded(file);
-    Upgrading.tell(upgraded, context.terminal());
+    Upgrading.report(upgraded, context.terminal());
     String output = line.getOptionValue("output");
     if (output == null) {
       context.terminal().document(upgraded.text());

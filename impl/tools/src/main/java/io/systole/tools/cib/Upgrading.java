@@ -36,7 +36,7 @@ public final class Upgrading {
   }
 
   /** Prints every change to standard error, so that only the result goes to a pipe. */
-  public static void tell(Upgraded upgraded, Terminal terminal) {
+  public static void report(Upgraded upgraded, Terminal terminal) {
     for (Upgraded.Change change : upgraded.changes()) {
       terminal.err().println(change.text());
     }

@@ -223,7 +223,7 @@ public final class AttributeTool implements PacemakerCommand {
     }
     ImmutableList<Element> found = asked.home().pairs(asked.names());
     if (found.size() > 1 && !line.hasOption("pattern")) {
-      tellSeveral(asked.answer(), asked.name(), found);
+      reportSeveral(asked.answer(), asked.name(), found);
       throw ToolException.terse(
           ExitCode.MULTIPLE,
           "Please choose from one of the matches below and supply the 'id' with --attr-id",
@@ -244,7 +244,7 @@ public final class AttributeTool implements PacemakerCommand {
   }
 
   /** Lists the pairs that have one name. */
-  public static void tellSeveral(Answer answer, String name, List<Element> pairs) {
+  public static void reportSeveral(Answer answer, String name, List<Element> pairs) {
     answer.note("Multiple attributes match name=" + name);
     pairs.forEach(pair ->
         answer.note("  Value: " + pair.attribute("value", "") + " \t(id=" + pair.id() + ")"));

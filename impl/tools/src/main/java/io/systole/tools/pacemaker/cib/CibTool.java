@@ -251,7 +251,7 @@ public final class CibTool implements PacemakerCommand {
   private static void upgrade(Context context, CommandLine line) throws AdminException {
     Element old = context.cib().query("");
     Upgraded upgraded = Upgrading.upgrade("the CIB", old);
-    Upgrading.tell(upgraded, context.terminal());
+    Upgrading.report(upgraded, context.terminal());
     if (upgraded.isChanged()) {
       change(context, line, Element.of("replace", "section", "").plus(upgraded.result()));
     }

@@ -178,7 +178,7 @@ public final class ShadowTool implements PacemakerCommand {
     switch (what) {
       case "create", "reset" -> {
         copy.write(original(context));
-        tellUse(answer, CREATED, copy);
+        printUse(answer, CREATED, copy);
       }
       case "create-empty" -> {
         String schema = line.getOptionValue("validate-with", GrammarName.newest().text());
@@ -189,11 +189,11 @@ public final class ShadowTool implements PacemakerCommand {
         }
         copy.write(Cib.empty(schema).root());
         answer.note("Created new " + schema + " configuration");
-        tellUse(answer, CREATED, copy);
+        printUse(answer, CREATED, copy);
       }
       case "switch" -> {
         Element _ = read(copy);
-        tellUse(answer, "To switch to the named shadow instance", copy);
+        printUse(answer, "To switch to the named shadow instance", copy);
       }
       case "commit" -> commit(context, line, copy);
       default -> {
@@ -248,7 +248,7 @@ public final class ShadowTool implements PacemakerCommand {
         "");
   }
 
-  private static void tellUse(Answer answer, String purpose, ShadowCopy copy) {
+  private static void printUse(Answer answer, String purpose, ShadowCopy copy) {
     answer.addDocument(
         "instruction",
         purpose

@@ -72,7 +72,7 @@ public final class VerifyTool implements PacemakerCommand {
     ExitCode code = verdict.hasErrors() ? ExitCode.CONFIGURATION : ExitCode.OK;
     if (OutputFormat.of(line) == OutputFormat.TEXT) {
       if (!line.hasOption("quiet")) {
-        tell(context, line, verdict, lines(cib, verdict));
+        report(context, line, verdict, lines(cib, verdict));
       }
     } else if (verdict.hasErrors()) {
       List<String> errors = lines(cib, verdict);
@@ -112,7 +112,8 @@ public final class VerifyTool implements PacemakerCommand {
     return lines;
   }
 
-  private static void tell(Context context, CommandLine line, Verdict verdict, List<String> lines) {
+  private static void report(
+      Context context, CommandLine line, Verdict verdict, List<String> lines) {
     boolean verbose = line.hasOption("verbose");
     if (verbose) {
       lines.forEach(context.terminal().err()::println);

@@ -177,7 +177,7 @@ final class ResourceParameter {
             .flatMap(holder -> own(holder).stream())
             .toList();
     if (all.size() > 1) {
-      AttributeTool.tellSeveral(answer, name, all);
+      AttributeTool.reportSeveral(answer, name, all);
     }
     Resource parent = resource.parent();
     if (parent != null && parent.isClone() && !resource.top().isBundle() && own(named).isEmpty()) {

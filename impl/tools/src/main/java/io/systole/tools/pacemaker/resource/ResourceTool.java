@@ -5,6 +5,7 @@ import static com.google.common.base.Strings.lenientFormat;
 import io.systole.admin.AdminException;
 import io.systole.admin.access.CibFragments;
 import io.systole.admin.access.WaitForIdle;
+import io.systole.admin.actions.ReportedFailure;
 import io.systole.admin.actions.Restart;
 import io.systole.scheduler.state.Node;
 import io.systole.tools.Context;
@@ -151,7 +152,7 @@ public final class ResourceTool implements PacemakerCommand {
       case "set-parameter" -> new ResourceParameter(request, what).set();
       case "delete-parameter" -> new ResourceParameter(request, what).delete();
       case "delete" -> delete(request);
-      case "fail" -> ReportedFailure.record(request);
+      case "fail" -> fail(request);
       case "move" -> new ResourceMoves(request).move();
       case "ban" -> new ResourceMoves(request).ban();
       case "clear" -> new ResourceMoves(request).clear();
@@ -160,6 +161,17 @@ public final class ResourceTool implements PacemakerCommand {
       case "restart" -> restart(request);
       default -> throw new IllegalStateException("nothing carries out --" + what);
     }
+  }
+
+  private static void fail(ResourceRequest request) throws AdminException {
+    List<Node> places =
+        request.has("node") ? request.node().stream().toList() : request.places(false);
+    if (!request.resource().isPrimitive() || places.size() != 1) {
+      throw AdminException.usage(
+          "--fail needs a primitive and one node", "Name them with --resource and --node.");
+    }
+    ReportedFailure.record(
+        request.access(), request.cluster(), request.resource(), places.getFirst());
   }
 
   private static void restart(ResourceRequest request) throws AdminException {

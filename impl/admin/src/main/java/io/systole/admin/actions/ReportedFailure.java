@@ -1,36 +1,30 @@
-package io.systole.tools.pacemaker.resource;
+package io.systole.admin.actions;
 
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
-import io.systole.admin.actions.Cleanup;
+import io.systole.admin.access.CibAccess;
 import io.systole.cib.FailCountKey;
+import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.HistoryEntry;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 import io.systole.xml.Element;
 import java.util.Comparator;
-import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
-/** {@code crm_resource --fail}: a failure that another program has noticed, as {@code asyncmon}. */
-final class ReportedFailure {
+/** Records a failure that another program has noticed, as an operation {@code asyncmon}. */
+public final class ReportedFailure {
+
   private static final String TASK = "asyncmon";
 
   private ReportedFailure() {}
 
-  static void record(ResourceRequest request) throws AdminException {
-    Resource resource = request.resource();
-    List<Node> places =
-        request.has("node") ? request.node().stream().toList() : request.places(false);
-    if (!resource.isPrimitive() || places.size() != 1) {
-      throw AdminException.usage(
-          "--fail needs a primitive and one node", "Name them with --resource and --node.");
-    }
-    Node node = places.getFirst();
+  public static void record(CibAccess access, ClusterState cluster, Resource resource, Node node)
+      throws AdminException {
     String id = resource.uniqueInstance() ? resource.id() : resource.configId();
     Element last =
-        Cleanup.histories(request.cluster(), node).stream()
+        Cleanup.histories(cluster, node).stream()
             .filter(history -> history.id().equals(id))
             .flatMap(history -> history.children("lrm_rsc_op").stream())
             .max(Comparator.comparingInt(entry -> HistoryEntry.of(entry).callId()))
@@ -39,7 +33,7 @@ final class ReportedFailure {
                     Kind.NO_SUCH,
                     id + " has never run on " + node.name(),
                     "See: crm_resource --locate"));
-    String now = Long.toString(request.cluster().now());
+    String now = Long.toString(cluster.now());
     String key = "0:0:0:" + new UUID(0, 0);
     Element failure =
         Element.builder("lrm_rsc_op")
@@ -53,14 +47,12 @@ final class ReportedFailure {
     Element histories =
         Element.of("lrm_resources").plus(Element.of("lrm_resource", "id", id).plus(failure));
     FailCountKey count = FailCountKey.of(id, TASK, 0);
-    request.access().setTransient(node.name(), count.timeAttribute(), Optional.of(now));
-    request.access().setTransient(node.name(), count.countAttribute(), Optional.of("value++"));
-    request
-        .access()
-        .edit(
-            Element.of("modify", "section", "status", "create", "true")
-                .plus(
-                    Element.of("node_state", "id", node.id())
-                        .plus(Element.of("lrm", "id", node.id()).plus(histories))));
+    access.setTransient(node.name(), count.timeAttribute(), Optional.of(now));
+    access.setTransient(node.name(), count.countAttribute(), Optional.of("value++"));
+    access.edit(
+        Element.of("modify", "section", "status", "create", "true")
+            .plus(
+                Element.of("node_state", "id", node.id())
+                    .plus(Element.of("lrm", "id", node.id()).plus(histories))));
   }
 }
