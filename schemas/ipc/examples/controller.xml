@@ -10,4 +10,6 @@
   <reply id="4" status="ok"><alert-results><alert-result alert="log" recipient="/var/log/cluster-events" kind="resource" sequence="12" finished="1767225600" status="ok" took-millis="15"/></alert-results></reply>
   <request id="5"><alert-test alert="mail"/></request>
   <reply id="5" status="ok"><alert-results><alert-result alert="mail" recipient="admin@example.com" kind="node" sequence="13" finished="1767225605" status="failed" took-millis="40" reason="the agent ended with exit status 1"><errors>sendmail: command not found</errors></alert-result></alert-results></reply>
+  <request id="6"><ask-nodes><journal from-millis="1767222000000" to-millis="1767225600000"/><node name="node1"/><node name="node2"/></ask-nodes></request>
+  <reply id="6" status="ok"><answers><answer node="node1" received-millis="1767225600020"><journal more="false"><entry id="node1-controller-1767225000000-7" time="1767225000000" node="node1" role="controller"><fencing-requested target="node2" action="reboot"/></entry></journal></answer><answer node="node2" received-millis="1767225600001"><no-answer reason="it is no member of the cluster now"/></answer></answers></reply>
 </examples>

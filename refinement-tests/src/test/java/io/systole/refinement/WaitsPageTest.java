@@ -46,7 +46,15 @@ class WaitsPageTest {
 
   private static final ImmutableList<String> MODULES =
       ImmutableList.of(
-          "agents", "cluster", "coordination", "daemons", "ipc", "posix", "protocols", "remote");
+          "agents",
+          "cluster",
+          "coordination",
+          "daemons",
+          "ipc",
+          "node",
+          "posix",
+          "protocols",
+          "remote");
 
   private static final ImmutableMap<String, ChronoUnit> UNITS =
       ImmutableMap.of("ms", ChronoUnit.MILLIS, "s", ChronoUnit.SECONDS, "min", ChronoUnit.MINUTES);

@@ -25,6 +25,7 @@ import io.systole.tools.node.NodeCommands;
 import io.systole.tools.options.OptionsCommand;
 import io.systole.tools.rehearse.RehearseCommand;
 import io.systole.tools.remote.AccountCommand;
+import io.systole.tools.report.IncidentsCommand;
 import io.systole.tools.report.ReportCommand;
 import io.systole.tools.report.TimelineCommand;
 import io.systole.tools.resource.AgentCommands;
@@ -95,6 +96,7 @@ final class CommandTable {
             .add(new ServeCommand())
             .add(new ReportCommand())
             .add(new TimelineCommand())
+            .add(new IncidentsCommand())
             .add(new TakeoverCommand())
             .add(new VerifyCommand())
             .add(new UpgradeCommand())

@@ -330,6 +330,11 @@ public final class ClusterClient implements AutoCloseable {
     }
   }
 
+  /** Answers {@code <ask-nodes>}. */
+  public Element askNodes(Element request) throws AdminException {
+    return request("controller", request);
+  }
+
   /** The processes of the node. */
   public Element supervisorState() throws AdminException {
     return request("supervisor", Element.of("supervisor-state"));

@@ -12,8 +12,11 @@ import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Operation;
 import io.systole.scheduler.state.Resource;
+import java.util.HashSet;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 
 /** Whether a node has the agents of what may run there, and they get the time that they ask for. */
 record AgentChecks(AgentChecks.Catalog agents, ClusterState cluster, Findings out) {
@@ -62,26 +65,45 @@ record AgentChecks(AgentChecks.Catalog agents, ClusterState cluster, Findings ou
                 Check.AGENT_MISSING,
                 "the probe of " + resource.configId() + " has missed a program",
                 "installed",
-                "crm_resource --validate --resource " + resource.configId()));
+                "install the program that systole status names, then: systole resource cleanup "
+                    + resource.configId()));
   }
 
+  /** An agent may list deeper monitors with longer timeouts after the usual one. */
   private void timeouts(Resource resource, AgentMetadata metadata) {
+    Set<String> seen = new HashSet<>();
     for (AgentMetadata.Action action : metadata.actions()) {
       String task = action.name();
       long advised = Values.millis(action.timeout()).orElse(0);
-      Stream.concat(
-              resource.operations().stream()
-                  .filter(op -> op.name().equals(task))
-                  .map(Operation::intervalMillis),
-              Stream.of(0L).filter(_ -> task.matches("start|stop")))
-          .map(interval -> UnitChecks.timeoutMillis(cluster, resource, task, interval))
-          .filter(given -> given < advised)
-          .forEach(given ->
-              out.add(
-                  Check.SHORT_TIMEOUT,
-                  "the " + task + " of " + resource.configId() + " has " + given / 1000 + " s",
-                  advised / 1000 + " s, as its agent advises",
-                  UnitChecks.raise(resource, task, advised)));
+      if (advised == 0 || !seen.add(task)) {
+        continue;
+      }
+      Map<Long, String> operations = new TreeMap<>();
+      if (task.matches("start|stop")) {
+        operations.put(0L, task);
+      }
+      resource.operations().stream()
+          .filter(op -> op.name().equals(task))
+          .forEach(op -> operations.put(op.intervalMillis(), words(op)));
+      operations.forEach((interval, words) -> {
+        long given = UnitChecks.timeoutMillis(cluster, resource, task, interval);
+        if (given < advised) {
+          out.add(
+              Check.SHORT_TIMEOUT,
+              "the " + task + " of " + resource.configId() + " has " + given / 1000 + " s",
+              advised / 1000 + " s, as its agent advises",
+              UnitChecks.raise(resource, words, advised));
+        }
+      });
     }
+  }
+
+  /** Names one operation among those of a resource. */
+  private static String words(Operation operation) {
+    return operation.name()
+        + (operation.intervalMillis() == 0
+            ? ""
+            : " interval=" + operation.xml().attribute("interval", ""))
+        + operation.xml().attribute("role").map(role -> " role=" + role).orElse("");
   }
 }

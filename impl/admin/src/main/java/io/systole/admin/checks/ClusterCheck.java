@@ -1,11 +1,13 @@
 package io.systole.admin.checks;
 
+import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.Session;
+import io.systole.admin.checks.CheckResults.Scope;
+import io.systole.admin.shell.Inquiry;
 import io.systole.admin.shell.NodeShell;
 import io.systole.admin.shell.Shell;
 import io.systole.admin.status.WatchdogRefusals;
-import io.systole.cib.values.Values;
 import io.systole.cluster.corosync.CorosyncConf;
 import io.systole.kernel.NodeName;
 import io.systole.node.config.NodeConfiguration;
@@ -23,23 +25,47 @@ public final class ClusterCheck {
 
   private ClusterCheck() {}
 
-  public static Element run(Session session, CorosyncConf conf, boolean local)
+  /** The nodes that are examined. */
+  public enum Reach {
+    THIS_NODE,
+    /** All that answer through the cluster. */
+    CLUSTER,
+    /** Also those that answer only by ssh. */
+    CLUSTER_AND_SSH
+  }
+
+  public static CheckResults run(Session session, CorosyncConf conf, Reach reach)
       throws AdminException, CorosyncConf.MalformedException {
     Findings whole = new Findings();
     Optional<ClusterState> cluster = ofCluster(session, conf, whole);
-    List<Element> nodes = new ArrayList<>(List.of(ofThisNode(session, conf, cluster)));
-    String self = nodes.getFirst().attribute("name", "");
-    for (CorosyncConf.Node other : conf.nodes()) {
-      other
-          .name()
-          .filter(name -> !local && !NodeName.same(name, self))
-          .flatMap(name -> ofOther(name, self, whole))
-          .ifPresent(nodes::add);
+    List<Scope> scopes = new ArrayList<>(List.of(ofThisNode(session, conf, cluster)));
+    String self = scopes.getFirst().name();
+    List<String> others =
+        conf.nodes().stream()
+            .flatMap(node -> node.name().stream())
+            .filter(name -> reach != Reach.THIS_NODE && !NodeName.same(name, self))
+            .toList();
+    for (Inquiry.Answer answer : ask(session, others)) {
+      boolean bySsh = answer.content().isEmpty() && reach == Reach.CLUSTER_AND_SSH;
+      ofOther(bySsh ? bySsh(answer, self) : answer, self, whole).ifPresent(scopes::add);
     }
-    whole.compare(nodes);
-    Element checks =
-        Element.builder("checks").child(whole.in(Element.of("cluster"))).children(nodes).build();
-    return cluster.map(known -> Silences.apply(checks, known)).orElse(checks);
+    whole.compare(scopes);
+    scopes.addFirst(whole.ofCluster());
+    return new CheckResults(
+        scopes.stream()
+            .map(scope -> cluster.map(known -> Silences.apply(scope, known)).orElse(scope))
+            .collect(ImmutableList.toImmutableList()));
+  }
+
+  /** A caller that the cluster refuses still gets the checks of this node. */
+  private static List<Inquiry.Answer> ask(Session session, List<String> nodes) {
+    try {
+      return Inquiry.ask(session, Element.of("check"), nodes);
+    } catch (AdminException e) {
+      return nodes.stream()
+          .map(node -> new Inquiry.Answer(node, Optional.empty(), e.getMessage(), 0))
+          .toList();
+    }
   }
 
   private static Optional<ClusterState> ofCluster(Session session, CorosyncConf conf, Findings out)
@@ -71,7 +97,7 @@ public final class ClusterCheck {
     return Optional.of(cluster);
   }
 
-  private static Element ofThisNode(
+  private static Scope ofThisNode(
       Session session, CorosyncConf conf, Optional<ClusterState> cluster)
       throws AdminException, CorosyncConf.MalformedException {
     Shell shell = NodeShell.local(NodeShell.BRIEF);
@@ -91,35 +117,42 @@ public final class ClusterCheck {
       new UnitChecks(shell, cluster.get(), out).check();
       new AgentChecks(session.agentCatalog()::describe, cluster.get(), out).check(self);
     }
-    return out.in(
-        Element.of("node", "name", self, "time-millis", Long.toString(System.currentTimeMillis())));
+    return out.ofNode(self, System.currentTimeMillis());
   }
 
-  private static Optional<Element> ofOther(String name, String self, Findings out) {
+  private static Inquiry.Answer bySsh(Inquiry.Answer missing, String self) {
     try {
-      Optional<Element> node =
-          NodeShell.of(name, self, NodeShell.BRIEF)
-              .document("systole cluster check --local --output-as=xml || [ $? = 1 ]")
-              .at("checks", "node");
-      node.map(known ->
-              Math.abs(
-                  Values.leadingNumber(known.attribute("time-millis", "")).orElse(0)
-                      - System.currentTimeMillis()))
-          .filter(skew -> skew > MAX_SKEW_MILLIS)
-          .ifPresent(skew ->
-              out.add(
-                  Check.CLOCK,
-                  "the clocks of " + self + " and " + name + " are " + skew + " ms apart",
-                  "at most " + MAX_SKEW_MILLIS + " ms",
-                  "timedatectl set-ntp true"));
-      return node;
+      Element result =
+          NodeShell.of(missing.node(), self, NodeShell.BRIEF)
+              .document("systole cluster check --local --output-as=xml || [ $? = 1 ]");
+      return new Inquiry.Answer(
+          missing.node(), result.child("checks"), missing.reason(), System.currentTimeMillis());
     } catch (AdminException e) {
+      return new Inquiry.Answer(
+          missing.node(), Optional.empty(), missing.reason() + "; and by ssh: " + e.remedy(), 0);
+    }
+  }
+
+  private static Optional<Scope> ofOther(Inquiry.Answer answer, String self, Findings out) {
+    String name = answer.node();
+    Optional<Scope> scope =
+        answer.content().flatMap(checks -> checks.child("node")).map(Scope::read);
+    if (scope.isEmpty()) {
       out.add(
           Check.NOT_CHECKED,
-          name + " is not looked at: " + e.remedy(),
-          "an answer by ssh",
-          "ssh " + name + " systole cluster check --local");
-      return Optional.empty();
+          name + " is not looked at: " + answer.reason(),
+          "an answer through the cluster or by ssh",
+          "on " + name + ": systole cluster check --local");
+      return scope;
     }
+    long skew = Math.abs(scope.get().timeMillis().orElse(0) - answer.receivedMillis());
+    if (skew > MAX_SKEW_MILLIS) {
+      out.add(
+          Check.CLOCK,
+          "the clocks of " + self + " and " + name + " are " + skew + " ms apart",
+          "at most " + MAX_SKEW_MILLIS + " ms",
+          "timedatectl set-ntp true");
+    }
+    return scope;
   }
 }

@@ -101,7 +101,7 @@ record FencingChecks(ClusterState cluster, Findings out) {
           Check.PRIORITY_DELAY,
           "priority-fencing-delay is set, but no resource has a priority",
           "a priority above 0",
-          "crm_attribute --type rsc_defaults --name priority --update 1");
+          "systole options set priority=1 --resource-defaults");
     } else if (priority > 0 && priority < 2 * longest) {
       option(
           Check.PRIORITY_DELAY,

@@ -2,46 +2,50 @@ package io.systole.admin.checks;
 
 import static com.google.common.base.Strings.lenientFormat;
 
+import com.google.common.collect.ImmutableList;
+import io.systole.admin.checks.CheckResults.Fact;
+import io.systole.admin.checks.CheckResults.Finding;
+import io.systole.admin.checks.CheckResults.Scope;
 import io.systole.cib.options.ClusterOption;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Resource;
-import io.systole.xml.Element;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 
 /** The findings for one node, or for the cluster as a whole. */
 final class Findings {
-  private final Set<Element> parts = new LinkedHashSet<>();
+  private final Set<Finding> findings = new LinkedHashSet<>();
+  private final Set<Fact> facts = new LinkedHashSet<>();
 
   /** Notes a finding; {@code remedy} is a command or an edit. */
   void add(Check check, String found, String expected, String remedy) {
-    parts.add(
-        Element.builder("finding")
-            .attributes("id", check.id(), "severity", check.severity())
-            .attributes("found", found, "expected", expected, "remedy", remedy)
-            .build());
+    findings.add(
+        new Finding(check.id(), check.severity(), found, expected, remedy, Optional.empty()));
   }
 
   /** Notes a value that has to be the same on all nodes. */
   void same(Check check, String name, String value, String remedy) {
-    parts.add(Element.of("fact", "id", check.id(), "name", name, "value", value, "remedy", remedy));
+    facts.add(new Fact(check.id(), name, value, remedy));
   }
 
   /** Notes a finding for each value that is not the same. */
-  void compare(List<Element> nodes) {
-    Map<Element, Map<String, String>> values = new LinkedHashMap<>();
-    for (Element node : nodes) {
-      node.children("fact")
-          .forEach(fact ->
-              values
-                  .computeIfAbsent(fact.without("value"), _ -> new TreeMap<>())
-                  .put(node.attribute("name", ""), fact.attribute("value", "")));
+  void compare(List<Scope> nodes) {
+    Map<Fact, Map<String, String>> values = new LinkedHashMap<>();
+    for (Scope node : nodes) {
+      for (Fact fact : node.facts()) {
+        values
+            .computeIfAbsent(
+                new Fact(fact.id(), fact.name(), "", fact.remedy()), _ -> new TreeMap<>())
+            .put(node.name(), fact.value());
+      }
     }
     values.forEach((fact, byNode) ->
         Arrays.stream(Check.values())
@@ -50,13 +54,21 @@ final class Findings {
             .forEach(check ->
                 add(
                     check,
-                    fact.attribute("name", "") + " differs: " + byNode,
+                    fact.name() + " differs: " + byNode,
                     "the same on all nodes",
-                    fact.attribute("remedy", ""))));
+                    fact.remedy())));
   }
 
-  Element in(Element scope) {
-    return scope.withChildren(parts);
+  Scope ofCluster() {
+    return scope(Optional.empty(), OptionalLong.empty());
+  }
+
+  Scope ofNode(String name, long timeMillis) {
+    return scope(Optional.of(name), OptionalLong.of(timeMillis));
+  }
+
+  private Scope scope(Optional<String> node, OptionalLong timeMillis) {
+    return new Scope(node, timeMillis, ImmutableList.copyOf(findings), ImmutableList.copyOf(facts));
   }
 
   /** The command that sets an option, under the name that the configuration has for it. */
@@ -66,16 +78,13 @@ final class Findings {
             .filter(cluster.options().values().given()::containsKey)
             .findFirst()
             .orElse(option.word());
-    return "crm_attribute --name " + name + " --update " + value;
+    return "systole options set " + name + "=" + value;
   }
 
   static String set(Resource resource, String kind, String name, String value) {
     return lenientFormat(
-        "crm_resource --resource %s %s %s --parameter-value %s",
-        resource.configId(),
-        kind.equals("meta") ? "--meta --set-parameter" : "--set-parameter",
-        name,
-        value);
+        "systole resource update %s %s%s=%s",
+        resource.configId(), kind.equals("meta") ? "--meta " : "", name, value);
   }
 
   /** One of each configured primitive. */

@@ -34,7 +34,7 @@ record ResourceChecks(ClusterState cluster, Findings out) {
           Check.NODES_DIFFER,
           "the CIB has the nodes " + ofCib,
           "those of corosync.conf, " + ofCorosync,
-          "start a missing node; for another: crm_node --force --remove NAME");
+          "start a missing node; for another: systole node remove NAME");
     }
     CibFragments.locations(cluster.cib()).forEach(this::location);
     for (Resource resource : Findings.primitives(cluster)) {
@@ -48,7 +48,7 @@ record ResourceChecks(ClusterState cluster, Findings out) {
             Check.VAIN_OPTION,
             option.word() + " is set and has no effect",
             "not set",
-            "crm_attribute --delete --name " + option.word());
+            "systole options unset " + option.word());
       }
     }
   }
@@ -92,10 +92,10 @@ record ResourceChecks(ClusterState cluster, Findings out) {
           Check.MONITOR,
           id + " has " + monitors.size() + " monitors with " + intervals + " intervals",
           roles ? "one per role, with different intervals" : "a monitor",
-          "pcs resource op add "
+          "systole resource update "
               + id
-              + " monitor interval="
-              + (roles && !promoted ? "29s role=Promoted" : "31s"));
+              + " --op 'monitor interval="
+              + (roles && !promoted ? "29s role=Promoted'" : "31s'"));
     }
   }
 

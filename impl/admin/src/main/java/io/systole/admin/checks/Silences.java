@@ -1,13 +1,17 @@
 package io.systole.admin.checks;
 
+import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.Session;
+import io.systole.admin.checks.CheckResults.Finding;
+import io.systole.admin.checks.CheckResults.Scope;
 import io.systole.cib.rules.Dates;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.xml.Element;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 
 /** Checks that administrators have silenced: cluster options {@code silence-ID=DATE REASON}. */
@@ -36,12 +40,27 @@ public final class Silences {
             Element.of("cluster_property_set", "id", "cib-bootstrap-options").plus(pair));
   }
 
-  /** Marks the findings below an element that are silenced now. */
-  static Element apply(Element result, ClusterState cluster) {
-    String silence = cluster.options().values().given().getOrDefault(PREFIX + result.id(), "");
-    return result.is("finding") && Dates.parse(silence.split(" ", 2)[0]).orElse(0) > cluster.now()
-        ? result.with("silenced", silence)
-        : result.withChildren(
-            result.children().stream().map(child -> apply(child, cluster)).toList());
+  /** Marks the findings that are silenced now. */
+  static Scope apply(Scope scope, ClusterState cluster) {
+    return new Scope(
+        scope.node(),
+        scope.timeMillis(),
+        scope.findings().stream()
+            .map(one -> apply(one, cluster))
+            .collect(ImmutableList.toImmutableList()),
+        scope.facts());
+  }
+
+  private static Finding apply(Finding one, ClusterState cluster) {
+    String silence = cluster.options().values().given().getOrDefault(PREFIX + one.id(), "");
+    return Dates.parse(silence.split(" ", 2)[0]).orElse(0) > cluster.now()
+        ? new Finding(
+            one.id(),
+            one.severity(),
+            one.found(),
+            one.expected(),
+            one.remedy(),
+            Optional.of(silence))
+        : one;
   }
 }

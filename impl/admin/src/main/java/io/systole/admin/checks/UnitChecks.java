@@ -93,14 +93,16 @@ record UnitChecks(Shell shell, ClusterState cluster, Findings out) {
         20_000);
   }
 
-  static String raise(Resource resource, String task, long millis) {
-    return "pcs resource update "
+  /**
+   * The command that sets a timeout.
+   *
+   * @param operation its name, and the settings that distinguish it from others of that name
+   */
+  static String raise(Resource resource, String operation, long millis) {
+    return "systole resource update "
         + resource.configId()
-        + " op "
-        + task
-        + " timeout="
-        + Math.ceilDiv(millis, 1000)
-        + "s";
+        + " --op "
+        + Shell.quoted(operation + " timeout=" + Math.ceilDiv(millis, 1000) + "s");
   }
 
   private void unit(Resource resource, String unit, Map<String, String> shown)

@@ -151,7 +151,8 @@ public record TimeChart(String title, String subtitle, String axis, List<Bar> ba
     return step >= 100 ? Svg.number(millis / 1000.0) + " s" : millis + " ms";
   }
 
-  private static String duration(long millis) {
+  /** A duration as the bars show it, such as {@code 1.5 s}. */
+  public static String duration(long millis) {
     if (millis >= HOUR) {
       return millis / HOUR + " h " + millis % HOUR / MINUTE + " min";
     }

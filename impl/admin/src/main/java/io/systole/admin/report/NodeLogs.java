@@ -1,5 +1,7 @@
 package io.systole.admin.report;
 
+import io.systole.admin.timeline.EventTexts;
+import io.systole.admin.timeline.TimeSpan;
 import io.systole.node.disk.LogFiles;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -7,18 +9,12 @@ import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
-import java.util.Locale;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The lines that this node's daemons have logged in a span of time. */
 final class NodeLogs {
-  static final DateTimeFormatter TIME =
-      DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ss.SSS'Z'", Locale.ROOT)
-          .withZone(ZoneOffset.UTC);
   private static final Pattern DATED = Pattern.compile("\\d{4}-\\d\\d-\\d\\dT[\\d:.]{12}Z");
 
   private final TreeSet<String> entries = new TreeSet<>();
@@ -34,7 +30,7 @@ final class NodeLogs {
   static String read(Path folder, TimeSpan span, long most) throws IOException {
     NodeLogs logs = new NodeLogs(most);
     for (Path file : LogFiles.files(folder)) {
-      logs.read(file, TIME.format(span.from()), TIME.format(span.to()));
+      logs.read(file, EventTexts.TIME.format(span.from()), EventTexts.TIME.format(span.to()));
     }
     return (logs.cut ? "(older lines are left out)\n" : "") + String.join("", logs.entries);
   }

@@ -3,31 +3,26 @@ package io.systole.admin.report;
 import static com.google.common.base.Strings.lenientFormat;
 
 import io.systole.admin.AdminException;
-import io.systole.admin.AdminException.Kind;
 import io.systole.admin.Session;
 import io.systole.admin.Version;
 import io.systole.admin.access.ClusterClient;
+import io.systole.admin.secrets.Redaction;
 import io.systole.admin.shell.NodeShell;
 import io.systole.admin.shell.Shell;
+import io.systole.admin.timeline.TimeSpan;
 import io.systole.cluster.corosync.CorosyncConf;
 import io.systole.node.config.NodeConfiguration;
 import io.systole.node.secrets.Secrets;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /** One node's part of a report: {@code <node-report>} with a {@code <file>} for each source. */
 final class NodeReport {
-  static final String LOG = "systole.log";
-  static final String CHANGES = "changes.xml";
-
   private final Redaction redaction;
   private final Map<String, String> files = new LinkedHashMap<>();
 
@@ -47,7 +42,7 @@ final class NodeReport {
     NodeConfiguration node = session.configuration();
     ClusterClient cluster = session.cluster();
     Shell shell = NodeShell.local(NodeShell.BRIEF);
-    report.learnSecrets(Secrets.of(node).folder());
+    redaction.learnFiles(Secrets.of(node).folder());
     report.add("version.txt", () -> Version.line() + "\n" + shell.must("uname -a"));
     if (Files.exists(node.file())) {
       report.add(
@@ -55,8 +50,8 @@ final class NodeReport {
     }
     report.add("daemons.xml", () -> Xml.writeIndented(cluster.supervisorState()));
     report.add("fencing.xml", () -> Xml.writeIndented(cluster.fenceHistory()));
-    report.add(CHANGES, () -> Xml.writeIndented(cluster.query(Element.of("history"))));
-    report.add(LOG, () -> NodeLogs.read(node.log(), span, most / 2));
+    report.add("changes.xml", () -> Xml.writeIndented(cluster.query(Element.of("history"))));
+    report.add("systole.log", () -> NodeLogs.read(node.log(), span, most / 2));
     report.add("cib.xml", () -> Xml.writeIndented(report.redaction.of(cluster.query(""))));
     report.add(
         "stored-cib.xml",
@@ -85,19 +80,6 @@ final class NodeReport {
 
   static Element file(String name, String text) {
     return Element.builder("file").attribute("name", name).text(text).build();
-  }
-
-  private void learnSecrets(Path folder) throws AdminException {
-    try (Stream<Path> all = Files.exists(folder) ? Files.walk(folder) : Stream.empty()) {
-      for (Path file : all.filter(Files::isRegularFile).toList()) {
-        redaction.learn(new String(Files.readAllBytes(file), StandardCharsets.UTF_8).strip());
-      }
-    } catch (IOException | UncheckedIOException e) {
-      throw new AdminException(
-          Kind.NOT_ALLOWED,
-          "the secrets can't be read, so they could not be hidden: " + e,
-          "Run this as root.");
-    }
   }
 
   private void add(String name, Source source) {

@@ -53,7 +53,7 @@ public final class ReportFiles {
   /** The texts by their paths within the report. */
   private static Map<String, String> files(ClusterReport report) {
     Map<String, String> files = new LinkedHashMap<>();
-    files.put("timeline.txt", report.timeline());
+    files.put("timeline.txt", report.timelineText());
     for (Map.Entry<String, Element> node : report.nodes().entrySet()) {
       for (Element part : node.getValue().children()) {
         files.put(plain(node.getKey()) + "/" + plain(part.attribute("name", "")), part.text());

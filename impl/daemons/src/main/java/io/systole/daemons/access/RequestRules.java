@@ -62,6 +62,8 @@ public final class RequestRules {
               STATUS_READERS,
               "alert-test",
               RequestRule.one(Senders.WRITERS, RequestRules::alert),
+              "ask-nodes",
+              UNRESTRICTED,
               "leave",
               DAEMONS),
           "supervisor",

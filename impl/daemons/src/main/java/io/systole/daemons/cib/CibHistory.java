@@ -10,6 +10,7 @@ import io.systole.cib.store.FileLayer;
 import io.systole.daemons.runtime.Platform;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.node.disk.Disk;
+import io.systole.node.journal.EventJournal;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import io.systole.xml.XmlException;
@@ -54,6 +55,7 @@ final class CibHistory implements AutoCloseable {
   private final Path folder;
   private final Platform.Worker thread;
   private final Disk disk;
+  private final EventJournal journal;
   private final Deque<Kept> entries = new ArrayDeque<>();
   private long last;
 
@@ -152,6 +154,7 @@ final class CibHistory implements AutoCloseable {
     this.folder = folder;
     this.thread = context.platform().worker("cib-history");
     this.disk = context.platform().disk();
+    this.journal = context.platform().journal(CibRole.NAME);
   }
 
   /** The history that lies in {@code folder}. */
@@ -164,6 +167,7 @@ final class CibHistory implements AutoCloseable {
   /** Keeps a configuration that has just come to be. */
   void add(String who, String node, Cib before, Cib after) {
     Cib made = after.withoutStatus();
+    journal.recordAll(() -> List.of(ChangeEvents.of(who, node, before, made)));
     // A great difference takes its time, which the loop has not got.
     Supplier<Element> diff =
         Suppliers.memoize(() -> PatchCodec.write(Patchset.between(before.withoutStatus(), made)));
@@ -216,6 +220,7 @@ final class CibHistory implements AutoCloseable {
   @Override
   public void close() {
     thread.close();
+    journal.close();
   }
 
   private void load() {

@@ -1,14 +1,18 @@
 package io.systole.daemons.controller;
 
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableSet;
 import io.systole.cib.CibException;
 import io.systole.cluster.EngineException;
 import io.systole.cluster.EngineListener;
+import io.systole.daemons.inquiry.Inquiries;
+import io.systole.daemons.inquiry.LocalAnswers;
 import io.systole.daemons.runtime.EngineLink;
 import io.systole.daemons.runtime.EpochMessage;
 import io.systole.daemons.runtime.EventLoop;
 import io.systole.daemons.runtime.MessageLabels;
 import io.systole.daemons.runtime.RoleContext;
+import io.systole.ipc.IpcRequest;
 import io.systole.kernel.Cause;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.MessageId;
@@ -34,6 +38,7 @@ final class ControllerGroups implements AutoCloseable {
 
   private final RoleContext context;
   private final ControllerEventListener heard;
+  private final Inquiries inquiries;
   private Optional<EngineLink> engine = Optional.empty();
   private Optional<EventLoop.Timer> rejoin = Optional.empty();
 
@@ -43,6 +48,13 @@ final class ControllerGroups implements AutoCloseable {
   ControllerGroups(RoleContext context, ControllerEventListener heard) {
     this.context = context;
     this.heard = heard;
+    this.inquiries =
+        new Inquiries(context, message -> send(GROUP, message), new LocalAnswers(context));
+  }
+
+  /** Passes a client's question to the nodes that it names. */
+  void ask(IpcRequest request) {
+    inquiries.requested(request);
   }
 
   /** Begins to join. */
@@ -85,6 +97,7 @@ final class ControllerGroups implements AutoCloseable {
   public void close() {
     rejoin.ifPresent(EventLoop.Timer::cancel);
     engine.ifPresent(EngineLink::close);
+    inquiries.membersChanged(ImmutableSet.of());
   }
 
   private void notUnderstood(NodeName sender, Element message, Exception reason) {
@@ -109,11 +122,15 @@ final class ControllerGroups implements AutoCloseable {
     @Override
     public void viewChanged(View view) {
       context.log().info("view " + view.id() + ": " + view.members() + " of " + view.nodes());
+      inquiries.membersChanged(view.members());
       heard.handle(new ControllerEvent.ViewChanged(view), new Cause.Local("view"));
     }
 
     @Override
     public void delivered(NodeName sender, Element message) {
+      if (inquiries.delivered(sender, message)) {
+        return;
+      }
       try {
         heard.handle(
             new ControllerEvent.MessageDelivered(sender, ControllerMessageCodec.decode(message)),

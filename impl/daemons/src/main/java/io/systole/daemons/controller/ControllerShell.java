@@ -2,6 +2,7 @@ package io.systole.daemons.controller;
 
 import com.google.common.collect.ImmutableSortedMap;
 import io.systole.cib.options.ClusterOption;
+import io.systole.daemons.revert.RevertWatch;
 import io.systole.daemons.runtime.KeyedTimers;
 import io.systole.daemons.runtime.MachineShell;
 import io.systole.daemons.runtime.RoleContext;
@@ -15,6 +16,7 @@ import io.systole.kernel.MessageId;
 import io.systole.kernel.Step;
 import io.systole.node.Builds;
 import io.systole.node.config.NodeConfiguration;
+import io.systole.node.journal.EventJournal;
 import io.systole.protocol.controller.Controller;
 import io.systole.protocol.controller.ControllerConstants;
 import io.systole.protocol.controller.ControllerEffect;
@@ -47,6 +49,9 @@ final class ControllerShell implements AutoCloseable {
   private final VoteFile votes;
   private final NodeListReader nodeList;
   private final AlertSender alerts;
+  private final EventJournal journal;
+  private final EventRecorder events;
+  private final RevertWatch revert;
   private final KeyedTimers<Timer> timers;
   private final List<IpcRequest> leaving = new ArrayList<>();
   private final Subscribers subscribers = new Subscribers();
@@ -87,7 +92,10 @@ final class ControllerShell implements AutoCloseable {
             this::perform);
     this.nodeList = new NodeListReader(context, this::handle);
     this.alerts = new AlertSender(context);
-    this.services = new DaemonClients(context, this::handle, alerts);
+    this.journal = context.platform().journal(ControllerRole.NAME);
+    this.events = new EventRecorder(context, journal);
+    this.revert = new RevertWatch(context, journal, this::isDc);
+    this.services = new DaemonClients(context, this::handle, alerts, events);
     this.groups = new ControllerGroups(context, this::handle);
     services.open();
   }
@@ -112,6 +120,10 @@ final class ControllerShell implements AutoCloseable {
         digest.substring(20));
   }
 
+  private boolean isDc() {
+    return machine.state().join().dc().filter(context.node()::equals).isPresent();
+  }
+
   void requested(IpcRequest request) {
     switch (request.body().name()) {
       case "controller-state" -> request.reply(ControllerMessages.state(machine.state(), context));
@@ -122,6 +134,7 @@ final class ControllerShell implements AutoCloseable {
       }
       case "alert-results" -> alerts.results(request);
       case "alert-test" -> alerts.test(request);
+      case "ask-nodes" -> groups.ask(request);
       case "leave" -> {
         leaving.add(request);
         if (machine.state().orders().left()) {
@@ -149,6 +162,8 @@ final class ControllerShell implements AutoCloseable {
     alerts.close();
     votes.close();
     nodeList.close();
+    revert.close();
+    journal.close();
   }
 
   /** Takes a step for an event, and for those that its effects bring about. */
@@ -161,9 +176,12 @@ final class ControllerShell implements AutoCloseable {
     while (!happenings.isEmpty() && !closed) {
       Happening next = happenings.remove();
       ControllerState before = machine.state();
+      events.received(next.event());
       Step<ControllerState, ControllerEffect> _ = machine.step(next.event(), next.cause());
       if (next.event() instanceof ControllerEvent.ViewChanged changed) {
         nodeList.viewChanged(changed.view());
+      } else if (next.event() instanceof ControllerEvent.CibChanged changed) {
+        revert.cibChanged(changed.cib());
       }
       alerts.stepped(before, next.event(), machine.state(), nodeList.last());
     }
@@ -171,6 +189,7 @@ final class ControllerShell implements AutoCloseable {
   }
 
   private void perform(ControllerEffect effect, Optional<MessageId> id) {
+    events.performed(effect);
     switch (effect) {
       case ControllerEffect.Multicast multicast ->
           groups.multicast(multicast.message(), id.orElseThrow());

@@ -11,11 +11,15 @@ final class DaemonClients implements AutoCloseable {
   private final FencerClient fencer;
   private final AttributesClient attributes;
 
-  DaemonClients(RoleContext context, ControllerEventListener heard, AlertSender alerts) {
+  DaemonClients(
+      RoleContext context,
+      ControllerEventListener heard,
+      AlertSender alerts,
+      EventRecorder events) {
     this.cib = new CibClient(context, heard);
     this.scheduler = new SchedulerClient(context, heard);
-    this.executor = new ExecutorClient(context, heard, alerts);
-    this.fencer = new FencerClient(context, heard, alerts);
+    this.executor = new ExecutorClient(context, heard, alerts, events);
+    this.fencer = new FencerClient(context, heard, alerts, events);
     this.attributes = new AttributesClient(context, heard);
   }
 

@@ -31,8 +31,14 @@ final class ExecutorClient implements DaemonLink.Course, AutoCloseable {
   private final NodeName self;
   private final DaemonLink link;
   private final AlertSender alerts;
+  private final EventRecorder events;
 
-  ExecutorClient(RoleContext context, ControllerEventListener heard, AlertSender alerts) {
+  ExecutorClient(
+      RoleContext context,
+      ControllerEventListener heard,
+      AlertSender alerts,
+      EventRecorder events) {
+    this.events = events;
     this.alerts = alerts;
     this.self = context.node();
     this.link = new DaemonLink(context, heard, Service.EXECUTOR, this);
@@ -75,6 +81,7 @@ final class ExecutorClient implements DaemonLink.Course, AutoCloseable {
     } else {
       Element result =
           body.child("lrm_resource").orElseGet(() -> Element.of("lrm_resource", "id", resource));
+      events.executed(body);
       link.report(new ControllerEvent.Executed(key.get(), rc, result));
       alerts.executed(body);
     }

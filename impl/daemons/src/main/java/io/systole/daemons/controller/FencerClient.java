@@ -22,8 +22,14 @@ final class FencerClient implements DaemonLink.Course, AutoCloseable {
   private final DaemonLink link;
   private final NodeName self;
   private final AlertSender alerts;
+  private final EventRecorder events;
 
-  FencerClient(RoleContext context, ControllerEventListener heard, AlertSender alerts) {
+  FencerClient(
+      RoleContext context,
+      ControllerEventListener heard,
+      AlertSender alerts,
+      EventRecorder events) {
+    this.events = events;
     this.alerts = alerts;
     this.self = context.node();
     this.link = new DaemonLink(context, heard, Service.FENCER, this);
@@ -68,6 +74,7 @@ final class FencerClient implements DaemonLink.Course, AutoCloseable {
           isOfCluster(body)
               && body.attribute("client-node", "").equals(self.value())
               && asOf.map(Epoch::coordinator).orElse(self).equals(self);
+      events.fenced(body);
       link.report(
           new ControllerEvent.FencingHeard(
               target, body.attribute("action", ""), succeeded(body), asOf, own));

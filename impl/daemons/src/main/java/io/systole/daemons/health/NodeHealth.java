@@ -3,6 +3,8 @@ package io.systole.daemons.health;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.daemons.runtime.RoleLink;
 import io.systole.ipc.IpcException;
+import io.systole.node.journal.ClusterEvent;
+import io.systole.node.journal.EventJournal;
 import io.systole.posix.PrivateFiles;
 import io.systole.xml.Element;
 import java.nio.file.Files;
@@ -24,6 +26,7 @@ public final class NodeHealth implements AutoCloseable {
 
   private static final Duration INTERVAL = Duration.ofSeconds(10);
   private static final String ATTRIBUTES = "attributes";
+  private static final String HEALTHY = "green";
 
   /** A node runs its resources without a log, so this check is never red. */
   private static final String LOGS = "logs";
@@ -33,11 +36,14 @@ public final class NodeHealth implements AutoCloseable {
   private final Map<String, Optional<Symptom>> published = new TreeMap<>();
   private final ExecutorService threads =
       Executors.newCachedThreadPool(Thread.ofPlatform().daemon().name("health").factory());
+  private final Map<String, String> recordedColors = new TreeMap<>();
+  private final EventJournal journal;
   private final Link listener = new Link();
   private Optional<RoleLink> link = Optional.empty();
 
   private NodeHealth(RoleContext context) {
     this.context = context;
+    this.journal = context.platform().journal("health");
   }
 
   /** Begins after one interval, so that it takes nothing from the start of the node. */
@@ -50,6 +56,7 @@ public final class NodeHealth implements AutoCloseable {
   @Override
   public void close() {
     link.ifPresent(RoleLink::close);
+    journal.close();
   }
 
   private void begin() {
@@ -90,6 +97,7 @@ public final class NodeHealth implements AutoCloseable {
    * A symptom is sent each time, since the cluster removes the attributes of a node that it lost.
    */
   private void publish(String name, Optional<Symptom> symptom) {
+    record(name, symptom);
     RoleLink attributes = link.orElseThrow();
     if (!attributes.isConnected()) {
       return;
@@ -104,6 +112,15 @@ public final class NodeHealth implements AutoCloseable {
           .log()
           .warning(
               "health of " + name + " is " + symptom.get().color() + ": " + symptom.get().reason());
+    }
+  }
+
+  private void record(String name, Optional<Symptom> symptom) {
+    String color = symptom.map(Symptom::color).orElse(HEALTHY);
+    if (!color.equals(recordedColors.getOrDefault(name, HEALTHY))) {
+      recordedColors.put(name, color);
+      journal.record(
+          new ClusterEvent.HealthChanged(name, color, symptom.map(Symptom::reason).orElse("")));
     }
   }
 

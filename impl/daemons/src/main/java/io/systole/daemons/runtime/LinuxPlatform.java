@@ -9,6 +9,9 @@ import io.systole.ipc.IpcServer;
 import io.systole.kernel.Trace;
 import io.systole.node.disk.Disk;
 import io.systole.node.disk.LocalDisk;
+import io.systole.node.journal.EventJournal;
+import io.systole.node.journal.FileJournal;
+import io.systole.node.journal.JournalEntry;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -76,6 +79,14 @@ public record LinuxPlatform(RoleContext context) implements Platform {
     return neighbour.isPresent()
         ? IpcClient.connect(neighbour.get(), options, listener)
         : IpcClient.connect(options, listener);
+  }
+
+  @Override
+  public EventJournal journal(String name) {
+    return FileJournal.open(
+        context.configuration().state(),
+        new JournalEntry.Recorder(context.node().value(), context.role(), name),
+        context.log());
   }
 
   @Override

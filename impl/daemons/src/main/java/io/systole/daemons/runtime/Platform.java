@@ -5,6 +5,7 @@ import io.systole.ipc.Conversation;
 import io.systole.ipc.IpcException;
 import io.systole.kernel.Trace;
 import io.systole.node.disk.Disk;
+import io.systole.node.journal.EventJournal;
 import java.util.concurrent.Executor;
 
 /**
@@ -40,6 +41,14 @@ public interface Platform {
 
   /** Where a machine reports its steps. */
   Trace trace(String machine) throws RoleException;
+
+  /**
+   * Opens a series of files in the node's journal of events. By default nothing is recorded, so
+   * that a simulation has no further thread or file.
+   */
+  default EventJournal journal(String name) {
+    return EventJournal.NONE;
+  }
 
   /** Runs tasks one after another. */
   interface Worker extends Executor, AutoCloseable {

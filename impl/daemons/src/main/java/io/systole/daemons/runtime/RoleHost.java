@@ -49,6 +49,7 @@ public final class RoleHost implements AutoCloseable {
   private volatile ImmutableList<EventLoop> companions = ImmutableList.of();
   private Optional<IpcServer> server = Optional.empty();
   private Optional<LoopWatchdog> watchdog = Optional.empty();
+  private Optional<ProblemRecorder> problems = Optional.empty();
 
   /**
    * The objects that the hosts of one process share.
@@ -157,6 +158,7 @@ public final class RoleHost implements AutoCloseable {
     // clients ask meanwhile waits behind the start.
     server = Optional.of(openServer());
     context.surroundings().servers().put(role.name(), server.get());
+    problems = Optional.of(ProblemRecorder.attach(context));
     thread.start();
     watchdog = Optional.of(LoopWatchdog.watch(thread, context.log(), LoopWatchdog.LIMIT));
     await(started);
@@ -213,6 +215,7 @@ public final class RoleHost implements AutoCloseable {
   }
 
   private void end() {
+    problems.ifPresent(ProblemRecorder::close);
     server.ifPresent(own -> context.surroundings().servers().remove(role.name(), own));
     server.ifPresent(IpcServer::close);
     watchdog.ifPresent(LoopWatchdog::close);

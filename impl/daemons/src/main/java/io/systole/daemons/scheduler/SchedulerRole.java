@@ -17,6 +17,8 @@ import io.systole.daemons.runtime.RoleException;
 import io.systole.ipc.IpcError;
 import io.systole.ipc.IpcRequest;
 import io.systole.ipc.Peer;
+import io.systole.node.journal.ClusterEvent;
+import io.systole.node.journal.EventJournal;
 import io.systole.scheduler.Origin;
 import io.systole.scheduler.Plan;
 import io.systole.scheduler.simulate.PlanDifference;
@@ -24,6 +26,7 @@ import io.systole.xml.Digest;
 import io.systole.xml.Element;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.logging.Level;
@@ -58,6 +61,7 @@ public final class SchedulerRole implements Role {
   private volatile boolean stopped;
   private Optional<RoleContext> context = Optional.empty();
   private Optional<CommandHost> commands = Optional.empty();
+  private EventJournal journal = EventJournal.NONE;
 
   /** The clients that have asked for their CIB to be kept. */
   private final Set<Long> keepers = new HashSet<>();
@@ -68,7 +72,7 @@ public final class SchedulerRole implements Role {
   /** The warnings already logged, and their configuration. Only the worker uses them. */
   private ImmutableSet<String> told = ImmutableSet.of();
 
-  private ImmutableSet<String> decided = ImmutableSet.of();
+  private ImmutableSet<PlanDifference.Decision> decided = ImmutableSet.of();
   private Optional<Digest> toldOf = Optional.empty();
 
   @Override
@@ -80,6 +84,7 @@ public final class SchedulerRole implements Role {
   public void start(RoleContext newContext) {
     context = Optional.of(newContext);
     worker = Optional.of(newContext.platform().worker(NAME + "-worker"));
+    journal = newContext.platform().journal(NAME);
     commands = Optional.of(new CommandHost(newContext));
   }
 
@@ -118,6 +123,7 @@ public final class SchedulerRole implements Role {
   public void stop() {
     stopped = true;
     worker.ifPresent(Platform.Worker::close);
+    journal.close();
   }
 
   /** A thread cannot be stopped, so the process ends. The supervisor starts another. */
@@ -187,10 +193,16 @@ public final class SchedulerRole implements Role {
 
   /** Logs what the coordinator has not planned the last time already. */
   private void reportDecisions(Plan plan) {
-    ImmutableSet<String> now = ImmutableSet.copyOf(PlanDifference.lines(plan, _ -> true));
-    Sets.difference(now, decided).stream()
-        .limit(MAX_DECISIONS)
-        .forEach(line -> context.orElseThrow().log().info("plans: " + line));
+    ImmutableSet<PlanDifference.Decision> now = ImmutableSet.copyOf(PlanDifference.decisions(plan));
+    List<ClusterEvent.Decided> events =
+        Sets.difference(now, decided).stream()
+            .limit(MAX_DECISIONS)
+            .map(one -> new ClusterEvent.Decided(one.subject(), one.service(), one.text()))
+            .toList();
+    if (!events.isEmpty()) {
+      journal.recordAll(() -> events);
+    }
+    events.forEach(one -> context.orElseThrow().log().info("plans: " + one.text()));
     decided = now;
   }
 

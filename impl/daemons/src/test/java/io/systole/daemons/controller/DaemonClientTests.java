@@ -6,6 +6,7 @@ import io.systole.daemons.runtime.BareContext;
 import io.systole.ipc.IpcException;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
+import io.systole.node.journal.EventJournal;
 import io.systole.protocol.controller.ControllerEvent;
 import io.systole.xml.Element;
 import java.nio.file.Path;
@@ -43,7 +44,12 @@ abstract class DaemonClientTests {
     context = new BareContext(bus.engine(SELF), folder);
     context.thread().start();
     daemon = play();
-    clients = new DaemonClients(context, (event, _) -> heard.add(event), new AlertSender(context));
+    clients =
+        new DaemonClients(
+            context,
+            (event, _) -> heard.add(event),
+            new AlertSender(context),
+            new EventRecorder(context, EventJournal.NONE));
     onLoop(clients::open);
   }
 

@@ -19,7 +19,7 @@ public final class PlayedRequest implements IpcRequest, Peer {
   private final Queue<Element> events = new ArrayDeque<>();
   private Optional<Element> answer = Optional.empty();
 
-  PlayedRequest(Element body) {
+  public PlayedRequest(Element body) {
     this.body = body;
   }
 

@@ -18,7 +18,33 @@ public final class PlanDifference {
             !(change instanceof Change.OfResource one)
                 || Optional.ofNullable(plan.cluster().resource(one.resource())).stream()
                     .allMatch(meant))
-        .map(change -> change.text(new Change.Widths(0, 0)).replaceAll(" +", " "))
+        .map(PlanDifference::line)
         .toList();
+  }
+
+  /**
+   * One of {@link #lines}, with its subject.
+   *
+   * @param subject a resource or a node
+   * @param service the outermost resource; empty for a node
+   */
+  public record Decision(String subject, String service, String text) {}
+
+  public static List<Decision> decisions(Plan plan) {
+    return Changes.of(plan).stream()
+        .map(change ->
+            switch (change) {
+              case Change.OfNode one -> new Decision(one.node(), "", line(one));
+              case Change.OfResource one -> {
+                Resource resource = plan.cluster().resource(one.resource());
+                String service = resource == null ? one.resource() : resource.outermost().id();
+                yield new Decision(one.resource(), service, line(one));
+              }
+            })
+        .toList();
+  }
+
+  private static String line(Change change) {
+    return change.text(new Change.Widths(0, 0)).replaceAll(" +", " ");
   }
 }

@@ -3,6 +3,7 @@ package io.systole.tools.preflight;
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
+import io.systole.admin.checks.CheckResults;
 import io.systole.admin.checks.ClusterCheck;
 import io.systole.admin.checks.Silences;
 import io.systole.cluster.corosync.CorosyncConf;
@@ -11,14 +12,15 @@ import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
 import io.systole.tools.LongOptions;
 import io.systole.tools.OutputFormat;
-import io.systole.xml.Element;
+import io.systole.tools.ReadingCommand;
+import io.systole.tools.Terminal;
 import io.systole.xml.Xml;
 import java.nio.file.Path;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Options;
 
 /** {@code systole cluster check}. */
-public final class CheckCommand implements Command {
+public final class CheckCommand implements ReadingCommand<CheckResults> {
 
   @Override
   public Command.Usage usage() {
@@ -27,8 +29,9 @@ public final class CheckCommand implements Command {
         "",
         "Say what will hurt this cluster",
         "Examines corosync.conf, the CIB and each node: fencing, quorum,"
-            + " network, watchdog, resources and their units. Other nodes are asked"
-            + " by ssh. The exit status is 1 if there is an error that is not"
+            + " network, watchdog, resources and their units. A node that does not"
+            + " answer through the cluster is asked by ssh."
+            + " The exit status is 1 if there is an error that is not"
             + " silenced.",
         ImmutableList.of(
             new Command.Example("systole cluster check", "prints what there is to say"),
@@ -38,6 +41,9 @@ public final class CheckCommand implements Command {
         new Options()
             .addOption(LongOptions.value("conf", "FILE", "Another corosync.conf; implies --local."))
             .addOption(LongOptions.flag("local", "Ask no other node."))
+            .addOption(
+                LongOptions.flag(
+                    "no-ssh", "Leave out nodes that do not answer through the cluster."))
             .addOption(LongOptions.value("output-as", "FORMAT", "text (default), xml or junit."))
             .addOption(LongOptions.value("silence", "ID", "Silence this check."))
             .addOption(LongOptions.value("until", "DATE", "When the silence ends."))
@@ -45,7 +51,17 @@ public final class CheckCommand implements Command {
   }
 
   @Override
-  public ExitCode run(Context context, CommandLine line) throws AdminException {
+  public Class<CheckResults> result() {
+    return CheckResults.class;
+  }
+
+  @Override
+  public ImmutableList<String> formats() {
+    return ImmutableList.of("text", "xml", "junit");
+  }
+
+  @Override
+  public CheckResults ask(Context context, CommandLine line) throws AdminException {
     context.noArguments(line);
     if (line.hasOption("silence")) {
       Silences.set(
@@ -53,33 +69,40 @@ public final class CheckCommand implements Command {
           line.getOptionValue("silence"),
           line.getOptionValue("until", ""),
           line.getOptionValue("reason", ""));
-      return ExitCode.OK;
-    }
-    String format = line.getOptionValue("output-as", "text");
-    if (!format.matches("text|xml|junit")) {
-      throw AdminException.usage("there is no format '" + format + "'", "Give text, xml or junit.");
+      return new CheckResults(ImmutableList.of());
     }
     try {
       CorosyncConf conf =
           CorosyncConf.read(Path.of(line.getOptionValue("conf", CorosyncConf.DEFAULT.toString())));
-      Element checks =
-          ClusterCheck.run(context, conf, line.hasOption("local") || line.hasOption("conf"));
-      ExitCode code =
-          checks
-                  .descendants()
-                  .anyMatch(
-                      one -> one.attribute("severity", "").equals("error") && !one.has("silenced"))
-              ? ExitCode.ERROR
-              : ExitCode.OK;
-      switch (format) {
-        case "xml" -> OutputFormat.print(context.terminal(), "systole cluster check", checks, code);
-        case "junit" -> context.terminal().document(Xml.writeIndented(CheckOutput.junit(checks)));
-        default -> CheckOutput.text(checks, context.terminal());
-      }
-      return code;
+      return ClusterCheck.run(context, conf, reach(line));
     } catch (CorosyncConf.MalformedException e) {
       throw new AdminException(
           Kind.CONFIGURATION, String.valueOf(e.getMessage()), "Correct the file.");
     }
+  }
+
+  @Override
+  public ExitCode exitCode(CheckResults results) {
+    return results.hasErrors() ? ExitCode.ERROR : ExitCode.OK;
+  }
+
+  @Override
+  public void print(Context context, CommandLine line, CheckResults results) {
+    Terminal terminal = context.terminal();
+    switch (line.hasOption("silence") ? "text" : line.getOptionValue("output-as", "text")) {
+      case "xml" ->
+          OutputFormat.print(terminal, "systole cluster check", results.xml(), exitCode(results));
+      case "junit" -> terminal.document(Xml.writeIndented(CheckOutput.junit(results)));
+      default -> CheckOutput.text(results, terminal);
+    }
+  }
+
+  private static ClusterCheck.Reach reach(CommandLine line) {
+    if (line.hasOption("local") || line.hasOption("conf")) {
+      return ClusterCheck.Reach.THIS_NODE;
+    }
+    return line.hasOption("no-ssh")
+        ? ClusterCheck.Reach.CLUSTER
+        : ClusterCheck.Reach.CLUSTER_AND_SSH;
   }
 }

@@ -5,6 +5,7 @@ import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.report.ClusterReport;
 import io.systole.admin.report.ReportFiles;
+import io.systole.admin.timeline.Selection;
 import io.systole.tools.Command;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
@@ -80,11 +81,14 @@ public final class ReportCommand implements Command, PacemakerCommand {
         line.getArgList().isEmpty()
             ? line.getOptionValue("dest", "systole-report-" + Instant.now().getEpochSecond())
             : context.oneArgument(line, "NAME");
-    ClusterReport report = ClusterReport.collect(context, ReportOptions.read(context, line, "1h"));
+    Selection selection = ReportOptions.read(context, line, "1h");
     if (line.hasOption("part")) {
-      report.nodes().values().forEach(part -> context.terminal().document(Xml.writeIndented(part)));
+      ClusterReport.parts(context, selection)
+          .values()
+          .forEach(part -> context.terminal().document(Xml.writeIndented(part)));
       return ExitCode.OK;
     }
+    ClusterReport report = ClusterReport.collect(context, selection);
     boolean folder = line.hasOption("as-directory");
     Path file =
         Path.of(folder || name.endsWith(ReportFiles.SUFFIX) ? name : name + ReportFiles.SUFFIX);

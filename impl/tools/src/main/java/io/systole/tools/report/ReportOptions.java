@@ -3,8 +3,8 @@ package io.systole.tools.report;
 import com.google.common.base.Splitter;
 import com.google.common.primitives.Doubles;
 import io.systole.admin.AdminException;
-import io.systole.admin.report.ClusterReport;
-import io.systole.admin.report.TimeSpan;
+import io.systole.admin.timeline.Selection;
+import io.systole.admin.timeline.TimeSpan;
 import io.systole.tools.Context;
 import io.systole.tools.LongOptions;
 import java.time.ZoneId;
@@ -20,6 +20,12 @@ final class ReportOptions {
   private static final int DEFAULT_MEGABYTES = 50;
 
   private ReportOptions() {}
+
+  static Options ofJournals(String from) {
+    return all(from)
+        .addOption(
+            LongOptions.flag("no-ssh", "Leave out nodes that do not answer through the cluster."));
+  }
 
   static Options all(String from) {
     return new Options()
@@ -63,8 +69,7 @@ final class ReportOptions {
    *
    * @param from the default of {@code --from}
    */
-  static ClusterReport.Request read(Context context, CommandLine line, String from)
-      throws AdminException {
+  static Selection read(Context context, CommandLine line, String from) throws AdminException {
     TimeSpan span =
         TimeSpan.of(
             line.getOptionValue("from", from),
@@ -76,7 +81,8 @@ final class ReportOptions {
             : Splitter.onPattern("[ ,]")
                 .omitEmptyStrings()
                 .splitToList(String.join(" ", LongOptions.values(line, "nodes")));
-    return new ClusterReport.Request(span, nodes, LongOptions.values(line, "hide"), limit(line));
+    return new Selection(
+        span, nodes, LongOptions.values(line, "hide"), limit(line), !line.hasOption("no-ssh"));
   }
 
   private static long limit(CommandLine line) throws AdminException {

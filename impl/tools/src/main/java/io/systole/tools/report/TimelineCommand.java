@@ -2,14 +2,20 @@ package io.systole.tools.report;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
-import io.systole.admin.report.ClusterReport;
+import io.systole.admin.timeline.Timeline;
 import io.systole.tools.Command;
 import io.systole.tools.Context;
-import io.systole.tools.ExitCode;
+import io.systole.tools.LongOptions;
+import io.systole.tools.ReadingCommand;
+import io.systole.xml.Xml;
+import java.util.List;
 import org.apache.commons.cli.CommandLine;
 
 /** {@code systole timeline}. */
-public final class TimelineCommand implements Command {
+public final class TimelineCommand implements ReadingCommand<Timeline> {
+
+  private static final String FROM = "1h";
+
   @Override
   public Command.Usage usage() {
     return new Command.Usage(
@@ -18,19 +24,38 @@ public final class TimelineCommand implements Command {
         "Show what happened on all nodes, and why",
         "Shows changes of the configuration and of the membership, failures,"
             + " the coordinator's decisions with their reasons, fencing, starts and"
-            + " stops. Times are in UTC. Other nodes are asked by ssh.",
+            + " stops. Times are in UTC. A node that does not answer through the"
+            + " cluster is asked by ssh.",
         ImmutableList.of(
             new Command.Example("systole timeline --from 10min", "shows the last ten minutes")),
-        ReportOptions.all("1h"));
+        ReportOptions.ofJournals(FROM)
+            .addOption(
+                LongOptions.flag("part", "Print the events as XML. Nodes ask each other so.")));
   }
 
   @Override
-  public ExitCode run(Context context, CommandLine line) throws AdminException {
+  public Class<Timeline> result() {
+    return Timeline.class;
+  }
+
+  @Override
+  public Timeline ask(Context context, CommandLine line) throws AdminException {
     context.noArguments(line);
-    ClusterReport.collect(context, ReportOptions.read(context, line, "1h"))
-        .timeline()
-        .lines()
-        .forEach(context.terminal()::line);
-    return ExitCode.OK;
+    return Timeline.read(context, ReportOptions.read(context, line, FROM));
+  }
+
+  @Override
+  public void print(Context context, CommandLine line, Timeline timeline) {
+    if (line.hasOption("part")) {
+      context.terminal().document(Xml.writeIndented(timeline.journal()));
+    } else {
+      warn(context, timeline.gaps());
+      timeline.lines().forEach(context.terminal()::line);
+    }
+  }
+
+  static void warn(Context context, List<Timeline.Gap> gaps) {
+    gaps.forEach(
+        gap -> context.caller().notices().accept("warning: " + gap.node() + ": " + gap.reason()));
   }
 }

@@ -3,7 +3,9 @@ package io.systole.admin.checks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
+import io.systole.admin.checks.CheckResults.Scope;
 import io.systole.admin.shell.Shell;
 import io.systole.agents.AgentMetadata;
 import io.systole.cluster.corosync.CorosyncConf;
@@ -13,7 +15,6 @@ import io.systole.tools.ExitCode;
 import io.systole.tools.Invocation;
 import io.systole.tools.LoneNode;
 import io.systole.tools.SampleCluster;
-import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -161,8 +162,8 @@ final class ChecksTest {
           """)
   void nodesThatDifferAreFound(Check check, String changes) throws Exception {
     Findings whole = new Findings();
-    whole.compare(List.of(examine(""), examine(changes).with("name", "b")));
-    assertEquals(Set.of(check.id()), ids(whole.in(Element.of("cluster"))));
+    whole.compare(List.of(examine(""), examine(changes, "b")));
+    assertEquals(Set.of(check.id()), ids(whole.ofCluster()));
   }
 
   @Test
@@ -194,6 +195,23 @@ final class ChecksTest {
   }
 
   @Test
+  void anotherNodeReadsTheResultsFromXml() throws Exception {
+    Scope scope = examine("option maintenance-mode=true");
+    assertEquals(
+        scope, Scope.read(new CheckResults(ImmutableList.of(scope)).xml().children().getFirst()));
+  }
+
+  @Test
+  void aRemedyNamesTheOperation() throws Exception {
+    assertEquals(
+        List.of("systole resource update web --op 'monitor interval=10s timeout=20s'"),
+        examine("interval='10s' -> interval='10s' timeout='5s'").findings().stream()
+            .filter(finding -> finding.id().equals(Check.SHORT_TIMEOUT.id()))
+            .map(CheckResults.Finding::remedy)
+            .toList());
+  }
+
+  @Test
   void theManualNamesEachCheck() throws IOException {
     String page = Files.readString(Path.of("../../docs/operate/checks.md"));
     assertEquals(
@@ -203,15 +221,19 @@ final class ChecksTest {
             .toList());
   }
 
-  private static void assertFound(Check check, Element node) {
+  private static void assertFound(Check check, Scope node) {
     assertTrue(ids(node).contains(check.id()), () -> check + " is not in " + ids(node));
   }
 
-  private static Set<String> ids(Element scope) {
-    return scope.children("finding").stream().map(Element::id).collect(Collectors.toSet());
+  private static Set<String> ids(Scope scope) {
+    return scope.findings().stream().map(CheckResults.Finding::id).collect(Collectors.toSet());
   }
 
-  private static Element examine(String changes) throws Exception {
+  private static Scope examine(String changes) throws Exception {
+    return examine(changes, "a");
+  }
+
+  private static Scope examine(String changes, String name) throws Exception {
     String[] parts =
         SampleCluster.changed(String.join("~", SampleCluster.CIB, CONF, MACHINE), changes)
             .split("~", -1);
@@ -237,7 +259,8 @@ final class ChecksTest {
     AgentMetadata metadata =
         AgentMetadata.parse(
             "<resource-agent name='x'><actions><action name='monitor'"
-                + " timeout='20s'/></actions></resource-agent>");
+                + " timeout='20s'/><action name='monitor' depth='10' timeout='45s'/>"
+                + "</actions></resource-agent>");
     new AgentChecks(
             agent -> {
               if (agent.toString().endsWith("Missing")) {
@@ -248,7 +271,7 @@ final class ChecksTest {
             cluster,
             out)
         .check("a");
-    return out.in(Element.of("node", "name", "a"));
+    return out.ofNode(name, 0);
   }
 
   private static final class FencerByName implements FencingChecks.Fencer {

@@ -3,8 +3,8 @@ package io.systole.tools.report;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import io.systole.admin.report.Redaction;
-import io.systole.admin.report.TimeSpan;
+import io.systole.admin.secrets.Redaction;
+import io.systole.admin.timeline.TimeSpan;
 import io.systole.tools.ExitCode;
 import io.systole.tools.Invocation;
 import io.systole.tools.LoneNode;

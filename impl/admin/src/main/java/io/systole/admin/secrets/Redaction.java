@@ -1,14 +1,22 @@
-package io.systole.admin.report;
+package io.systole.admin.secrets;
 
+import io.systole.admin.AdminException;
+import io.systole.admin.AdminException.Kind;
 import io.systole.cib.SecretNames;
 import io.systole.node.secrets.Secrets;
 import io.systole.xml.Element;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Removes secrets: by the names of parameters, and wherever else their values appear. */
 public final class Redaction {
@@ -38,13 +46,27 @@ public final class Redaction {
     this.further = further;
   }
 
-  private boolean isSecret(String name) {
+  public boolean isSecret(String name) {
     return SecretNames.isSecret(name) || further.test(name);
   }
 
   void learn(String secret) {
     if (secret.length() >= SHORTEST && !secret.equals(Secrets.ELSEWHERE)) {
       values.add(secret);
+    }
+  }
+
+  /** Learns the secrets that are stored in a folder. */
+  public void learnFiles(Path folder) throws AdminException {
+    try (Stream<Path> all = Files.exists(folder) ? Files.walk(folder) : Stream.empty()) {
+      for (Path file : all.filter(Files::isRegularFile).toList()) {
+        learn(new String(Files.readAllBytes(file), StandardCharsets.UTF_8).strip());
+      }
+    } catch (IOException | UncheckedIOException e) {
+      throw new AdminException(
+          Kind.NOT_ALLOWED,
+          "the secrets can't be read, so they could not be hidden: " + e,
+          "Run this as root.");
     }
   }
 

@@ -1,4 +1,4 @@
-package io.systole.admin.report;
+package io.systole.admin.timeline;
 
 import com.google.common.base.Ascii;
 import io.systole.admin.AdminException;

@@ -1,0 +1,113 @@
+package io.systole.admin.incidents;
+
+import com.google.common.collect.ImmutableList;
+import io.systole.admin.timeline.EventTexts;
+import io.systole.admin.timeline.Timeline;
+import io.systole.node.journal.ClusterEvent;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** An incident whose events are still being collected. */
+final class IncidentDraft {
+
+  final List<Timeline.Event> events = new ArrayList<>();
+  final List<Incident.Phase> phases = new ArrayList<>();
+  final List<Incident.Task> tasks = new ArrayList<>();
+  private final List<Downtime> downtimes = new ArrayList<>();
+
+  /** An outage that ends when its last missing resource works again. */
+  final class Downtime {
+
+    final Set<ClusterEvent.Interruption> missing = new HashSet<>();
+    private final String service;
+    private final Instant since;
+    private final long undetectedMillis;
+    private OptionalLong millis = OptionalLong.empty();
+
+    Downtime(String service, Instant since, long undetectedMillis) {
+      this.service = service;
+      this.since = since;
+      this.undetectedMillis = undetectedMillis;
+    }
+
+    IncidentDraft incident() {
+      return IncidentDraft.this;
+    }
+
+    /** The clocks of two nodes may differ by more than a short outage. */
+    void end(Instant time) {
+      millis = OptionalLong.of(Math.max(0, Duration.between(since, time).toMillis()));
+    }
+
+    private Incident.Outage outage(Remains remains) {
+      Incident.State open =
+          remains.isDown(service) ? Incident.State.STILL_DOWN : Incident.State.ENDED;
+      return new Incident.Outage(
+          service,
+          since,
+          undetectedMillis,
+          millis.isPresent() ? Incident.State.RESTORED : open,
+          millis);
+    }
+  }
+
+  Downtime down(String service, Instant since, long undetectedMillis) {
+    Downtime downtime = new Downtime(service, since, undetectedMillis);
+    downtimes.add(downtime);
+    return downtime;
+  }
+
+  void detected(Timeline.Event event, Optional<String> resource, String node, long millis) {
+    phases.add(
+        new Incident.Phase(
+            Incident.DETECTION,
+            resource,
+            node,
+            event.time().minusMillis(millis),
+            millis,
+            Optional.empty()));
+  }
+
+  Incident finish(int number, Remains remains) {
+    ImmutableList<Incident.Outage> outages =
+        downtimes.stream().map(one -> one.outage(remains)).collect(ImmutableList.toImmutableList());
+    ImmutableList.Builder<Incident.Task> all = ImmutableList.builder();
+    outages.stream()
+        .filter(outage -> outage.state() == Incident.State.STILL_DOWN)
+        .forEach(outage -> all.add(Remains.ofService(outage.service())));
+    return new Incident(
+        number,
+        events.getFirst().id(),
+        events.getFirst().time(),
+        summary(),
+        ImmutableList.sortedCopyOf(Comparator.comparing(Incident.Phase::begin), phases),
+        outages,
+        all.addAll(tasks).build(),
+        ImmutableList.copyOf(events));
+  }
+
+  private String summary() {
+    return switch (events.getFirst().facts()) {
+      case ClusterEvent.OperationEnded failure ->
+          EventTexts.brief(failure) + " (" + EventTexts.result(failure.result()) + ")";
+      case ClusterEvent.NodeLeft _ ->
+          events.stream()
+              .map(Timeline.Event::facts)
+              .filter(ClusterEvent.NodeLeft.class::isInstance)
+              .map(EventTexts::brief)
+              .distinct()
+              .collect(Collectors.joining(", "));
+      case ClusterEvent.FencingEnded fencing ->
+          EventTexts.brief(fencing) + " (requested by " + fencing.client() + ")";
+      case ClusterEvent other -> EventTexts.brief(other);
+    };
+  }
+}

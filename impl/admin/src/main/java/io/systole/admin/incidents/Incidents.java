@@ -1,0 +1,51 @@
+package io.systole.admin.incidents;
+
+import com.google.common.collect.ImmutableList;
+import io.systole.admin.AdminException;
+import io.systole.admin.AdminException.Kind;
+import io.systole.admin.Session;
+import io.systole.admin.timeline.Selection;
+import io.systole.admin.timeline.Timeline;
+import io.systole.scheduler.simulate.Services;
+import io.systole.scheduler.state.ClusterState;
+import java.util.Optional;
+
+/** The incidents of a span of time, the newest first. */
+public record Incidents(ImmutableList<Incident> incidents, ImmutableList<Timeline.Gap> gaps) {
+
+  public static Incidents read(Session session, Selection selection) throws AdminException {
+    return of(Timeline.read(session, selection), present(session));
+  }
+
+  /**
+   * Finds the incidents of a timeline.
+   *
+   * @param present empty if the cluster is stopped; the events alone decide on the tasks then
+   */
+  public static Incidents of(Timeline timeline, Optional<ClusterState> present) {
+    IncidentFinder finder = new IncidentFinder(timeline.events());
+    return new Incidents(finder.incidents(new Remains(present)), timeline.gaps());
+  }
+
+  /** The one incident with this number. */
+  public Incidents only(int number) throws AdminException {
+    if (number < 1 || number > incidents.size()) {
+      throw new AdminException(
+          Kind.NO_SUCH,
+          "there is no incident " + number + "; this span of time has " + incidents.size(),
+          "List them with 'systole incidents', or give an earlier --from.");
+    }
+    return new Incidents(ImmutableList.of(incidents.get(number - 1)), gaps);
+  }
+
+  private static Optional<ClusterState> present(Session session) throws AdminException {
+    try {
+      return Optional.of(Services.present(session.cib().query("")));
+    } catch (AdminException e) {
+      if (e.kind() == Kind.UNAVAILABLE) {
+        return Optional.empty();
+      }
+      throw e;
+    }
+  }
+}

@@ -1,0 +1,70 @@
+package io.systole.admin.shell;
+
+import io.systole.admin.AdminException;
+import io.systole.admin.AdminException.Kind;
+import io.systole.admin.Session;
+import io.systole.admin.access.CibAccess;
+import io.systole.admin.access.ClusterClient;
+import io.systole.cib.values.Values;
+import io.systole.xml.Element;
+import java.util.List;
+import java.util.Optional;
+
+/** Asks nodes a question through this node's controller, over the cluster's own connections. */
+public final class Inquiry {
+
+  private Inquiry() {}
+
+  /**
+   * The answer of one node.
+   *
+   * @param content empty if the node has not answered
+   * @param reason why it has not
+   * @param receivedMillis by this node's clock, since 1970
+   */
+  public record Answer(
+      String node, Optional<Element> content, String reason, long receivedMillis) {}
+
+  /**
+   * Returns an answer for each node. All are empty if this node's controller does not run.
+   *
+   * @throws AdminException if access control lists restrict the caller
+   */
+  public static List<Answer> ask(Session session, Element question, List<String> nodes)
+      throws AdminException {
+    if (nodes.isEmpty()) {
+      return List.of();
+    }
+    requireUnrestricted(session);
+    Element request = Element.of("ask-nodes").plus(question);
+    for (String node : nodes) {
+      request = request.plus(Element.of("node", "name", node));
+    }
+    try (ClusterClient client = session.cluster()) {
+      return client.askNodes(request).children().stream().map(Inquiry::answer).toList();
+    } catch (AdminException e) {
+      if (e.kind() == Kind.NOT_ALLOWED) {
+        throw e;
+      }
+      return nodes.stream()
+          .map(node -> new Answer(node, Optional.empty(), e.getMessage(), 0))
+          .toList();
+    }
+  }
+
+  /** The controller knows only the user of this process. The CIB's history has the same rule. */
+  public static void requireUnrestricted(Session session) throws AdminException {
+    String user = session.environment(CibAccess.USER_VARIABLE);
+    if (!user.isEmpty()) {
+      Element _ = session.cluster().query(Element.of("history", "user", user));
+    }
+  }
+
+  private static Answer answer(Element answer) {
+    return new Answer(
+        answer.attribute("node", ""),
+        answer.children().stream().filter(child -> !child.is("no-answer")).findFirst(),
+        answer.child("no-answer").flatMap(none -> none.attribute("reason")).orElse(""),
+        Values.strictNumber(answer.attribute("received-millis", "")).orElse(0L));
+  }
+}

@@ -1,0 +1,56 @@
+package io.systole.admin.timeline;
+
+import io.systole.admin.AdminException;
+import io.systole.admin.Session;
+import io.systole.admin.secrets.Redaction;
+import io.systole.admin.shell.Shell;
+import io.systole.cib.resources.PosixPattern;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * The nodes and the time of a timeline or a report.
+ *
+ * @param nodes empty for all
+ * @param hidden patterns for the names of further values to hide
+ * @param ssh whether ssh may reach a node that does not answer otherwise
+ */
+public record Selection(
+    TimeSpan span, List<String> nodes, List<String> hidden, long maxBytes, boolean ssh) {
+
+  /** Leaves room for the escapes of XML below the limit of a document. */
+  private static final long MAX_PER_NODE = 20_000_000;
+
+  public List<String> names(Session session) throws AdminException {
+    return nodes.isEmpty() ? session.members() : nodes;
+  }
+
+  /** The size that one node's part may have. */
+  public long share(Session session) throws AdminException {
+    return Math.min(MAX_PER_NODE, maxBytes / Math.max(1, names(session).size()));
+  }
+
+  /** The options with which another node prints its part. */
+  public String partOptions(Session session) throws AdminException {
+    return "--part -S --max-size "
+        + share(session) / 1e6
+        + " "
+        + span.arguments()
+        + hidden.stream().map(one -> " --hide=" + Shell.quoted(one)).collect(Collectors.joining());
+  }
+
+  public Redaction redaction() throws AdminException {
+    Predicate<String> any = _ -> false;
+    for (String text : hidden) {
+      PosixPattern pattern =
+          PosixPattern.compile(text)
+              .orElseThrow(() ->
+                  AdminException.usage(
+                      "--hide '" + text + "' can't be read",
+                      "Give an extended regular expression."));
+      any = any.or(name -> pattern.find(name).isPresent());
+    }
+    return new Redaction(any);
+  }
+}

@@ -1,0 +1,39 @@
+package io.systole.admin.timeline;
+
+import io.systole.node.journal.ClusterEvent;
+import io.systole.node.journal.JournalEntry;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** A node that is cut off records the others as lost, although their services go on. */
+final class Splits {
+
+  /** The two sides of a split notice it within this time of each other. */
+  private static final Duration NOTICE = Duration.ofMinutes(1);
+
+  private Splits() {}
+
+  /** The ids of the losses whose recording node was itself lost to the nodes with quorum. */
+  static Set<String> seenFromMinority(List<JournalEntry> entries) {
+    List<JournalEntry> withQuorum = losses(entries, true);
+    return losses(entries, false).stream()
+        .filter(seen -> withQuorum.stream().anyMatch(loss -> isOfRecorder(loss, seen)))
+        .map(JournalEntry::id)
+        .collect(Collectors.toSet());
+  }
+
+  private static List<JournalEntry> losses(List<JournalEntry> entries, boolean quorate) {
+    return entries.stream()
+        .filter(entry ->
+            entry.event() instanceof ClusterEvent.NodeLeft left && left.quorate() == quorate)
+        .toList();
+  }
+
+  private static boolean isOfRecorder(JournalEntry loss, JournalEntry seen) {
+    return loss.event() instanceof ClusterEvent.NodeLeft left
+        && left.node().equals(seen.node())
+        && Duration.between(loss.time(), seen.time()).abs().compareTo(NOTICE) < 0;
+  }
+}

@@ -1,0 +1,128 @@
+package io.systole.admin.timeline;
+
+import com.google.common.collect.ImmutableList;
+import io.systole.admin.AdminException;
+import io.systole.admin.Session;
+import io.systole.node.journal.ClusterEvent;
+import io.systole.node.journal.JournalCodec;
+import io.systole.node.journal.JournalEntry;
+import io.systole.xml.Element;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** The events of a cluster, the oldest first. */
+public record Timeline(ImmutableList<Event> events, ImmutableList<Gap> gaps) {
+
+  /** How much attention an event needs. */
+  public enum Level {
+    INFO,
+    WARN,
+    ERROR
+  }
+
+  /**
+   * One event, also if several nodes have recorded it.
+   *
+   * @param time by the clock of {@code node}
+   * @param cause the id of the event that explains it
+   * @param fromMinority whether it is a loss that only a node which was cut off has seen
+   * @param text one sentence for people
+   */
+  public record Event(
+      String id,
+      Instant time,
+      String node,
+      String role,
+      Level level,
+      String text,
+      Optional<String> cause,
+      boolean fromMinority,
+      ClusterEvent facts) {}
+
+  /** A node whose events are missing, wholly or in part. */
+  public record Gap(String node, String reason) {}
+
+  /** Reads the journals of the nodes. It is for users whom no access control list restricts. */
+  public static Timeline read(Session session, Selection selection) throws AdminException {
+    return NodeJournals.read(session, selection);
+  }
+
+  /** Merges entries, and finds their causes. */
+  public static Timeline of(List<JournalEntry> entries, ImmutableList<Gap> gaps) {
+    Map<String, JournalEntry> byId = new LinkedHashMap<>();
+    entries.forEach(entry -> byId.merge(entry.id(), entry, Timeline::merged));
+    List<JournalEntry> ordered =
+        byId.values().stream()
+            .sorted(Comparator.comparing(JournalEntry::time).thenComparingInt(Timeline::rank))
+            .toList();
+    Set<String> minority = Splits.seenFromMinority(ordered);
+    Map<String, String> causes =
+        Causes.of(ordered.stream().filter(one -> !minority.contains(one.id())).toList());
+    return new Timeline(
+        ordered.stream()
+            .map(entry ->
+                new Event(
+                    entry.id(),
+                    entry.time(),
+                    entry.node(),
+                    entry.role(),
+                    EventTexts.level(entry.event()),
+                    EventTexts.sentence(entry.event()),
+                    Optional.ofNullable(causes.get(entry.id())),
+                    minority.contains(entry.id()),
+                    entry.event()))
+            .collect(ImmutableList.toImmutableList()),
+        gaps);
+  }
+
+  /** The text for people: a line per event in the form of the logs, and indented details. */
+  public ImmutableList<String> lines() {
+    Map<String, Event> byId = new HashMap<>();
+    events.forEach(event -> byId.put(event.id(), event));
+    return events.stream()
+        .flatMap(event -> EventTexts.lines(event, event.cause().map(byId::get)).stream())
+        .collect(ImmutableList.toImmutableList());
+  }
+
+  /** The form in which another node reads these events. */
+  public Element journal() {
+    return Element.of("journal", "more", Boolean.toString(!gaps.isEmpty()))
+        .withChildren(
+            events.stream()
+                .map(one ->
+                    new JournalEntry(one.id(), one.time(), one.node(), one.role(), one.facts()))
+                .map(JournalCodec::write)
+                .toList());
+  }
+
+  /** Two records of one event: the one that knows more, or else the earlier one. */
+  private static JournalEntry merged(JournalEntry one, JournalEntry other) {
+    JournalEntry first = other.time().isBefore(one.time()) ? other : one;
+    JournalEntry best =
+        knowledge(one) == knowledge(other)
+            ? first
+            : knowledge(one) > knowledge(other) ? one : other;
+    return new JournalEntry(best.id(), first.time(), best.node(), best.role(), best.event());
+  }
+
+  private static int knowledge(JournalEntry entry) {
+    return switch (entry.event()) {
+      case ClusterEvent.ConfigurationChanged change -> change.origin().isEmpty() ? 0 : 1;
+      case ClusterEvent.ViewChanged view -> view.joined().size();
+      case ClusterEvent.NodeLeft left -> left.interrupted().size();
+      case ClusterEvent.FencingEnded fencing -> fencing.interrupted().size();
+      default -> 0;
+    };
+  }
+
+  /** Within one millisecond, the end of an operation comes before the plan that it causes. */
+  private static int rank(JournalEntry entry) {
+    return entry.event() instanceof ClusterEvent.Decided ? 1 : 0;
+  }
+}

@@ -1,0 +1,214 @@
+package io.systole.daemons.inquiry;
+
+import com.google.common.collect.ImmutableSet;
+import io.systole.daemons.runtime.EventLoop;
+import io.systole.daemons.runtime.RoleContext;
+import io.systole.ipc.IpcError;
+import io.systole.ipc.IpcRequest;
+import io.systole.kernel.NodeName;
+import io.systole.xml.Element;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+
+/**
+ * Asks nodes a question in the controllers' group, and collects their answers. The controller's
+ * machine sees none of these messages. For the event loop alone.
+ *
+ * <p>The asking node sends {@code <inquiry>}. Each named node sends {@code <inquiry-accepted>} at
+ * once and {@code <inquiry-answer>} later, so nobody waits long for a version that cannot answer.
+ */
+public final class Inquiries {
+
+  private static final Duration ACCEPTANCE = Duration.ofSeconds(3);
+
+  /** Longer than the limits of {@link LocalAnswers}. */
+  private static final Duration ANSWER = Duration.ofSeconds(50);
+
+  private static final int MAX_OPEN = 8;
+
+  private static final String QUESTION = "inquiry";
+  private static final String ACCEPTED = "inquiry-accepted";
+  private static final String ANSWERED = "inquiry-answer";
+  private static final ImmutableSet<String> MESSAGES =
+      ImmutableSet.of(QUESTION, ACCEPTED, ANSWERED);
+
+  private final RoleContext context;
+  private final Consumer<Element> multicast;
+  private final Answerer answerer;
+  private final Map<String, Open> open = new HashMap<>();
+  private Set<NodeName> members = Set.of();
+  private long asked;
+
+  /** Answers a question for this node. */
+  @FunctionalInterface
+  public interface Answerer {
+
+    /** Passes the answer or a {@link #failure} to {@code receiver} once, on the loop. */
+    void answer(Element question, Consumer<Element> receiver);
+  }
+
+  public Inquiries(RoleContext context, Consumer<Element> multicast, Answerer answerer) {
+    this.context = context;
+    this.multicast = multicast;
+    this.answerer = answerer;
+  }
+
+  /** The answer of a node that has none. */
+  static Element failure(String reason) {
+    return Element.of("no-answer", "reason", reason);
+  }
+
+  /** Handles {@code <ask-nodes>}. */
+  public void requested(IpcRequest request) {
+    Optional<Element> question =
+        request.body().children().stream().filter(child -> !child.is("node")).findFirst();
+    List<String> names =
+        request.body().children("node").stream().map(one -> one.attribute("name", "")).toList();
+    if (question.isEmpty() || names.isEmpty()) {
+      request.fail(IpcError.badRequest("<ask-nodes> needs a question and a <node>"));
+    } else if (open.size() >= MAX_OPEN) {
+      request.fail(
+          new IpcError("busy", MAX_OPEN + " questions wait for answers already", "try again"));
+    } else {
+      Open inquiry =
+          new Open(context.node() + "-" + context.incarnation() + "-" + ++asked, request);
+      open.put(inquiry.id, inquiry);
+      inquiry.begin(question.get(), names);
+    }
+  }
+
+  /** Handles a message of the group. Returns false if it is about no inquiry. */
+  public boolean delivered(NodeName sender, Element message) {
+    if (!MESSAGES.contains(message.name())) {
+      return false;
+    }
+    Open inquiry = open.get(message.id());
+    if (message.is(QUESTION)) {
+      answerIfAsked(message);
+    } else if (inquiry != null && message.is(ACCEPTED)) {
+      inquiry.accepted.add(sender);
+    } else if (inquiry != null && !message.children().isEmpty()) {
+      inquiry.answered(sender, message.children().getFirst());
+    }
+    return true;
+  }
+
+  public void membersChanged(Set<NodeName> now) {
+    members = now;
+    for (Open inquiry : List.copyOf(open.values())) {
+      inquiry.giveUp(withSelf(now), "it has left the cluster");
+    }
+  }
+
+  private void answerIfAsked(Element message) {
+    boolean named =
+        message.children("node").stream()
+            .anyMatch(one -> one.attribute("name", "").equals(context.node().value()));
+    if (named) {
+      multicast.accept(Element.of(ACCEPTED, "id", message.id()));
+      answerer.answer(
+          message.children().getFirst(),
+          answer -> multicast.accept(Element.of(ANSWERED, "id", message.id()).plus(answer)));
+    }
+  }
+
+  private Set<NodeName> withSelf(Set<NodeName> nodes) {
+    Set<NodeName> all = new TreeSet<>(nodes);
+    all.add(context.node());
+    return all;
+  }
+
+  /** A request that waits for answers. */
+  private final class Open {
+
+    final String id;
+    final Set<NodeName> accepted = new TreeSet<>();
+    private final IpcRequest request;
+
+    /** The awaited nodes, each with the name that the client has for it. */
+    private final Map<NodeName, String> awaited = new TreeMap<>();
+
+    private final Map<String, Element> answers = new TreeMap<>();
+    private final List<EventLoop.Timer> timers = new ArrayList<>();
+
+    Open(String id, IpcRequest request) {
+      this.id = id;
+      this.request = request;
+    }
+
+    void begin(Element question, List<String> names) {
+      for (String name : names) {
+        withSelf(members).stream()
+            .filter(member -> NodeName.same(member.value(), name))
+            .findFirst()
+            .ifPresentOrElse(
+                member -> awaited.put(member, name),
+                () -> note(name, failure("it is no member of the cluster now")));
+      }
+      Element message = Element.of(QUESTION, "id", id).plus(question);
+      for (NodeName node : awaited.keySet()) {
+        if (!node.equals(context.node())) {
+          message = message.plus(Element.of("node", "name", node.value()));
+        }
+      }
+      if (message.child("node").isPresent()) {
+        multicast.accept(message);
+      }
+      after(
+          ACCEPTANCE,
+          () -> giveUp(withSelf(accepted), "it does not react; it may run an older version"));
+      after(
+          ANSWER,
+          () -> giveUp(Set.of(), "it has not answered within " + ANSWER.toSeconds() + " s"));
+      if (awaited.containsKey(context.node())) {
+        answerer.answer(question, answer -> answered(context.node(), answer));
+      }
+      replyIfComplete();
+    }
+
+    void answered(NodeName node, Element answer) {
+      String name = awaited.remove(node);
+      if (name != null) {
+        note(name, answer);
+        replyIfComplete();
+      }
+    }
+
+    void giveUp(Set<NodeName> except, String reason) {
+      for (NodeName node : List.copyOf(awaited.keySet())) {
+        if (!except.contains(node)) {
+          answered(node, failure(reason));
+        }
+      }
+    }
+
+    private void after(Duration delay, Runnable handler) {
+      timers.add(context.loop().after(delay, QUESTION, handler));
+    }
+
+    private void note(String node, Element answer) {
+      answers.put(
+          node,
+          Element.builder("answer")
+              .attribute("node", node)
+              .attribute("received-millis", context.platform().nowMillis())
+              .child(answer)
+              .build());
+    }
+
+    private void replyIfComplete() {
+      if (awaited.isEmpty() && open.remove(id) != null) {
+        timers.forEach(EventLoop.Timer::cancel);
+        request.reply(Element.of("answers").withChildren(answers.values()));
+      }
+    }
+  }
+}

@@ -1,0 +1,139 @@
+package io.systole.daemons.revert;
+
+import io.systole.cib.Cib;
+import io.systole.cib.CibException;
+import io.systole.cib.configuration.PendingRevert;
+import io.systole.daemons.runtime.EventLoop;
+import io.systole.daemons.runtime.RoleContext;
+import io.systole.ipc.ClientListener;
+import io.systole.ipc.Conversation;
+import io.systole.ipc.IpcException;
+import io.systole.node.journal.ClusterEvent;
+import io.systole.node.journal.EventJournal;
+import io.systole.xml.Element;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Waits for the deadline of a {@link PendingRevert}, and starts attempts until the CIB has none. It
+ * has a timer only while the CIB has one. For the controller's event loop alone.
+ */
+public final class RevertWatch implements AutoCloseable {
+
+  /** The other nodes leave this much time to the DC. It is also the pause between attempts. */
+  private static final Duration RETRY = Duration.ofSeconds(5);
+
+  /**
+   * A node without the earlier configuration leaves this much time to the others. A controller that
+   * begins after the deadline leaves it to the services.
+   */
+  private static final Duration GRACE = Duration.ofMinutes(1);
+
+  private static final Duration ANSWER = Duration.ofSeconds(30);
+
+  private final RoleContext context;
+  private final EventJournal journal;
+  private final BooleanSupplier isDc;
+  private Optional<PendingRevert> pending = Optional.empty();
+  private Optional<EventLoop.Timer> timer = Optional.empty();
+  private boolean hasSeenCib;
+  private long dueMillis;
+  private boolean attempting;
+  private String lastFailure = "";
+
+  public RevertWatch(RoleContext context, EventJournal journal, BooleanSupplier isDc) {
+    this.context = context;
+    this.journal = journal;
+    this.isDc = isDc;
+  }
+
+  public void cibChanged(Cib cib) {
+    Optional<PendingRevert> now = PendingRevert.of(cib.root());
+    boolean first = !hasSeenCib;
+    hasSeenCib = true;
+    if (now.equals(pending)) {
+      return;
+    }
+    close();
+    pending = now;
+    if (now.isPresent()) {
+      long present = context.platform().nowMillis();
+      long deadline = TimeUnit.SECONDS.toMillis(now.get().deadline());
+      dueMillis =
+          first && deadline < present ? present + GRACE.toMillis() : Math.max(deadline, present);
+      tick();
+    }
+  }
+
+  @Override
+  public void close() {
+    timer.ifPresent(EventLoop.Timer::cancel);
+    timer = Optional.empty();
+    pending = Optional.empty();
+  }
+
+  /** Reads the clock at least once per {@link #RETRY}, since the time of day may jump. */
+  private void tick() {
+    long late = context.platform().nowMillis() - dueMillis;
+    long pause = late < 0 ? Math.min(-late, RETRY.toMillis()) : RETRY.toMillis();
+    timer = Optional.of(context.loop().after(Duration.ofMillis(pause), "revert", this::tick));
+    if (!attempting && late >= (isDc.getAsBoolean() ? 0 : RETRY.toMillis())) {
+      attempting = true;
+      PendingRevert order = pending.orElseThrow();
+      context.platform().aside("revert", () -> attempt(order, late >= GRACE.toMillis()));
+    }
+  }
+
+  /** Each attempt has its own connection, because the CIB manager holds a change until its end. */
+  private void attempt(PendingRevert order, boolean lastResort) {
+    String failure = "";
+    try (Conversation cib = context.platform().connect("cib", ClientListener.NONE)) {
+      new RevertAttempt(request -> ask(cib, request))
+          .run(order, lastResort)
+          .ifPresent(this::report);
+    } catch (IOException | IpcException | CibException | RuntimeException | StackOverflowError e) {
+      failure = String.valueOf(e.getMessage());
+    }
+    String result = failure;
+    context.loop().post("end of revert", () -> ended(result));
+  }
+
+  private void report(ClusterEvent.RevertDecided decision) {
+    journal.record(decision);
+    context
+        .log()
+        .info(
+            "the deadline of a change has passed: "
+                + decision.outcome()
+                + ", services down: "
+                + decision.down());
+  }
+
+  private void ended(String failure) {
+    attempting = false;
+    if (pending.isPresent() && !failure.isEmpty() && !failure.equals(lastFailure)) {
+      context.log().warning("the deadline of a change is handled later: " + failure);
+    }
+    lastFailure = failure;
+  }
+
+  private static Element ask(Conversation cib, Element request) throws IOException {
+    try {
+      return cib.requestAsync(request).get(ANSWER.toMillis(), TimeUnit.MILLISECONDS);
+    } catch (ExecutionException e) {
+      throw new IOException(
+          e.getCause() instanceof IpcException refusal ? refusal.error().reason() : e.getMessage(),
+          e);
+    } catch (TimeoutException e) {
+      throw new IOException("the CIB manager does not answer", e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IOException("interrupted", e);
+    }
+  }
+}

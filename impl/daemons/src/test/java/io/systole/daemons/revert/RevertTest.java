@@ -1,0 +1,191 @@
+package io.systole.daemons.revert;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import com.google.common.collect.ImmutableList;
+import io.systole.cib.Cib;
+import io.systole.cib.CibChange;
+import io.systole.cib.CibEdit;
+import io.systole.cib.CibEditCodec;
+import io.systole.cib.CibException;
+import io.systole.cib.EditResult;
+import io.systole.cib.configuration.PendingRevert;
+import io.systole.daemons.runtime.ManualNode;
+import io.systole.daemons.runtime.PlayedRole;
+import io.systole.node.journal.ClusterEvent.RevertDecided;
+import io.systole.node.journal.ClusterEvent.RevertOutcome;
+import io.systole.node.journal.EventJournal;
+import io.systole.xml.Element;
+import io.systole.xml.Xml;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class RevertTest {
+
+  /** The resource {@code db} runs nowhere. */
+  private static final PendingRevert ORDER = new PendingRevert(1, ImmutableList.of("db"));
+
+  private final List<Cib> history = new ArrayList<>();
+
+  @BeforeEach
+  void begin() throws Exception {
+    Element db = Xml.parse("<primitive id='db' class='ocf' provider='test' type='spy'/>");
+    history.add(Cib.empty());
+    change(List.of(new CibEdit.Create("resources", db)));
+  }
+
+  @Test
+  void aChangeIsUndoneAndTheValuesOfAgentsStay() throws Exception {
+    apply(ORDER, "bad");
+    Element set =
+        Element.of("cluster_property_set", "id", "mysql")
+            .plus(Element.of("nvpair", "id", "info", "name", "db_REPL_INFO", "value", "n1"));
+    change(List.of(new CibEdit.Create("crm_config", set)));
+    assertEquals(Optional.of(RevertOutcome.REVERTED), attempt(ORDER, false));
+    assertEquals(List.of("mysql", "info", "db"), ids());
+  }
+
+  @Test
+  void aHealthyChangeStays() throws Exception {
+    PendingRevert order = new PendingRevert(1, ImmutableList.of());
+    apply(order, "good");
+    assertEquals(Optional.of(RevertOutcome.KEPT), attempt(order, false));
+    assertEquals(List.of("db", "good"), ids());
+    assertEquals(Optional.empty(), attempt(order, true));
+  }
+
+  @Test
+  void aLaterChangeIsNotUndone() throws Exception {
+    apply(ORDER, "bad");
+    change(List.of(location("later")));
+    assertEquals(Optional.of(RevertOutcome.SUPERSEDED), attempt(ORDER, false));
+    assertEquals(List.of("db", "bad", "later"), ids());
+  }
+
+  @Test
+  void anOrderThatIsStoredAgainUndoesNoEarlierChange() throws Exception {
+    apply(ORDER, "earlier");
+    change(List.of(PendingRevert.removal()));
+    change(ORDER.edits());
+    assertEquals(Optional.of(RevertOutcome.REVERTED), attempt(ORDER, false));
+    assertEquals(List.of("db", "earlier"), ids());
+  }
+
+  @Test
+  void aNodeWithAGapInItsHistoryLeavesItToOthersAndUndoesNothing() throws Exception {
+    apply(ORDER, "earlier");
+    change(List.of(PendingRevert.removal()));
+    change(ORDER.edits());
+    history.remove(history.size() - 2);
+    assertEquals(Optional.empty(), attempt(ORDER, false));
+    assertEquals(Optional.of(RevertOutcome.NO_HISTORY), attempt(ORDER, true));
+    assertEquals(List.of("db", "earlier"), ids());
+  }
+
+  @Test
+  void aChangeThatOvertakesTheAttemptWins() throws Exception {
+    apply(ORDER, "bad");
+    RevertAttempt overtaken =
+        new RevertAttempt(request -> {
+          if (request.is("change")) {
+            change(List.of(location("first")));
+          }
+          return answer(request);
+        });
+    assertThrows(IOException.class, () -> overtaken.run(ORDER, false));
+    assertEquals(Optional.of(ORDER), PendingRevert.of(history.getLast().root()));
+  }
+
+  @Test
+  void aMemberActsAfterTheDcAndRepeatsUntilTheOrderIsGone(@TempDir Path folder) throws Exception {
+    ManualNode node = new ManualNode(folder, ManualNode.engine(2));
+    PlayedRole cib = node.played("cib");
+    cib.refuses("query", "no-quorum");
+    try (RevertWatch watch = new RevertWatch(node, EventJournal.NONE, () -> false)) {
+      watch.cibChanged(history.getLast());
+      apply(new PendingRevert(node.nowMillis() / 1000 + 60, ImmutableList.of("db")), "bad");
+      watch.cibChanged(history.getLast());
+      node.driver().pass(Duration.ofSeconds(63));
+      assertEquals(0, cib.asked("query"));
+      node.driver().pass(Duration.ofSeconds(2));
+      node.driver().until(() -> !node.logged("handled later").isEmpty());
+      node.driver().pass(Duration.ofSeconds(5));
+      node.driver().until(() -> cib.asked("query") == 2);
+      watch.cibChanged(history.getFirst());
+      node.driver().pass(Duration.ofMinutes(5));
+      assertEquals(2, cib.asked("query"));
+    }
+  }
+
+  private Optional<RevertOutcome> attempt(PendingRevert order, boolean lastResort)
+      throws Exception {
+    return new RevertAttempt(this::answer).run(order, lastResort).map(RevertDecided::outcome);
+  }
+
+  private Element answer(Element request) throws IOException {
+    if (request.is("query")) {
+      return history.getLast().root();
+    }
+    if (request.has("number")) {
+      return Element.of("entry")
+          .plus(history.get(Integer.parseInt(request.attribute("number", ""))).root());
+    }
+    if (request.is("history")) {
+      return Element.of("cib-history")
+          .withChildren(
+              IntStream.range(0, history.size())
+                  .mapToObj(at ->
+                      Element.of(
+                          "entry", "number", "" + at, "version", "" + history.get(at).version()))
+                  .toList()
+                  .reversed());
+    }
+    try {
+      commit(CibEditCodec.readChange(request));
+      return Element.of("changed");
+    } catch (CibException e) {
+      throw new AssertionError(e);
+    }
+  }
+
+  private void apply(PendingRevert order, String constraint) throws IOException {
+    change(
+        ImmutableList.<CibEdit>builder().add(location(constraint)).addAll(order.edits()).build());
+  }
+
+  private void change(List<CibEdit> edits) throws IOException {
+    commit(CibChange.of(ImmutableList.copyOf(edits)));
+  }
+
+  private void commit(CibChange change) throws IOException {
+    switch (change.applyTo(history.getLast())) {
+      case EditResult.Applied applied -> history.add(applied.cib());
+      case EditResult.Refused refused -> throw new IOException(refused.reason());
+    }
+  }
+
+  private static CibEdit location(String id) {
+    return new CibEdit.Create(
+        "constraints",
+        Element.of("rsc_location", "id", id, "rsc", "db", "node", "n1", "score", "1"));
+  }
+
+  private List<String> ids() {
+    return history
+        .getLast()
+        .configuration()
+        .descendants()
+        .map(Element::id)
+        .filter(id -> !id.isEmpty())
+        .toList();
+  }
+}

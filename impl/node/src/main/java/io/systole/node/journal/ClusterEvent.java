@@ -1,0 +1,170 @@
+package io.systole.node.journal;
+
+import com.google.common.collect.ImmutableList;
+import io.systole.cib.configuration.ConfigurationDiff;
+import java.time.Instant;
+
+/**
+ * An event that a daemon records. A service is a resource that is part of no other one. A text that
+ * is not known is empty.
+ */
+public sealed interface ClusterEvent {
+
+  /** The id of a primitive, from that of one of its instances such as {@code db:1}. */
+  static String primitive(String instance) {
+    int colon = instance.lastIndexOf(':');
+    return colon < 0 ? instance : instance.substring(0, colon);
+  }
+
+  /**
+   * The configuration has a new version.
+   *
+   * @param origin the node that received the request; empty if a replica copied the whole CIB
+   * @param automatic whether it has only values that the cluster and its agents write
+   * @param omitted the number of objects and settings that the difference leaves out
+   */
+  record ConfigurationChanged(
+      String version,
+      String user,
+      String origin,
+      boolean automatic,
+      ConfigurationDiff difference,
+      int omitted)
+      implements ClusterEvent {}
+
+  /**
+   * The membership has changed.
+   *
+   * @param nodes the reachable nodes
+   * @param members those of them whose controller takes part
+   * @param joined those of them that were not reachable before
+   */
+  record ViewChanged(
+      String view,
+      ImmutableList<String> nodes,
+      ImmutableList<String> members,
+      ImmutableList<String> joined,
+      boolean quorate)
+      implements ClusterEvent {}
+
+  /** A node has begun its orderly shutdown. */
+  record NodeStopping(String node) implements ClusterEvent {}
+
+  /**
+   * A node is no longer reachable.
+   *
+   * @param expected whether it was shut down or fenced before
+   * @param quorate whether the remaining nodes have quorum
+   * @param detectionMillis the longest time that the engine needs to notice a loss
+   */
+  record NodeLeft(
+      String view,
+      String node,
+      boolean expected,
+      boolean quorate,
+      long detectionMillis,
+      ImmutableList<Interruption> interrupted)
+      implements ClusterEvent {}
+
+  /**
+   * The scheduler plans to change a resource or to fence a node.
+   *
+   * @param subject the resource or the node
+   * @param service empty for a node
+   * @param text the action and its reason, as {@code systole plan} prints them
+   */
+  record Decided(String subject, String service, String text) implements ClusterEvent {}
+
+  /**
+   * An operation has ended, or a recurring one has another result.
+   *
+   * @param interrupted has the resource if this result takes it from its service
+   */
+  record OperationEnded(
+      String resource,
+      String service,
+      String node,
+      String operation,
+      long intervalMillis,
+      Result result,
+      ImmutableList<Interruption> interrupted)
+      implements ClusterEvent {
+
+    public boolean isProbe() {
+      return operation.equals("monitor") && intervalMillis == 0;
+    }
+  }
+
+  /** The failure of a resource was cleaned up, or has expired. */
+  record FailureCleared(String resource, String service, String node) implements ClusterEvent {}
+
+  /** The coordinator has asked for a fencing. */
+  record FencingRequested(String target, String action) implements ClusterEvent {}
+
+  /**
+   * A fencing has ended.
+   *
+   * @param client the program and the node that asked, as {@code PROGRAM@NODE}
+   * @param started in whole seconds
+   */
+  record FencingEnded(
+      String fencing,
+      String target,
+      String action,
+      boolean succeeded,
+      String executor,
+      String client,
+      Instant started,
+      String reason,
+      ImmutableList<Interruption> interrupted)
+      implements ClusterEvent {}
+
+  /**
+   * A health check of the recording node has another result.
+   *
+   * @param color green, yellow or red
+   */
+  record HealthChanged(String check, String color, String reason) implements ClusterEvent {}
+
+  /**
+   * The deadline of {@code systole apply --revert-unless-healthy} was handled.
+   *
+   * @param down the services that did not work
+   */
+  record RevertDecided(RevertOutcome outcome, ImmutableList<String> down) implements ClusterEvent {}
+
+  /** A daemon has logged a warning or an error. */
+  record ProblemLogged(boolean severe, String message) implements ClusterEvent {}
+
+  /** Earlier events are missing, because the disk failed or was too slow. */
+  record EventsDropped(long count) implements ClusterEvent {}
+
+  /**
+   * A primitive that its service needs, and that does not work any more.
+   *
+   * @param promoted whether the service needs a promoted instance
+   */
+  record Interruption(String service, String resource, boolean promoted) {}
+
+  /**
+   * The result of an operation.
+   *
+   * @param code the agent's exit code
+   * @param status the CIB's {@code op-status}
+   * @param output the last lines that the agent of a failed operation printed
+   */
+  record Result(
+      boolean failed, int code, int status, long tookMillis, String reason, String output) {}
+
+  /** The fate of a change at its deadline. */
+  enum RevertOutcome {
+    /** All services worked, so the change stays. */
+    KEPT,
+    /** The change was undone. */
+    REVERTED,
+    /** The change stays, because somebody has changed the configuration since. */
+    SUPERSEDED,
+    /** The change stays, because no node has the configuration before it. */
+    NO_HISTORY
+  }
+}

@@ -1,0 +1,163 @@
+package io.systole.node.journal;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+
+/**
+ * Appends events to a node's files. One thread turns them into lines, and another one writes these.
+ * So a disk that hangs holds back a bounded amount of text, and none of the CIBs from which events
+ * are computed. Events that find no room are counted, and the count is recorded later.
+ */
+public final class FileJournal implements EventJournal {
+
+  /** The most events that wait to be turned into lines. */
+  private static final int MAX_WAITING = 10_000;
+
+  /** The most text that waits for the disk. */
+  static final int MAX_WAITING_CHARS = 2 << 20;
+
+  /** How long {@link #close} waits for the last lines. */
+  private static final Duration FLUSH = Duration.ofMillis(250);
+
+  private static final int IDLE_SECONDS = 10;
+
+  private final Appender disk;
+  private final JournalEntry.Recorder recorder;
+  private final InstantSource clock;
+  private final Logger log;
+  private final AtomicLong dropped = new AtomicLong();
+  private final AtomicLong sequence = new AtomicLong();
+  private final ThreadPoolExecutor encoder = thread("journal");
+  private final ThreadPoolExecutor writer = thread("journal-disk");
+
+  /** Guarded by itself. */
+  private final StringBuilder waiting = new StringBuilder();
+
+  private volatile boolean closed;
+
+  // For the writer's thread alone.
+  private boolean mayBeTorn = true;
+  private boolean failing;
+
+  /** Stores whole lines. */
+  @FunctionalInterface
+  interface Appender {
+    void append(String lines) throws IOException;
+  }
+
+  FileJournal(Appender disk, JournalEntry.Recorder recorder, InstantSource clock, Logger log) {
+    this.disk = disk;
+    this.recorder = recorder;
+    this.clock = clock;
+    this.log = log;
+  }
+
+  /** Touches no file and starts no thread before the first event. */
+  public static EventJournal open(Path state, JournalEntry.Recorder recorder, Logger log) {
+    JournalFiles files = new JournalFiles(state);
+    return new FileJournal(
+        lines -> files.append(recorder.name(), lines), recorder, InstantSource.system(), log);
+  }
+
+  @Override
+  public void recordAll(Supplier<List<? extends ClusterEvent>> events) {
+    Instant time = Instant.ofEpochMilli(clock.millis());
+    encoder.execute(() -> encode(time, events));
+  }
+
+  @Override
+  public void close() {
+    CountDownLatch written = new CountDownLatch(1);
+    try {
+      if (encoder.getTaskCount() > 0) {
+        encoder.execute(() -> writer.execute(written::countDown));
+        boolean _ = written.await(FLUSH.toMillis(), TimeUnit.MILLISECONDS);
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    closed = true;
+    encoder.shutdown();
+    writer.shutdown();
+  }
+
+  private void encode(Instant time, Supplier<List<? extends ClusterEvent>> events) {
+    try {
+      if (!closed) {
+        events.get().forEach(event -> enqueue(line(time, event)));
+      }
+    } catch (RuntimeException | StackOverflowError e) {
+      // Not a warning, which would be another event.
+      log.log(Level.INFO, "an event is missing in the journal: " + e, e);
+      dropped.incrementAndGet();
+    }
+  }
+
+  private String line(Instant time, ClusterEvent event) {
+    return JournalFiles.line(JournalEntry.of(time, recorder, sequence.incrementAndGet(), event));
+  }
+
+  private void enqueue(String line) {
+    synchronized (waiting) {
+      if (waiting.length() + line.length() > MAX_WAITING_CHARS) {
+        dropped.incrementAndGet();
+        return;
+      }
+      if (waiting.isEmpty()) {
+        writer.execute(this::write);
+      }
+      waiting.append(line);
+    }
+  }
+
+  private void write() {
+    String lines;
+    synchronized (waiting) {
+      lines = waiting.toString();
+      waiting.setLength(0);
+      waiting.trimToSize();
+    }
+    if (closed) {
+      return;
+    }
+    long missing = dropped.getAndSet(0);
+    String gap = missing == 0 ? "" : line(clock.instant(), new ClusterEvent.EventsDropped(missing));
+    try {
+      // The line break ends a line that a crash or a full disk has torn.
+      disk.append((mayBeTorn ? "\n" : "") + gap + lines);
+      mayBeTorn = false;
+      failing = false;
+    } catch (IOException e) {
+      dropped.addAndGet(missing + lines.lines().count());
+      mayBeTorn = true;
+      if (!failing) {
+        failing = true;
+        log.warning("the journal of events can't be written: " + e + "; check the disk");
+      }
+    }
+  }
+
+  /** The thread ends while there is nothing to do. */
+  private ThreadPoolExecutor thread(String name) {
+    return new ThreadPoolExecutor(
+        0,
+        1,
+        IDLE_SECONDS,
+        TimeUnit.SECONDS,
+        new LinkedBlockingQueue<>(MAX_WAITING),
+        Thread.ofPlatform().daemon().name(name).factory(),
+        (_, _) -> dropped.incrementAndGet());
+  }
+}

@@ -1,0 +1,146 @@
+package io.systole.tools.report;
+
+import com.google.common.base.Strings;
+import com.google.common.collect.ImmutableList;
+import com.google.common.primitives.Ints;
+import io.systole.admin.AdminException;
+import io.systole.admin.incidents.Incident;
+import io.systole.admin.incidents.Incidents;
+import io.systole.admin.pictures.TimeChart;
+import io.systole.admin.timeline.EventTexts;
+import io.systole.admin.timeline.Timeline;
+import io.systole.tools.Command;
+import io.systole.tools.Context;
+import io.systole.tools.PictureFile;
+import io.systole.tools.ReadingCommand;
+import io.systole.tools.Terminal;
+import java.time.Duration;
+import java.util.List;
+import org.apache.commons.cli.CommandLine;
+
+/** {@code systole incidents}. */
+public final class IncidentsCommand implements ReadingCommand<Incidents> {
+
+  private static final String FROM = "168h";
+
+  /** The most phases and outages that the list shows of one incident. */
+  private static final int MAX_ROWS = 12;
+
+  @Override
+  public Command.Usage usage() {
+    return new Command.Usage(
+        "incidents",
+        "[N]",
+        "List failures, their recovery and how long services were down",
+        "Shows for each incident what failed, each phase of the recovery, how long"
+            + " each service was down, and what still needs a person. The newest one"
+            + " has the number 1. With N it shows that one with all its events.",
+        ImmutableList.of(
+            new Command.Example("systole incidents", "lists those of the last seven days"),
+            new Command.Example(
+                "systole incidents 1 --picture outage.svg", "draws the newest one")),
+        ReportOptions.ofJournals(FROM)
+            .addOption(PictureFile.option("Draw incident N (default: 1) there, as SVG.")));
+  }
+
+  @Override
+  public Class<Incidents> result() {
+    return Incidents.class;
+  }
+
+  @Override
+  public Incidents ask(Context context, CommandLine line) throws AdminException {
+    boolean one = !line.getArgList().isEmpty();
+    String word = one ? context.oneArgument(line, "N") : "1";
+    Integer number = Ints.tryParse(word);
+    if (number == null) {
+      throw AdminException.usage(
+          "'" + word + "' is no number of an incident", "List them with 'systole incidents'.");
+    }
+    Incidents all = Incidents.read(context, ReportOptions.read(context, line, FROM));
+    if (PictureFile.isAsked(line)) {
+      PictureFile.write(line, all.only(number).incidents().getFirst().chart().svg());
+    }
+    return one ? all.only(number) : all;
+  }
+
+  @Override
+  public void print(Context context, CommandLine line, Incidents result) {
+    Terminal terminal = context.terminal();
+    boolean whole = !line.getArgList().isEmpty();
+    TimelineCommand.warn(context, result.gaps());
+    if (result.incidents().isEmpty()) {
+      terminal.line("No incident is recorded in this span of time.");
+    }
+    for (Incident incident : result.incidents()) {
+      if (incident.number() > 1 && !whole) {
+        terminal.line("");
+      }
+      print(terminal, incident, whole ? Integer.MAX_VALUE : MAX_ROWS);
+      if (whole) {
+        List<String> events = new Timeline(incident.events(), ImmutableList.of()).lines();
+        section(terminal, "Events", events, events.size());
+      }
+    }
+  }
+
+  private static void print(Terminal terminal, Incident incident, int rows) {
+    terminal.line(
+        "Incident "
+            + incident.number()
+            + " at "
+            + EventTexts.TIME.format(incident.noticed())
+            + ": "
+            + incident.summary());
+    List<String> outages = incident.outages().stream().map(IncidentsCommand::text).toList();
+    section(
+        terminal, "Services", outages.isEmpty() ? List.of("none was interrupted") : outages, rows);
+    section(
+        terminal,
+        "Phases",
+        incident.phases().stream().map(one -> text(incident, one)).toList(),
+        rows);
+    section(
+        terminal,
+        "Needs a person",
+        incident.tasks().stream().map(task -> task.problem() + "; " + task.remedy()).toList(),
+        rows);
+  }
+
+  private static void section(Terminal terminal, String title, List<String> lines, int most) {
+    if (!lines.isEmpty()) {
+      terminal.line("  " + title + ":");
+      lines.stream().limit(most).forEach(text -> terminal.line("    " + text));
+    }
+    if (lines.size() > most) {
+      terminal.line(
+          "    and " + (lines.size() - most) + " more; give the incident's number for all");
+    }
+  }
+
+  private static String text(Incident.Outage outage) {
+    String since = EventTexts.TIME.format(outage.since());
+    return outage.service()
+        + switch (outage.state()) {
+          case RESTORED -> " was down for " + TimeChart.duration(outage.millis().orElseThrow());
+          case STILL_DOWN -> " is down since " + since;
+          case ENDED -> " was down from " + since + " until a time that is not recorded";
+        }
+        + (outage.undetectedMillis() == 0
+            ? ""
+            : ", plus at most "
+                + TimeChart.duration(outage.undetectedMillis())
+                + " until it was noticed");
+  }
+
+  private static String text(Incident incident, Incident.Phase phase) {
+    long offset = Duration.between(incident.noticed(), phase.begin()).toMillis();
+    return Strings.padStart(
+            (offset < 0 ? "-" : "+") + TimeChart.duration(Math.abs(offset)), 12, ' ')
+        + "  "
+        + phase.label()
+        + ": "
+        + TimeChart.duration(phase.millis())
+        + phase.failure().map(reason -> ", failed (" + reason + ")").orElse("");
+  }
+}
