@@ -3,6 +3,7 @@ package io.systole.tools;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableSet;
 import io.systole.admin.json.XmlTree;
 import io.systole.conformance.RecordSchema;
 import io.systole.kernel.trace.Canonical;
@@ -23,6 +24,52 @@ import org.junit.jupiter.api.Test;
 final class JsonSchemasTest {
 
   static final Path FOLDER = Path.of("../../schemas/json");
+
+  /** Commands that act or write files, and have no {@code --dry-run} that would show it. */
+  private static final ImmutableSet<String> ACTING =
+      ImmutableSet.of(
+          "alert test",
+          "backup",
+          "cluster setup",
+          "cluster start",
+          "cluster stop",
+          "cluster update",
+          "commit",
+          "console",
+          "elect",
+          "fence-test",
+          "lock",
+          "node start",
+          "node stop",
+          "ready",
+          "remote account",
+          "report",
+          "takeover",
+          "trace conform",
+          "trace record");
+
+  /** Commands that only read and have no JSON, with the reason. */
+  private static final ImmutableMap<String, String> EXCEPTIONS =
+      ImmutableMap.of(
+          "trace diagram", "it displays a trace, which is JSON already",
+          "trace replay", "it displays a trace, which is JSON already",
+          "upgrade", "its output is the upgraded XML file",
+          "watch", "it prints the keys and values of applications as they change");
+
+  @Test
+  void eachCommandThatOnlyReadsHasJson() {
+    List<String> without =
+        CommandTable.all().commands().values().stream()
+            .filter(command -> !(command instanceof ReadingCommand))
+            .filter(command -> !Systole.optionsOf(command).hasLongOption("dry-run"))
+            .map(command -> command.usage().words())
+            .filter(words -> !ACTING.contains(words))
+            .toList();
+    assertEquals(
+        EXCEPTIONS.keySet().asList(),
+        without,
+        "make it a ReadingCommand, give it --dry-run, or list it in this test");
+  }
 
   @Test
   void schemasAreThoseOfTheRecords() throws IOException {

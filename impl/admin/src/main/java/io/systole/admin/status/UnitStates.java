@@ -16,6 +16,8 @@ public record UnitStates(ImmutableList<Unit> units) {
   public static final ImmutableList<String> NAMES =
       ImmutableList.of("corosync.service", "systole.service");
 
+  private static final int NO_SUCH_PROGRAM = 127;
+
   /**
    * One unit, in the terms of systemd.
    *
@@ -34,7 +36,10 @@ public record UnitStates(ImmutableList<Unit> units) {
                     + String.join(" ", NAMES),
                 ByteSource.empty());
     if (answer.status() != 0) {
-      throw unavailable(answer.err().strip());
+      String reason = answer.err().strip();
+      throw answer.status() == NO_SUCH_PROGRAM
+          ? unavailable(reason)
+          : new AdminException(AdminException.Kind.ERROR, "systemctl has failed: " + reason, "");
     }
     return parse(answer.out());
   }
