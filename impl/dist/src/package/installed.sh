@@ -12,4 +12,8 @@ if [ ! -e /usr/sbin/pacemakerd ] || [ -L /usr/sbin/pacemakerd ]; then
   /usr/lib/systole/libexec/shared-paths claim
 fi
 /usr/lib/systole/bin/systole-archive || echo "systole: for quick starts, run /usr/lib/systole/bin/systole-archive"
-[ ! -d /run/systemd/system ] || systemctl daemon-reload
+[ ! -d /run/systemd/system ] || {
+  systemctl daemon-reload
+  # Its jars were replaced. It holds no resources, so it can restart at any time.
+  systemctl try-restart --no-block systole-console.service
+}

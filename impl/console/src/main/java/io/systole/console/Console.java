@@ -1,18 +1,22 @@
 package io.systole.console;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.util.concurrent.Uninterruptibles;
 import io.systole.admin.AdminException;
 import io.systole.admin.Caller;
 import io.systole.admin.Session;
+import io.systole.admin.access.CibAccess;
+import io.systole.console.access.ControlSocket;
 import io.systole.console.access.Logins;
+import io.systole.console.access.Tokens;
+import io.systole.console.api.Api;
+import io.systole.console.api.MetricsRoute;
 import io.systole.console.http.HttpListener;
 import io.systole.console.http.Incoming;
 import io.systole.console.http.Limits;
 import io.systole.console.http.Refusal;
 import io.systole.console.http.Response;
 import io.systole.console.pages.Pages;
-import io.systole.console.web.Address;
-import io.systole.console.web.ChangeEvents;
 import io.systole.console.web.Cluster;
 import io.systole.console.web.Dispatcher;
 import io.systole.console.web.LoginRoutes;
@@ -20,63 +24,51 @@ import io.systole.console.web.Route;
 import io.systole.console.web.Site;
 import io.systole.console.web.StaticFiles;
 import io.systole.ipc.Access;
+import io.systole.ipc.IpcServer;
 import io.systole.node.access.RemoteAccounts;
 import io.systole.node.config.NodeConfiguration;
-import java.io.IOException;
-import java.net.InetSocketAddress;
+import io.systole.xml.Element;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /** A console that runs. */
 public final class Console implements AutoCloseable {
 
+  /** After so long without a request, memory is returned to the system. */
+  private static final Duration QUIET = Duration.ofSeconds(10);
+
   private final HttpListener listener;
   private final Site site;
+  private final Optional<IpcServer> control;
+  private final MetricsRoute metrics = new MetricsRoute();
+  private final ImmutableList<Route> routes;
+  private final AtomicBoolean used = new AtomicBoolean(true);
+  private final CountDownLatch closed = new CountDownLatch(1);
 
-  private Console(HttpListener listener, Site site) {
+  private Console(HttpListener listener, Site site, Optional<IpcServer> control) {
     this.listener = listener;
     this.site = site;
+    this.control = control;
+    routes =
+        ImmutableList.<Route>builder()
+            .add(StaticFiles.route(), metrics.route())
+            .addAll(Api.routes())
+            .addAll(LoginRoutes.routes())
+            .addAll(Pages.routes())
+            .build();
+    Dispatcher dispatcher = new Dispatcher(site, routes, Console::failure);
+    listener.serve(incoming -> {
+      used.set(true);
+      return dispatcher.answer(incoming);
+    });
   }
 
   public static Console start(Settings settings) throws AdminException {
-    Optional<NodeConfiguration> node = Optional.empty();
-    try (Session own =
-        new Session(settings.configuration(), new Caller("console", _ -> "", false, _ -> {}))) {
-      if (settings.file().isEmpty()) {
-        node = Optional.of(own.configuration());
-      }
-    }
-    InetSocketAddress place =
-        new InetSocketAddress(settings.listen().getHost(), settings.listen().getPort());
-    if (place.isUnresolved() || !place.getAddress().isLoopbackAddress()) {
-      throw AdminException.usage("any other address than loopback needs TLS", "");
-    }
-    HttpListener listener;
-    try {
-      listener = new HttpListener(place, Optional.empty(), Limits.PATIENCE);
-    } catch (IOException e) {
-      throw new AdminException(
-          AdminException.Kind.UNAVAILABLE, "cannot listen: " + e.getMessage(), "");
-    }
-    Site site =
-        new Site(
-            new Address(
-                false,
-                ImmutableList.of(settings.listen().getHost(), "localhost"),
-                listener.port(),
-                true),
-            node.map(Cluster::of)
-                .orElseGet(
-                    () -> Cluster.ofFile(settings.file().orElseThrow(), settings.configuration())),
-            new Logins(
-                new Access(System.getProperty("user.name"), node.flatMap(NodeConfiguration::group)),
-                node.flatMap(NodeConfiguration::remote)
-                    .map(remote -> new RemoteAccounts(remote.accounts())),
-                Optional.empty(),
-                System::nanoTime),
-            new Semaphore(Limits.MAX_REHEARSALS));
-    listener.serve(new Dispatcher(site, routes(), Console::failure)::answer);
-    return new Console(listener, site);
+    return settings.file().isPresent() ? ofFile(settings, settings.file().get()) : ofNode(settings);
   }
 
   public String url() {
@@ -88,27 +80,85 @@ public final class Console implements AutoCloseable {
     return site.address().link(site.logins().link(user));
   }
 
-  @Override
-  public void close() {
-    site.cluster().close();
-    listener.close();
+  /** Waits for the first login, at most for that time. */
+  public boolean awaitLogin(Duration longest) {
+    return site.logins().awaitFirst(longest);
   }
 
-  private static ImmutableList<Route> routes() {
-    return ImmutableList.<Route>builder()
-        .add(StaticFiles.route())
-        .add(Route.get("/api/v1/events", ChangeEvents::of).as(Route.Kind.LONG))
-        .addAll(LoginRoutes.routes())
-        .addAll(Pages.routes())
-        .build();
+  public ImmutableList<Route> routes() {
+    return routes;
+  }
+
+  /** Returns when the console is closed. Meanwhile it shrinks the heap after each busy time. */
+  public void awaitEnd() {
+    boolean grown = false;
+    while (!Uninterruptibles.awaitUninterruptibly(closed, QUIET)) {
+      boolean busy = used.getAndSet(false);
+      if (grown && !busy) {
+        site.cluster().forgetViews();
+        // The serial collector shrinks the heap only in a full collection.
+        System.gc();
+      }
+      grown = busy;
+    }
+  }
+
+  @Override
+  public void close() {
+    control.ifPresent(IpcServer::close);
+    site.cluster().close();
+    listener.close();
+    metrics.close();
+    closed.countDown();
+  }
+
+  private static Console ofFile(Settings settings, Path file) throws AdminException {
+    Element _ = CibAccess.ofFile(file.toString()).query("");
+    Port port = Port.open(settings);
+    Logins logins =
+        new Logins(Access.ownerAndRoot(), Optional.empty(), Optional.empty(), System::nanoTime);
+    return new Console(
+        port.listener(),
+        site(port, Cluster.ofFile(file, settings.configuration()), logins),
+        Optional.empty());
+  }
+
+  private static Console ofNode(Settings settings) throws AdminException {
+    NodeConfiguration node;
+    try (Session own =
+        new Session(settings.configuration(), new Caller("console", _ -> "", false, _ -> {}))) {
+      node = own.configuration();
+    }
+    Tokens tokens = new Tokens(node.state().resolve("console-tokens.xml"));
+    Logins logins =
+        new Logins(
+            new Access(Access.ownerAndRoot().owner(), node.group()),
+            node.remote().map(remote -> new RemoteAccounts(remote.accounts())),
+            Optional.of(tokens),
+            System::nanoTime);
+    Port port = Port.open(settings);
+    try {
+      IpcServer control = ControlSocket.open(node, logins, tokens, port.address()::link);
+      return new Console(
+          port.listener(), site(port, Cluster.of(node), logins), Optional.of(control));
+    } catch (AdminException e) {
+      port.listener().close();
+      throw e;
+    }
+  }
+
+  private static Site site(Port port, Cluster cluster, Logins logins) {
+    return new Site(port.address(), cluster, logins, new Semaphore(Limits.MAX_REHEARSALS));
   }
 
   private static Response failure(Incoming incoming, AdminException failure) {
     int status = Refusal.status(failure);
+    if (incoming.path().startsWith("/api/") || incoming.path().equals(MetricsRoute.PATH)) {
+      return Api.failure(status, failure);
+    }
     return status == 401
             && incoming.method().equals("GET")
             && !incoming.path().startsWith(LoginRoutes.LOGIN)
-            && !incoming.path().startsWith("/api/")
         ? LoginRoutes.toForm(incoming)
         : Pages.failure(status, failure);
   }

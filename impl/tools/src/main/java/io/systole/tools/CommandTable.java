@@ -17,7 +17,7 @@ import io.systole.tools.configuration.ConstraintCommands;
 import io.systole.tools.configuration.ExportCommand;
 import io.systole.tools.configuration.FenceLevelCommands;
 import io.systole.tools.configuration.SettingCommands;
-import io.systole.tools.console.ServeCommand;
+import io.systole.tools.console.ConsoleCommands;
 import io.systole.tools.coordination.StoreTool;
 import io.systole.tools.metrics.MetricsCommand;
 import io.systole.tools.node.FenceCommands;
@@ -93,7 +93,7 @@ final class CommandTable {
             .addAll(FenceLevelCommands.all())
             .add(new ExportCommand(), new ApplyCommand())
             .add(new MetricsCommand())
-            .add(new ServeCommand())
+            .addAll(ConsoleCommands.all())
             .add(new ReportCommand())
             .add(new TimelineCommand())
             .add(new IncidentsCommand())

@@ -2,6 +2,7 @@ package io.systole.admin.json;
 
 import io.systole.kernel.trace.Canonical;
 import io.systole.xml.Element;
+import java.util.function.UnaryOperator;
 
 /** Writes a record as JSON. An {@link Element} in it is written as an {@link XmlTree}. */
 public final class RecordJson {
@@ -11,6 +12,11 @@ public final class RecordJson {
   /** The JSON text, on one line. */
   public static String of(Record value) {
     return Canonical.json(value, RecordJson::written);
+  }
+
+  /** The same, with each part replaced as {@code shown} gives it. */
+  public static String of(Record value, UnaryOperator<Object> shown) {
+    return Canonical.json(value, part -> written(shown.apply(part)));
   }
 
   /** JSON has no infinite numbers. The largest finite one stands for them. */

@@ -10,7 +10,9 @@ import io.systole.node.access.LoginRules;
 import io.systole.node.access.RemoteAccounts;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.function.LongSupplier;
 import java.util.logging.Level;
@@ -27,6 +29,7 @@ public final class Logins {
   private final LoginRules rules;
   private final Grants links;
   private final Grants sessions;
+  private final CountDownLatch first = new CountDownLatch(1);
 
   /** A hash takes a processor for some 100 ms. */
   private final Semaphore hashing = new Semaphore(1, true);
@@ -101,6 +104,11 @@ public final class Logins {
     return tokens.isEmpty() ? Optional.empty() : tokens.get().find(key).filter(this::isAdmitted);
   }
 
+  /** Waits for the first login, at most for that time. */
+  public boolean awaitFirst(Duration longest) {
+    return Uninterruptibles.awaitUninterruptibly(first, longest);
+  }
+
   public void end(String session) {
     sessions.take(session).ifPresent(user -> LOG.info(user + " has logged out"));
   }
@@ -130,6 +138,7 @@ public final class Logins {
   private String begin(User user, InetAddress from) throws AdminException {
     String session = sessions.add(user);
     LOG.info(user + " has logged in from " + from.getHostAddress());
+    first.countDown();
     return session;
   }
 
@@ -141,7 +150,7 @@ public final class Logins {
     try {
       Optional<String> entry = accounts.get().entry(name);
       return accounts.get().admits(name, password) && entry.isPresent()
-          ? Optional.of(new User(name, entry))
+          ? Optional.of(new User(name, entry, false))
           : Optional.empty();
     } catch (IOException e) {
       LOG.warning("the accounts cannot be used: " + e.getMessage());

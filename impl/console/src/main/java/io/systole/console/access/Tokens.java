@@ -1,10 +1,13 @@
 package io.systole.console.access;
 
-import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
+import com.google.common.primitives.Longs;
 import io.systole.admin.AdminException;
 import io.systole.console.http.Limits;
 import io.systole.posix.PrivateFiles;
+import io.systole.xml.Element;
+import io.systole.xml.Xml;
+import io.systole.xml.XmlException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,13 +18,28 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
-/** The tokens of programs: a private file of lines {@code HASH CREATED EXPIRES NAME USER}. */
+/** The tokens of programs. A private file has their hashes. */
 public final class Tokens {
 
-  private static final int COLUMNS = 5;
-
   /** A token without its key. */
-  public record Token(String name, String user, Instant created, Instant expires) {}
+  public record Token(String name, String user, boolean readOnly, Instant expires) {
+
+    /** A damaged token has expired. */
+    static Token read(Element token) {
+      Long expires = Longs.tryParse(token.attribute("expires", ""));
+      return new Token(
+          token.attribute("name", ""),
+          token.attribute("user", ""),
+          !token.attribute("read-only", "").equals("false"),
+          Instant.ofEpochMilli(expires == null ? 0 : expires));
+    }
+
+    Element written() {
+      return Element.of("token", "name", name, "user", user)
+          .with("read-only", Boolean.toString(readOnly))
+          .with("expires", Long.toString(expires.toEpochMilli()));
+    }
+  }
 
   private final Path file;
 
@@ -35,9 +53,6 @@ public final class Tokens {
       throw AdminException.usage(
           "'" + token.name() + "' cannot be the name of a token",
           "Use up to 64 letters, digits, dots, underscores and hyphens.");
-    }
-    if (!token.user().matches("[^\\s\\p{Cntrl}]{1,256}")) {
-      throw AdminException.usage("'" + token.user() + "' cannot be the name of a user", "");
     }
     Map<String, Token> all = read();
     List<Token> own = all.values().stream().filter(one -> one.user().equals(token.user())).toList();
@@ -71,7 +86,7 @@ public final class Tokens {
   Optional<User> find(String key) throws AdminException {
     return Optional.ofNullable(read().get(Keys.hash(key)))
         .filter(token -> Instant.now().isBefore(token.expires()))
-        .map(token -> User.local(token.user()));
+        .map(token -> new User(token.user(), Optional.empty(), token.readOnly()));
   }
 
   private Map<String, Token> read() throws AdminException {
@@ -84,41 +99,24 @@ public final class Tokens {
       if (exposure.isPresent()) {
         throw new IOException(exposure.get());
       }
-      for (String line : Files.readAllLines(file)) {
-        List<String> parts = Splitter.on(' ').splitToList(line);
-        if (parts.size() != COLUMNS) {
-          throw new IOException("a line of " + file + " is damaged");
-        }
-        all.put(
-            parts.get(0),
-            new Token(
-                parts.get(3),
-                parts.get(4),
-                Instant.parse(parts.get(1)),
-                Instant.parse(parts.get(2))));
+      for (Element token : Xml.parse(Files.readString(file)).children()) {
+        all.put(token.attribute("hash", ""), Token.read(token));
       }
       return all;
-    } catch (IOException | java.time.DateTimeException e) {
+    } catch (IOException | XmlException e) {
       throw new AdminException(
           AdminException.Kind.NO_INPUT, "the tokens cannot be used: " + e.getMessage(), "");
     }
   }
 
   private void write(Map<String, Token> all) throws AdminException {
-    StringBuilder text = new StringBuilder();
-    all.forEach((hash, one) ->
-        text.append(
-                String.join(
-                    " ",
-                    hash,
-                    one.created().toString(),
-                    one.expires().toString(),
-                    one.name(),
-                    one.user()))
-            .append('\n'));
+    List<Element> tokens =
+        all.entrySet().stream()
+            .map(one -> one.getValue().written().with("hash", one.getKey()))
+            .toList();
     try {
       PrivateFiles.durableFolder(Objects.requireNonNull(file.toAbsolutePath().getParent()));
-      PrivateFiles.replace(file, text.toString());
+      PrivateFiles.replace(file, Xml.writeIndented(Element.of("tokens").withChildren(tokens)));
     } catch (IOException e) {
       throw new AdminException(
           AdminException.Kind.CANNOT_CREATE, "cannot write " + file + ": " + e, "");

@@ -103,9 +103,7 @@ public final class ActionType {
 
   /** Applies the action, unless the configuration differs from the field {@link #BASIS}. */
   public Applied apply(Request request, Fields values) throws AdminException {
-    if (!request.incoming().method().equals("POST")) {
-      throw new IllegalStateException("only a POST has passed the check of its CSRF token");
-    }
+    request.requireRightToChange();
     if (request.site().cluster().file().isPresent()) {
       throw new AdminException(
           AdminException.Kind.NOT_ALLOWED,

@@ -41,5 +41,7 @@ public final class Limits {
 
   public static final int MAX_OF_ALL_USERS = 1024;
 
+  public static final int MAX_TOKEN_DAYS = 3650;
+
   private Limits() {}
 }

@@ -3,6 +3,7 @@ package io.systole.console.web;
 import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableList;
 import com.google.common.net.HostAndPort;
+import com.google.common.net.InetAddresses;
 
 /**
  * Where browsers reach a console.
@@ -26,7 +27,19 @@ public record Address(boolean tls, ImmutableList<String> names, int port, boolea
     return url() + "/login/" + key;
   }
 
-  String scheme() {
+  /** One spelling of a host name or address. */
+  public static String canonical(String host) {
+    return host.indexOf('%') < 0 && InetAddresses.isInetAddress(host)
+        ? InetAddresses.toAddrString(InetAddresses.forString(host))
+        : Ascii.toLowerCase(host);
+  }
+
+  /** A proxy may add TLS. */
+  boolean isOrigin(String origin, String host) {
+    return origin.equals(scheme() + host) || origin.equals("https://" + host);
+  }
+
+  private String scheme() {
     return tls ? "https://" : "http://";
   }
 
@@ -38,7 +51,7 @@ public record Address(boolean tls, ImmutableList<String> names, int port, boolea
   /** Any port passes, since a tunnel may have another. */
   boolean accepts(String host) {
     try {
-      return names.contains(Ascii.toLowerCase(HostAndPort.fromString(host).getHost()));
+      return names.contains(canonical(HostAndPort.fromString(host).getHost()));
     } catch (IllegalArgumentException e) {
       return false;
     }

@@ -1,6 +1,8 @@
 package io.systole.console.web;
 
 import com.google.common.cache.CacheBuilder;
+import com.google.common.cache.CacheLoader;
+import com.google.common.cache.LoadingCache;
 import io.systole.admin.AdminException;
 import io.systole.admin.Caller;
 import io.systole.admin.Session;
@@ -40,11 +42,11 @@ public final class Cluster implements AutoCloseable {
   private final Path configuration;
   private final Optional<Path> file;
   private final CibWatch watch = new CibWatch();
-  private final com.google.common.cache.LoadingCache<String, Slot> views =
+  private final LoadingCache<String, Slot> views =
       CacheBuilder.newBuilder()
           .maximumSize(MAX_VIEWS)
           .concurrencyLevel(1)
-          .build(com.google.common.cache.CacheLoader.from(Slot::new));
+          .build(CacheLoader.from(Slot::new));
 
   private Cluster(Path configuration, Optional<Path> file) {
     this.configuration = configuration;
@@ -99,6 +101,11 @@ public final class Cluster implements AutoCloseable {
       }
       return known.view();
     }
+  }
+
+  /** Frees the CIBs that are kept for pages. */
+  public void forgetViews() {
+    views.invalidateAll();
   }
 
   CibWatch watch() {

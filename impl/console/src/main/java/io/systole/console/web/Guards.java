@@ -45,10 +45,7 @@ final class Guards {
     boolean followsLink =
         incoming.method().equals("GET")
             && incoming.header("sec-fetch-dest").orElse("").equals("document");
-    if (incoming
-            .header("origin")
-            .filter(origin -> !origin.equals(address.scheme() + host))
-            .isPresent()
+    if (incoming.header("origin").filter(origin -> !address.isOrigin(origin, host)).isPresent()
         || !(site.equals("none") || site.equals("same-origin") || followsLink)) {
       throw forbidden("the request comes from another site", "");
     }

@@ -5,6 +5,8 @@ import com.google.common.collect.ImmutableMap;
 import io.systole.admin.AdminException;
 import io.systole.admin.Session;
 import io.systole.admin.rehearse.Rehearsal;
+import io.systole.admin.status.ConfigurationLog;
+import io.systole.cib.acl.CibUser;
 import io.systole.console.access.Logins;
 import io.systole.console.http.Fields;
 import io.systole.console.http.Incoming;
@@ -12,10 +14,13 @@ import io.systole.console.http.Limits;
 import io.systole.console.http.Refusal;
 import io.systole.node.secrets.HiddenSecrets;
 import io.systole.xml.Element;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.function.IntConsumer;
 
 /** A request that has passed the guards. */
 public final class Request implements AutoCloseable {
@@ -96,6 +101,31 @@ public final class Request implements AutoCloseable {
     return view().cib();
   }
 
+  /** Guards a change. Only a POST has passed the check of its CSRF token. */
+  public void requireRightToChange() throws AdminException {
+    if (!incoming.method().equals("POST") || identity.orElseThrow().user().readOnly()) {
+      throw new AdminException(AdminException.Kind.NOT_ALLOWED, "this request may only read", "");
+    }
+  }
+
+  /**
+   * Guards an answer that the console computes with its own rights, such as the metrics. The CIB
+   * manager gives its history to exactly those users whom no access list restricts.
+   */
+  public void requireUnrestricted() throws AdminException {
+    try {
+      ConfigurationLog _ = ConfigurationLog.of(session());
+    } catch (AdminException e) {
+      if (e.kind() == AdminException.Kind.NOT_ALLOWED) {
+        throw new AdminException(e.kind(), "this is for users whom no access list restricts", "");
+      }
+      // While the lists cannot be read, only those pass to whom none can apply.
+      if (e.kind() != AdminException.Kind.UNAVAILABLE || !CibUser.of(user(), List.of()).isFree()) {
+        throw e;
+      }
+    }
+  }
+
   public static Element withoutSecrets(Element element) {
     return (Element) HiddenSecrets.in(element);
   }
@@ -105,8 +135,7 @@ public final class Request implements AutoCloseable {
    *
    * @param progress receives percents
    */
-  public Rehearsal.Findings rehearse(
-      Rehearsal rehearsal, int pairs, java.util.function.IntConsumer progress)
+  public Rehearsal.Findings rehearse(Rehearsal rehearsal, int pairs, IntConsumer progress)
       throws AdminException {
     if (!site.rehearsals().tryAcquire()) {
       throw Refusal.busy("another rehearsal is running");
@@ -117,11 +146,11 @@ public final class Request implements AutoCloseable {
           pairs,
           percent -> {
             if (System.nanoTime() - end > 0) {
-              throw new java.util.concurrent.CancellationException();
+              throw new CancellationException();
             }
             progress.accept(percent);
           });
-    } catch (java.util.concurrent.CancellationException e) {
+    } catch (CancellationException e) {
       throw new AdminException(
           AdminException.Kind.TIMEOUT,
           "the rehearsal takes more than " + Limits.LONGEST_REHEARSAL.toSeconds() + " s",

@@ -1,7 +1,6 @@
 package io.systole.tools.console;
 
 import com.google.common.collect.ImmutableList;
-import com.google.common.util.concurrent.Uninterruptibles;
 import io.systole.admin.AdminException;
 import io.systole.console.Console;
 import io.systole.console.Settings;
@@ -12,11 +11,10 @@ import io.systole.tools.LongOptions;
 import io.systole.tools.UsageBuilder;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.concurrent.CountDownLatch;
 import org.apache.commons.cli.CommandLine;
 
 /** {@code systole console}: serves the web console until it is stopped. */
-public final class ServeCommand implements Command {
+final class ServeCommand implements Command {
 
   @Override
   public Usage usage() {
@@ -53,7 +51,7 @@ public final class ServeCommand implements Command {
         context.terminal().line(console.link(System.getProperty("user.name")));
       }
       context.terminal().out().flush();
-      Uninterruptibles.awaitUninterruptibly(new CountDownLatch(1));
+      console.awaitEnd();
       return ExitCode.OK;
     }
   }

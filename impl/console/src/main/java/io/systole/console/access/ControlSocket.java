@@ -1,0 +1,120 @@
+package io.systole.console.access;
+
+import com.google.common.primitives.Ints;
+import io.systole.admin.AdminException;
+import io.systole.admin.Version;
+import io.systole.console.http.Limits;
+import io.systole.ipc.Access;
+import io.systole.ipc.Credentials;
+import io.systole.ipc.IpcError;
+import io.systole.ipc.IpcException;
+import io.systole.ipc.IpcRequest;
+import io.systole.ipc.IpcServer;
+import io.systole.ipc.ServerHandler;
+import io.systole.ipc.ServerOptions;
+import io.systole.node.config.NodeConfiguration;
+import io.systole.node.disk.NodeFolders;
+import io.systole.xml.Element;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.function.UnaryOperator;
+
+/** Makes links and tokens for the users of this machine. The kernel identifies the caller. */
+public final class ControlSocket implements ServerHandler {
+
+  static final String ROLE = "console";
+
+  private final Logins logins;
+  private final Tokens tokens;
+  private final UnaryOperator<String> linkOfKey;
+
+  private ControlSocket(Logins logins, Tokens tokens, UnaryOperator<String> linkOfKey) {
+    this.logins = logins;
+    this.tokens = tokens;
+    this.linkOfKey = linkOfKey;
+  }
+
+  /** Listens beside the daemons, for the same users. */
+  public static IpcServer open(
+      NodeConfiguration node, Logins logins, Tokens tokens, UnaryOperator<String> linkOfKey)
+      throws AdminException {
+    try {
+      NodeFolders.makePassable(node.run());
+      return IpcServer.open(
+          ServerOptions.of(node.socket(ROLE), ROLE, Version.build())
+              .with(
+                  node.group().isPresent()
+                      ? Access.withGroup(node.group().get())
+                      : Access.ownerAndRoot()),
+          new ControlSocket(logins, tokens, linkOfKey));
+    } catch (IOException e) {
+      throw new AdminException(
+          AdminException.Kind.CANNOT_CREATE, "cannot make " + node.run() + ": " + e, "");
+    } catch (IpcException e) {
+      throw new AdminException(
+          AdminException.Kind.UNAVAILABLE, e.error().reason(), e.error().remedy());
+    }
+  }
+
+  @Override
+  public void requested(IpcRequest request) {
+    try {
+      request.reply(answer(request.body(), request.peer().credentials()));
+    } catch (AdminException e) {
+      request.fail(new IpcError(ControlClient.code(e.kind()), e.getMessage(), e.remedy()));
+    }
+  }
+
+  private Element answer(Element request, Credentials caller) throws AdminException {
+    boolean forAll = Access.ownerAndRoot().allows(caller);
+    String user = request.attribute("user", caller.user());
+    if (!forAll && !user.equals(caller.user())) {
+      throw new AdminException(
+          AdminException.Kind.NOT_ALLOWED,
+          "only root may act for another user",
+          "Leave --user out.");
+    }
+    return switch (request.name()) {
+      case "link" -> Element.of("link", "url", linkOfKey.apply(logins.link(admitted(user))));
+      case "token-create" -> Element.of("token", "key", tokens.add(token(request, admitted(user))));
+      case "token-delete" -> {
+        tokens.delete(user, request.attribute("name", ""));
+        yield Element.of("ok");
+      }
+      case "tokens" ->
+          Element.of("tokens")
+              .withChildren(
+                  tokens.all().stream()
+                      .filter(
+                          token -> token.user().equals(user) || (forAll && !request.has("user")))
+                      .map(Tokens.Token::written)
+                      .toList());
+      default -> throw AdminException.usage("the console has no such request", "");
+    };
+  }
+
+  private String admitted(String user) throws AdminException {
+    if (!logins.isAdmitted(User.local(user))) {
+      throw new AdminException(
+          AdminException.Kind.NOT_ALLOWED,
+          "the user '" + user + "' may not administer this node",
+          "Add the user to the group that systole.xml names.");
+    }
+    return user;
+  }
+
+  private static Tokens.Token token(Element request, String user) throws AdminException {
+    Integer days = Ints.tryParse(request.attribute("days", ""));
+    if (days == null || days < 1 || days > Limits.MAX_TOKEN_DAYS) {
+      throw AdminException.usage(
+          "--days is no such number", "Give 1 to " + Limits.MAX_TOKEN_DAYS + ".");
+    }
+    Instant now = Instant.ofEpochSecond(Instant.now().getEpochSecond());
+    return new Tokens.Token(
+        request.attribute("name", ""),
+        user,
+        request.has("read-only"),
+        now.plus(Duration.ofDays(days)));
+  }
+}

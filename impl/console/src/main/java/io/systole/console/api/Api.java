@@ -1,0 +1,90 @@
+package io.systole.console.api;
+
+import com.google.common.collect.ImmutableList;
+import io.systole.admin.AdminException;
+import io.systole.admin.Image;
+import io.systole.admin.Suggestions;
+import io.systole.admin.json.RecordJson;
+import io.systole.console.actions.ActionType;
+import io.systole.console.actions.Actions;
+import io.systole.console.http.Fields;
+import io.systole.console.http.Response;
+import io.systole.console.web.ChangeEvents;
+import io.systole.console.web.Request;
+import io.systole.console.web.Route;
+import io.systole.node.secrets.HiddenSecrets;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.Collection;
+import java.util.List;
+
+/** The routes of the API. */
+public final class Api {
+
+  static final String ROOT = "/api/v1";
+
+  /** The body of a failure. */
+  record Problem(AdminException.Kind kind, String problem, String remedy) {}
+
+  private Api() {}
+
+  public static ImmutableList<Route> routes() {
+    ImmutableList.Builder<Route> routes = ImmutableList.builder();
+    Questions.ALL.forEach(question -> routes.add(question.route()));
+    for (ActionType action : Actions.ALL) {
+      String path = ROOT + "/actions/" + action.name();
+      routes.add(
+          Route.post(
+                  path + "/preview",
+                  request -> json(action.preview(request, fields(action, request))))
+              .as(Route.Kind.QUESTION),
+          Route.post(path, request -> json(action.apply(request, fields(action, request)))));
+    }
+    return routes
+        .add(Route.get(ROOT + "/events", ChangeEvents::of).as(Route.Kind.LONG))
+        .add(
+            Route.get(ROOT + "/openapi.json", _ -> Response.json(OpenApi.document()))
+                .as(Route.Kind.OPEN))
+        .add(Route.get(ROOT + "/schemas/{file}", Api::schema).as(Route.Kind.OPEN))
+        .build();
+  }
+
+  public static Response failure(int status, AdminException failure) {
+    Response response =
+        json(new Problem(failure.kind(), failure.getMessage(), failure.remedy()))
+            .withStatus(status);
+    return status == 401 ? response.withHeader("WWW-Authenticate", "Bearer") : response;
+  }
+
+  static Response json(Record result) {
+    return Response.json(RecordJson.of(result, HiddenSecrets::in));
+  }
+
+  /** A misspelt field must not be ignored. */
+  static void requireKnown(Collection<String> given, List<String> known) throws AdminException {
+    for (String name : given) {
+      if (!known.contains(name)) {
+        throw AdminException.usage(
+            "there is no field '" + name + "'", Suggestions.sentence(name, known));
+      }
+    }
+  }
+
+  private static Fields fields(ActionType action, Request request) throws AdminException {
+    return JsonBody.read(request.incoming().body(), action);
+  }
+
+  private static Response schema(Request request) throws AdminException {
+    String name = request.segment("file");
+    if (Questions.ALL.stream().noneMatch(question -> OpenApi.schemaFile(question).equals(name))) {
+      throw AdminException.noSuch("schema", name, List.of());
+    }
+    try {
+      return Response.json(
+          Files.readString(Image.home().resolve("schemas/json").resolve(name)).strip());
+    } catch (IOException e) {
+      throw new AdminException(
+          AdminException.Kind.NOT_INSTALLED, "the schema " + name + " is not installed", "");
+    }
+  }
+}

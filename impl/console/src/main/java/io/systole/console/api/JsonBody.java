@@ -1,0 +1,97 @@
+package io.systole.console.api;
+
+import com.google.common.collect.ImmutableListMultimap;
+import com.google.gson.Gson;
+import com.google.gson.GsonBuilder;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParseException;
+import com.google.gson.Strictness;
+import io.systole.admin.AdminException;
+import io.systole.console.actions.ActionType;
+import io.systole.console.http.Fields;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** Reads the fields of an action from a JSON object. */
+final class JsonBody {
+
+  private static final Gson STRICT = new GsonBuilder().setStrictness(Strictness.STRICT).create();
+
+  private JsonBody() {}
+
+  static Fields read(String body, ActionType action) throws AdminException {
+    JsonObject object = object(body);
+    List<ActionType.Field> fields = fields(action, true);
+    Api.requireKnown(object.keySet(), fields.stream().map(ActionType.Field::name).toList());
+    ImmutableListMultimap.Builder<String, String> values = ImmutableListMultimap.builder();
+    for (ActionType.Field field : fields) {
+      JsonElement value = object.get(field.name());
+      if (value != null && !value.isJsonNull()) {
+        values.putAll(values(field, value).values());
+      }
+    }
+    return Fields.bounded(values.build());
+  }
+
+  /** The fields of a preview, or of the application. */
+  static List<ActionType.Field> fields(ActionType action, boolean applied) {
+    return Stream.concat(
+            action.fields().stream(),
+            Stream.of(new ActionType.Field(ActionType.BASIS, ActionType.Shape.REQUIRED))
+                .filter(_ -> applied))
+        .toList();
+  }
+
+  private static JsonObject object(String body) throws AdminException {
+    try {
+      if (STRICT.fromJson(body, JsonElement.class) instanceof JsonObject object) {
+        return object;
+      }
+      throw AdminException.usage("the body is no JSON object", "");
+    } catch (JsonParseException e) {
+      throw AdminException.usage("the body is no valid JSON", "");
+    }
+  }
+
+  private static Fields values(ActionType.Field field, JsonElement value) throws AdminException {
+    String name = field.name();
+    ImmutableListMultimap.Builder<String, String> values = ImmutableListMultimap.builder();
+    switch (field.shape()) {
+      case REQUIRED, OPTIONAL -> values.put(name, text(name, value));
+      case FLAG -> {
+        require(
+            value.isJsonPrimitive() && value.getAsJsonPrimitive().isBoolean(),
+            name,
+            "true or false");
+        values.put(name, value.getAsString());
+      }
+      case LIST -> {
+        require(value.isJsonArray(), name, "an array");
+        for (JsonElement item : value.getAsJsonArray()) {
+          values.put(name, text(name, item));
+        }
+      }
+      case PAIRS -> {
+        require(value.isJsonObject(), name, "an object");
+        for (Map.Entry<String, JsonElement> pair : value.getAsJsonObject().entrySet()) {
+          String inner = name + "." + pair.getKey();
+          values.put(inner, pair.getValue().isJsonNull() ? "" : text(inner, pair.getValue()));
+        }
+      }
+    }
+    return new Fields(values.build());
+  }
+
+  private static String text(String name, JsonElement value) throws AdminException {
+    require(value.isJsonPrimitive(), name, "a string");
+    return value.getAsString();
+  }
+
+  private static void require(boolean holds, String name, String form) throws AdminException {
+    if (!holds) {
+      throw AdminException.usage("the field '" + name + "' must be " + form, "");
+    }
+  }
+}

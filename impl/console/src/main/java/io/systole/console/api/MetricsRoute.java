@@ -1,0 +1,37 @@
+package io.systole.console.api;
+
+import io.systole.admin.AdminException;
+import io.systole.admin.metrics.NodeMetrics;
+import io.systole.console.http.Response;
+import io.systole.console.web.Request;
+import io.systole.console.web.Route;
+import java.util.Optional;
+
+/** Serves the metrics of the node. Availability is counted from the first scrape. */
+public final class MetricsRoute implements AutoCloseable {
+
+  public static final String PATH = "/metrics";
+
+  private Optional<NodeMetrics> metrics = Optional.empty();
+
+  public Route route() {
+    return Route.get(PATH, this::scrape);
+  }
+
+  @Override
+  public synchronized void close() {
+    metrics.ifPresent(NodeMetrics::close);
+  }
+
+  private Response scrape(Request request) throws AdminException {
+    request.requireUnrestricted();
+    return Response.of("text/plain; version=0.0.4", metrics(request).scrape().text());
+  }
+
+  private synchronized NodeMetrics metrics(Request request) throws AdminException {
+    if (metrics.isEmpty()) {
+      metrics = Optional.of(new NodeMetrics(request.session().configuration()));
+    }
+    return metrics.get();
+  }
+}

@@ -1,0 +1,157 @@
+package io.systole.console.api;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.primitives.Ints;
+import io.systole.admin.AdminException;
+import io.systole.admin.access.SavedCib;
+import io.systole.admin.agents.AgentDescription;
+import io.systole.admin.agents.AgentList;
+import io.systole.admin.file.Export;
+import io.systole.admin.listing.AlertList;
+import io.systole.admin.listing.ConstraintList;
+import io.systole.admin.listing.FenceLevelList;
+import io.systole.admin.options.OptionList;
+import io.systole.admin.plan.PlanPreview;
+import io.systole.admin.rehearse.Rehearsal;
+import io.systole.admin.rules.RuleCheck;
+import io.systole.admin.rules.RuleResults;
+import io.systole.admin.status.ClusterStatus;
+import io.systole.admin.status.ConfigurationLog;
+import io.systole.admin.status.FenceHistory;
+import io.systole.admin.status.NodeList;
+import io.systole.admin.status.ResourceDefinition;
+import io.systole.admin.status.ResourceGraph;
+import io.systole.admin.status.ResourceList;
+import io.systole.admin.status.StatusReport;
+import io.systole.admin.why.Reasons;
+import io.systole.cib.upgrade.EffectiveCib;
+import io.systole.console.http.Fields;
+import io.systole.console.web.Request;
+import io.systole.scheduler.Origin;
+import io.systole.scheduler.Plan;
+import io.systole.xml.Element;
+import java.time.Instant;
+import java.util.Optional;
+
+/** The table of the API's questions. Each asks the cluster anew. */
+final class Questions {
+
+  private static final int PAIRS = 2000;
+
+  /** The result of {@code cib query}. */
+  record Section(Element xml) {}
+
+  static final ImmutableList<Question> ALL =
+      ImmutableList.of(
+          Question.of("/status", "status", request -> StatusReport.of(request.session())),
+          Question.of(
+              "/nodes", "node list", request -> NodeList.of(ClusterStatus.of(cib(request)))),
+          Question.of(
+              "/resources",
+              "resource list",
+              request -> ResourceList.of(ClusterStatus.of(cib(request)))),
+          Question.of(
+              "/resources/{id}",
+              "resource show",
+              request -> ResourceDefinition.of(cib(request), request.segment("id"))),
+          Question.of("/resources/{id}/why", "why", Questions::why, "node"),
+          Question.of(
+              "/constraints",
+              "constraint list",
+              request -> ConstraintList.of(cib(request), request.fields().optional("subject")),
+              "subject"),
+          Question.of(
+              "/fence-levels", "fence-level list", request -> FenceLevelList.of(cib(request))),
+          Question.of(
+              "/fence-history",
+              "fence-history",
+              request -> FenceHistory.of(request.session().cluster())),
+          Question.of("/alerts", "alert list", request -> AlertList.of(cib(request))),
+          Question.of(
+              "/options",
+              "options",
+              request -> OptionList.of(request.fields().all("name")),
+              "name"),
+          Question.of(
+              "/agents",
+              "agent list",
+              request ->
+                  AgentList.of(
+                      request.session().agentCatalog(),
+                      request.fields().optional("text").orElse("")),
+              "text"),
+          Question.of(
+              "/agents/{agent}",
+              "agent show",
+              request ->
+                  AgentDescription.of(request.session().agentCatalog(), request.segment("agent"))),
+          Question.of("/rules", "rule", Questions::rules, "id", "date", "node", "resource"),
+          Question.of("/plan", "plan", Questions::plan),
+          Question.of("/diagram", "diagram", Questions::diagram, "resource"),
+          Question.of("/rehearsal", "rehearse", Questions::rehearse, "pairs"),
+          Question.of(
+              "/export", "export", request -> Export.of(Request.withoutSecrets(cib(request)))),
+          Question.of(
+              "/cib",
+              "cib query",
+              request ->
+                  new Section(
+                      request
+                          .session()
+                          .cib()
+                          .query(request.fields().optional("section").orElse(""))),
+              "section"),
+          Question.of("/history", "cib log", request -> ConfigurationLog.of(request.session())),
+          Question.of(
+              "/history/{number}",
+              "cib show",
+              request -> ConfigurationLog.revision(request.session(), request.segment("number"))));
+
+  private Questions() {}
+
+  private static Element cib(Request request) throws AdminException {
+    return request.session().cib().query("");
+  }
+
+  private static Reasons why(Request request) throws AdminException {
+    Element cib = cib(request);
+    Plan plan = Plan.explained(EffectiveCib.of(cib), SavedCib.now(cib), origin(request));
+    return Reasons.of(plan, request.segment("id"), request.fields().optional("node"));
+  }
+
+  private static PlanPreview plan(Request request) throws AdminException {
+    Element cib = cib(request);
+    return PlanPreview.of(Plan.of(EffectiveCib.of(cib), SavedCib.now(cib), origin(request)));
+  }
+
+  private static ResourceGraph diagram(Request request) throws AdminException {
+    Element cib = cib(request);
+    ResourceGraph graph = ResourceGraph.of(cib, SavedCib.now(cib));
+    Optional<String> resource = request.fields().optional("resource");
+    return resource.isPresent() ? graph.around(resource.get()) : graph;
+  }
+
+  private static RuleResults rules(Request request) throws AdminException {
+    Fields fields = request.fields();
+    RuleCheck check =
+        new RuleCheck(cib(request), RuleCheck.moment(fields.optional("date").orElse(null)));
+    return RuleResults.of(
+        check,
+        fields.all("id"),
+        check.asked(fields.optional("node"), fields.optional("resource"), Optional.empty()));
+  }
+
+  private static Rehearsal.Findings rehearse(Request request) throws AdminException {
+    Integer pairs =
+        Ints.tryParse(request.fields().optional("pairs").orElse(Integer.toString(PAIRS)));
+    if (pairs == null || pairs < 0 || pairs > PAIRS) {
+      throw AdminException.usage("'pairs' is no such number", "Give 0 to " + PAIRS + ".");
+    }
+    return request.rehearse(
+        new Rehearsal(cib(request), Instant.now().getEpochSecond()), pairs, _ -> {});
+  }
+
+  private static Origin origin(Request request) {
+    return request.site().cluster().file().isPresent() ? Origin.SAVED : Origin.LIVE;
+  }
+}

@@ -1,0 +1,258 @@
+package io.systole.tools.console;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.net.HostAndPort;
+import io.systole.admin.AdminException;
+import io.systole.console.Console;
+import io.systole.console.Settings;
+import io.systole.console.http.Limits;
+import io.systole.console.web.Route;
+import io.systole.posix.PrivateFiles;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.Socket;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.KeyStore;
+import java.security.cert.CertificateFactory;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSocket;
+import javax.net.ssl.TrustManagerFactory;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Nobody gets more from the console than on the command line. */
+class ConsoleGuardsTest {
+
+  private static final String NODES = "/api/v1/nodes";
+  private static final String EVENTS = "/api/v1/events";
+
+  private Path folder;
+  private ConsoleNode site;
+
+  @BeforeEach
+  void start(@TempDir Path temporary) throws Exception {
+    folder = temporary;
+    site = new ConsoleNode(folder);
+  }
+
+  @AfterEach
+  void stop() {
+    site.close();
+  }
+
+  @Test
+  void everyRouteNeedsALoginExceptTheseFew() throws Exception {
+    for (Route route : site.console.routes()) {
+      if (route.kind() == Route.Kind.OPEN) {
+        assertTrue(
+            route.pattern().matches("/login.*|/static/.*|/api/v1/(openapi.json|schemas/.*)"),
+            route.pattern());
+        continue;
+      }
+      Client.Answer answer =
+          Client.read(
+              site.stranger.open(route.method(), route.pattern().replaceAll("[{}]", ""), ""));
+      assertTrue(
+          answer.status() == 401 || answer.header("Location").startsWith("/login"),
+          route.pattern());
+      assertTrue(answer.header("Content-Security-Policy").startsWith("default-src 'none'"));
+    }
+  }
+
+  @Test
+  void aLinkIsValidOnceAndASessionUntilItsLogout() throws Exception {
+    String link = URI.create(site.systole("console", "link")).getPath();
+    Client.Answer login = site.stranger.get(link);
+    assertTrue(login.header("Set-Cookie").contains("HttpOnly; SameSite=Lax"));
+    assertEquals(200, site.stranger.after(login).get(NODES).status());
+    assertEquals(401, site.stranger.get(link).status());
+
+    Client alice = site.alice();
+    assertEquals(303, alice.post("/logout", "").status());
+    assertEquals(401, alice.get(NODES).status());
+  }
+
+  @Test
+  void aLoginLeadsToNoOtherSite() throws Exception {
+    String right = "user=alice&password=" + ConsoleNode.PASSWORD + "&next=";
+    assertEquals("/nodes/n1", site.stranger.post("/login", right + "/nodes/n1").header("Location"));
+    for (String next :
+        List.of("//example.org", "/%5Cexample.org", "http://example.org", "/%0D%0Aa:b")) {
+      assertEquals("/", site.stranger.post("/login", right + next).header("Location"));
+    }
+    assertEquals(401, site.stranger.post("/login", "user=alice&password=wrong").status());
+  }
+
+  @Test
+  void aSessionEndsWithItsAccountAlsoInAStream() throws Exception {
+    Client alice = site.alice();
+    try (Socket stream = alice.open("GET", EVENTS, "")) {
+      assertEquals("change", Client.next(stream, "event:"));
+      PrivateFiles.write(site.accounts, "");
+      assertEquals(401, alice.get(NODES).status());
+      assertEquals("expired", nextBesidesBeats(stream));
+      assertEquals("the end", Client.next(stream, "event:"));
+    }
+  }
+
+  @Test
+  void otherSitesAndHostsAreRefused() throws Exception {
+    Client alice = site.alice();
+    String preview = "/api/v1/actions/stop/preview";
+    String body = "{\"resource\":\"web\"}";
+    assertEquals(200, alice.with("Origin", site.console.url()).post(preview, body).status());
+    assertEquals(403, alice.with("X-CSRF-Token", "other").post(preview, body).status());
+    assertEquals(403, alice.with("Origin", "http://127.0.0.1:1").post(preview, body).status());
+    assertEquals(403, alice.with("Sec-Fetch-Site", "same-site").get(NODES).status());
+    assertEquals(
+        200,
+        alice
+            .with("Sec-Fetch-Site", "cross-site")
+            .with("Sec-Fetch-Dest", "document")
+            .get(NODES)
+            .status());
+    assertEquals(421, alice.with("Host", "example.org").get(NODES).status());
+    assertEquals(200, alice.with("Host", "localhost:8000").get(NODES).status());
+    assertEquals(405, alice.get("/api/v1/actions/stop").status());
+    assertEquals(404, alice.get("/static/..%2FConsole.class").status());
+  }
+
+  @Test
+  void aRestrictedUserSeesAndChangesOnlyHerOwn() throws Exception {
+    Client alice = site.alice();
+    assertTrue(alice.get("/api/v1/resources").body().contains("web"));
+    for (Route route : site.console.routes()) {
+      if (route.method().equals("GET") && route.kind() == Route.Kind.QUESTION) {
+        Client.Answer answer =
+            alice.get(route.pattern().replace("{number}", "1").replaceAll("\\{.*}", "web"));
+        assertNotEquals(500, answer.status(), route.pattern());
+        assertFalse(answer.body().contains("payroll"), route.pattern());
+      }
+    }
+    assertEquals(403, alice.get("/api/v1/history").status());
+    assertEquals(403, alice.get("/metrics").status());
+    assertEquals(404, ConsoleNode.act(alice, "stop", "{'resource':'payroll'}").status());
+    assertEquals(
+        403, ConsoleNode.act(alice, "set-options", "{'option':{'enable-acl':'false'}}").status());
+    assertEquals(200, ConsoleNode.act(alice, "stop", "{'resource':'web'}").status());
+    assertTrue(site.systole("cib", "log").contains("alice"));
+  }
+
+  @Test
+  void aHiddenChangeIsNoEvent() throws Exception {
+    try (Socket own = site.program().open("GET", EVENTS, "");
+        Socket hers = site.alice().open("GET", EVENTS, "")) {
+      assertEquals("change", Client.next(own, "event:"));
+      assertEquals("change", Client.next(hers, "event:"));
+      site.systole("resource", "stop", "payroll");
+      assertEquals("change", nextBesidesBeats(own));
+      assertEquals("alive", Client.next(hers, "event:"));
+      site.systole("resource", "stop", "web");
+      assertEquals("change", nextBesidesBeats(hers));
+    }
+  }
+
+  @Test
+  void tokensAreStoredAsHashesAndCanBeRestrictedAndDeleted() throws Exception {
+    String key = site.systole("console", "token", "create", "scraper", "--read-only");
+    Client scraper = site.stranger.with("Authorization", "Bearer " + key);
+    assertFalse(Files.readString(folder.resolve("state/console-tokens.xml")).contains(key));
+    assertTrue(site.systole("console", "token", "list").matches("scraper .* read-only .*"));
+    assertTrue(scraper.get("/metrics").body().contains("ha_cluster_scrape_success"));
+    assertEquals(403, ConsoleNode.act(scraper, "stop", "{'resource':'web'}").status());
+    assertTrue(site.node.systole("console", "link", "--user", "nobody").err().contains("may not"));
+    site.systole("console", "token", "delete", "scraper");
+    assertEquals(401, scraper.get("/metrics").status());
+  }
+
+  @Test
+  void streamsAreLimitedPerUser() throws Exception {
+    Client alice = site.alice();
+    List<Socket> streams = new ArrayList<>();
+    for (int count = 0; count < Limits.MAX_STREAMS_PER_USER; count++) {
+      streams.add(alice.open("GET", EVENTS, ""));
+      assertEquals("change", Client.next(streams.getLast(), "event:"));
+    }
+    assertEquals(429, alice.get(EVENTS).status());
+    streams.add(site.program().open("GET", EVENTS, ""));
+    assertEquals("change", Client.next(streams.getLast(), "event:"));
+    for (Socket stream : streams) {
+      stream.close();
+    }
+  }
+
+  @Test
+  void anotherAddressNeedsTls() {
+    Settings open = ConsoleNode.settings(site.node.file(), Optional.empty(), "0.0.0.0:0");
+    assertTrue(
+        assertThrows(AdminException.class, () -> Console.start(open))
+            .remedy()
+            .contains("systole console certificate"));
+  }
+
+  @Test
+  void aClientAcceptsTheCertificateThatTheCommandMakes() throws Exception {
+    assertTrue(site.systole("console", "certificate", "localhost").contains("localhost, n1"));
+    assertTrue(site.node.systole("console", "certificate").err().contains("--force"));
+    site.console.close();
+    Settings settings =
+        new Settings(
+            site.node.file(),
+            Optional.empty(),
+            HostAndPort.fromString("127.0.0.1:0"),
+            ImmutableList.of(),
+            Optional.of(folder));
+    try (Console console = Console.start(settings)) {
+      Client client = Client.of(console.url()).with("Host", "N1");
+      String link = URI.create(site.systole("console", "link")).getPath();
+      SSLSocket socket =
+          (SSLSocket)
+              trusting()
+                  .getSocketFactory()
+                  .createSocket(client.connect(), "localhost", client.port(), true);
+      SSLParameters parameters = socket.getSSLParameters();
+      parameters.setEndpointIdentificationAlgorithm("HTTPS");
+      socket.setSSLParameters(parameters);
+      assertTrue(
+          Client.read(client.send(socket, "GET", link, ""))
+              .header("Set-Cookie")
+              .matches("__Host-.*; Secure"));
+    }
+  }
+
+  private SSLContext trusting() throws Exception {
+    KeyStore trusted = KeyStore.getInstance("JKS");
+    trusted.load(null, null);
+    try (InputStream in = Files.newInputStream(folder.resolve("console.crt"))) {
+      trusted.setCertificateEntry(
+          "console", CertificateFactory.getInstance("X.509").generateCertificate(in));
+    }
+    TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
+    trust.init(trusted);
+    SSLContext context = SSLContext.getInstance("TLS");
+    context.init(null, trust.getTrustManagers(), null);
+    return context;
+  }
+
+  private static String nextBesidesBeats(Socket stream) throws IOException {
+    String event = "alive";
+    for (int beats = 0; beats < 10 && event.equals("alive"); beats++) {
+      event = Client.next(stream, "event:");
+    }
+    return event;
+  }
+}
