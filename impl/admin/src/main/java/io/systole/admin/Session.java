@@ -11,6 +11,8 @@ import io.systole.admin.access.ShadowCopy;
 import io.systole.admin.actions.ChangeAdvice;
 import io.systole.admin.agents.AgentCatalog;
 import io.systole.agents.AgentSettings;
+import io.systole.ipc.Access;
+import io.systole.ipc.Credentials;
 import io.systole.node.AgentEnvironment;
 import io.systole.node.config.ConfigurationException;
 import io.systole.node.config.DefaultConfiguration;
@@ -167,6 +169,16 @@ public class Session implements AutoCloseable {
   /** The user whose rights count at the daemons; empty for the user of this process. */
   protected Optional<String> user() {
     return Optional.empty();
+  }
+
+  /**
+   * Whether the user has fewer rights than this process. Such a session must not use the process's
+   * rights to read private files or to reach other machines.
+   */
+  public boolean actsForAnother() {
+    return user()
+        .filter(name -> !Access.ownerAndRoot().allows(new Credentials(name, "")))
+        .isPresent();
   }
 
   /** Sets how long changes wait for a fencing. */

@@ -89,10 +89,11 @@ public final class DemoCommand implements Command {
     Thread cleanUp = Thread.ofPlatform().unstarted(() -> close(cluster, terminal));
     Runtime.getRuntime().addShutdownHook(cleanUp);
     boolean good = false;
-    try {
-      good = new Failover(cluster, terminal).run();
-      if (!line.hasOption("once")) {
-        stay(cluster, terminal);
+    try (DemoConsole console = new DemoConsole(terminal)) {
+      boolean stays = !line.hasOption("once");
+      good = new Failover(cluster, terminal).run(Optional.of(console).filter(_ -> stays));
+      if (stays) {
+        stay(cluster, terminal, console.hint());
       }
     } finally {
       close(cluster, terminal);
@@ -102,7 +103,8 @@ public final class DemoCommand implements Command {
   }
 
   /** Keeps the cluster and shows it until the process is asked to end. */
-  private static void stay(LocalCluster cluster, Terminal terminal) throws InterruptedException {
+  private static void stay(LocalCluster cluster, Terminal terminal, String consoleHint)
+      throws InterruptedException {
     LocalLayout layout = cluster.layout();
     if (terminal.interactive()) {
       terminal.line("The live view follows in " + READING.toSeconds() + " s.");
@@ -116,7 +118,8 @@ public final class DemoCommand implements Command {
             "  systole resource move " + DemoCib.GROUP + " node1",
             "  systole node standby node2; systole node unstandby node2",
             "  systole fence node3",
-            "  curl " + layout.serviceUrl());
+            "  curl " + layout.serviceUrl(),
+            "  " + consoleHint);
     new LiveView(cluster, terminal, hints).show();
   }
 

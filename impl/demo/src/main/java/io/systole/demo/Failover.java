@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
@@ -46,12 +47,16 @@ final class Failover {
   }
 
   /** Runs the demonstration. Returns whether it succeeded. */
-  boolean run() throws IOException, InterruptedException, AdminException {
+  boolean run(Optional<DemoConsole> console)
+      throws IOException, InterruptedException, AdminException {
     startAll();
     try (ServiceClient users = new ServiceClient(layout.serviceUrl())) {
       users.start();
       showStatus();
       String victim = placeOf(DemoCib.SERVICE);
+      if (console.isPresent()) {
+        console.get().open(survivorOf(layout.node(victim)));
+      }
       Phases phases = breakAndRecover(layout.node(victim), users);
       showStatus();
       return report(phases, users);
@@ -76,8 +81,7 @@ final class Failover {
 
   private Phases breakAndRecover(LocalNode victim, ServiceClient users)
       throws IOException, InterruptedException, AdminException {
-    LocalNode survivor =
-        layout.nodes().stream().filter(node -> !node.equals(victim)).findFirst().orElseThrow();
+    LocalNode survivor = survivorOf(victim);
     try (ClusterClient client = cluster.client(survivor)) {
       Future<Long> fenced = watchFencing(client, victim.name());
       client.watchCib(cib -> chronicle.update(ClusterStatus.of(cib)), () -> {});
@@ -177,6 +181,10 @@ final class Failover {
 
   private void phase(String name, long from, long to) {
     terminal.line(String.format(Locale.ROOT, "  %-28s %7.3f s", name, (to - from) / 1e9));
+  }
+
+  private LocalNode survivorOf(LocalNode victim) {
+    return layout.nodes().stream().filter(node -> !node.equals(victim)).findFirst().orElseThrow();
   }
 
   private static boolean allRun(ClusterStatus status) {

@@ -36,6 +36,10 @@ public final class ClusterCheck {
 
   public static CheckResults run(Session session, CorosyncConf conf, Reach reach)
       throws AdminException, CorosyncConf.MalformedException {
+    if (session.actsForAnother()) {
+      // The checks read files of this machine with the rights of the process.
+      Inquiry.requireUnrestricted(session);
+    }
     Findings whole = new Findings();
     Optional<ClusterState> cluster = ofCluster(session, conf, whole);
     List<Scope> scopes = new ArrayList<>(List.of(ofThisNode(session, conf, cluster)));
@@ -46,7 +50,8 @@ public final class ClusterCheck {
             .filter(name -> reach != Reach.THIS_NODE && !NodeName.same(name, self))
             .toList();
     for (Inquiry.Answer answer : ask(session, others)) {
-      boolean bySsh = answer.content().isEmpty() && reach == Reach.CLUSTER_AND_SSH;
+      boolean bySsh =
+          answer.content().isEmpty() && reach == Reach.CLUSTER_AND_SSH && !session.actsForAnother();
       ofOther(bySsh ? bySsh(answer, self) : answer, self, whole).ifPresent(scopes::add);
     }
     whole.compare(scopes);

@@ -57,6 +57,8 @@ public final class Inquiry {
     String user = session.environment(CibAccess.USER_VARIABLE);
     if (!user.isEmpty()) {
       Element _ = session.cluster().query(Element.of("history", "user", user));
+    } else if (session.actsForAnother()) {
+      Element _ = session.cluster().query(Element.of("history"));
     }
   }
 

@@ -110,9 +110,9 @@ final class NodeJournals {
   private void withoutCluster(Inquiry.Answer answer) throws AdminException {
     String node = answer.node();
     String self = session.configuration().node().value();
-    if (NodeName.same(node, self)) {
+    if (NodeName.same(node, self) && !session.actsForAnother()) {
       whole(node, local(node));
-    } else if (!selection.ssh()) {
+    } else if (!selection.ssh() || session.actsForAnother()) {
       gaps.add(new Timeline.Gap(node, "its events are missing: " + answer.reason()));
     } else {
       try {

@@ -13,6 +13,7 @@ import io.systole.console.web.ChangeEvents;
 import io.systole.console.web.Request;
 import io.systole.console.web.Route;
 import io.systole.node.secrets.HiddenSecrets;
+import io.systole.xml.Element;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.Collection;
@@ -57,7 +58,13 @@ public final class Api {
   }
 
   static Response json(Record result) {
-    return Response.json(RecordJson.of(result, HiddenSecrets::in));
+    return Response.json(
+        RecordJson.of(
+            result,
+            part ->
+                part instanceof Element xml
+                    ? Request.withoutSecrets(xml)
+                    : HiddenSecrets.in(part)));
   }
 
   /** A misspelt field must not be ignored. */

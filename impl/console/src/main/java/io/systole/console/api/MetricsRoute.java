@@ -2,6 +2,7 @@ package io.systole.console.api;
 
 import io.systole.admin.AdminException;
 import io.systole.admin.metrics.NodeMetrics;
+import io.systole.admin.shell.Inquiry;
 import io.systole.console.http.Response;
 import io.systole.console.web.Request;
 import io.systole.console.web.Route;
@@ -24,7 +25,8 @@ public final class MetricsRoute implements AutoCloseable {
   }
 
   private Response scrape(Request request) throws AdminException {
-    request.requireUnrestricted();
+    request.session().requireOwnCluster();
+    Inquiry.requireUnrestricted(request.session());
     return Response.of("text/plain; version=0.0.4", metrics(request).scrape().text());
   }
 

@@ -6,7 +6,10 @@ import io.systole.admin.AdminException;
 import io.systole.admin.access.SavedCib;
 import io.systole.admin.agents.AgentDescription;
 import io.systole.admin.agents.AgentList;
+import io.systole.admin.checks.CheckResults;
+import io.systole.admin.checks.ClusterCheck;
 import io.systole.admin.file.Export;
+import io.systole.admin.incidents.Incidents;
 import io.systole.admin.listing.AlertList;
 import io.systole.admin.listing.ConstraintList;
 import io.systole.admin.listing.FenceLevelList;
@@ -23,20 +26,28 @@ import io.systole.admin.status.ResourceDefinition;
 import io.systole.admin.status.ResourceGraph;
 import io.systole.admin.status.ResourceList;
 import io.systole.admin.status.StatusReport;
+import io.systole.admin.timeline.Selection;
+import io.systole.admin.timeline.TimeSpan;
+import io.systole.admin.timeline.Timeline;
 import io.systole.admin.why.Reasons;
 import io.systole.cib.upgrade.EffectiveCib;
+import io.systole.cluster.corosync.CorosyncConf;
 import io.systole.console.http.Fields;
 import io.systole.console.web.Request;
 import io.systole.scheduler.Origin;
 import io.systole.scheduler.Plan;
 import io.systole.xml.Element;
 import java.time.Instant;
+import java.time.ZoneId;
+import java.time.ZonedDateTime;
+import java.util.List;
 import java.util.Optional;
 
 /** The table of the API's questions. Each asks the cluster anew. */
 final class Questions {
 
   private static final int PAIRS = 2000;
+  private static final long MAX_JOURNAL_BYTES = 8_000_000;
 
   /** The result of {@code cib query}. */
   record Section(Element xml) {}
@@ -86,6 +97,19 @@ final class Questions {
               request ->
                   AgentDescription.of(request.session().agentCatalog(), request.segment("agent"))),
           Question.of("/rules", "rule", Questions::rules, "id", "date", "node", "resource"),
+          Question.of(
+              "/timeline",
+              "timeline",
+              request -> Timeline.read(request.session(), journals(request, "1h")),
+              "from",
+              "to"),
+          Question.of(
+              "/incidents",
+              "incidents",
+              request -> Incidents.read(request.session(), journals(request, "168h")),
+              "from",
+              "to"),
+          Question.of("/check", "cluster check", Questions::check),
           Question.of("/plan", "plan", Questions::plan),
           Question.of("/diagram", "diagram", Questions::diagram, "resource"),
           Question.of("/rehearsal", "rehearse", Questions::rehearse, "pairs"),
@@ -149,6 +173,27 @@ final class Questions {
     }
     return request.rehearse(
         new Rehearsal(cib(request), Instant.now().getEpochSecond()), pairs, _ -> {});
+  }
+
+  private static Selection journals(Request request, String from) throws AdminException {
+    Fields fields = request.fields();
+    TimeSpan span =
+        TimeSpan.of(
+            fields.optional("from").orElse(from),
+            fields.optional("to").orElse("0s"),
+            ZonedDateTime.now(ZoneId.systemDefault()));
+    return new Selection(span, List.of(), List.of(), MAX_JOURNAL_BYTES, false);
+  }
+
+  private static CheckResults check(Request request) throws AdminException {
+    request.session().requireOwnCluster();
+    try {
+      return ClusterCheck.run(
+          request.session(), CorosyncConf.read(CorosyncConf.DEFAULT), ClusterCheck.Reach.CLUSTER);
+    } catch (CorosyncConf.MalformedException e) {
+      throw new AdminException(
+          AdminException.Kind.CONFIGURATION, String.valueOf(e.getMessage()), "Correct the file.");
+    }
   }
 
   private static Origin origin(Request request) {

@@ -10,12 +10,15 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** The named values of a query, a form or a JSON body. A name may occur several times. */
 public record Fields(ImmutableListMultimap<String, String> values) {
 
   public static final Fields NONE = new Fields(ImmutableListMultimap.of());
+
+  private static final Pattern CONTROL = Pattern.compile("[\\x00-\\x08\\x0B\\x0C\\x0E-\\x1F]");
 
   /** Fields from names and values in turn. */
   public static Fields of(String... pairs) {
@@ -39,6 +42,10 @@ public record Fields(ImmutableListMultimap<String, String> values) {
   public static Fields bounded(ImmutableListMultimap<String, String> values) throws AdminException {
     if (values.size() > Limits.MAX_FIELDS) {
       throw AdminException.usage("the request has more than " + Limits.MAX_FIELDS + " fields", "");
+    }
+    if (values.entries().stream()
+        .anyMatch(one -> CONTROL.matcher(one.getKey() + one.getValue()).find())) {
+      throw AdminException.usage("a field has a control character", "XML cannot hold it.");
     }
     return new Fields(values);
   }

@@ -43,10 +43,17 @@ public final class ChangeEvents {
       CountDownLatch next = watch.next();
       try {
         Cluster.View view = request.view();
-        if (!view.cib().equals(last)) {
+        // The version also counts changes that the user may not read.
+        Element content =
+            view.cib()
+                .without("admin_epoch")
+                .without("epoch")
+                .without("num_updates")
+                .without("cib-last-written");
+        if (!content.equals(last)) {
           events.send("change", RecordJson.of(new Change(version(view.cib()), view.time())));
         }
-        last = view.cib();
+        last = content;
       } catch (AdminException e) {
         Unavailable failure = new Unavailable(e.kind(), e.getMessage(), e.remedy());
         if (!failure.equals(last)) {

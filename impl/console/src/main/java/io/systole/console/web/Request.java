@@ -5,8 +5,7 @@ import com.google.common.collect.ImmutableMap;
 import io.systole.admin.AdminException;
 import io.systole.admin.Session;
 import io.systole.admin.rehearse.Rehearsal;
-import io.systole.admin.status.ConfigurationLog;
-import io.systole.cib.acl.CibUser;
+import io.systole.admin.secrets.Redaction;
 import io.systole.console.access.Logins;
 import io.systole.console.http.Fields;
 import io.systole.console.http.Incoming;
@@ -14,7 +13,6 @@ import io.systole.console.http.Limits;
 import io.systole.console.http.Refusal;
 import io.systole.node.secrets.HiddenSecrets;
 import io.systole.xml.Element;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
@@ -108,26 +106,9 @@ public final class Request implements AutoCloseable {
     }
   }
 
-  /**
-   * Guards an answer that the console computes with its own rights, such as the metrics. The CIB
-   * manager gives its history to exactly those users whom no access list restricts.
-   */
-  public void requireUnrestricted() throws AdminException {
-    try {
-      ConfigurationLog _ = ConfigurationLog.of(session());
-    } catch (AdminException e) {
-      if (e.kind() == AdminException.Kind.NOT_ALLOWED) {
-        throw new AdminException(e.kind(), "this is for users whom no access list restricts", "");
-      }
-      // While the lists cannot be read, only those pass to whom none can apply.
-      if (e.kind() != AdminException.Kind.UNAVAILABLE || !CibUser.of(user(), List.of()).isFree()) {
-        throw e;
-      }
-    }
-  }
-
   public static Element withoutSecrets(Element element) {
-    return (Element) HiddenSecrets.in(element);
+    // The digests of parameters would let passwords be guessed.
+    return new Redaction(_ -> false).of((Element) HiddenSecrets.in(element));
   }
 
   /**

@@ -143,7 +143,10 @@ class ConsoleGuardsTest {
         assertFalse(answer.body().contains("payroll"), route.pattern());
       }
     }
-    assertEquals(403, alice.get("/api/v1/history").status());
+    // The controller does not run, so root would get the journal from its files.
+    for (String question : List.of("history", "timeline", "incidents")) {
+      assertEquals(403, alice.get("/api/v1/" + question).status());
+    }
     assertEquals(403, alice.get("/metrics").status());
     assertEquals(404, ConsoleNode.act(alice, "stop", "{'resource':'payroll'}").status());
     assertEquals(
@@ -174,7 +177,7 @@ class ConsoleGuardsTest {
     assertTrue(site.systole("console", "token", "list").matches("scraper .* read-only .*"));
     assertTrue(scraper.get("/metrics").body().contains("ha_cluster_scrape_success"));
     assertEquals(403, ConsoleNode.act(scraper, "stop", "{'resource':'web'}").status());
-    assertTrue(site.node.systole("console", "link", "--user", "nobody").err().contains("may not"));
+    assertTrue(site.node.systole("console", "link", "--user", "nobody").text().contains("may not"));
     site.systole("console", "token", "delete", "scraper");
     assertEquals(401, scraper.get("/metrics").status());
   }
@@ -207,7 +210,7 @@ class ConsoleGuardsTest {
   @Test
   void aClientAcceptsTheCertificateThatTheCommandMakes() throws Exception {
     assertTrue(site.systole("console", "certificate", "localhost").contains("localhost, n1"));
-    assertTrue(site.node.systole("console", "certificate").err().contains("--force"));
+    assertTrue(site.node.systole("console", "certificate").text().contains("--force"));
     site.console.close();
     Settings settings =
         new Settings(

@@ -10,8 +10,8 @@ import com.google.gson.JsonParser;
 import io.systole.console.Console;
 import io.systole.console.Settings;
 import io.systole.console.access.Logins;
-import io.systole.node.access.RemoteAccounts;
 import io.systole.posix.PrivateFiles;
+import io.systole.tools.ExitCode;
 import io.systole.tools.Invocation;
 import io.systole.tools.LoneNode;
 import java.io.IOException;
@@ -23,7 +23,9 @@ final class ConsoleNode implements AutoCloseable {
 
   static final String SECRET = "open-sesame-4711";
   static final String PASSWORD = "a-long-password";
-  static final String ACCOUNT = RemoteAccounts.line("alice", PASSWORD);
+
+  /** With few iterations, since a real hash takes seconds in a test. */
+  static final String ACCOUNT = "alice:1000:AAAA:6sXzYbaGPbj6N+9PDLK1KgiWbrfAjbL5QthN/rGHnoo=";
 
   private static final String CONFIGURATION =
       """
@@ -73,8 +75,8 @@ final class ConsoleNode implements AutoCloseable {
 
   String systole(String... words) {
     Invocation.Answer answer = node.systole(words);
-    assertEquals("", answer.err());
-    return answer.out().strip();
+    assertEquals(ExitCode.OK, answer.code(), answer.text());
+    return answer.text().strip();
   }
 
   /** A program with all rights. */

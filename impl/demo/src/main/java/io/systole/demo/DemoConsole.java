@@ -1,0 +1,68 @@
+package io.systole.demo;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.net.HostAndPort;
+import com.google.common.util.concurrent.Uninterruptibles;
+import io.systole.admin.AdminException;
+import io.systole.console.Console;
+import io.systole.console.Settings;
+import io.systole.demo.local.LocalLayout.LocalNode;
+import io.systole.tools.Terminal;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+
+/** The console of the demonstration. It runs in this process, so it ends with it. */
+final class DemoConsole implements AutoCloseable {
+
+  private static final Duration OPENING = Duration.ofSeconds(30);
+
+  /** Time to look at the healthy cluster. */
+  private static final Duration LOOKING = Duration.ofSeconds(5);
+
+  /** Logins would be printed between the lines of the demonstration. */
+  private static final Logger LOG = Logger.getLogger(Console.class.getPackageName());
+
+  private final Terminal terminal;
+  private Optional<Console> console = Optional.empty();
+  private String hint = "";
+
+  DemoConsole(Terminal terminal) {
+    this.terminal = terminal;
+  }
+
+  /** Starts it for a node, prints a link, and gives a person the time to open it. */
+  void open(LocalNode node) throws AdminException {
+    LOG.setLevel(Level.WARNING);
+    Console started =
+        Console.start(
+            new Settings(
+                node.configuration(),
+                Optional.empty(),
+                HostAndPort.fromParts("127.0.0.1", 0),
+                ImmutableList.of(),
+                Optional.empty()));
+    console = Optional.of(started);
+    hint = "systole console link --config " + node.configuration();
+    terminal.line(
+        "Watch the failover in a browser: " + started.link(System.getProperty("user.name")));
+    if (terminal.interactive()) {
+      terminal.line("It begins when you open the link, or in " + OPENING.toSeconds() + " s.");
+      if (started.awaitLogin(OPENING)) {
+        boolean _ = Uninterruptibles.awaitUninterruptibly(new CountDownLatch(1), LOOKING);
+      }
+    }
+  }
+
+  /** The command that prints another link. */
+  String hint() {
+    return hint;
+  }
+
+  @Override
+  public void close() {
+    console.ifPresent(Console::close);
+  }
+}
