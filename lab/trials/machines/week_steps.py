@@ -52,7 +52,7 @@ def resources(office: Office) -> None:
     with office.work("a monitor is changed"):
         office.run("systole resource update server --op 'monitor interval=3s' --wait")
     office.expect("systole resource show server", 'interval="3s"')
-    office.refuses("systole resource update address ipp=192.0.2.101", None, "'ip'")
+    office.refuses("systole resource update address ipp=192.0.2.101", None, "Did you mean ip?")
     with office.work("a change is previewed"):
         office.expect("systole resource update queue token=new --dry-run", "Restart queue")
     restarts(office, "queue", "systole resource update queue token=new --wait")
@@ -155,16 +155,16 @@ def interruption(office: Office) -> None:
     add, remove = "systole node add node4=192.0.2.14", "systole node remove node4"
     with office.work("an addition is killed and repeated"):
         office.interrupt(add, "write corosync.conf")
-        office.run("systole constraint add location web on node4")
+        office.run("systole constraint add location web --rule '#uname eq node4' id=new-home")
         office.interrupt(add, "node4: start")
         office.expect(f"{add} 2>&1", "node4 is in standby", "server")
         office.use(4)
     office.expect("crm_node --list", "5 node4 member")
     with office.work("a removal is killed and repeated"):
         office.interrupt(remove, "write corosync.conf")
-        office.nodes[1].run(remove)
+        office.expect(f"ssh node2 {remove} 2>&1", "a rule of new-home still names node4")
         office.use(3)
-    office.run("! systole cib query | grep node4")
+    office.run("systole constraint delete new-home; ! systole cib query | grep node4")
 
 
 @step
@@ -200,6 +200,7 @@ def shrink(office: Office) -> None:
     with office.work("two nodes remain", office.moved_from(office.nodes[2])):
         office.follow("two-nodes", "Without a third machine")
         office.use(2)
+    single(office)
     with office.work("a quorum device is added"):
         office.follow("two-nodes", "With a quorum device")
     with office.work("a third node joins the quorum device"):
@@ -209,6 +210,34 @@ def shrink(office: Office) -> None:
         office.run("systole node remove node3; ! grep two_node /etc/corosync/corosync.conf")
         office.use(2)
         office.until("corosync-quorumtool | grep 'Total votes: *3'")
+
+
+@step
+def single(office: Office) -> None:
+    """One node is left, and keeps its quorum while the second one is added again."""
+    second = office.nodes[1]
+    with office.work("one node remains", office.moved_from(second)):
+        office.run("systole node drain node2; systole node remove node2")
+        office.use(1)
+    with office.work("a second node is added", ["db@node2"]):
+        office.run("systole node add node2=192.0.2.12")
+        office.use(2)
+    office.expect("corosync-quorumtool", "2Node Quorate")
+
+
+@step
+def replacement(office: Office) -> None:
+    """A machine is installed anew, and becomes the same node."""
+    last = office.nodes[-1]
+    before = office.run("systole export")
+    with office.work("a node stops", office.moved_from(last)):
+        last.run("systole cluster stop")
+        office.nodes = office.nodes[:-1]
+    office.wipe([last])
+    with office.work("its machine is replaced", [f"db@{last.name}"]):
+        office.run(f"systole node add {last.name}={last.address}")
+        office.nodes = [*office.nodes, last]
+    check_restored(office, before)
 
 
 @step
