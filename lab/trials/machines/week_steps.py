@@ -195,6 +195,21 @@ def check_restored(office: Office, before: str) -> None:
 
 
 @step
+def replacement(office: Office) -> None:
+    """A machine is installed anew, and becomes the same node."""
+    last = office.nodes[-1]
+    before = office.run("systole export")
+    with office.work("a node stops", office.moved_from(last)):
+        last.run("systole cluster stop")
+        office.nodes = office.nodes[:-1]
+    office.wipe([last])
+    with office.work("its machine is replaced", [f"db@{last.name}"]):
+        office.run(f"systole node add {last.name}={last.address}")
+        office.nodes = [*office.nodes, last]
+    check_restored(office, before)
+
+
+@step
 def shrink(office: Office) -> None:
     """Two nodes, as the manual sets them up. Then a third comes and goes beside the arbiter."""
     with office.work("two nodes remain", office.moved_from(office.nodes[2])):
@@ -212,7 +227,6 @@ def shrink(office: Office) -> None:
         office.until("corosync-quorumtool | grep 'Total votes: *3'")
 
 
-@step
 def single(office: Office) -> None:
     """One node is left, and keeps its quorum while the second one is added again."""
     second = office.nodes[1]
@@ -223,21 +237,6 @@ def single(office: Office) -> None:
         office.run("systole node add node2=192.0.2.12")
         office.use(2)
     office.expect("corosync-quorumtool", "2Node Quorate")
-
-
-@step
-def replacement(office: Office) -> None:
-    """A machine is installed anew, and becomes the same node."""
-    last = office.nodes[-1]
-    before = office.run("systole export")
-    with office.work("a node stops", office.moved_from(last)):
-        last.run("systole cluster stop")
-        office.nodes = office.nodes[:-1]
-    office.wipe([last])
-    with office.work("its machine is replaced", [f"db@{last.name}"]):
-        office.run(f"systole node add {last.name}={last.address}")
-        office.nodes = [*office.nodes, last]
-    check_restored(office, before)
 
 
 @step

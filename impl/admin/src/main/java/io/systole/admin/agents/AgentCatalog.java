@@ -112,6 +112,9 @@ public final class AgentCatalog {
       }
       return metadata;
     } catch (AgentException e) {
+      if (agent.isConnection()) {
+        return ConnectionAgent.metadata();
+      }
       throw new AdminException(Kind.NO_SUCH, String.valueOf(e.getMessage()), remedy(agent));
     }
   }

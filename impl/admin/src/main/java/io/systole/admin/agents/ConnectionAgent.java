@@ -1,0 +1,48 @@
+package io.systole.admin.agents;
+
+import io.systole.agents.AgentMetadata;
+import io.systole.xml.XmlException;
+
+/** Describes {@code ocf:pacemaker:remote}. The executor implements it, so no package has to. */
+final class ConnectionAgent {
+
+  private static final String METADATA =
+      """
+      <resource-agent name="remote" version="1.0">
+        <version>1.1</version>
+        <shortdesc lang="en">The connection to a remote node</shortdesc>
+        <longdesc lang="en">The id of the resource is the name of the node.</longdesc>
+        <parameters>
+          <parameter name="server">
+            <shortdesc lang="en">The node's address or host name; by default its name</shortdesc>
+            <content type="string"/>
+          </parameter>
+          <parameter name="port">
+            <shortdesc lang="en">The node's TCP port</shortdesc>
+            <content type="integer" default="3121"/>
+          </parameter>
+          <parameter name="reconnect_interval">
+            <shortdesc lang="en">The pause before a lost node is connected again</shortdesc>
+            <content type="string" default="0"/>
+          </parameter>
+        </parameters>
+        <actions>
+          <action name="start" timeout="60s"/>
+          <action name="stop" timeout="60s"/>
+          <action name="monitor" timeout="30s" interval="10s"/>
+          <action name="migrate_to" timeout="60s"/>
+          <action name="migrate_from" timeout="60s"/>
+        </actions>
+      </resource-agent>
+      """;
+
+  private ConnectionAgent() {}
+
+  static AgentMetadata metadata() {
+    try {
+      return AgentMetadata.parse(METADATA);
+    } catch (XmlException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+}
