@@ -8,6 +8,7 @@ import io.systole.admin.access.ClusterClient;
 import io.systole.admin.access.WaitForIdle;
 import io.systole.admin.status.ClusterStatus;
 import io.systole.admin.status.Running;
+import io.systole.cib.options.ClusterOption;
 import io.systole.scheduler.simulate.Services;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
@@ -41,10 +42,12 @@ public record Outcome(ImmutableList<Service> services, ImmutableList<String> fai
    */
   public static Outcome await(Session session, Set<String> concerned, Duration limit)
       throws AdminException {
-    ClusterState cluster;
     try (ClusterClient client = session.cluster()) {
-      cluster = Services.present(WaitForIdle.until(client, limit, _ -> true));
+      return of(Services.present(WaitForIdle.until(client, limit, _ -> true)), concerned);
     }
+  }
+
+  static Outcome of(ClusterState cluster, Set<String> concerned) {
     Set<Resource> tops =
         cluster.resources().stream()
             .filter(one ->
@@ -52,7 +55,10 @@ public record Outcome(ImmutableList<Service> services, ImmutableList<String> fai
                     && (concerned.contains(one.id()) || concerned.contains(one.configId())))
             .map(Resource::top)
             .collect(ImmutableSet.toImmutableSet());
-    Map<String, Boolean> working = Services.working(cluster);
+    Map<String, Boolean> working =
+        cluster.options().is(ClusterOption.STOP_ALL_RESOURCES)
+            ? Map.of()
+            : Services.working(cluster);
     return new Outcome(
         tops.stream().map(top -> service(top, working)).collect(ImmutableList.toImmutableList()),
         cluster.failedOperations().stream()
