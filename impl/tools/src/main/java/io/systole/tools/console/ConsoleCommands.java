@@ -8,6 +8,7 @@ import io.systole.console.access.Tokens;
 import io.systole.tools.Command;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
+import io.systole.tools.ReadingCommand;
 import io.systole.tools.Terminal;
 import io.systole.tools.UsageBuilder;
 import java.util.List;
@@ -20,10 +21,14 @@ public final class ConsoleCommands {
 
   private static final String USER = "user";
 
+  /** The tokens of a node, without their keys. */
+  public record TokenList(List<Tokens.Token> tokens) {}
+
   private ConsoleCommands() {}
 
   public static ImmutableList<Command> all() {
-    return ImmutableList.of(new ServeCommand(), new Link(), new Token(), new Certificate());
+    return ImmutableList.of(
+        new ServeCommand(), new Link(), new Token(), new ListTokens(), new Certificate());
   }
 
   private static ControlClient client(Context context, CommandLine line) throws AdminException {
@@ -53,14 +58,12 @@ public final class ConsoleCommands {
     @Override
     public Usage usage() {
       return new UsageBuilder(
-              "console token",
-              "create NAME | list | delete NAME",
-              "Manage the tokens of programs for the HTTP API")
+              "console token", "create|delete NAME", "Create or delete a token for the HTTP API")
           .description(
               "A token has your rights, and is valid on this node. It is printed once, and only its"
                   + " hash is stored. The console must run.")
           .example("create prometheus --read-only", "prints a token that cannot change anything")
-          .example("list", "lists your tokens, or all tokens for root")
+          .example("delete prometheus", "ends the token")
           .flag("read-only", "The new token cannot apply actions.")
           .value("days", "DAYS", "How long the new token is valid (default: 365).")
           .value(USER, "USER", "Act for another user. Only root may do that.")
@@ -83,19 +86,43 @@ public final class ConsoleCommands {
           client(context, line).deleteToken(name);
           out.line("deleted " + name);
         }
-        case "list" -> {
-          String _ = context.oneArgument(line, "list");
-          for (Tokens.Token token : client(context, line).tokens()) {
-            String right = token.readOnly() ? "read-only" : "read-write";
-            out.line(
-                String.join("  ", token.name(), token.user(), right, "expires " + token.expires()));
-          }
-        }
         default ->
             throw AdminException.usage(
-                "create, list or delete is missing", "See: systole help console token");
+                "create or delete is missing", "See: systole help console token");
       }
       return ExitCode.OK;
+    }
+  }
+
+  private static final class ListTokens implements ReadingCommand<TokenList> {
+    @Override
+    public Usage usage() {
+      return new UsageBuilder("console tokens", "", "List the tokens for the HTTP API")
+          .description("Lists your tokens on this node. For root it lists those of all users.")
+          .example("", "lists them with their rights and their expiry")
+          .build();
+    }
+
+    @Override
+    public Class<TokenList> result() {
+      return TokenList.class;
+    }
+
+    @Override
+    public TokenList ask(Context context, CommandLine line) throws AdminException {
+      context.noArguments(line);
+      return new TokenList(client(context, line).tokens());
+    }
+
+    @Override
+    public void print(Context context, CommandLine line, TokenList result) {
+      for (Tokens.Token token : result.tokens()) {
+        String right = token.readOnly() ? "read-only" : "read-write";
+        context
+            .terminal()
+            .line(
+                String.join("  ", token.name(), token.user(), right, "expires " + token.expires()));
+      }
     }
   }
 

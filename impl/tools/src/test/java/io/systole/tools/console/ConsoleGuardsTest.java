@@ -174,7 +174,7 @@ class ConsoleGuardsTest {
     String key = site.systole("console", "token", "create", "scraper", "--read-only");
     Client scraper = site.stranger.with("Authorization", "Bearer " + key);
     assertFalse(Files.readString(folder.resolve("state/console-tokens.xml")).contains(key));
-    assertTrue(site.systole("console", "token", "list").matches("scraper .* read-only .*"));
+    assertTrue(site.systole("console", "tokens").matches("scraper .* read-only .*"));
     assertTrue(scraper.get("/metrics").body().contains("ha_cluster_scrape_success"));
     assertEquals(403, ConsoleNode.act(scraper, "stop", "{'resource':'web'}").status());
     assertTrue(site.node.systole("console", "link", "--user", "nobody").text().contains("may not"));
