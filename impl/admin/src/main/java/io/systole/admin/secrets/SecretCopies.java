@@ -1,5 +1,7 @@
 package io.systole.admin.secrets;
 
+import io.systole.cib.resources.AttributeSets;
+import io.systole.cib.resources.SetKind;
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
@@ -109,12 +111,12 @@ public final class SecretCopies {
 
   /** The parameters whose values a CIB leaves to the secrets. */
   public static List<Name> named(Element cib) {
+    AttributeSets sets = new AttributeSets(cib);
     return cib.children("configuration").stream()
         .flatMap(Element::descendants)
         .filter(element -> element.is("primitive"))
         .flatMap(primitive ->
-            primitive.children("instance_attributes").stream()
-                .flatMap(set -> set.children("nvpair").stream())
+            sets.possible(primitive, SetKind.PARAMETERS)
                 .filter(pair -> pair.attribute("value", "").equals(Secrets.ELSEWHERE))
                 .map(pair -> new Name(primitive.id(), pair.attribute("name", ""))))
         .toList();
