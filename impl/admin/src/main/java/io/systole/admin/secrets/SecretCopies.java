@@ -1,7 +1,5 @@
 package io.systole.admin.secrets;
 
-import io.systole.cib.resources.AttributeSets;
-import io.systole.cib.resources.SetKind;
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
@@ -10,8 +8,10 @@ import io.systole.admin.Session;
 import io.systole.admin.shell.Neighbours;
 import io.systole.admin.shell.NodeShell;
 import io.systole.admin.shell.Shell;
+import io.systole.cib.resources.AttributeSets;
 import io.systole.cib.resources.NodeDefinition;
 import io.systole.cib.resources.NodeKind;
+import io.systole.cib.resources.SetKind;
 import io.systole.kernel.NodeName;
 import io.systole.node.config.NodeConfiguration;
 import io.systole.node.secrets.Secrets;

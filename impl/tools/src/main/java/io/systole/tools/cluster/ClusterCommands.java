@@ -11,6 +11,7 @@ import io.systole.tools.preflight.CheckCommand;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Options;
 
@@ -48,31 +49,36 @@ public final class ClusterCommands {
           summary,
           "Runs " + systemctl() + " for the units " + first + " and " + second + ".",
           ImmutableList.of(new Example("systole cluster " + verb, verb + "s both units")),
-          new Options());
+          new Options().addOption(Procedures.dryRun()));
     }
 
-    /** systemctl would wait in silence for a node that can't leave. */
-    private static void leave(Context context) throws AdminException {
-      NodeProcess node;
+    private static Optional<NodeProcess> running(Context context) {
       try {
-        node = new NodeProcess(context.configuration());
+        return Optional.of(new NodeProcess(context.configuration())).filter(NodeProcess::isRunning);
       } catch (AdminException e) {
         // The units are stopped also where the node's configuration is missing or wrong.
-        return;
-      }
-      if (node.isRunning()) {
-        node.stop(context.caller().notices());
+        return Optional.empty();
       }
     }
 
     @Override
     public ExitCode run(Context context, CommandLine line) throws AdminException {
       context.noArguments(line);
-      if (verb.equals("stop")) {
-        leave(context);
-      }
+      Optional<NodeProcess> leaving = verb.equals("stop") ? running(context) : Optional.empty();
       List<String> command = new ArrayList<>(List.of(systemctl().split(" ", -1)));
       command.addAll(List.of(first + ".service", second + ".service"));
+      if (Procedures.isDryRun(line)) {
+        context.terminal().line(String.join(" ", command));
+        if (leaving.isPresent()) {
+          Procedures.printDrain(context, leaving.get().name());
+        }
+        Procedures.conclude(context.terminal(), line, "");
+        return ExitCode.OK;
+      }
+      if (leaving.isPresent()) {
+        // systemctl would wait in silence for a node that can't leave.
+        leaving.get().stop(context.caller().notices());
+      }
       try {
         int status = new ProcessBuilder(command).inheritIO().start().waitFor();
         return status == 0 ? ExitCode.OK : ExitCode.ERROR;

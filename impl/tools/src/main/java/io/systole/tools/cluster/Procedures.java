@@ -1,8 +1,10 @@
 package io.systole.tools.cluster;
 
 import io.systole.admin.AdminException;
+import io.systole.admin.nodes.Drain;
 import io.systole.admin.nodes.Procedure;
 import io.systole.tools.ChangeOutput;
+import io.systole.tools.Context;
 import io.systole.tools.LongOptions;
 import io.systole.tools.Terminal;
 import org.apache.commons.cli.CommandLine;
@@ -35,6 +37,13 @@ final class Procedures {
       procedure.run(step -> print(step, terminal));
     }
     procedure.warnings().forEach(warning -> terminal.err().println("warning: " + warning));
+  }
+
+  /** Prints the moves and the problems if a node went down now. */
+  static void printDrain(Context context, String node) throws AdminException {
+    Drain.Outlook outlook = new Drain(context, node, Drain.DEFAULT_LIMIT).outlook();
+    outlook.moves().forEach(move -> context.terminal().line("    " + move));
+    outlook.obstacles().forEach(obstacle -> context.terminal().line("    problem: " + obstacle));
   }
 
   /** Prints the last line. */

@@ -95,6 +95,15 @@ final class SetupCommandTest {
     assertFalse(NewCib.isRequested(root.resolve("var/lib/systole/cib")));
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"start", "stop"})
+  void aDryRunOfTheUnitsPrintsTheirCommand(String verb) {
+    String none = root.resolve("none.xml").toString();
+    Invocation.Answer answer = Invocation.answer("cluster", verb, "--dry-run", "--config", none);
+    assertEquals(ExitCode.OK, answer.code(), answer::text);
+    assertTrue(answer.text().matches("systemctl .*service\nNothing was changed.\n"), answer::text);
+  }
+
   private Invocation.Answer setUp(String... more) {
     List<String> line = new ArrayList<>(List.of("cluster", "setup", "--name", "shop"));
     line.addAll(List.of("--nodes", "a=10.0.0.1,b=10.0.0.2", "--self", "a"));

@@ -1,0 +1,95 @@
+package io.systole.admin.nodes;
+
+import io.systole.admin.AdminException;
+import io.systole.admin.AdminException.Kind;
+import io.systole.admin.Session;
+import io.systole.admin.access.CibAccess;
+import io.systole.admin.shell.NodeShell;
+import io.systole.admin.shell.Steps;
+import io.systole.kernel.NodeName;
+import io.systole.scheduler.simulate.Services;
+import io.systole.scheduler.state.ClusterState;
+import io.systole.scheduler.state.Node;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * Installs a package on one node after another. Its progress is an attribute of each node, so the
+ * same request continues it from any node.
+ *
+ * @param limit of each wait
+ * @param force whether a service may pause
+ */
+public record RollingUpdate(Session session, NodePackage software, Duration limit, boolean force) {
+
+  /** The digest of the package that a node has received, or {@link #DRAINED}. */
+  private static final String PROGRESS = "systole-update";
+
+  private static final String DRAINED = "drained";
+
+  /** The nodes that lack the package, in the order of their updates. */
+  public List<Node> remaining() throws AdminException {
+    String self = session.configuration().node().value();
+    return Services.present(session.cluster().query("")).nodes().stream()
+        .filter(node -> node.isMember() && !is(node, software.digest()))
+        .sorted(
+            Comparator.comparing((Node node) -> !is(node, DRAINED))
+                .thenComparing(node -> NodeName.same(node.name(), self)))
+        .toList();
+  }
+
+  public void run(Consumer<String> progress) throws AdminException {
+    // An earlier run may have been killed while this node was being updated.
+    Steps steps = new Steps(progress);
+    steps.run(NodeShell.local(NodeShell.LONG), "true");
+    List<Node> open = remaining();
+    for (Node node : open) {
+      progress.accept(node.name() + ": copying");
+      software.send(steps, shell(node));
+    }
+    for (Node node : open) {
+      update(node, steps);
+    }
+  }
+
+  private void update(Node node, Steps steps) throws AdminException {
+    Drain drain = new Drain(session, node.name(), limit);
+    // A standby of the administrator's own stays.
+    boolean returns = is(node, DRAINED) || !node.standby();
+    steps.progress().accept(node.name() + ": draining");
+    ClusterState _ = drain.await(state -> state.online() || is(state, DRAINED));
+    List<String> obstacles = drain.outlook().obstacles();
+    if (!obstacles.isEmpty() && !force) {
+      throw new AdminException(
+          Kind.UNSAFE, node.name() + " must not go down now", String.join("; ", obstacles));
+    }
+    if (returns) {
+      note(drain, DRAINED);
+      drain.set(true, force);
+    }
+    steps.progress().accept(node.name() + ": installing");
+    software.install(steps, shell(node));
+    steps.progress().accept(node.name() + ": returning");
+    ClusterState _ = drain.await(state -> state.online() && !state.pending() && !state.shutdown());
+    if (returns) {
+      drain.set(false, force);
+    }
+    note(drain, software.digest());
+  }
+
+  private NodeShell shell(Node node) throws AdminException {
+    return NodeShell.of(node.name(), session.configuration().node().value(), NodeShell.LONG);
+  }
+
+  private void note(Drain drain, String progress) throws AdminException {
+    CibAccess access = session.cib();
+    access.modify("nodes", drain.attribute(access.query(""), PROGRESS, progress));
+  }
+
+  private static boolean is(Node node, String progress) {
+    return node.attribute(PROGRESS).equals(Optional.of(progress));
+  }
+}
