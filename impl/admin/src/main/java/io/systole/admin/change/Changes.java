@@ -62,6 +62,14 @@ public final class Changes {
     return perform(Target.of(session), action, Optional.of(basis));
   }
 
+  /** A CIB as an action would leave it. The caller needs no right to write. */
+  public static Element onCopy(Session session, Element cib, Action<?> action)
+      throws AdminException {
+    MemoryCib copy = new MemoryCib(new Target(session, session.cib(), cib));
+    var _ = action.perform(new Target(session, copy, cib));
+    return copy.root();
+  }
+
   /** An action that is planned again at the last moment, and refused if it interrupts a service. */
   public static <R> Action<R> withoutInterruption(Action<R> action, Instant now) {
     return target -> {

@@ -37,7 +37,7 @@ public enum Tone {
   }
 
   /** The class by which a page's style sheet can set other colours. */
-  String styleClass() {
+  public String styleClass() {
     return "tone-" + name().toLowerCase(Locale.ROOT);
   }
 }

@@ -1,5 +1,8 @@
 package io.systole.admin.rehearse;
 
+import static com.google.common.collect.ImmutableList.toImmutableList;
+
+import com.google.common.collect.ImmutableList;
 import io.systole.admin.status.WatchdogRefusals;
 import io.systole.cib.Cib;
 import io.systole.cib.options.ClusterOption;
@@ -39,6 +42,16 @@ final class Equipment {
                     FenceDeviceConfig.devices(cib, cluster.now(), new NodeName(node.name())),
                     AgentAbilities.UNKNOWN,
                     _ -> {})));
+  }
+
+  /** The devices that have a node as a target. */
+  ImmutableList<String> devices(String name) {
+    return byNode.values().stream()
+        .flatMap(fencer -> fencer.devices().values().stream())
+        .filter(device -> device.hosts().mustAsk() || device.hosts().include(new NodeName(name)))
+        .map(FenceDevice::id)
+        .distinct()
+        .collect(toImmutableList());
   }
 
   boolean canFence(ClusterState cluster, String name, Set<String> broken) {

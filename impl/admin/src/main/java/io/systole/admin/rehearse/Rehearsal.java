@@ -51,7 +51,7 @@ public final class Rehearsal {
    * @param similar how many other pairs stop it for the same causes
    * @param remedies each of them has kept the service alive through these failures
    */
-  record Stoppage(
+  public record Stoppage(
       String service,
       List<String> failures,
       int similar,

@@ -36,6 +36,7 @@ final class Trial implements Playthrough.Conditions {
   private final Set<String> brokenDevices = new TreeSet<>();
   private final Set<String> unnoticed = new TreeSet<>();
   private ClusterState cluster;
+  private ClusterState struck;
   private long noticedMillis;
 
   /**
@@ -56,6 +57,7 @@ final class Trial implements Playthrough.Conditions {
   Trial(SettledCluster stage, ClusterState cluster) {
     this.stage = stage;
     this.cluster = cluster;
+    this.struck = cluster;
   }
 
   @Override
@@ -73,18 +75,35 @@ final class Trial implements Playthrough.Conditions {
     return stage.millis(action);
   }
 
+  ClusterState cluster() {
+    return cluster;
+  }
+
+  /** The cluster after the last failure, before it has reacted. */
+  ClusterState struck() {
+    return struck;
+  }
+
   Result inject(Failure failure) {
+    return inject(List.of(failure));
+  }
+
+  /** The failures happen at the same moment. */
+  Result inject(List<Failure> failures) {
     ClusterState before = cluster;
     noticedMillis = 0;
-    switch (failure.kind()) {
-      case NODE_LOST -> lose(failure.subject());
-      case DEVICE_BROKEN -> brokenDevices.add(failure.subject());
-      case CRASHES -> crash(failure.subject(), "");
-      case BROKEN_THERE -> crash(failure.subject(), "start");
-      case CANNOT_STOP -> crash(failure.subject(), "stop");
+    for (Failure failure : failures) {
+      switch (failure.kind()) {
+        case NODE_LOST -> lose(failure.subject());
+        case DEVICE_BROKEN -> brokenDevices.add(failure.subject());
+        case CRASHES -> crash(failure.subject(), "");
+        case BROKEN_THERE -> crash(failure.subject(), "start");
+        case CANNOT_STOP -> crash(failure.subject(), "stop");
+      }
     }
+    struck = voted(cluster);
     List<String> hit = Services.lost(before, cluster);
-    Playthrough played = Playthrough.from(voted(cluster), this);
+    Playthrough played = Playthrough.from(struck, this);
     // A fencing may have taken the quorum.
     ClusterState after = voted(played.cluster());
     cluster = after.quorate() ? after : Playthrough.from(after, this).cluster();

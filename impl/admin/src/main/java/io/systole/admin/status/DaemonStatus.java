@@ -64,7 +64,7 @@ public record DaemonStatus(
   }
 
   /** Asks a daemon only if the CIB shows that it can have something to report. */
-  static DaemonStatus of(Session session, ClusterState cluster) throws AdminException {
+  public static DaemonStatus of(Session session, ClusterState cluster) throws AdminException {
     ClusterClient client = session.cluster();
     ImmutableList.Builder<String> unanswered = ImmutableList.builder();
     ImmutableList<FailingFencing> fencings = ImmutableList.of();

@@ -174,7 +174,7 @@ final class StatusSummary {
     return ImmutableSortedMap.copyOfSorted(hosts);
   }
 
-  private static Role role(io.systole.scheduler.state.Resource instance) {
+  static Role role(io.systole.scheduler.state.Resource instance) {
     if (instance.status().failed()) {
       return Role.FAILED;
     }

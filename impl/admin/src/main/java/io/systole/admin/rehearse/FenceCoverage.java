@@ -1,0 +1,19 @@
+package io.systole.admin.rehearse;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
+import io.systole.scheduler.state.ClusterState;
+
+/**
+ * The means to fence one node, according to the configuration.
+ *
+ * @param possible whether the nodes that are online can fence it
+ * @param devices the ids of the devices that have it as a target
+ */
+public record FenceCoverage(boolean possible, ImmutableList<String> devices) {
+  public static FenceCoverage of(ClusterState cluster, String node) {
+    Equipment equipment = new Equipment(cluster);
+    return new FenceCoverage(
+        equipment.canFence(cluster, node, ImmutableSet.of()), equipment.devices(node));
+  }
+}

@@ -1,0 +1,77 @@
+package io.systole.admin.rehearse;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSortedMap;
+import io.systole.admin.AdminException;
+import io.systole.admin.Session;
+import io.systole.admin.access.SavedCib;
+import io.systole.admin.change.Action;
+import io.systole.admin.change.Changes;
+import io.systole.admin.status.Running;
+import io.systole.admin.status.ServiceStates;
+import io.systole.scheduler.Plan;
+import io.systole.scheduler.state.ClusterState;
+import io.systole.xml.Element;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The result of several failures and edits at once. Nothing is changed.
+ *
+ * @param before the cluster at rest, without them
+ * @param plan the first reaction of the cluster
+ * @param down the services that worked before and do not afterwards
+ * @param outageMillis the estimated interruption of each other service that has one
+ * @param causes why the cluster cannot do more
+ */
+public record WhatIf(
+    ServiceStates before,
+    ServiceStates after,
+    Plan plan,
+    ImmutableList<String> down,
+    ImmutableSortedMap<String, Long> outageMillis,
+    ImmutableList<String> causes) {
+
+  /**
+   * The assumptions.
+   *
+   * @param lost nodes that lose their power
+   * @param crashed primitives that fail once
+   * @param broken primitives that fail and cannot start on that node, or devices that cannot fence
+   * @param edits of the configuration, made before the failures
+   */
+  public record Scenario(
+      List<String> lost, List<String> crashed, List<String> broken, List<Action<?>> edits) {}
+
+  /** Plays a scenario on a copy of a CIB. */
+  public static WhatIf of(Session session, Element cib, Scenario scenario) throws AdminException {
+    SettledCluster settled = new SettledCluster(cib, SavedCib.now(cib));
+    ClusterState before = settled.cluster();
+    List<Failure> failures = new ArrayList<>();
+    for (String node : scenario.lost()) {
+      failures.add(new Failure(Failure.Kind.NODE_LOST, Running.node(before, node).name()));
+    }
+    for (String id : scenario.crashed()) {
+      failures.add(
+          new Failure(Failure.Kind.CRASHES, Running.instances(before, id).getFirst().configId()));
+    }
+    for (String id : scenario.broken()) {
+      boolean device = Running.instances(before, id).getFirst().isFenceDevice();
+      failures.add(
+          new Failure(device ? Failure.Kind.DEVICE_BROKEN : Failure.Kind.BROKEN_THERE, id));
+    }
+    SettledCluster stage = settled;
+    for (Action<?> edit : scenario.edits()) {
+      stage = stage.with(Changes.onCopy(session, stage.cluster().cib(), edit));
+    }
+    Trial trial = new Trial(stage, stage.cluster());
+    Trial.Result result = trial.inject(failures);
+    return new WhatIf(
+        ServiceStates.atRest(before),
+        ServiceStates.atRest(trial.cluster()),
+        Plan.of(trial.struck()),
+        result.stopped().asList(),
+        result.outages(),
+        result.causes());
+  }
+}

@@ -1,0 +1,182 @@
+package io.systole.admin.status;
+
+import static com.google.common.collect.ImmutableList.toImmutableList;
+
+import com.google.common.collect.Comparators;
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableListMultimap;
+import com.google.common.collect.ImmutableSortedMap;
+import com.google.common.collect.Multimaps;
+import io.systole.admin.plan.Step;
+import io.systole.scheduler.Plan;
+import io.systole.scheduler.simulate.Services;
+import io.systole.scheduler.state.ClusterState;
+import io.systole.scheduler.state.Node;
+import io.systole.scheduler.state.Resource;
+import io.systole.scheduler.state.ResourceStatus;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * Each service in one word, with its nodes and the steps that the cluster has yet to take. A
+ * service is a resource that is part of no other one.
+ *
+ * @param steps of the plan, without those on resources that the CIB does not define
+ */
+public record ServiceStates(ImmutableList<Service> services, ImmutableList<Step> steps) {
+
+  /** The state of a service, the most urgent first. */
+  public enum State {
+    /** It does not work, and the cluster has no step that helps. */
+    DOWN,
+    /** It does not work, and the cluster is about to start it. */
+    STARTING,
+    /** It works, but a part of it has failed. */
+    DEGRADED,
+    /** It is active, and the cluster is about to move, restart or stop a part of it. */
+    CHANGING,
+    /** The cluster does not act on it. */
+    UNMANAGED,
+    /** An administrator has stopped it. */
+    STOPPED,
+    RUNNING,
+    /** The CIB has no status, or access lists hide it. */
+    UNKNOWN
+  }
+
+  /** The part that a service has on one node, the most urgent first. */
+  public enum Activity {
+    /** It was active there when the node was lost. */
+    LOST,
+    FAILED,
+    STOPPING,
+    STARTING,
+    /** It is not active there yet. */
+    PLANNED,
+    PROMOTED,
+    UNPROMOTED,
+    STARTED
+  }
+
+  /**
+   * One service.
+   *
+   * @param kind such as {@code group}
+   * @param members the ids of its primitives
+   * @param places by the name of the node
+   */
+  public record Service(
+      String id,
+      String kind,
+      boolean fenceDevice,
+      State state,
+      ImmutableList<String> members,
+      ImmutableSortedMap<String, Activity> places) {}
+
+  /** The states now, and the steps of the plan. */
+  public static ServiceStates of(Plan plan) {
+    ClusterState cluster = plan.cluster();
+    return of(
+        cluster,
+        Step.of(plan).stream()
+            .filter(step -> step.kind() == Step.Kind.FENCE || top(cluster, step).isPresent())
+            .collect(toImmutableList()));
+  }
+
+  /** The states of a cluster that is at rest. */
+  public static ServiceStates atRest(ClusterState cluster) {
+    return of(cluster, ImmutableList.of());
+  }
+
+  /** The service of that id, or the one that has such a primitive. */
+  public Optional<Service> around(String id) {
+    return services.stream()
+        .filter(one -> one.id().equals(id) || one.members().contains(id))
+        .findFirst();
+  }
+
+  private static ServiceStates of(ClusterState cluster, ImmutableList<Step> steps) {
+    ImmutableListMultimap<String, Step> byService =
+        Multimaps.index(
+            steps.stream().filter(step -> !step.blocked()).toList(),
+            step -> top(cluster, step).map(Resource::id).orElse(""));
+    Map<String, Boolean> working = Services.working(cluster);
+    boolean known = cluster.cib().child("status").filter(all -> all.size() > 1).isPresent();
+    ImmutableList.Builder<Service> services = ImmutableList.builder();
+    for (Resource top : cluster.topLevel()) {
+      if (!top.orphan()) {
+        List<Resource> parts = Running.primitives(top).toList();
+        List<Step> own = byService.get(top.id());
+        Optional<Boolean> works = Optional.ofNullable(working.get(top.id()));
+        services.add(
+            new Service(
+                top.id(),
+                top.xml().name(),
+                Services.isFencing(top),
+                known ? state(parts, works, own) : State.UNKNOWN,
+                parts.stream().map(Resource::configId).distinct().collect(toImmutableList()),
+                places(parts, own)));
+      }
+    }
+    return new ServiceStates(services.build(), steps);
+  }
+
+  private static Optional<Resource> top(ClusterState cluster, Step step) {
+    return Optional.ofNullable(cluster.resource(step.resource()))
+        .map(Resource::outermost)
+        .filter(top -> !top.orphan());
+  }
+
+  /** {@code works} is empty if an administrator has stopped the service. */
+  private static State state(List<Resource> parts, Optional<Boolean> works, List<Step> steps) {
+    List<ResourceStatus> all = parts.stream().map(Resource::status).toList();
+    boolean starts = all.stream().anyMatch(one -> !one.pendingTask().isEmpty() && !one.failed());
+    if (works.equals(Optional.of(false))) {
+      if (steps.stream().anyMatch(step -> step.kind() != Step.Kind.STOP) || starts) {
+        return State.STARTING;
+      }
+      return State.DOWN;
+    }
+    if (all.stream().anyMatch(ResourceStatus::failed)) {
+      return State.DEGRADED;
+    }
+    if (!steps.isEmpty()) {
+      return State.CHANGING;
+    }
+    if (all.stream().anyMatch(one -> !one.managed())) {
+      return State.UNMANAGED;
+    }
+    return works.isEmpty() ? State.STOPPED : State.RUNNING;
+  }
+
+  private static ImmutableSortedMap<String, Activity> places(
+      List<Resource> parts, List<Step> steps) {
+    TreeMap<String, Activity> places = new TreeMap<>();
+    for (Resource part : parts) {
+      for (Node node : part.status().running()) {
+        places.merge(node.name(), activity(part, node), Comparators::min);
+      }
+    }
+    steps.forEach(step -> step.to().ifPresent(node -> places.putIfAbsent(node, Activity.PLANNED)));
+    return ImmutableSortedMap.copyOfSorted(places);
+  }
+
+  private static Activity activity(Resource part, Node node) {
+    if (!node.online()) {
+      return Activity.LOST;
+    }
+    return switch (part.status().pendingTask()) {
+      case "start", "promote", "migrate_from" -> Activity.STARTING;
+      case "stop", "demote", "migrate_to" -> Activity.STOPPING;
+      default ->
+          switch (StatusSummary.role(part)) {
+            case FAILED -> Activity.FAILED;
+            case PROMOTED -> Activity.PROMOTED;
+            case UNPROMOTED -> Activity.UNPROMOTED;
+            case STARTED -> Activity.STARTED;
+          };
+    };
+  }
+}
