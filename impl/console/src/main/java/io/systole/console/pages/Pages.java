@@ -1,21 +1,166 @@
 package io.systole.console.pages;
 
+import static io.systole.console.pages.Html.all;
+import static io.systole.console.pages.Html.attr;
+import static io.systole.console.pages.Html.flag;
+import static io.systole.console.pages.Html.tag;
+import static io.systole.console.pages.Html.when;
+
 import com.google.common.collect.ImmutableList;
+import com.google.common.util.concurrent.Uninterruptibles;
 import io.systole.admin.AdminException;
+import io.systole.admin.pictures.Tone;
+import io.systole.console.http.Limits;
+import io.systole.console.http.Refusal;
 import io.systole.console.http.Response;
+import io.systole.console.web.LoginRoutes;
+import io.systole.console.web.Request;
 import io.systole.console.web.Route;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Semaphore;
 
 /** The routes of all pages. */
 public final class Pages {
+  /** Requests that ask all nodes at the same time. They must not delay the other pages. */
+  private static final int MAX_INQUIRIES = 3;
+
+  /** Makes the content of a page. */
+  @FunctionalInterface
+  private interface Content {
+    Page of(Visit visit) throws AdminException;
+  }
 
   private Pages() {}
 
   public static ImmutableList<Route> routes() {
-    return ImmutableList.of();
+    Semaphore inquiries = new Semaphore(MAX_INQUIRIES, true);
+    Route.Handler action = page(visit -> new ActionPage(visit).page());
+    return ImmutableList.of(
+        Route.get(LoginRoutes.LOGIN, Pages::login).as(Route.Kind.OPEN),
+        Route.get("/", page(visit -> new OverviewPage(visit).page())),
+        Route.get(
+            "/services/{id}",
+            page(visit -> new ServicePage(visit, visit.request().segment("id")).page())),
+        Route.get(
+            "/nodes/{name}",
+            page(visit -> new NodePage(visit, visit.request().segment("name")).page())),
+        Route.get("/incidents", inTurn(inquiries, page(visit -> new IncidentsPage(visit).page())))
+            .as(Route.Kind.LONG),
+        Route.get("/what-if", page(visit -> new WhatIfPage(visit).page())),
+        Route.get("/resilience", page(ResiliencePage::page)),
+        Route.get(ResiliencePage.STREAM, ResiliencePage::stream).as(Route.Kind.LONG),
+        Route.get("/configuration", page(visit -> new ConfigurationPage(visit).page())),
+        Route.get("/parts/{name}", inTurn(inquiries, Pages::part)).as(Route.Kind.LONG),
+        Route.get("/actions/{name}", action),
+        Route.post("/actions/{name}", action));
   }
 
-  /** The answer to a browser whose request has failed. */
+  /** The answer to a browser whose request has failed before it reached a page. */
   public static Response failure(int status, AdminException failure) {
-    return Response.text(failure.getMessage() + "\n" + failure.remedy() + "\n").withStatus(status);
+    return Frame.bare(status == 401 ? loginForm("/", Optional.of(failure)) : refusal(failure))
+        .withStatus(status);
+  }
+
+  private static Route.Handler page(Content content) {
+    return request -> {
+      Optional<Visit> visit = Optional.empty();
+      try {
+        visit = Optional.of(Visit.of(request));
+        return Frame.of(request, visit, content.of(visit.get()));
+      } catch (AdminException e) {
+        return Frame.of(request, visit, refusal(e)).withStatus(Refusal.status(e));
+      }
+    };
+  }
+
+  private static Route.Handler inTurn(Semaphore turns, Route.Handler handler) {
+    return request -> {
+      if (!Uninterruptibles.tryAcquireUninterruptibly(turns, Limits.QUEUE)) {
+        throw Refusal.busy("the console is busy");
+      }
+      try {
+        return handler.handle(request);
+      } finally {
+        turns.release();
+      }
+    };
+  }
+
+  private static Response part(Request request) {
+    Html part =
+        Parts.orReason(() ->
+            switch (request.segment("name")) {
+              case "events" -> Journals.recent(request.session());
+              case "outages" ->
+                  Journals.outages(request.session(), request.fields().required("service"));
+              case "history" -> ConfigurationPage.history(request.session());
+              case "checks" -> ResiliencePage.checks(request);
+              default -> throw AdminException.noSuch("part", request.segment("name"), List.of());
+            });
+    return Response.html(part.toString());
+  }
+
+  private static Page refusal(AdminException failure) {
+    boolean refused = failure.kind() == AdminException.Kind.NOT_ALLOWED;
+    boolean absent = Refusal.status(failure) == 503;
+    String problem = Parts.sentence(failure.getMessage());
+    return Page.live(
+        refused ? "Refused" : "Not available",
+        Parts.answer(
+            absent ? Tone.DOWN : Tone.WARNING,
+            refused
+                ? "You may not see or do this."
+                : absent ? "This node does not answer for the cluster." : problem,
+            all(when(refused || absent, problem, " "), failure.remedy()),
+            Parts.button("/", "Overview")));
+  }
+
+  private static Response login(Request request) throws AdminException {
+    return Frame.bare(loginForm(request.fields().optional("next").orElse("/"), Optional.empty()));
+  }
+
+  private static Page loginForm(String next, Optional<AdminException> failure) {
+    return Page.fixed(
+        "Log in",
+        tag(
+            "form.card.body.login",
+            attr("method", "post"),
+            attr("action", LoginRoutes.LOGIN),
+            tag("h1", "Log in"),
+            failure.map(e ->
+                tag(
+                    "p.notice.tone-down",
+                    attr("role", "alert"),
+                    Parts.sentence(e.getMessage()),
+                    " ",
+                    e.remedy())),
+            Inputs.hidden("next", next),
+            Inputs.field(
+                "user",
+                "User",
+                "",
+                tag(
+                    "input",
+                    Inputs.named("user"),
+                    attr("autocomplete", "username"),
+                    flag("required", true),
+                    flag("autofocus", true))),
+            Inputs.field(
+                "password",
+                "Password",
+                "",
+                tag(
+                    "input",
+                    Inputs.named("password"),
+                    attr("type", "password"),
+                    attr("autocomplete", "current-password"),
+                    flag("required", true))),
+            tag("button.primary", "Log in"),
+            tag(
+                "p.quiet",
+                "Without an account, run ",
+                tag("code", "systole console link"),
+                " on this node and open the link.")));
   }
 }

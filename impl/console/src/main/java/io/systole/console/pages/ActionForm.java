@@ -1,0 +1,447 @@
+package io.systole.console.pages;
+
+import static io.systole.console.pages.Html.all;
+import static io.systole.console.pages.Html.attr;
+import static io.systole.console.pages.Html.flag;
+import static io.systole.console.pages.Html.tag;
+import static io.systole.console.pages.Html.when;
+
+import com.google.common.base.Splitter;
+import com.google.common.collect.ImmutableListMultimap;
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableSet;
+import io.systole.admin.AdminException;
+import io.systole.admin.access.CibFragments;
+import io.systole.admin.agents.AgentCatalog;
+import io.systole.admin.agents.AgentDescription;
+import io.systole.admin.agents.AgentList;
+import io.systole.admin.edits.AddConstraint;
+import io.systole.admin.edits.Pairs;
+import io.systole.admin.edits.ResourceSettings;
+import io.systole.admin.edits.SetOptions;
+import io.systole.admin.status.ClusterStatus;
+import io.systole.admin.status.ResourceDefinition;
+import io.systole.cib.SecretNames;
+import io.systole.cib.options.CibOption;
+import io.systole.cib.options.OptionScope;
+import io.systole.console.actions.ActionType;
+import io.systole.console.http.Fields;
+import io.systole.xml.Element;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The fields of each action. Those of a resource follow from its agent's metadata, and those of
+ * options from their table.
+ *
+ * <p>A setting has a second field with the value that the form began with. Only settings that
+ * differ from it reach the action, so a form overwrites neither a hidden value nor the edit of
+ * somebody else.
+ */
+final class ActionForm {
+  private static final String FIRST = "was-";
+  private static final String FURTHER = "further-";
+  private static final String RESOURCE = "resource";
+
+  /** These actions need more values than a link has. */
+  private static final ImmutableSet<String> ASKING =
+      ImmutableSet.of(
+          "move", "ban", "create-resource", "update-resource", "add-constraint", "set-options");
+
+  private final Visit visit;
+  private final ActionType type;
+
+  /** One name that a form offers. */
+  private record Setting(String name, String help, String standard, List<String> choices) {}
+
+  ActionForm(Visit visit, ActionType type) {
+    this.visit = visit;
+    this.type = type;
+  }
+
+  boolean asks() {
+    return ASKING.contains(type.name());
+  }
+
+  /** Whether the agent has to be chosen before the other fields are known. */
+  boolean lacksAgent() {
+    return type.name().equals("create-resource") && visit.value("agent").isEmpty();
+  }
+
+  /** The values for the action, without settings that stay as they are. */
+  Fields values() throws AdminException {
+    ImmutableListMultimap.Builder<String, String> values = ImmutableListMultimap.builder();
+    for (ActionType.Field field : type.fields()) {
+      String name = field.name();
+      if (field.shape() == ActionType.Shape.PAIRS) {
+        visit
+            .fields()
+            .pairs(name)
+            .forEach((key, value) -> {
+              if (!value.equals(visit.value(FIRST + name + "." + key))) {
+                values.put(name + "." + key, value);
+              }
+            });
+        Pairs.parse(lines(FURTHER + name))
+            .forEach((key, value) -> values.put(name + "." + key, value));
+      } else if (!name.equals(ActionType.CONFIRM)) {
+        values.putAll(name, name.equals("operation") ? lines(name) : visit.values(name));
+      }
+    }
+    if (type.name().equals("add-constraint")) {
+      values.putAll("subject", visit.values("first")).putAll("subject", visit.values("second"));
+    }
+    return new Fields(values.build());
+  }
+
+  Html controls() throws AdminException {
+    return switch (type.name()) {
+      case "move", "ban" -> all(kept(RESOURCE), node());
+      case "create-resource" -> lacksAgent() ? agents() : create();
+      case "update-resource" -> update();
+      case "add-constraint" -> constraint();
+      case "set-options" -> options();
+      case "fence" ->
+          all(
+              kept("node"),
+              Inputs.field(
+                  "action",
+                  "Action",
+                  "",
+                  Inputs.select("action", List.of("", "off"), visit.value("action"), "reboot")));
+      case "drain" ->
+          all(kept("node"), force("Drain it also if services stop or the quorum is lost"));
+      default -> all(type.fields().stream().map(field -> kept(field.name())));
+    };
+  }
+
+  private List<String> lines(String field) {
+    return Splitter.on('\n').trimResults().omitEmptyStrings().splitToList(visit.value(field));
+  }
+
+  private Html kept(String name) {
+    return all(visit.values(name).stream().map(value -> Inputs.hidden(name, value)));
+  }
+
+  private Html select(String name, String label, List<String> choices) {
+    return Inputs.field(name, label, "", Inputs.select(name, choices, visit.value(name), "none"));
+  }
+
+  private Html force(String label) {
+    return Inputs.check("force", label, visit.fields().flag("force"));
+  }
+
+  private Html text(String name, String label, String help, boolean required) {
+    return Inputs.field(
+        name,
+        label,
+        help,
+        tag(
+            "input",
+            Inputs.named(name),
+            attr("value", visit.value(name)),
+            flag("required", required)));
+  }
+
+  /** The browser keeps the text. It is not sent back, because it may have a secret. */
+  private static Html area(String name, String label, String help) {
+    return Inputs.field(name, label, help, tag("textarea", Inputs.named(name), attr("rows", 2)));
+  }
+
+  /** The nodes on which the resource is not active come first. */
+  private Html node() {
+    Set<String> active =
+        visit
+            .now()
+            .states()
+            .around(visit.value(RESOURCE))
+            .map(one -> (Set<String>) one.places().keySet())
+            .orElse(Set.of());
+    boolean ban = type.name().equals("ban");
+    return select(
+        "node",
+        "Node",
+        visit.now().status().nodes().values().stream()
+            .sorted(
+                Comparator.comparing(node -> !node.online() || active.contains(node.name()) != ban))
+            .map(ClusterStatus.Node::name)
+            .toList());
+  }
+
+  private Html agents() throws AdminException {
+    return Inputs.field(
+        "agent",
+        "Agent",
+        "Type a part of its name. A unit of systemd is written systemd:NAME.",
+        all(
+            tag(
+                "input",
+                Inputs.named("agent"),
+                attr("list", "agents"),
+                attr("autocomplete", "off"),
+                attr("placeholder", "ocf:heartbeat:IPaddr2"),
+                flag("required", true)),
+            tag(
+                "datalist",
+                attr("id", "agents"),
+                AgentList.of(visit.session().agentCatalog(), "").agents().stream()
+                    .map(name -> tag("option", attr("value", name))))));
+  }
+
+  private Html create() throws AdminException {
+    AgentDescription agent =
+        AgentDescription.of(visit.session().agentCatalog(), visit.value("agent"));
+    return all(
+        Inputs.hidden("agent", agent.agent()),
+        tag(
+            "p",
+            tag("code", agent.agent()),
+            " ",
+            tag("span.quiet", agent.metadata().description())),
+        text(RESOURCE, "Name", "", true),
+        settings(parameters(agent), ResourceSettings.ofMeta(Map.of())),
+        more(
+            "Group or clone",
+            false,
+            all(
+                text(
+                    "group",
+                    "Group",
+                    "It becomes the last member. A new name creates the group.",
+                    false),
+                Inputs.check("clone", "Run it on all nodes", visit.fields().flag("clone")),
+                Inputs.check(
+                    "promotable",
+                    "Run it on all nodes, and promote one instance",
+                    visit.fields().flag("promotable")))));
+  }
+
+  private Html update() throws AdminException {
+    String id = visit.fields().required(RESOURCE);
+    Element definition = ResourceDefinition.of(visit.now().configuration(), id).definition();
+    List<Setting> parameters = List.of();
+    Html remark = Html.NONE;
+    if (definition.has("type")) {
+      try {
+        parameters =
+            parameters(
+                AgentDescription.of(
+                    visit.session().agentCatalog(), AgentCatalog.nameOf(definition).toString()));
+      } catch (AdminException e) {
+        remark = tag("p.notice.tone-warning", Parts.sentence(e.getMessage()));
+      }
+    }
+    return all(kept(RESOURCE), remark, settings(parameters, ResourceSettings.of(definition)));
+  }
+
+  private static List<Setting> parameters(AgentDescription agent) {
+    Stream<Setting> own =
+        agent.metadata().parameters().stream()
+            .sorted(Comparator.comparing(one -> !agent.required().contains(one.name())))
+            .map(one ->
+                new Setting(
+                    one.name(),
+                    (agent.required().contains(one.name()) ? "Required. " : "") + one.description(),
+                    one.defaultValue().orElse(""),
+                    choices(one.type(), List.of())));
+    return Stream.concat(
+            own,
+            agent.agent().startsWith("stonith:")
+                ? options(OptionScope.FENCING).stream()
+                : Stream.empty())
+        .toList();
+  }
+
+  private Html settings(List<Setting> parameters, ResourceSettings present) {
+    return all(
+        pairs("parameter", parameters, present.parameters()),
+        more(
+            "Meta-attributes",
+            isGiven("meta"),
+            pairs("meta", options(OptionScope.RESOURCE), present.meta())),
+        more(
+            "Operations, utilization and further parameters",
+            false,
+            all(
+                area(
+                    "operation",
+                    "Operations",
+                    "One per line, such as: monitor interval=10s timeout=20s"),
+                pairs("utilization", List.of(), present.utilization()),
+                area(FURTHER + "utilization", "Utilization", "One NAME=VALUE per line."),
+                area(
+                    FURTHER + "parameter",
+                    "Further parameters",
+                    "One NAME=VALUE per line. NAME= removes a parameter, also a hidden one."),
+                force("Accept names and values without a check"))));
+  }
+
+  /** Whether a link, and not the form, has given a setting. */
+  private boolean isGiven(String prefix) {
+    return visit.fields().pairs(prefix).size() == 1;
+  }
+
+  private Html constraint() throws AdminException {
+    AddConstraint.Type kind = AddConstraint.Type.named(visit.fields().required("type"));
+    List<String> resources =
+        CibFragments.resourceIds(visit.now().configuration()).stream().toList();
+    List<String> nodes =
+        Stream.concat(visit.now().status().nodes().keySet().stream(), Stream.of("")).toList();
+    Html score =
+        pairs(
+            "setting",
+            List.of(
+                new Setting(
+                    "score",
+                    "INFINITY means must, -INFINITY must not. A number is a preference.",
+                    "INFINITY",
+                    List.of())),
+            Map.of());
+    return all(
+        kept("type"),
+        select("first", kind == AddConstraint.Type.ORDER ? "Start first" : "Resource", resources),
+        switch (kind) {
+          case LOCATION ->
+              all(
+                  select("second", "On node", nodes),
+                  text(
+                      "rule", "Or by a rule", "Such as: site eq east. Choose no node then.", false),
+                  score);
+          case COLOCATION -> all(select("second", "Runs with", resources), score);
+          case ORDER ->
+              all(
+                  select("second", "Then start", resources),
+                  pairs(
+                      "setting",
+                      List.of(
+                          new Setting(
+                              "kind",
+                              "",
+                              "Mandatory",
+                              List.of("Mandatory", "Optional", "Serialize"))),
+                      Map.of()));
+          case TICKET -> text("second", "Needs the ticket", "", true);
+        },
+        area(
+            FURTHER + "setting",
+            "Further settings",
+            "One NAME=VALUE per line, such as id=web-with-db."));
+  }
+
+  private Html options() {
+    SetOptions.Scope scope =
+        switch (visit.value("scope")) {
+          case "resource-defaults" -> SetOptions.Scope.RESOURCE_DEFAULTS;
+          case "operation-defaults" -> SetOptions.Scope.OPERATION_DEFAULTS;
+          default -> SetOptions.Scope.CLUSTER;
+        };
+    OptionScope table =
+        switch (scope) {
+          case CLUSTER -> OptionScope.CLUSTER;
+          case RESOURCE_DEFAULTS -> OptionScope.RESOURCE;
+          case OPERATION_DEFAULTS -> OptionScope.OPERATION;
+        };
+    Map<String, String> present =
+        visit
+            .now()
+            .configuration()
+            .at("configuration", scope.section())
+            .map(section -> Pairs.of(section, scope.kind()))
+            .orElse(ImmutableMap.of());
+    Map<Boolean, List<Setting>> known =
+        options(table).stream()
+            .collect(
+                Collectors.partitioningBy(one ->
+                    present.containsKey(one.name())
+                        || (isGiven("option")
+                            && visit.fields().pairs("option").containsKey(one.name()))));
+    return all(
+        kept("scope"),
+        pairs("option", known.getOrDefault(true, List.of()), present),
+        more(
+            "Options that have their default",
+            present.isEmpty(),
+            pairs("option", known.getOrDefault(false, List.of()), Map.of())),
+        force("Accept names and values without a check"));
+  }
+
+  private static List<Setting> options(OptionScope scope) {
+    return scope.options().stream()
+        .map(CibOption::facts)
+        .filter(facts -> facts.obeyed() && !facts.outworn())
+        .map(facts ->
+            new Setting(
+                facts.word(),
+                facts.meaning(),
+                facts.standardForPeople(),
+                choices(facts.type().fieldName(), facts.choices())))
+        .toList();
+  }
+
+  private static List<String> choices(String type, List<String> listed) {
+    return type.equals("boolean") ? List.of("true", "false") : listed;
+  }
+
+  private static Html more(String summary, boolean open, Html content) {
+    return tag("details", flag("open", open), tag("summary", summary), tag("div.body", content));
+  }
+
+  private Html pairs(String prefix, List<Setting> offered, Map<String, String> present) {
+    Map<String, Setting> settings = new LinkedHashMap<>();
+    offered.forEach(one -> settings.putIfAbsent(one.name(), one));
+    present
+        .keySet()
+        .forEach(name -> settings.putIfAbsent(name, new Setting(name, "", "", List.of())));
+    return all(
+        settings.values().stream()
+            .map(
+                one -> pair(prefix + "." + one.name(), one, present.getOrDefault(one.name(), ""))));
+  }
+
+  private Html pair(String field, Setting setting, String present) {
+    boolean hidden = !present.isEmpty() && !isShown(setting.name(), present);
+    String now = hidden ? "" : present;
+    boolean sent = visit.fields().values().containsKey(field);
+    String first = sent ? visit.value(FIRST + field) : now;
+    String value = sent ? visit.value(field) : now;
+    Html control;
+    if (setting.choices().isEmpty()) {
+      boolean secret = SecretNames.isSecret(setting.name());
+      control =
+          tag(
+              "input",
+              Inputs.named(field),
+              attr("type", secret ? "password" : "text"),
+              attr("autocomplete", secret ? "new-password" : "off"),
+              attr("value", isShown(setting.name(), value) ? value : ""),
+              attr(
+                  "placeholder",
+                  hidden ? "hidden; it stays unless you type a new value" : setting.standard()));
+    } else {
+      List<String> choices = Stream.concat(Stream.of(""), setting.choices().stream()).toList();
+      control =
+          Inputs.select(
+              field,
+              choices,
+              value,
+              setting.standard().isEmpty() ? "default" : "default (" + setting.standard() + ")");
+    }
+    return Inputs.field(
+        field,
+        setting.name(),
+        setting.help(),
+        all(control, when(!first.isEmpty(), Inputs.hidden(FIRST + field, first))));
+  }
+
+  /** A control cannot hold a secret or a line break. */
+  private static boolean isShown(String name, String value) {
+    return !value.contains(SecretNames.HIDDEN)
+        && Parts.shown(name, value).equals(value)
+        && value.chars().noneMatch(Character::isISOControl);
+  }
+}

@@ -1,0 +1,250 @@
+package io.systole.console.pages;
+
+import static io.systole.console.pages.Html.all;
+import static io.systole.console.pages.Html.attr;
+import static io.systole.console.pages.Html.tag;
+import static io.systole.console.pages.Html.when;
+
+import io.systole.admin.AdminException;
+import io.systole.admin.Session;
+import io.systole.admin.edits.Pairs;
+import io.systole.admin.edits.SetOptions;
+import io.systole.admin.listing.ConstraintList;
+import io.systole.admin.pictures.Tone;
+import io.systole.admin.secrets.Redaction;
+import io.systole.admin.status.ClusterStatus;
+import io.systole.admin.status.ConfigurationLog;
+import io.systole.admin.status.ResourceList;
+import io.systole.cib.configuration.ConfigurationDiff;
+import io.systole.xml.Element;
+import io.systole.xml.Xml;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** What is configured, and who changed what? */
+final class ConfigurationPage {
+  private static final int MAX_HISTORY = 20;
+
+  private final Visit visit;
+  private final Situation now;
+  private final Element cib;
+  private final Filter filter;
+
+  ConfigurationPage(Visit visit) {
+    this.visit = visit;
+    now = visit.now();
+    cib = now.configuration();
+    filter = new Filter(visit, "/configuration");
+  }
+
+  Page page() throws AdminException {
+    if (!visit.value("revision").isEmpty()) {
+      return Page.live("Change", revision(visit.value("revision")));
+    }
+    if (!visit.value("element").isEmpty()) {
+      return Page.live("Configuration", element(visit.value("element")));
+    }
+    List<ConstraintList.Constraint> constraints =
+        ConstraintList.of(cib, Optional.empty()).constraints();
+    List<ClusterStatus.Resource> resources = ResourceList.of(now.status()).resources();
+    return Page.live(
+        "Configuration",
+        all(
+            Parts.answer(
+                Tone.NEUTRAL,
+                "The configuration has "
+                    + Parts.count(resources.size(), "resource")
+                    + " and "
+                    + Parts.count(constraints.size(), "constraint")
+                    + ".",
+                cib.has("epoch")
+                    ? "Version "
+                        + now.status().version()
+                        + cib.attribute("update-user")
+                            .map(user -> ", last changed by " + user)
+                            .orElse("")
+                        + "."
+                    : "",
+                filter.form("Filter by name or agent")),
+            resources(resources),
+            constraints(constraints),
+            tag("div.columns", options(), Parts.card("History", visit.later("/parts/history")))));
+  }
+
+  private Html resources(List<ClusterStatus.Resource> resources) {
+    Map<String, String> tops = new TreeMap<>();
+    now.status()
+        .resources()
+        .forEach(top -> top.primitives().forEach(one -> tops.put(one.id(), top.id())));
+    return Parts.cardWith(
+        "Resources",
+        Parts.button(Links.action("create-resource"), "Create resource"),
+        filter.table(
+            "Resources",
+            List.of("Resource", "Agent", "Part of", ""),
+            resources.stream().filter(one -> filter.accepts(one.id(), one.agent())).toList(),
+            one ->
+                Parts.row(
+                    Parts.serviceLink(one.id()),
+                    tag("code", one.agent()),
+                    Optional.ofNullable(tops.get(one.id()))
+                        .filter(top -> !top.equals(one.id()))
+                        .map(Parts::serviceLink),
+                    tag(
+                        "div.buttons",
+                        labelled(Links.onResource("update-resource", one.id()), "Edit", one.id()),
+                        labelled(
+                            Links.onResource("delete-resource", one.id()), "Delete", one.id())))));
+  }
+
+  private Html constraints(List<ConstraintList.Constraint> constraints) {
+    return Parts.cardWith(
+        "Constraints",
+        tag(
+            "div.buttons",
+            Stream.of("location", "colocation", "order")
+                .map(kind ->
+                    Parts.button(Links.action("add-constraint", "type", kind), "Add ", kind))),
+        filter.table(
+            "Constraints",
+            List.of("Constraint", "Meaning", ""),
+            constraints.stream().filter(one -> filter.accepts(one.id(), one.text())).toList(),
+            one ->
+                Parts.row(
+                    tag("a.name", attr("href", Links.element(one.id())), one.id()),
+                    one.text(),
+                    tag(
+                        "div.buttons",
+                        labelled(
+                            Links.action("delete-constraint", "constraint", one.id()),
+                            "Delete",
+                            one.id())))));
+  }
+
+  private static Html labelled(String address, String verb, String id) {
+    return tag("a.button", attr("href", address), attr("aria-label", verb + " " + id), verb);
+  }
+
+  private Html options() {
+    Map<String, String> values = new LinkedHashMap<>();
+    for (SetOptions.Scope scope : SetOptions.Scope.values()) {
+      String prefix = scope == SetOptions.Scope.CLUSTER ? "" : scope.section() + " ";
+      cib.at("configuration", scope.section())
+          .ifPresent(section ->
+              Pairs.of(section, scope.kind())
+                  .forEach((name, value) -> values.put(prefix + name, value)));
+    }
+    return Parts.cardWith(
+        "Options",
+        tag(
+            "div.buttons",
+            Parts.button(Links.action("set-options"), "Edit options"),
+            Parts.button(
+                Links.action("set-options", "scope", "resource-defaults"), "Edit defaults"),
+            when(
+                !now.status().maintenanceMode(),
+                Parts.button(Links.clusterMaintenance(true), "Maintenance"))),
+        Parts.facts(values, "All options have their defaults."));
+  }
+
+  static Html history(Session session) throws AdminException {
+    return Parts.rows(
+        ConfigurationLog.of(session).entries().stream().limit(MAX_HISTORY).toList(),
+        "This node has no history.",
+        entry ->
+            all(
+                tag(
+                    "div",
+                    Parts.link(
+                        Links.with("/configuration", "revision", Long.toString(entry.number())),
+                        entry.version()),
+                    " ",
+                    author(entry)),
+                tag("span.quiet", Parts.time(entry.time()))));
+  }
+
+  private static String author(ConfigurationLog.Entry entry) {
+    return entry
+        .user()
+        .map(user -> "by " + user + entry.node().map(node -> " on " + node).orElse(""))
+        .orElse("from another node");
+  }
+
+  private Html revision(String number) throws AdminException {
+    ConfigurationLog.Revision revision = ConfigurationLog.revision(visit.session(), number);
+    ConfigurationLog.Entry entry = revision.entry();
+    Optional<String> earlier =
+        ConfigurationLog.of(visit.session()).entries().stream()
+            .filter(one -> one.number() < entry.number())
+            .findFirst()
+            .map(one -> Long.toString(one.number()));
+    Html difference = Parts.empty("The history has no earlier version.");
+    if (earlier.isPresent()) {
+      difference =
+          difference(
+              ConfigurationDiff.between(
+                  ConfigurationLog.revision(visit.session(), earlier.get()).cib(), revision.cib()));
+    }
+    return all(
+        Parts.answer(
+            Tone.NEUTRAL,
+            "Version " + entry.version() + " " + author(entry) + ".",
+            Parts.time(entry.time()),
+            all(
+                earlier.map(one ->
+                    Parts.button(
+                        Links.action("revert", "number", one), "Revert to the version before")),
+                Parts.button(Links.action("revert", "number", number), "Revert to this version"))),
+        Parts.card("Difference", difference));
+  }
+
+  static Html difference(ConfigurationDiff difference) {
+    return difference.isEmpty()
+        ? Parts.empty("The configuration stays as it is.")
+        : tag(
+            "div.body",
+            tag(
+                "pre.difference",
+                difference.lines().stream()
+                    .map(line -> new Redaction(_ -> false).of(line))
+                    .map(line ->
+                        tag(
+                            line.strip().startsWith("+")
+                                ? "span.added"
+                                : line.strip().startsWith("-") ? "span.removed" : "span",
+                            line))));
+  }
+
+  /** An element within a constraint or resource is shown with it. */
+  private Html element(String id) throws AdminException {
+    Element whole =
+        cib.child("configuration").stream()
+            .flatMap(all -> all.children().stream())
+            .flatMap(section -> section.children().stream())
+            .filter(one ->
+                one.id().equals(id) || one.descendants().anyMatch(part -> part.id().equals(id)))
+            .findFirst()
+            .orElseThrow(() -> AdminException.noSuch("element", id, List.of()));
+    Optional<ConstraintList.Constraint> constraint =
+        ConstraintList.of(cib, Optional.empty()).constraints().stream()
+            .filter(one -> one.id().equals(whole.id()))
+            .findFirst();
+    return all(
+        Parts.answer(
+            Tone.NEUTRAL,
+            constraint
+                    .map(one -> one.id() + " is a constraint: " + one.text())
+                    .orElse(id + " is part of the configuration")
+                + ".",
+            "",
+            all(
+                constraint.map(one ->
+                    Parts.button(
+                        Links.action("delete-constraint", "constraint", one.id()), "Delete")))),
+        Parts.card("Definition", tag("div.body", tag("pre", now.redacted(Xml.writeBare(whole))))));
+  }
+}

@@ -1,0 +1,267 @@
+package io.systole.console.pages;
+
+import static io.systole.console.pages.Html.all;
+import static io.systole.console.pages.Html.attr;
+import static io.systole.console.pages.Html.tag;
+import static io.systole.console.pages.Html.when;
+
+import com.google.common.collect.ImmutableListMultimap;
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Multimaps;
+import com.google.common.primitives.Longs;
+import io.systole.admin.AdminException;
+import io.systole.admin.incidents.Incident;
+import io.systole.admin.incidents.Incidents;
+import io.systole.admin.pictures.Tone;
+import io.systole.admin.status.ServiceStates;
+import io.systole.admin.timeline.EventTexts;
+import io.systole.admin.timeline.Timeline;
+import io.systole.console.http.Fields;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** What happened last night? */
+final class IncidentsPage {
+  private static final ImmutableMap<Long, String> SPANS =
+      ImmutableMap.of(1L, "hour", 24L, "24 hours", 168L, "7 days", 720L, "30 days");
+  private static final long DEFAULT_HOURS = 24;
+  private static final int MAX_EVENTS = 200;
+
+  /** The units of a strip. An outage has at least one, so that it is visible. */
+  private static final long STRIP = 250;
+
+  private final Visit visit;
+  private final Duration span;
+  private final Instant end = Instant.now();
+
+  IncidentsPage(Visit visit) {
+    this.visit = visit;
+    span =
+        Duration.ofHours(
+            Optional.ofNullable(Longs.tryParse(visit.value("hours")))
+                .filter(SPANS::containsKey)
+                .orElse(DEFAULT_HOURS));
+  }
+
+  Page page() throws AdminException {
+    Incidents found = Journals.incidents(visit.session(), span);
+    String id = visit.value("id");
+    if (id.isEmpty()) {
+      return Page.live("Incidents", list(found));
+    }
+    Incident one =
+        found.incidents().stream()
+            .filter(each -> each.id().equals(id))
+            .findFirst()
+            .orElseThrow(() ->
+                new AdminException(
+                    AdminException.Kind.NO_SUCH,
+                    "there is no such incident in the last " + spanWords(),
+                    "Choose a longer time on the page Incidents."));
+    return Page.live("Incident", detail(one));
+  }
+
+  static Html line(Incident one, Duration span) {
+    return all(
+        tag(
+            "div",
+            Parts.link(
+                Links.with("/incidents", "id", one.id(), "hours", Long.toString(span.toHours())),
+                Parts.sentence(one.summary())),
+            tag(
+                "p.quiet",
+                Parts.time(one.noticed()),
+                one.outages().stream().limit(3).map(outage -> " · " + outage(outage)))),
+        isOpen(one)
+            ? Parts.state(Tone.DOWN, "open")
+            : one.tasks().isEmpty()
+                ? Parts.state(Tone.GOOD, "recovered")
+                : Parts.state(Tone.WARNING, "needs a person"));
+  }
+
+  private static boolean isOpen(Incident one) {
+    return one.outages().stream().anyMatch(outage -> outage.state() == Incident.State.STILL_DOWN);
+  }
+
+  private static String outage(Incident.Outage outage) {
+    return outage.service()
+        + switch (outage.state()) {
+          case RESTORED -> " was down for " + Parts.duration(outage.millis().orElse(0));
+          case STILL_DOWN -> " is still down";
+          case ENDED -> " was down";
+        };
+  }
+
+  private String spanWords() {
+    return Objects.requireNonNull(SPANS.get(span.toHours()));
+  }
+
+  private Html list(Incidents found) {
+    List<Incident> incidents = found.incidents();
+    Tone tone =
+        incidents.isEmpty()
+            ? Tone.GOOD
+            : incidents.stream().anyMatch(IncidentsPage::isOpen) ? Tone.DOWN : Tone.WARNING;
+    return all(
+        Parts.answer(
+            tone,
+            (incidents.isEmpty() ? "No incident" : Parts.count(incidents.size(), "incident"))
+                + " in the last "
+                + spanWords()
+                + ".",
+            incidents.stream()
+                .findFirst()
+                .map(one -> "The latest: " + Parts.sentence(one.summary())),
+            all(
+                SPANS.entrySet().stream()
+                    .map(one ->
+                        tag(
+                            one.getKey() == span.toHours() ? "a.button.primary" : "a.button",
+                            attr(
+                                "href", Links.with("/incidents", "hours", one.getKey().toString())),
+                            "Last ",
+                            one.getValue())))),
+        found.gaps().stream()
+            .limit(Parts.MAX_ITEMS)
+            .map(gap ->
+                tag("p.notice.tone-warning", gap.node(), ": ", Parts.sentence(gap.reason()))),
+        when(
+            !incidents.isEmpty(),
+            Parts.card("Incidents", Parts.rows(incidents, "", one -> line(one, span)))),
+        strips(incidents));
+  }
+
+  private Html strips(List<Incident> incidents) {
+    ImmutableListMultimap<String, Incident.Outage> outages =
+        Multimaps.index(
+            incidents.stream().flatMap(one -> one.outages().stream()).toList(),
+            Incident.Outage::service);
+    List<String> services =
+        visit.now().states().services().stream()
+            .filter(one -> !one.fenceDevice())
+            .map(ServiceStates.Service::id)
+            .sorted(Comparator.comparing(id -> !outages.containsKey(id)))
+            .toList();
+    return Parts.cardWith(
+        "Outages by service",
+        tag(
+            "span.quiet",
+            services.size() > Parts.MAX_ITEMS
+                ? Parts.MAX_ITEMS + " of " + services.size() + " services, "
+                : "",
+            "from ",
+            Parts.time(end.minus(span))),
+        services.isEmpty()
+            ? Parts.empty("There is no service yet.")
+            : tag(
+                "div.strips",
+                Parts.table(
+                    "Outages",
+                    List.of("Service", "Time, with outages in red", "Outages"),
+                    services.stream()
+                        .limit(Parts.MAX_ITEMS)
+                        .map(id -> strip(id, outages.get(id))))));
+  }
+
+  private Html strip(String service, List<Incident.Outage> outages) {
+    long down = outages.stream().mapToLong(this::millis).sum();
+    return Parts.row(
+        Parts.serviceLink(service),
+        tag(
+            "svg.strip",
+            attr("viewBox", "0 0 " + STRIP + " 1"),
+            attr("preserveAspectRatio", "none"),
+            attr("role", "img"),
+            attr("aria-label", Parts.count(outages.size(), "outage")),
+            tag("rect.tone-good", attr("width", STRIP), attr("height", 1)),
+            outages.stream()
+                .map(one ->
+                    tag(
+                        "rect.tone-down",
+                        attr(
+                            "x",
+                            Math.min(
+                                STRIP - 1,
+                                units(Duration.between(end.minus(span), one.since()).toMillis()))),
+                        attr("width", Math.max(1, units(millis(one)))),
+                        attr("height", 1),
+                        tag("title", outage(one))))),
+        outages.isEmpty()
+            ? tag("span.quiet", "none")
+            : down == 0 ? "unknown" : Parts.duration(down));
+  }
+
+  private long units(long millis) {
+    return millis * STRIP / span.toMillis();
+  }
+
+  private long millis(Incident.Outage outage) {
+    return outage.state() == Incident.State.STILL_DOWN
+        ? Math.max(0, Duration.between(outage.since(), end).toMillis())
+        : outage.millis().orElse(0);
+  }
+
+  private static Html detail(Incident one) {
+    Map<String, Timeline.Event> byId = new TreeMap<>();
+    one.events().forEach(event -> byId.put(event.id(), event));
+    return all(
+        Parts.answer(
+            isOpen(one) ? Tone.DOWN : one.tasks().isEmpty() ? Tone.GOOD : Tone.WARNING,
+            Parts.sentence(one.summary()),
+            all(
+                Parts.time(one.noticed()),
+                one.outages().stream()
+                    .limit(Parts.MAX_ITEMS)
+                    .map(outage -> " · " + outage(outage))),
+            Parts.button("/incidents", "All incidents")),
+        when(
+            !one.tasks().isEmpty(),
+            Parts.card(
+                "Still to do",
+                Parts.rows(
+                    one.tasks(),
+                    "",
+                    task ->
+                        all(
+                            tag("div", Parts.sentence(task.problem())),
+                            tag("pre", task.remedy()))))),
+        Parts.card("Recovery", Parts.picture("The phases of the recovery", one.chart().svg())),
+        Parts.cardWith(
+            "Chain of causes",
+            when(
+                one.events().size() > MAX_EVENTS,
+                tag("span.quiet", MAX_EVENTS, " of ", one.events().size(), " events")),
+            Parts.table(
+                "Events",
+                List.of("After", "Node", "Level", "Event"),
+                one.events().stream()
+                    .limit(MAX_EVENTS)
+                    .map(event ->
+                        tag(
+                            "tr",
+                            attr("id", "event-" + event.id()),
+                            Parts.cells(
+                                Parts.duration(
+                                    Duration.between(one.noticed(), event.time()).toMillis()),
+                                Parts.nodeLink(event.node()),
+                                Parts.state(Journals.tone(event.level()), Words.of(event.level())),
+                                all(
+                                    Journals.text(event),
+                                    event
+                                        .cause()
+                                        .map(byId::get)
+                                        .map(cause ->
+                                            tag(
+                                                "p.quiet",
+                                                "because: ",
+                                                Parts.link(
+                                                    "#event-" + Fields.encode(cause.id()),
+                                                    EventTexts.brief(cause.facts())))))))))));
+  }
+}

@@ -1,0 +1,95 @@
+package io.systole.console.pages;
+
+import static io.systole.console.pages.Html.tag;
+
+import io.systole.admin.AdminException;
+import io.systole.admin.Session;
+import io.systole.admin.incidents.Incident;
+import io.systole.admin.incidents.Incidents;
+import io.systole.admin.pictures.Tone;
+import io.systole.admin.timeline.EventTexts;
+import io.systole.admin.timeline.Selection;
+import io.systole.admin.timeline.TimeSpan;
+import io.systole.admin.timeline.Timeline;
+import io.systole.node.journal.ClusterEvent;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+
+/**
+ * Lists from the journals. Reading them asks all nodes and may wait for a lost one, so a page loads
+ * them as a part of their own.
+ */
+final class Journals {
+  private static final int MAX_RECENT = 5;
+
+  /** The size of the journals of all nodes that one request reads. */
+  private static final long MAX_BYTES = 8_000_000;
+
+  private static final long MAX_RECENT_BYTES = 500_000;
+  private static final Duration DAY = Duration.ofDays(1);
+
+  private Journals() {}
+
+  static Html recent(Session session) throws AdminException {
+    List<Timeline.Event> events =
+        Timeline.read(session, selection(DAY, MAX_RECENT_BYTES)).events().reverse();
+    return Parts.rows(
+        events.stream().filter(Journals::isNews).limit(MAX_RECENT).toList(),
+        "Nothing has happened in the last 24 hours.",
+        event -> tag("div", tag("p", text(event)), tag("p.quiet", Parts.time(event.time()))));
+  }
+
+  /** The incidents of the last week that concern a service. */
+  static Html outages(Session session, String service) throws AdminException {
+    Duration span = DAY.multipliedBy(7);
+    List<Incident> own =
+        incidents(session, span).incidents().stream()
+            .filter(
+                one -> one.outages().stream().anyMatch(outage -> outage.service().equals(service)))
+            .toList();
+    return Parts.rows(
+        own, "It had no incident in the last 7 days.", one -> IncidentsPage.line(one, span));
+  }
+
+  static Incidents incidents(Session session, Duration span) throws AdminException {
+    return Incidents.read(session, selection(span, MAX_BYTES));
+  }
+
+  /** An event without the forms that are meant for scripts. */
+  static String text(Timeline.Event event) {
+    return Parts.sentence(
+        switch (event.facts()) {
+          case ClusterEvent.OperationEnded one ->
+              EventTexts.brief(one) + " (" + EventTexts.result(one.result()) + ")";
+          case ClusterEvent.FencingRequested one -> EventTexts.brief(one);
+          case ClusterEvent.Decided one -> "Planned: " + one.text();
+          case ClusterEvent.ViewChanged one when !one.joined().isEmpty() && one.quorate() ->
+              EventTexts.brief(one);
+          default -> event.text();
+        });
+  }
+
+  static Tone tone(Timeline.Level level) {
+    return switch (level) {
+      case INFO -> Tone.NEUTRAL;
+      case WARN -> Tone.WARNING;
+      case ERROR -> Tone.DOWN;
+    };
+  }
+
+  /** Plans would crowd out the operations. */
+  private static boolean isNews(Timeline.Event event) {
+    return event.level() != Timeline.Level.INFO
+        || switch (event.facts()) {
+          case ClusterEvent.Decided _ -> false;
+          case ClusterEvent.ViewChanged view -> !view.joined().isEmpty() || !view.quorate();
+          default -> true;
+        };
+  }
+
+  private static Selection selection(Duration span, long maxBytes) {
+    Instant now = Instant.now();
+    return new Selection(new TimeSpan(now.minus(span), now), List.of(), List.of(), maxBytes, false);
+  }
+}

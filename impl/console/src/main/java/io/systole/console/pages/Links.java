@@ -1,0 +1,64 @@
+package io.systole.console.pages;
+
+import io.systole.console.http.Fields;
+
+/** The addresses of pages and actions. */
+final class Links {
+  private Links() {}
+
+  static String service(String id) {
+    return "/services/" + Fields.encode(configured(id));
+  }
+
+  static String node(String name) {
+    return "/nodes/" + Fields.encode(name);
+  }
+
+  static String element(String id) {
+    return with("/configuration", "element", id);
+  }
+
+  /** An action of {@code Actions}, with names and values in turn. */
+  static String action(String name, String... fields) {
+    return with("/actions/" + name, fields);
+  }
+
+  static String onResource(String action, String id) {
+    return action(action, "resource", configured(id));
+  }
+
+  static String onNode(String action, String name) {
+    return action(action, "node", name);
+  }
+
+  static String clusterMaintenance(boolean on) {
+    return action(
+        "set-options",
+        "option.maintenance-mode",
+        Boolean.toString(on),
+        ActionPage.STEP,
+        ActionPage.PREVIEW);
+  }
+
+  static String managed(String id, boolean managed) {
+    return action(
+        "update-resource",
+        "resource",
+        id,
+        "meta.is-managed",
+        Boolean.toString(managed),
+        ActionPage.STEP,
+        ActionPage.PREVIEW);
+  }
+
+  /** A path with names and values in turn. */
+  static String with(String path, String... fields) {
+    return fields.length == 0 ? path : path + "?" + Fields.of(fields).encoded();
+  }
+
+  /** The id without the number of an instance. */
+  static String configured(String id) {
+    int colon = id.indexOf(':');
+    return colon < 0 ? id : id.substring(0, colon);
+  }
+}

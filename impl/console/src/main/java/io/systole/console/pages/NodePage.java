@@ -1,0 +1,200 @@
+package io.systole.console.pages;
+
+import static io.systole.console.pages.Html.all;
+import static io.systole.console.pages.Html.attr;
+import static io.systole.console.pages.Html.tag;
+import static io.systole.console.pages.Html.when;
+
+import io.systole.admin.AdminException;
+import io.systole.admin.nodes.Drain;
+import io.systole.admin.nodes.NodeActions;
+import io.systole.admin.pictures.Tone;
+import io.systole.admin.plan.Step;
+import io.systole.admin.rehearse.FenceCoverage;
+import io.systole.admin.rehearse.WhatIf;
+import io.systole.admin.status.ClusterStatus;
+import io.systole.admin.status.ClusterStatus.Condition;
+import io.systole.admin.status.FenceDeviceTest;
+import io.systole.admin.status.NodeLoad;
+import io.systole.admin.status.Running;
+import io.systole.admin.status.ServiceStates;
+import io.systole.admin.why.Reasons;
+import io.systole.scheduler.state.ClusterState;
+import io.systole.scheduler.state.Node;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** May I take a node down? */
+final class NodePage {
+  private final Visit visit;
+  private final Situation now;
+  private final ClusterState cluster;
+  private final Node node;
+  private final String name;
+  private final ClusterStatus.Node status;
+
+  NodePage(Visit visit, String asked) throws AdminException {
+    this.visit = visit;
+    now = visit.now();
+    cluster = now.cluster();
+    node = Running.node(cluster, asked);
+    name = node.name();
+    status = Objects.requireNonNull(now.status().nodes().get(name));
+  }
+
+  Page page() throws AdminException {
+    List<ClusterStatus.Failure> failures =
+        now.status().failures().stream().filter(one -> one.node().equals(name)).toList();
+    Map<String, String> attributes = new TreeMap<>(node.attributes());
+    attributes.keySet().removeIf(key -> key.startsWith("#"));
+    return Page.live(
+        name,
+        all(
+            !now.isPartial() && status.online() && status.condition() != Condition.UNCLEAN
+                ? outlook()
+                : absent(),
+            when(!failures.isEmpty(), Parts.card("Failures", ServicePage.failures(now, failures))),
+            tag("div.columns", services(), Parts.card("Fence devices", fencing())),
+            tag(
+                "div.columns",
+                Parts.card("Attributes", Parts.facts(attributes, "It has no attributes.")),
+                load())));
+  }
+
+  static Html devices(Situation now, List<FenceDeviceTest> tests, String ifNone) {
+    return Parts.rows(
+        tests,
+        ifNone,
+        test ->
+            all(
+                tag(
+                    "div",
+                    Parts.serviceLink(test.device()),
+                    tag(
+                        "p.quiet",
+                        test.failure()
+                            .map(last -> tested("No answer to ", last))
+                            .or(() -> test.success().map(last -> tested("Tested by ", last)))
+                            .orElse(all("Not tested yet")))),
+                now.states().around(test.device()).map(Words::state)));
+  }
+
+  private static Html tested(String words, FenceDeviceTest.When last) {
+    return all(words, last.node(), ", ", Parts.time(Instant.ofEpochSecond(last.seconds())));
+  }
+
+  private Html absent() throws AdminException {
+    return Parts.answer(
+        Words.tone(status),
+        now.hasStatus()
+            ? name + " is " + Words.condition(status) + "."
+            : name + " has no known state.",
+        now.redacted(
+            String.join(" ", Reasons.of(now.explained(), name, Optional.empty()).answer())),
+        buttons());
+  }
+
+  private Html outlook() throws AdminException {
+    WhatIf drained =
+        WhatIf.of(
+            visit.session(),
+            now.cib(),
+            new WhatIf.Scenario(
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(NodeActions.set(name, NodeActions.STANDBY, true))));
+    List<String> obstacles = new ArrayList<>();
+    if (visit.isLive()) {
+      obstacles.addAll(new Drain(visit.session(), name, Drain.DEFAULT_LIMIT).outlook().obstacles());
+    } else if (!drained.down().isEmpty()) {
+      obstacles.add(Parts.names(drained.down()) + " would stop");
+    }
+    List<Step> steps = ServiceStates.of(drained.plan()).steps();
+    String health =
+        "It is "
+            + Words.condition(status)
+            + (now.status().dc().equals(Optional.of(name)) ? " and coordinates the cluster" : "")
+            + status.fault().map(fault -> ": " + fault).orElse("")
+            + ".";
+    return all(
+        obstacles.isEmpty()
+            ? Parts.answer(
+                Tone.GOOD,
+                "You can take " + name + " down: no service would stay stopped.",
+                health,
+                buttons())
+            : Parts.answer(
+                Tone.WARNING,
+                "Do not take " + name + " down: " + Parts.sentence(String.join("; ", obstacles)),
+                health,
+                buttons()),
+        Parts.cardWith(
+            "If you drain it",
+            Parts.link(Links.with("/what-if", "lost", name), "What if it loses its power?"),
+            Words.steps(steps, "Nothing has to move.")));
+  }
+
+  private Html buttons() {
+    return all(
+        node.standby()
+            ? Parts.button(Links.onNode("unstandby", name), "End standby")
+            : all(
+                Parts.button(Links.onNode("drain", name), "Drain"),
+                Parts.button(Links.onNode("standby", name), "Standby")),
+        node.maintenance()
+            ? Parts.button(Links.onNode("ready", name), "End maintenance")
+            : Parts.button(Links.onNode("maintenance", name), "Maintenance"),
+        tag("a.button.danger", attr("href", Links.onNode("fence", name)), "Fence"));
+  }
+
+  private Html services() {
+    List<Html> here = new ArrayList<>();
+    for (ServiceStates.Service service : now.states().services()) {
+      ServiceStates.Activity activity = service.places().get(name);
+      if (activity != null) {
+        here.add(
+            all(
+                tag("div", Parts.serviceLink(service.id())),
+                Parts.state(Words.tone(activity), Words.of(activity))));
+      }
+    }
+    return Parts.card("Services", Parts.rows(here, "No service runs here.", row -> row));
+  }
+
+  private Html fencing() {
+    FenceCoverage coverage = FenceCoverage.of(cluster, name);
+    return all(
+        when(
+            !coverage.possible() && !now.isPartial(),
+            tag("p.empty", Parts.state(Tone.WARNING, "No node can fence it now."))),
+        devices(
+            now,
+            now.status().deviceTests().stream()
+                .filter(test -> coverage.devices().contains(test.device()))
+                .toList(),
+            "No device has this node as a target."));
+  }
+
+  private Html load() {
+    return Parts.card(
+        "Utilization",
+        Parts.rows(
+            NodeLoad.of(node).capacities(),
+            "It has no utilization attributes.",
+            one ->
+                all(
+                    tag("div", one.name()),
+                    tag("span.quiet", one.used(), " of ", one.total()),
+                    tag(
+                        "progress",
+                        attr("aria-label", one.name()),
+                        attr("value", one.used()),
+                        attr("max", Math.max(1, one.total()))))));
+  }
+}

@@ -1,0 +1,278 @@
+package io.systole.console.pages;
+
+import static io.systole.console.pages.Html.all;
+import static io.systole.console.pages.Html.attr;
+import static io.systole.console.pages.Html.tag;
+import static io.systole.console.pages.Html.when;
+
+import io.systole.admin.pictures.Tone;
+import io.systole.admin.plan.Step;
+import io.systole.admin.status.ClusterStatus;
+import io.systole.admin.status.ServiceStates.Activity;
+import io.systole.admin.status.ServiceStates.Service;
+import io.systole.admin.status.ServiceStates.State;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Is all well, and what runs where? */
+final class OverviewPage {
+  /** With more nodes or services, the columns become a table. */
+  private static final int MAX_COLUMNS = 5;
+
+  private static final int MAX_TILES = 24;
+  private static final int MAX_STEPS = 12;
+
+  private final Visit visit;
+  private final Situation now;
+  private final List<Service> services;
+
+  OverviewPage(Visit visit) {
+    this.visit = visit;
+    now = visit.now();
+    services = now.states().services().stream().filter(one -> !one.fenceDevice()).toList();
+  }
+
+  Page page() {
+    List<Problems.Problem> problems = Problems.of(visit);
+    boolean columns = now.status().nodes().size() <= MAX_COLUMNS && services.size() <= MAX_TILES;
+    return Page.live(
+        "Overview",
+        all(
+            answer(problems),
+            transition(),
+            Problems.card(problems),
+            columns ? all(columns(), inactive()) : all(nodes(), table()),
+            tag(
+                "div.columns",
+                fencing(),
+                Parts.cardWith(
+                    "Recent events",
+                    Parts.link("/incidents", "Incidents"),
+                    visit.later("/parts/events")))));
+  }
+
+  private Html answer(List<Problems.Problem> problems) {
+    long online = now.status().nodes().values().stream().filter(ClusterStatus.Node::online).count();
+    String detail =
+        now.hasStatus()
+            ? online
+                + " of "
+                + Parts.count(now.status().nodes().size(), "node")
+                + " online."
+                + (in(State.STOPPED).isEmpty()
+                    ? ""
+                    : " Stopped on purpose: " + Parts.names(in(State.STOPPED)) + ".")
+            : "The CIB has no status, or your account may not read it.";
+    Optional<Problems.Problem> worst =
+        problems.stream().filter(one -> one.tone() == Tone.DOWN).findFirst();
+    List<String> starting = in(State.STARTING);
+    List<String> lost =
+        now.status().nodes().values().stream()
+            .filter(node -> node.condition() == ClusterStatus.Condition.UNCLEAN && !node.online())
+            .map(ClusterStatus.Node::name)
+            .toList();
+    if (worst.isPresent() && (starting.isEmpty() || !worst.get().word().equals("unclean"))) {
+      List<String> down = in(State.DOWN);
+      boolean several = down.size() > 1 && now.status().quorate();
+      return Parts.answer(
+          Tone.DOWN,
+          several ? Parts.names(down) + " are down." : worst.get().sentence(),
+          detail,
+          Html.NONE);
+    }
+    if (!starting.isEmpty()) {
+      String verb = starting.size() == 1 ? " is " : " are ";
+      return Parts.answer(
+          Tone.CHANGING,
+          Parts.names(starting)
+              + verb
+              + (lost.isEmpty()
+                  ? "starting."
+                  : "recovering: the cluster has lost " + Parts.names(lost) + "."),
+          detail,
+          Html.NONE);
+    }
+    return answerAtRest(problems, detail);
+  }
+
+  private Html answerAtRest(List<Problems.Problem> problems, String detail) {
+    Html create = Parts.button(Links.action("create-resource"), "Create resource");
+    if (services.isEmpty() || !now.hasStatus()) {
+      return Parts.answer(
+          Tone.NEUTRAL,
+          services.isEmpty() ? "There is no service yet." : "The state of the services is unknown.",
+          detail,
+          create);
+    }
+    int running = services.size() - in(State.STOPPED).size();
+    String sentence =
+        running < services.size()
+            ? running
+                + " of "
+                + Parts.count(services.size(), "service")
+                + (running == 1 ? " runs" : " run")
+            : running == 1
+                ? services.getFirst().id() + " runs"
+                : "All " + running + " services run";
+    return problems.isEmpty()
+        ? Parts.answer(Tone.GOOD, sentence + ".", detail, create)
+        : Parts.answer(
+            Tone.WARNING,
+            sentence
+                + ", but "
+                + Parts.count(problems.size(), "thing")
+                + (problems.size() == 1 ? " needs" : " need")
+                + " attention.",
+            detail,
+            create);
+  }
+
+  private List<String> in(State state) {
+    return services.stream().filter(one -> one.state() == state).map(Service::id).toList();
+  }
+
+  /** A step leaves the list when it is done. */
+  private Html transition() {
+    List<Step> steps = now.states().steps().stream().filter(step -> !step.blocked()).toList();
+    if (steps.isEmpty() || !now.hasStatus()) {
+      return Html.NONE;
+    }
+    return Parts.cardWith(
+        "In progress",
+        Parts.state(Tone.CHANGING, Parts.count(steps.size(), "step") + " left"),
+        tag(
+            "ol.chain",
+            steps.stream()
+                .limit(MAX_STEPS)
+                .map(step -> tag("li." + Words.tone(step).styleClass(), Words.step(step))),
+            when(
+                steps.size() > MAX_STEPS,
+                tag("li.tone-neutral", "and ", steps.size() - MAX_STEPS, " more"))));
+  }
+
+  private Html columns() {
+    return tag(
+        "div.nodes", attr("id", "nodes"), now.status().nodes().values().stream().map(this::column));
+  }
+
+  private Html column(ClusterStatus.Node node) {
+    List<Html> tiles =
+        services.stream()
+            .flatMap(one ->
+                Stream.ofNullable(one.places().get(node.name()))
+                    .map(activity -> tile(one, node.name(), activity)))
+            .toList();
+    return tag(
+        "section.node." + Words.tone(node).styleClass(),
+        attr("id", "node-" + node.name()),
+        tag("header", tag("h2", Parts.nodeLink(node.name())), condition(node)),
+        tag(
+            "ul",
+            tiles.isEmpty()
+                ? tag(
+                    "li.quiet",
+                    now.isPartial() ? "None of your services runs here." : "No service runs here.")
+                : tiles));
+  }
+
+  private Html condition(ClusterStatus.Node node) {
+    boolean coordinates = now.status().dc().equals(Optional.of(node.name()));
+    return tag(
+        "a.state." + Words.tone(node).styleClass(),
+        attr("href", Links.node(node.name())),
+        now.hasStatus() ? Words.condition(node) : "unknown",
+        coordinates ? ", DC" : "");
+  }
+
+  private static Html tile(Service service, String node, Activity activity) {
+    Tone tone = Words.tone(activity);
+    return tag(
+        "li.tile." + tone.styleClass(),
+        attr("id", "tile-" + node + "/" + service.id()),
+        Parts.serviceLink(service.id()),
+        Parts.state(tone, activity == Activity.LOST ? "was here" : Words.of(activity)),
+        when(
+            !service.kind().equals("primitive"),
+            tag("small", service.kind(), " of ", Parts.names(service.members()))));
+  }
+
+  private Html inactive() {
+    List<Service> nowhere = services.stream().filter(one -> one.places().isEmpty()).toList();
+    return when(
+        !nowhere.isEmpty(),
+        Parts.card(
+            "On no node",
+            Parts.rows(
+                nowhere,
+                "",
+                one ->
+                    all(
+                        tag("div", Parts.serviceLink(one.id())),
+                        Words.state(one),
+                        when(
+                            one.state() == State.STOPPED,
+                            Parts.button(Links.onResource("start", one.id()), "Start"))))));
+  }
+
+  private Html nodes() {
+    return Parts.card(
+        "Nodes",
+        tag(
+            "ul.chips",
+            now.status().nodes().values().stream()
+                .map(node -> {
+                  long held =
+                      services.stream()
+                          .filter(one -> one.places().containsKey(node.name()))
+                          .count();
+                  return tag(
+                      "li",
+                      Parts.nodeLink(node.name()),
+                      tag("small.quiet", " ", Parts.count(held, "service")),
+                      condition(node));
+                })));
+  }
+
+  private Html table() {
+    Filter filter = new Filter(visit, "/");
+    List<Service> matching =
+        services.stream()
+            .filter(one ->
+                filter.accepts(
+                    one.id(),
+                    Words.of(one.state()),
+                    String.join(" ", one.members()),
+                    String.join(" ", one.places().keySet())))
+            .sorted(Comparator.comparing(Service::state))
+            .toList();
+    return Parts.cardWith(
+        "Services",
+        filter.form("Name, node or state"),
+        filter.table(
+            "Services",
+            List.of("Service", "State", "Nodes", "Kind"),
+            matching,
+            one ->
+                Parts.row(
+                    Parts.serviceLink(one.id()),
+                    Words.state(one),
+                    Words.where(one),
+                    tag("span.quiet", one.kind()))));
+  }
+
+  private Html fencing() {
+    return Parts.cardWith(
+        "Fence devices",
+        when(
+            now.quorum().isPresent(),
+            now.status().quorate()
+                ? Parts.state(Tone.GOOD, "quorum")
+                : Parts.state(Tone.DOWN, "no quorum")),
+        NodePage.devices(
+            now,
+            now.status().deviceTests(),
+            now.isPartial() ? "You see no fence device." : "No fence device is configured."));
+  }
+}

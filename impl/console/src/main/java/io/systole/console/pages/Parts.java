@@ -1,0 +1,205 @@
+package io.systole.console.pages;
+
+import static io.systole.console.pages.Html.all;
+import static io.systole.console.pages.Html.attr;
+import static io.systole.console.pages.Html.tag;
+import static io.systole.console.pages.Html.when;
+
+import com.google.common.base.Ascii;
+import io.systole.admin.AdminException;
+import io.systole.admin.pictures.Tone;
+import io.systole.admin.secrets.Redaction;
+import io.systole.cib.SecretNames;
+import io.systole.xml.Element;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** The parts that several pages have. */
+final class Parts {
+  /** A longer list shows this many items, and the number of the others. */
+  static final int MAX_ITEMS = 50;
+
+  private static final int MAX_NAMES = 3;
+  private static final DateTimeFormatter EXACT =
+      DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss 'UTC'", Locale.ROOT)
+          .withZone(ZoneOffset.UTC);
+
+  /** A part whose facts may be refused or missing. */
+  @FunctionalInterface
+  interface Source {
+    Html get() throws AdminException;
+  }
+
+  private Parts() {}
+
+  /** The first sentence of a page. */
+  static Html answer(Tone tone, String sentence, Object detail, Html buttons) {
+    return tag(
+        "div.answer." + tone.styleClass(),
+        tag("div", tag("h1", sentence), tag("p", detail)),
+        when(!buttons.isEmpty(), tag("div.buttons", buttons)));
+  }
+
+  static Html state(Tone tone, String word) {
+    return tag("span.state." + tone.styleClass(), word);
+  }
+
+  static Html card(String title, Object... content) {
+    return cardWith(title, Html.NONE, content);
+  }
+
+  /** A card with controls or a remark beside its title. */
+  static Html cardWith(String title, Html beside, Object... content) {
+    return tag(
+        "section.card",
+        attr("id", "card-" + Ascii.toLowerCase(title).replace(' ', '-')),
+        tag("header", tag("h2", title), beside),
+        Arrays.asList(content));
+  }
+
+  static Html empty(Object... sentence) {
+    return tag("p.empty", sentence);
+  }
+
+  /** The part, or the reason why it is missing. */
+  static Html orReason(Source source) {
+    try {
+      return source.get();
+    } catch (AdminException e) {
+      return e.kind() == AdminException.Kind.NOT_ALLOWED
+          ? empty("Your account may not see this.")
+          : empty(sentence(e.getMessage()), " ", e.remedy());
+    }
+  }
+
+  /** A list of at most {@link #MAX_ITEMS} items. */
+  static <T> Html rows(List<T> items, String ifNone, Function<T, Html> row) {
+    return items.isEmpty()
+        ? empty(ifNone)
+        : tag(
+            "ul.rows",
+            items.stream().limit(MAX_ITEMS).map(item -> tag("li", row.apply(item))),
+            when(
+                items.size() > MAX_ITEMS,
+                tag("li.quiet", "and ", items.size() - MAX_ITEMS, " more")));
+  }
+
+  /** A table whose empty headings stand above buttons. */
+  static Html table(String label, List<String> headings, Stream<Html> rows) {
+    Stream<Html> heads =
+        headings.stream()
+            .map(one ->
+                tag(
+                    "th",
+                    attr("scope", "col"),
+                    one.isEmpty() ? tag("span.unseen", "Actions") : one));
+    return scroll(label, tag("table", tag("thead", tag("tr", heads)), tag("tbody", rows)));
+  }
+
+  static Html row(Object... cells) {
+    return tag("tr", cells(cells));
+  }
+
+  static Stream<Html> cells(Object... cells) {
+    return Arrays.stream(cells).map(cell -> tag("td", cell));
+  }
+
+  /** Wide content scrolls by itself, also by keyboard. */
+  static Html scroll(String label, Html content) {
+    return tag(
+        "div.scroll",
+        attr("tabindex", 0),
+        attr("role", "group"),
+        attr("aria-label", label),
+        content);
+  }
+
+  static Html picture(String label, Element svg) {
+    return scroll(label, Html.svg(svg));
+  }
+
+  static Html facts(Map<String, String> values, String ifNone) {
+    return values.isEmpty()
+        ? empty(ifNone)
+        : tag(
+            "dl.facts",
+            values.entrySet().stream()
+                .map(one ->
+                    all(
+                        tag("dt", one.getKey()),
+                        tag("dd", tag("code", shown(one.getKey(), one.getValue()))))));
+  }
+
+  /** The value of a setting, unless it is a secret. */
+  static String shown(String name, String value) {
+    return SecretNames.isSecret(name) ? SecretNames.HIDDEN : new Redaction(_ -> false).of(value);
+  }
+
+  static Html link(String address, Object... text) {
+    return tag("a", attr("href", address), Arrays.asList(text));
+  }
+
+  static Html button(String address, Object... text) {
+    return tag("a.button", attr("href", address), Arrays.asList(text));
+  }
+
+  static Html serviceLink(String id) {
+    return tag("a.name", attr("href", Links.service(id)), id);
+  }
+
+  static Html nodeLink(String name) {
+    return tag("a.name", attr("href", Links.node(name)), name);
+  }
+
+  /** The script adds the relative time, and converts to the zone of the browser. */
+  static Html time(Instant time) {
+    return tag("time", attr("datetime", time.truncatedTo(ChronoUnit.MILLIS)), EXACT.format(time));
+  }
+
+  static String duration(long millis) {
+    if (millis < 60_000) {
+      return String.format(Locale.ROOT, "%.1f s", millis / 1000.0);
+    }
+    Duration length = Duration.ofMillis(millis);
+    return length.toHours() == 0
+        ? length.toMinutes() + " min " + length.toSecondsPart() + " s"
+        : length.toHours() + " h " + length.toMinutesPart() + " min";
+  }
+
+  static String count(long number, String noun) {
+    return number + " " + noun + (number == 1 ? "" : "s");
+  }
+
+  /** Such as "a, b and c", or "a, b and 7 more". */
+  static String names(Collection<String> names) {
+    List<String> shown = new ArrayList<>(names);
+    if (shown.size() > MAX_NAMES) {
+      shown = new ArrayList<>(shown.subList(0, MAX_NAMES - 1));
+      shown.add((names.size() - shown.size()) + " more");
+    }
+    return shown.size() < 2
+        ? String.join("", shown)
+        : String.join(", ", shown.subList(0, shown.size() - 1)) + " and " + shown.getLast();
+  }
+
+  /** A message with a full stop. Its first letter stays, because it may begin with a name. */
+  static String sentence(String message) {
+    String text =
+        message.matches(
+                "(?s)(the|fencing|there|this|no|somebody|you|only|an?|access|permission) .*")
+            ? Ascii.toUpperCase(message.substring(0, 1)) + message.substring(1)
+            : message;
+    return text.endsWith(".") ? text : text + ".";
+  }
+}

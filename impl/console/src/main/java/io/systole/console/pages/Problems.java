@@ -1,0 +1,223 @@
+package io.systole.console.pages;
+
+import static io.systole.console.pages.Html.all;
+import static io.systole.console.pages.Html.tag;
+
+import io.systole.admin.AdminException;
+import io.systole.admin.Session;
+import io.systole.admin.pictures.Tone;
+import io.systole.admin.status.ClusterStatus;
+import io.systole.admin.status.DaemonStatus;
+import io.systole.admin.status.FailingFencing;
+import io.systole.admin.status.FenceDeviceTest;
+import io.systole.admin.status.ServiceStates.Service;
+import io.systole.admin.status.ServiceStates.State;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/** The things that need a person, the most urgent first, each with the action that helps. */
+final class Problems {
+  /**
+   * One problem.
+   *
+   * @param word names its kind
+   */
+  record Problem(Tone tone, String word, String sentence, Optional<Instant> since, Html buttons) {
+    Problem(Tone tone, String word, String sentence, Html buttons) {
+      this(tone, word, sentence, Optional.empty(), buttons);
+    }
+  }
+
+  private final Situation now;
+  private final List<Problem> found = new ArrayList<>();
+
+  private Problems(Situation now) {
+    this.now = now;
+  }
+
+  static List<Problem> of(Visit visit) {
+    Situation now = visit.now();
+    Problems problems = new Problems(now);
+    problems.cluster();
+    if (visit.isLive() && now.hasStatus()) {
+      problems.fencer(visit.session());
+    }
+    now.states().services().forEach(problems::service);
+    now.status().nodes().values().forEach(problems::node);
+    return problems.found.stream()
+        .sorted(Comparator.comparing((Problem one) -> one.tone() != Tone.DOWN))
+        .toList();
+  }
+
+  static Html card(List<Problem> problems) {
+    if (problems.isEmpty()) {
+      return Html.NONE;
+    }
+    return Parts.cardWith(
+        "Needs attention",
+        tag(
+            "span.quiet",
+            (problems.size() > Parts.MAX_ITEMS ? Parts.MAX_ITEMS + " of " : "") + problems.size()),
+        tag("ul.rows.problems", problems.stream().limit(Parts.MAX_ITEMS).map(Problems::item)));
+  }
+
+  private static Html item(Problem problem) {
+    return tag(
+        "li." + problem.tone().styleClass(),
+        tag(
+            "div",
+            Parts.state(problem.tone(), problem.word()),
+            problem.sentence(),
+            problem.since().map(time -> tag("span.quiet", " ", Parts.time(time)))),
+        tag("div.buttons", problem.buttons()));
+  }
+
+  private void cluster() {
+    if (now.hasStatus() && now.quorum().equals(Optional.of(false))) {
+      found.add(
+          new Problem(
+              Tone.DOWN,
+              "no quorum",
+              "This part of the cluster has no quorum. Other nodes may have another view.",
+              Html.NONE));
+    }
+    if (now.status().maintenanceMode()) {
+      found.add(
+          new Problem(
+              Tone.WARNING,
+              "maintenance",
+              "The cluster is in maintenance. It recovers no service.",
+              Parts.button(Links.clusterMaintenance(false), "End maintenance")));
+    }
+    now.report()
+        .pendingRevert()
+        .ifPresent(revert ->
+            found.add(
+                new Problem(
+                    Tone.WARNING,
+                    "on trial",
+                    "The cluster undoes the last change unless these run at the deadline: "
+                        + Parts.names(revert.services())
+                        + ".",
+                    Optional.of(revert.deadline()),
+                    Html.NONE)));
+    for (FenceDeviceTest test : now.status().deviceTests()) {
+      test.failure()
+          .ifPresent(failure ->
+              found.add(
+                  new Problem(
+                      Tone.WARNING,
+                      "fencing",
+                      test.device() + " did not answer the test of " + failure.node() + ".",
+                      Optional.of(Instant.ofEpochSecond(failure.seconds())),
+                      Parts.button(Links.service(test.device()), "Show device"))));
+    }
+  }
+
+  private void fencer(Session session) {
+    DaemonStatus daemons;
+    try {
+      daemons = DaemonStatus.of(session, now.cluster());
+    } catch (AdminException e) {
+      if (e.kind() != AdminException.Kind.NOT_ALLOWED) {
+        found.add(
+            new Problem(Tone.WARNING, "no answer", Parts.sentence(e.getMessage()), Html.NONE));
+      }
+      return;
+    }
+    for (FailingFencing failing : daemons.failingFencings()) {
+      found.add(
+          new Problem(
+              Tone.DOWN,
+              "fencing",
+              failing.node()
+                  + " cannot be fenced: "
+                  + Parts.sentence(now.redacted(failing.lastReason())),
+              Parts.button(Links.node(failing.node()), "Show node")));
+    }
+    for (DaemonStatus.WatchdogRefusal refusal : daemons.watchdogRefusals()) {
+      found.add(
+          new Problem(
+              Tone.WARNING,
+              "watchdog",
+              refusal.targets() + ": " + Parts.sentence(refusal.reason()) + " " + refusal.remedy(),
+              Html.NONE));
+    }
+  }
+
+  private void service(Service service) {
+    Optional<ClusterStatus.Failure> failure = now.failures(service.members()).stream().findFirst();
+    Html why = Parts.button(Links.service(service.id()), "Why?");
+    Html buttons =
+        all(
+            why,
+            failure.map(
+                one -> Parts.button(Links.onResource("cleanup", one.resource()), "Clean up")));
+    Optional<Instant> since = failure.flatMap(ClusterStatus.Failure::time);
+    Optional<String> cause =
+        failure.map(one ->
+            (one.resource().equals(service.id()) ? "its " : one.resource() + "'s ")
+                + now.redacted(Words.failure(one)));
+    if (service.state() == State.DOWN) {
+      found.add(
+          new Problem(
+              service.fenceDevice() ? Tone.WARNING : Tone.DOWN,
+              "down",
+              service.id() + " is down" + cause.map(text -> ": " + text).orElse("") + ".",
+              since,
+              buttons));
+    } else if (cause.isPresent()) {
+      found.add(
+          new Problem(
+              Tone.WARNING, "failure", service.id() + ": " + cause.get() + ".", since, buttons));
+    } else if (service.state() == State.UNMANAGED && !now.status().maintenanceMode()) {
+      found.add(
+          new Problem(
+              Tone.WARNING,
+              "unmanaged",
+              "The cluster does not recover " + service.id() + ".",
+              why));
+    }
+  }
+
+  private void node(ClusterStatus.Node node) {
+    String name = node.name();
+    Html show = Parts.button(Links.node(name), "Show node");
+    Optional<Problem> problem =
+        switch (node.condition()) {
+          case UNCLEAN ->
+              Optional.of(
+                  new Problem(
+                      Tone.DOWN,
+                      "unclean",
+                      name + " must be fenced before its services can start elsewhere.",
+                      show));
+          case OFFLINE ->
+              Optional.of(new Problem(Tone.WARNING, "offline", name + " is offline.", show))
+                  .filter(_ -> now.hasStatus());
+          case STANDBY ->
+              Optional.of(
+                  new Problem(
+                      Tone.WARNING,
+                      "standby",
+                      name
+                          + (node.heldBack().isPresent()
+                              ? " is held back after repeated fencing."
+                              : " is in standby and runs no service."),
+                      Parts.button(Links.onNode("unstandby", name), "End standby")));
+          case MAINTENANCE ->
+              Optional.of(
+                      new Problem(Tone.WARNING, "maintenance", name + " is in maintenance.", show))
+                  .filter(_ -> !now.status().maintenanceMode());
+          case ONLINE, PENDING ->
+              node.fault()
+                  .map(fault ->
+                      new Problem(
+                          Tone.WARNING, "sick", name + " is sick: " + Parts.sentence(fault), show));
+        };
+    problem.ifPresent(found::add);
+  }
+}

@@ -1,0 +1,265 @@
+package io.systole.console.pages;
+
+import static io.systole.console.pages.Html.all;
+import static io.systole.console.pages.Html.attr;
+import static io.systole.console.pages.Html.flag;
+import static io.systole.console.pages.Html.tag;
+import static io.systole.console.pages.Html.when;
+
+import com.google.common.collect.Table;
+import com.google.common.collect.Tables;
+import com.google.gson.JsonPrimitive;
+import io.systole.admin.AdminException;
+import io.systole.admin.Session;
+import io.systole.admin.access.SavedCib;
+import io.systole.admin.checks.CheckResults;
+import io.systole.admin.checks.ClusterCheck;
+import io.systole.admin.pictures.Tone;
+import io.systole.admin.rehearse.Rehearsal;
+import io.systole.admin.shell.Inquiry;
+import io.systole.admin.status.ClusterStatus;
+import io.systole.admin.status.ResourceList;
+import io.systole.cluster.corosync.CorosyncConf;
+import io.systole.console.http.Events;
+import io.systole.console.http.Response;
+import io.systole.console.web.Request;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Will the cluster survive? */
+final class ResiliencePage {
+  /** It sends {@code progress} in percent, and then {@code result} as markup. */
+  static final String STREAM = "/resilience/rehearsal";
+
+  private static final int PAIRS = 2000;
+
+  /** With more resources, a rehearsal takes so long that it begins only on request. */
+  private static final int MAX_UNASKED = 60;
+
+  /** With more services, the columns become one list. */
+  private static final int MAX_COLUMNS = 8;
+
+  private ResiliencePage() {}
+
+  static Page page(Visit visit) {
+    ClusterStatus status = visit.now().status();
+    String mode = visit.value("rehearse");
+    Html rehearsal;
+    if (mode.isEmpty() && ResourceList.of(status).resources().size() > MAX_UNASKED) {
+      rehearsal =
+          Parts.answer(
+              Tone.NEUTRAL,
+              "A rehearsal shows which failures stop a service.",
+              "With this many resources it may take minutes. Nothing is changed.",
+              Parts.button(Links.with("/resilience", "rehearse", "single"), "Rehearse"));
+    } else {
+      // The browser rehearses again when this address changes.
+      String state =
+          Integer.toHexString(
+              Objects.hash(
+                  visit.now().cib().attribute("epoch", ""),
+                  status.nodes().values().stream().map(Words::condition).toList()));
+      rehearsal =
+          tag(
+              "div.steps",
+              attr("id", "rehearsal"),
+              attr("data-stream", Links.with(STREAM, "rehearse", mode, "state", state)),
+              Parts.answer(
+                  Tone.CHANGING,
+                  "The rehearsal is running.",
+                  "The scheduler plays each failure on a copy. Nothing is changed.",
+                  Html.NONE),
+              tag("progress", attr("aria-label", "Rehearsal"), attr("max", 100)));
+    }
+    return Page.live(
+        "Resilience",
+        all(
+            rehearsal,
+            Parts.card(
+                "Checks", tag("div", flag("data-once", true), visit.later("/parts/checks")))));
+  }
+
+  static Response stream(Request request) throws AdminException {
+    Visit visit = Visit.of(request);
+    boolean pairs = visit.value("rehearse").equals("pairs");
+    return Response.events(events -> {
+      Html result;
+      try {
+        Rehearsal rehearsal = new Rehearsal(visit.now().cib(), SavedCib.now(visit.now().cib()));
+        Rehearsal.Findings findings =
+            request.rehearse(rehearsal, pairs ? PAIRS : 0, percent -> progress(events, percent));
+        result = all(answer(findings, pairs), result(findings, rehearsal));
+      } catch (AdminException e) {
+        result =
+            Parts.answer(
+                Tone.WARNING,
+                Parts.sentence(e.getMessage()),
+                e.remedy(),
+                Parts.button(Links.with("/resilience", "rehearse", "single"), "Try again"));
+      } catch (UncheckedIOException e) {
+        throw e.getCause();
+      }
+      events.send("result", new JsonPrimitive(result.toString()).toString());
+    });
+  }
+
+  /** The rehearsal ends when the browser has left. */
+  private static void progress(Events events, int percent) {
+    try {
+      events.send("progress", Integer.toString(percent));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static Html answer(Rehearsal.Findings findings, boolean pairs) {
+    List<String> alone =
+        findings.stoppages().stream()
+            .filter(one -> one.failures().size() == 1)
+            .map(Rehearsal.Stoppage::service)
+            .distinct()
+            .toList();
+    String sentence =
+        !alone.isEmpty()
+            ? "One failure is enough to stop " + Parts.names(alone) + "."
+            : findings.stoppages().isEmpty()
+                ? "No rehearsed failure stops a service."
+                : "No single failure stops a service, but two failures can.";
+    return Parts.answer(
+        !alone.isEmpty() ? Tone.DOWN : findings.stoppages().isEmpty() ? Tone.GOOD : Tone.WARNING,
+        sentence,
+        all(
+            Parts.count(findings.played(), pairs ? "case" : "single failure"),
+            " rehearsed ",
+            Parts.time(Instant.now()),
+            findings.absent().isEmpty()
+                ? "."
+                : ", without " + Parts.names(findings.absent()) + "."),
+        when(
+            !pairs,
+            Parts.button(Links.with("/resilience", "rehearse", "pairs"), "Rehearse pairs too")));
+  }
+
+  private static Html result(Rehearsal.Findings findings, Rehearsal rehearsal) {
+    return all(
+        findings.warnings().stream()
+            .limit(Parts.MAX_ITEMS)
+            .map(text -> tag("p.notice.tone-warning", Parts.sentence(text))),
+        when(
+            !findings.groups().isEmpty(),
+            Parts.card(
+                "Causes and remedies",
+                Parts.rows(
+                    findings.groups(), "", group -> tag("pre", String.join("\n", group.lines()))))),
+        Parts.cardWith(
+            "Failures against services",
+            tag("span.quiet", "each stoppage, and the longest outage of each service"),
+            table(findings)),
+        rehearsal
+            .worst()
+            .map(worst ->
+                Parts.card(
+                    "The worst single failure",
+                    Parts.picture("The worst single failure", worst.chart().svg()))));
+  }
+
+  private static Html table(Rehearsal.Findings findings) {
+    Table<String, String, Html> cells = Tables.newCustomTable(new LinkedHashMap<>(), TreeMap::new);
+    findings
+        .stoppages()
+        .forEach(one ->
+            cells.put(
+                String.join(", then ", one.failures()),
+                one.service(),
+                Parts.state(Tone.DOWN, "stays down")));
+    findings
+        .outages()
+        .forEach(one ->
+            cells
+                .row(String.join(", then ", one.failures()))
+                .putIfAbsent(
+                    one.service(),
+                    Parts.state(Tone.GOOD, "back after " + Parts.duration(one.millis()))));
+    if (cells.isEmpty()) {
+      return Parts.empty("No failure interrupts a service.");
+    }
+    List<String> services = List.copyOf(cells.columnKeySet());
+    if (services.size() > MAX_COLUMNS) {
+      return Parts.rows(
+          List.copyOf(cells.cellSet()),
+          "",
+          cell ->
+              all(
+                  tag("div", cell.getRowKey()),
+                  Parts.serviceLink(cell.getColumnKey()),
+                  cell.getValue()));
+    }
+    return Parts.table(
+        "Failures against services",
+        Stream.concat(Stream.of("Failure"), services.stream()).toList(),
+        cells.rowMap().entrySet().stream()
+            .map(row ->
+                tag(
+                    "tr",
+                    tag("td", row.getKey()),
+                    services.stream()
+                        .map(id ->
+                            tag("td", row.getValue().getOrDefault(id, tag("span.quiet", "–")))))));
+  }
+
+  static Html checks(Request request) throws AdminException {
+    List<Map.Entry<String, CheckResults.Finding>> findings =
+        checkResults(request.session()).scopes().stream()
+            .flatMap(scope -> scope.findings().stream().map(one -> Map.entry(scope.name(), one)))
+            .sorted(Comparator.comparing(one -> tone(one.getValue()), Comparator.reverseOrder()))
+            .toList();
+    Situation now = Situation.of(request.cib());
+    return Parts.rows(
+        findings,
+        "All checks pass.",
+        entry -> {
+          CheckResults.Finding one = entry.getValue();
+          return tag(
+              "div.finding",
+              Parts.state(tone(one), one.silenced().isPresent() ? "silenced" : one.severity()),
+              tag(
+                  "div",
+                  tag("p", Parts.sentence(now.redacted(one.found()))),
+                  tag(
+                      "p.quiet",
+                      entry.getKey(),
+                      " · ",
+                      one.id(),
+                      one.expected().isEmpty() ? "" : " · expected: " + one.expected(),
+                      one.silenced().map(text -> " · " + text)),
+                  when(!one.remedy().isEmpty(), tag("pre", now.redacted(one.remedy())))));
+        });
+  }
+
+  private static CheckResults checkResults(Session session) throws AdminException {
+    Inquiry.requireUnrestricted(session);
+    try {
+      return ClusterCheck.run(
+          session, CorosyncConf.read(CorosyncConf.DEFAULT), ClusterCheck.Reach.CLUSTER);
+    } catch (CorosyncConf.MalformedException e) {
+      throw new AdminException(
+          AdminException.Kind.CONFIGURATION, String.valueOf(e.getMessage()), "Correct the file.");
+    }
+  }
+
+  private static Tone tone(CheckResults.Finding finding) {
+    return switch (finding.silenced().isPresent() ? "" : finding.severity()) {
+      case "error" -> Tone.DOWN;
+      case "warning" -> Tone.WARNING;
+      default -> Tone.NEUTRAL;
+    };
+  }
+}

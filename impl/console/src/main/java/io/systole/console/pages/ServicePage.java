@@ -1,0 +1,229 @@
+package io.systole.console.pages;
+
+import static io.systole.console.pages.Html.all;
+import static io.systole.console.pages.Html.tag;
+import static io.systole.console.pages.Html.when;
+
+import com.google.common.base.Ascii;
+import com.google.common.collect.ImmutableList;
+import io.systole.admin.AdminException;
+import io.systole.admin.access.SavedCib;
+import io.systole.admin.edits.ResourceSettings;
+import io.systole.admin.listing.ConstraintList;
+import io.systole.admin.pictures.ClusterDiagram;
+import io.systole.admin.pictures.Tone;
+import io.systole.admin.status.ClusterStatus;
+import io.systole.admin.status.ResourceDefinition;
+import io.systole.admin.status.ResourceGraph;
+import io.systole.admin.status.ServiceStates.Service;
+import io.systole.admin.status.ServiceStates.State;
+import io.systole.admin.why.Reasons;
+import io.systole.admin.why.ScoreTable;
+import io.systole.cib.values.Score;
+import io.systole.xml.Element;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Why is a resource there, or why not? */
+final class ServicePage {
+  private final Visit visit;
+  private final Situation now;
+  private final String id;
+  private final ResourceDefinition definition;
+  private final ClusterStatus.Resource resource;
+  private final List<String> members;
+
+  ServicePage(Visit visit, String id) throws AdminException {
+    this.visit = visit;
+    this.id = id;
+    now = visit.now();
+    definition = ResourceDefinition.of(now.configuration(), id);
+    resource =
+        now.status()
+            .resource(id)
+            .orElseThrow(() -> AdminException.noSuch("resource", id, List.of()));
+    members = resource.primitives().stream().map(ClusterStatus.Resource::id).toList();
+  }
+
+  Page page() throws AdminException {
+    Reasons reasons = Reasons.of(now.explained(), id, Optional.empty());
+    Optional<Service> service = now.states().around(members.isEmpty() ? id : members.getFirst());
+    List<ClusterStatus.Failure> failures = now.failures(members);
+    return Page.live(
+        id,
+        all(
+            answer(service),
+            when(
+                !failures.isEmpty(),
+                Parts.cardWith(
+                    "Failures",
+                    Parts.button(Links.onResource("cleanup", id), "Clean up"),
+                    failures(now, failures))),
+            when(
+                !reasons.steps().isEmpty(),
+                Parts.card("Planned", Words.steps(reasons.steps(), ""))),
+            Parts.card(
+                "Why",
+                Parts.rows(
+                    reasons.answer(),
+                    "The scheduler gives no reason.",
+                    line -> tag("p", now.redacted(line)))),
+            tag("div.columns", reasons.scores().stream().limit(Parts.MAX_ITEMS).map(this::scores)),
+            tag(
+                "div.columns",
+                Parts.card("Dependencies", Parts.orReason(this::diagram)),
+                Parts.card(
+                    "History",
+                    visit.later(
+                        Links.with(
+                            "/parts/outages", "service", service.map(Service::id).orElse(id))))),
+            tag("div.columns", settings(), constraints())));
+  }
+
+  static Html failures(Situation now, List<ClusterStatus.Failure> failures) {
+    return Parts.table(
+        "Failures",
+        List.of("Resource", "Operation", "Node", "Result", "Output of the agent", "Time"),
+        failures.stream()
+            .limit(Parts.MAX_ITEMS)
+            .map(one ->
+                Parts.row(
+                    Parts.serviceLink(one.resource()),
+                    one.operation(),
+                    Parts.nodeLink(one.node()),
+                    Parts.state(Tone.DOWN, one.result()),
+                    tag("code", now.redacted(one.reason())),
+                    one.time().map(Parts::time))));
+  }
+
+  private Html answer(Optional<Service> service) {
+    State state = service.map(Service::state).orElse(State.UNKNOWN);
+    String name = service.map(Service::id).orElse(id);
+    String where = service.map(Words::where).orElse("");
+    String sentence =
+        switch (state) {
+          case DOWN ->
+              " is down"
+                  + now.failures(members).stream()
+                      .findFirst()
+                      .map(one -> ": the " + now.redacted(Words.failure(one)))
+                      .orElse("")
+                  + ".";
+          case STARTING -> " is starting.";
+          case DEGRADED -> " has a failure on " + where + ".";
+          case CHANGING -> " is changing.";
+          case UNMANAGED -> " is not managed by the cluster.";
+          case STOPPED -> " is stopped on purpose.";
+          case RUNNING -> " runs on " + where + ".";
+          case UNKNOWN -> " has no known state.";
+        };
+    boolean stopped =
+        resource.wanted().filter(role -> Ascii.equalsIgnoreCase(role, "stopped")).isPresent();
+    return Parts.answer(
+        Words.tone(state),
+        name.equals(id) ? id + sentence : id + " is part of " + name + ", which" + sentence,
+        all(
+            resource.agent().isEmpty() ? resource.kind() + " of" : resource.agent(),
+            resource.children().stream()
+                .map(child ->
+                    all(
+                        child.equals(resource.children().getFirst()) ? " " : ", ",
+                        Parts.link(Links.service(child.id()), child.id()))),
+            when(!name.equals(id), ", in ", Parts.link(Links.service(name), name))),
+        all(
+            Parts.button(Links.onResource("move", id), "Move"),
+            stopped
+                ? Parts.button(Links.onResource("start", id), "Start")
+                : Parts.button(Links.onResource("stop", id), "Stop"),
+            Parts.button(Links.onResource("restart", id), "Restart"),
+            Parts.button(Links.onResource("cleanup", id), "Clean up"),
+            state == State.UNMANAGED
+                ? Parts.button(Links.managed(id, true), "Manage")
+                : Parts.button(Links.managed(id, false), "Unmanage")));
+  }
+
+  private Html scores(ScoreTable table) {
+    return Parts.card(
+        "Scores of " + table.resource(),
+        Parts.table(
+            "Scores of " + table.resource(),
+            List.of("Node", "Score", "Reasons"),
+            table.nodes().stream()
+                .map(node ->
+                    Parts.row(
+                        all(
+                            Parts.nodeLink(node.node()),
+                            when(node.chosen(), tag("div", Parts.state(Tone.GOOD, "chosen")))),
+                        tag("strong.score", Score.text(node.total())),
+                        all(
+                            node.obstacle().map(text -> tag("p", node.node(), " ", text)),
+                            node.parts().stream().map(ServicePage::part),
+                            when(
+                                node.parts().isEmpty() && node.obstacle().isEmpty(),
+                                tag("span.quiet", "no preference")))))));
+  }
+
+  private static Html part(ScoreTable.Part part) {
+    return tag(
+        "p",
+        tag(
+            part.score() < 0 ? "span.removed" : "span.added",
+            part.score() > 0 ? "+" : "",
+            Score.text(part.score())),
+        " ",
+        part.element()
+            .map(id -> Parts.link(Links.element(id), part.reason()))
+            .orElse(all(part.reason())));
+  }
+
+  private Html diagram() throws AdminException {
+    return Parts.picture(
+        "Dependencies",
+        ClusterDiagram.of(ResourceGraph.of(now.cib(), SavedCib.now(now.cib())).around(id)));
+  }
+
+  private Html settings() {
+    ResourceSettings settings = ResourceSettings.of(definition.definition());
+    Map<String, String> values = new LinkedHashMap<>(settings.parameters());
+    settings.meta().forEach((name, value) -> values.put("meta " + name, value));
+    settings.utilization().forEach((name, value) -> values.put("utilization " + name, value));
+    for (Element operation :
+        definition
+            .definition()
+            .child("operations")
+            .map(Element::children)
+            .orElse(ImmutableList.of())) {
+      values.put(
+          "op " + operation.attribute("name", "") + " " + operation.attribute("interval", ""),
+          operation
+              .attribute("timeout")
+              .map(timeout -> "timeout " + timeout)
+              .orElse("default timeout"));
+    }
+    return Parts.cardWith(
+        "Parameters",
+        tag(
+            "div.buttons",
+            Parts.button(Links.onResource("update-resource", id), "Edit"),
+            Parts.button(Links.onResource("delete-resource", id), "Delete")),
+        Parts.facts(values, "It has no settings of its own."));
+  }
+
+  private Html constraints() throws AdminException {
+    List<ConstraintList.Constraint> own =
+        ConstraintList.of(now.configuration(), Optional.of(id)).constraints();
+    return Parts.cardWith(
+        "Constraints",
+        when(!own.isEmpty(), Parts.button(Links.onResource("clear", id), "Clear moves")),
+        Parts.rows(
+            own,
+            "No constraint names it.",
+            one ->
+                tag(
+                    "div",
+                    Parts.link(Links.element(one.id()), one.id()),
+                    tag("p.quiet", one.text()))));
+  }
+}

@@ -1,0 +1,49 @@
+package io.systole.console.pages;
+
+import static io.systole.console.pages.Html.attr;
+import static io.systole.console.pages.Html.tag;
+
+import io.systole.admin.AdminException;
+import io.systole.admin.Session;
+import io.systole.console.http.Fields;
+import io.systole.console.web.Cluster;
+import io.systole.console.web.Request;
+import java.time.Instant;
+import java.util.List;
+
+/**
+ * One request for a page, with the cluster as its user sees it.
+ *
+ * @param read when the CIB was read
+ */
+record Visit(Request request, Fields fields, Situation now, Instant read) {
+  static Visit of(Request request) throws AdminException {
+    Cluster.View view = request.view();
+    return new Visit(request, request.fields(), Situation.of(view.cib()), view.time());
+  }
+
+  Session session() {
+    return request.session();
+  }
+
+  /** Whether it is about a cluster that runs, and not about a saved CIB. */
+  boolean isLive() {
+    return request.site().cluster().file().isEmpty();
+  }
+
+  /** The value of a field, or the empty string. */
+  String value(String name) {
+    return fields.optional(name).orElse("");
+  }
+
+  List<String> values(String name) {
+    return fields.all(name);
+  }
+
+  /** A part that the browser loads by itself. A saved CIB has no such parts. */
+  Html later(String address) {
+    return isLive()
+        ? tag("div", attr("data-part", address), Parts.empty("Loading…"))
+        : Parts.empty("A saved CIB does not have this.");
+  }
+}

@@ -1,0 +1,125 @@
+package io.systole.console.pages;
+
+import static io.systole.console.pages.Html.all;
+import static io.systole.console.pages.Html.attr;
+import static io.systole.console.pages.Html.tag;
+import static io.systole.console.pages.Html.when;
+
+import com.google.common.base.Ascii;
+import io.systole.admin.pictures.Tone;
+import io.systole.admin.plan.Step;
+import io.systole.admin.status.ClusterStatus;
+import io.systole.admin.status.ServiceStates.Activity;
+import io.systole.admin.status.ServiceStates.Service;
+import io.systole.admin.status.ServiceStates.State;
+import java.util.List;
+import java.util.Map;
+
+/** The word and the colour of each state, the same on all pages. */
+final class Words {
+  private Words() {}
+
+  static String of(Enum<?> state) {
+    return Ascii.toLowerCase(state.name());
+  }
+
+  static Tone tone(State state) {
+    return switch (state) {
+      case DOWN -> Tone.DOWN;
+      case STARTING, CHANGING -> Tone.CHANGING;
+      case DEGRADED, UNMANAGED -> Tone.WARNING;
+      case STOPPED, UNKNOWN -> Tone.NEUTRAL;
+      case RUNNING -> Tone.GOOD;
+    };
+  }
+
+  static Tone tone(Activity activity) {
+    return switch (activity) {
+      case LOST, FAILED -> Tone.DOWN;
+      case STOPPING, STARTING, PLANNED -> Tone.CHANGING;
+      case PROMOTED, UNPROMOTED, STARTED -> Tone.GOOD;
+    };
+  }
+
+  static Tone tone(ClusterStatus.Node node) {
+    return switch (node.condition()) {
+      case ONLINE -> node.fault().isPresent() ? Tone.WARNING : Tone.GOOD;
+      case STANDBY, MAINTENANCE -> Tone.WARNING;
+      case PENDING -> Tone.CHANGING;
+      case UNCLEAN -> Tone.DOWN;
+      case OFFLINE -> Tone.NEUTRAL;
+    };
+  }
+
+  static String condition(ClusterStatus.Node node) {
+    if (node.condition() == ClusterStatus.Condition.UNCLEAN) {
+      return node.online() ? "to be fenced" : "lost, not yet fenced";
+    }
+    return of(node.condition()) + (node.fault().isPresent() ? ", sick" : "");
+  }
+
+  /** The state of a service. It links to the reasons. */
+  static Html state(Service service) {
+    return tag(
+        "a.state." + tone(service.state()).styleClass(),
+        attr("href", Links.service(service.id())),
+        of(service.state()));
+  }
+
+  /** The nodes on which a service is active, with the promoted ones marked. */
+  static String where(Service service) {
+    return Parts.names(
+        service.places().entrySet().stream()
+            .filter(
+                place -> place.getValue() != Activity.PLANNED && place.getValue() != Activity.LOST)
+            .sorted(Map.Entry.comparingByValue())
+            .map(place ->
+                place.getKey() + (place.getValue() == Activity.PROMOTED ? " (promoted)" : ""))
+            .toList());
+  }
+
+  static Tone tone(Step step) {
+    return step.kind() == Step.Kind.FENCE || step.blocked()
+        ? Tone.DOWN
+        : step.interrupts() ? Tone.WARNING : Tone.NEUTRAL;
+  }
+
+  /** Such as "Move web from node1 to node2". */
+  static String step(Step step) {
+    if (step.kind() == Step.Kind.FENCE) {
+      return "Fence " + step.from().orElse("");
+    }
+    String where =
+        step.from().isPresent() && step.to().isPresent() && !step.from().equals(step.to())
+            ? " from " + step.from().get() + " to " + step.to().get()
+            : step.to().or(step::from).map(node -> " on " + node).orElse("");
+    return step.kind().verb()
+        + " "
+        + step.resource()
+        + where
+        + (step.blocked() ? " (blocked)" : "");
+  }
+
+  static Html steps(List<Step> steps, String ifNone) {
+    return Parts.rows(
+        steps,
+        ifNone,
+        step ->
+            all(
+                tag(
+                    "div",
+                    step(step),
+                    when(!step.reason().isEmpty(), tag("span.quiet", " · ", step.reason()))),
+                when(step.interrupts(), Parts.state(Tone.WARNING, "interrupts"))));
+  }
+
+  /** Such as "start failed on node2 (disk quota exceeded)". */
+  static String failure(ClusterStatus.Failure failure) {
+    return failure.operation()
+        + " failed on "
+        + failure.node()
+        + " ("
+        + (failure.reason().isEmpty() ? failure.result() : failure.reason())
+        + ")";
+  }
+}

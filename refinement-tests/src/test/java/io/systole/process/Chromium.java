@@ -1,0 +1,136 @@
+package io.systole.process;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import com.deque.html.axecore.playwright.AxeBuilder;
+import com.google.common.base.Splitter;
+import com.microsoft.playwright.Browser;
+import com.microsoft.playwright.BrowserContext;
+import com.microsoft.playwright.BrowserType;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.Playwright;
+import com.microsoft.playwright.assertions.PlaywrightAssertions;
+import com.microsoft.playwright.options.ColorScheme;
+import com.microsoft.playwright.options.ReducedMotion;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Assumptions;
+
+/** The browser of this machine. Playwright downloads none. */
+final class Chromium implements AutoCloseable {
+  /** Names the folder that receives screenshots. Without it, none are made. */
+  private static final String SCREENSHOTS = "systole.screenshots";
+
+  private static final int WIDE = 1440;
+  private static final int NARROW = 390;
+  private static final int HEIGHT = 800;
+
+  private final Playwright playwright;
+  private final Browser browser;
+  private final List<String> errors = new ArrayList<>();
+
+  Chromium(Path program) {
+    playwright =
+        Playwright.create(
+            new Playwright.CreateOptions().setEnv(Map.of("PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD", "1")));
+    browser =
+        playwright
+            .chromium()
+            .launch(
+                new BrowserType.LaunchOptions()
+                    .setExecutablePath(program)
+                    .setArgs(
+                        List.of(
+                            "--disable-background-networking",
+                            "--disable-component-update",
+                            "--disable-sync",
+                            "--no-first-run",
+                            "--disable-quic",
+                            "--disable-gpu")));
+    PlaywrightAssertions.setDefaultAssertionTimeout((double) RealCluster.PATIENCE.toMillis());
+  }
+
+  /** The program on the PATH. Without it, the test is skipped. */
+  static Path program() {
+    return Splitter.on(':')
+        .splitToStream(System.getenv("PATH"))
+        .map(folder -> Path.of(folder, "chromium"))
+        .filter(Files::isExecutable)
+        .findFirst()
+        .orElseGet(
+            () -> Assumptions.abort("SKIPPED: the console's tests need the package chromium"));
+  }
+
+  /** A window with cookies of its own. */
+  Page open(String address) {
+    BrowserContext context =
+        browser.newContext(
+            new Browser.NewContextOptions()
+                .setViewportSize(WIDE, HEIGHT)
+                .setReducedMotion(ReducedMotion.REDUCE)
+                .setTimezoneId("UTC"));
+    context.setDefaultTimeout((double) RealCluster.PATIENCE.toMillis());
+    context.onWebError(error -> errors.add(error.error()));
+    context.onConsoleMessage(message -> {
+      if (message.text().contains("Content Security Policy")) {
+        errors.add(message.text());
+      }
+    });
+    context.onDialog(dialog -> {
+      errors.add("a script has opened a dialog: " + dialog.message());
+      dialog.dismiss();
+    });
+    Page page = context.newPage();
+    page.navigate(address);
+    return page;
+  }
+
+  /** Closes all windows. Fails if a script has failed or the security policy was violated. */
+  void closeWindows() {
+    browser.contexts().forEach(BrowserContext::close);
+    List<String> found = List.copyOf(errors);
+    errors.clear();
+    assertEquals(List.of(), found);
+  }
+
+  /** Checks a page wide and light, and narrow and dark. Each width or scheme has its own rules. */
+  static void inspect(Page page, String name) {
+    assertThat(page.getByText("Loading…")).hasCount(0);
+    for (boolean wide : List.of(false, true)) {
+      page.setViewportSize(wide ? WIDE : NARROW, HEIGHT);
+      page.emulateMedia(
+          new Page.EmulateMediaOptions()
+              .setColorScheme(wide ? ColorScheme.LIGHT : ColorScheme.DARK));
+      screenshot(page, wide ? name : name + "-narrow");
+      assertEquals(
+          true,
+          page.evaluate("document.documentElement.scrollWidth <= innerWidth"),
+          name + " is wider than the window");
+      assertEquals(
+          List.of(),
+          new AxeBuilder(page)
+              .setLegacyMode(true).analyze().getViolations().stream()
+                  .filter(rule -> rule.getImpact().matches("serious|critical"))
+                  .map(rule -> rule.getId() + ": " + rule.getNodes().getFirst().getHtml())
+                  .toList(),
+          name);
+    }
+  }
+
+  static void screenshot(Page page, String name) {
+    String folder = System.getProperty(SCREENSHOTS);
+    if (folder != null) {
+      page.screenshot(
+          new Page.ScreenshotOptions().setFullPage(true).setPath(Path.of(folder, name + ".png")));
+    }
+  }
+
+  @Override
+  public void close() {
+    playwright.close();
+  }
+}

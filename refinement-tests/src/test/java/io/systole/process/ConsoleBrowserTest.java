@@ -1,0 +1,430 @@
+package io.systole.process;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.io.Closer;
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.AriaRole;
+import io.systole.admin.AdminException;
+import io.systole.admin.access.ClusterClient;
+import io.systole.console.Console;
+import io.systole.console.Settings;
+import io.systole.demo.local.LocalLayout.LocalNode;
+import io.systole.node.access.RemoteAccounts;
+import io.systole.xml.Element;
+import io.systole.xml.Xml;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
+
+/** Uses the console in a browser. The tests share one cluster, which loses a node late. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@SuppressWarnings("NullAway.Init")
+class ConsoleBrowserTest {
+  private static final String PASSWORD = "correct horse";
+  private static final String SECRET = "open-sesame-4711";
+  private static final String ROOT = System.getProperty("user.name");
+
+  private final Closer closer = Closer.create();
+  private RealCluster cluster;
+  private Chromium browser;
+  private Console console;
+  private LocalNode own;
+
+  @BeforeAll
+  void start() throws Exception {
+    Path program = Chromium.program();
+    cluster = RealCluster.prepared();
+    closer.register(cluster::close);
+    cluster.start();
+    own = cluster.otherThan(cluster.serviceNode(cluster.nodes().getFirst()));
+    Path accounts =
+        Files.createFile(
+            own.folder().resolve("accounts"),
+            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+    Files.writeString(accounts, RemoteAccounts.line("carol", PASSWORD) + "\n");
+    Element configuration = Xml.parse(Files.readString(own.configuration()));
+    Files.writeString(
+        own.configuration(),
+        Xml.writeIndented(
+            configuration.plus(Element.of("remote", "accounts", accounts.toString()))));
+    console = serve(Optional.empty());
+    browser = new Chromium(program);
+    closer.register(browser::close);
+  }
+
+  @AfterEach
+  void closeWindows() {
+    browser.closeWindows();
+  }
+
+  @AfterAll
+  void stop() throws IOException {
+    closer.close();
+  }
+
+  @Test
+  @Order(1)
+  void eachPageAnswersItsQuestionAndIsAccessible() throws Exception {
+    Page page = admin("/");
+    assertThat(page.locator("#source")).containsText("Seen from " + own.name());
+    assertThat(page.locator("#source")).containsText("with quorum");
+    answers(page, "/", "services run.", "overview");
+    answers(page, "/services/shop", "shop runs on " + serviceNode(), "service");
+    assertThat(page.locator("#card-scores-of-data")).containsText("+100");
+    answers(page, "/nodes/" + serviceNode(), "You can take " + serviceNode() + " down", "node");
+    assertThat(page.locator("#card-if-you-drain-it"))
+        .containsText("Move web from " + serviceNode());
+    answers(page, "/resilience", "failure stops a service", "resilience");
+    answers(page, "/configuration", "constraints.", "configuration");
+    go(page, "/what-if");
+    page.locator("[name=lost][value=" + serviceNode() + "]").check();
+    assertThat(page.locator("h1")).containsText("All services would survive");
+    assertThat(page.locator(".picture")).containsText("fence " + serviceNode());
+    Chromium.inspect(page, "what-if");
+    page.locator("[name=lost][value=" + own.name() + "]").check();
+    assertThat(page.locator("h1")).containsText("would stay down");
+  }
+
+  @Test
+  @Order(2)
+  void aMoveIsPreviewedAndAppliedByKeyboard() throws Exception {
+    String from = serviceNode();
+    String to =
+        cluster.nodes().stream()
+            .map(LocalNode::name)
+            .filter(name -> !name.equals(from) && !name.equals(own.name()))
+            .findFirst()
+            .orElseThrow();
+    Page page = admin("/");
+    Page watcher = admin("/");
+    page.bringToFront();
+    pressByKeyboard(page, tile(page, from).getByRole(AriaRole.LINK));
+    pressByKeyboard(page, named(page, AriaRole.LINK, "Move"));
+    page.getByLabel("Node").selectOption(to);
+    pressByKeyboard(page, named(page, AriaRole.BUTTON, "Preview"));
+    assertThat(page.locator("#card-plan")).containsText("Move web from " + from + " to " + to);
+    assertThat(page.locator("#command")).hasText("systole resource move shop " + to);
+    assertEquals(from, serviceNode());
+    Chromium.inspect(page, "move");
+    pressByKeyboard(page, named(page, AriaRole.BUTTON, "Apply"));
+    assertThat(tile(watcher, to)).containsText("started");
+    assertThat(tile(watcher, from)).hasCount(0);
+
+    go(page, "/services/shop");
+    page.locator("#card-scores-of-data a[href*=element]").first().click();
+    assertThat(page.locator("h1")).containsText("is a constraint");
+    go(page, "/actions/clear?resource=shop");
+    apply(page);
+  }
+
+  @Test
+  @Order(3)
+  void aResourceIsCreatedFromTheMetadataOfItsAgent() throws Exception {
+    Page page = admin("/actions/create-resource");
+    page.getByLabel("Agent").fill("ocf:systole:Dummy");
+    press(page, "Continue");
+    page.locator("#field-resource").fill("mail");
+    assertThat(page.locator("[name='parameter.state']")).isVisible();
+    page.getByText("Operations, utilization").click();
+    page.getByLabel("Further parameters").fill("password=" + SECRET);
+    page.locator("#field-force").check();
+    press(page, "Preview");
+    assertThat(page.locator("#command")).containsText("systole resource create mail");
+    assertFalse(page.content().contains(SECRET));
+    Chromium.inspect(page, "create");
+    apply(page);
+    go(page, "/services/mail");
+    assertThat(page.locator("h1")).containsText("mail runs on");
+    assertFalse(page.content().contains(SECRET));
+  }
+
+  @Test
+  @Order(4)
+  void twoEditorsOverwriteNeitherEachOtherNorASecret() throws Exception {
+    Page first = editor("meta.priority", "5");
+    Page second = editor("meta.migration-threshold", "7");
+    assertFalse(first.content().contains(SECRET));
+    apply(first);
+    press(second, "Apply");
+    assertThat(second.locator("#outcome")).containsText("has changed the configuration meanwhile");
+    assertFalse(configuration().contains("migration-threshold"));
+    apply(second);
+    for (String kept : List.of("name=\"priority\" value=\"5\"", "value=\"7\"", SECRET)) {
+      assertTrue(configuration().contains(kept), kept);
+    }
+  }
+
+  @Test
+  @Order(5)
+  void anUpdateKeepsFocusAndTypedText() throws Exception {
+    Page page = admin("/configuration");
+    page.locator("#filter").fill("mai");
+    assertThat(page.locator("#card-resources tbody tr")).hasCount(1);
+    page.evaluate("scrollTo(0, 40)");
+    cluster.setProperty(own, "cluster-name", SavedClusters.MARKUP);
+    assertThat(page.locator("#card-options")).containsText(SavedClusters.MARKUP);
+    assertThat(page.locator("#filter")).isFocused();
+    assertThat(page.locator("#filter")).hasValue("mai");
+    assertEquals(40, page.evaluate("scrollY"));
+    page.locator("#card-history a").first().click();
+    assertThat(page.locator("#card-difference .added").first()).isVisible();
+    Chromium.screenshot(page, "revision");
+  }
+
+  @Test
+  @Order(6)
+  void aUserWithFewRightsSeesAndChangesOnlyHerOwn() throws Exception {
+    try (ClusterClient client = cluster.client(own)) {
+      client.modify(
+          "configuration",
+          Xml.parse(
+              """
+              <acls>
+                <acl_role id="mailer">
+                  <acl_permission id="mailer-own" kind="write" reference="mail"/>
+                  <acl_permission id="mailer-nodes" kind="read" xpath="/cib/configuration/nodes"/>
+                  <acl_permission id="mailer-options" kind="read" xpath="/cib/configuration/crm_config"/>
+                  <acl_permission id="mailer-status" kind="read" xpath="/cib/status"/>
+                  <acl_permission id="mailer-others" kind="deny" xpath="//lrm_resource[@id!='mail']"/>
+                </acl_role>
+                <acl_target id="carol"><role id="mailer"/></acl_target>
+              </acls>\
+              """));
+    }
+    cluster.setProperty(own, "enable-acl", "true");
+    Page page = browser.open(address("/configuration"));
+    Chromium.inspect(page, "login");
+    page.getByLabel("User").fill("carol");
+    page.getByLabel("Password").fill(PASSWORD);
+    page.keyboard().press("Enter");
+    assertThat(page.locator("h1")).containsText("has 1 resource");
+    for (String path :
+        List.of(
+            "/",
+            "/incidents",
+            "/nodes/" + own.name(),
+            "/what-if",
+            "/resilience",
+            "/configuration")) {
+      go(page, path);
+      assertThat(page.getByText("Loading…")).hasCount(0);
+      Chromium.screenshot(page, "restricted" + path.replace('/', '-'));
+      assertThat(page.locator("main"))
+          .not()
+          .containsText(Pattern.compile("shop|web|defect|no quorum"));
+    }
+    go(page, "/actions/standby?node=" + own.name());
+    assertThat(page.locator("#outcome [role=alert]")).isVisible();
+    assertThat(named(page, AriaRole.BUTTON, "Apply")).hasCount(0);
+    go(page, "/actions/stop?resource=mail");
+    apply(page);
+    go(page, "/services/mail");
+    assertThat(page.locator("h1")).hasText("mail is stopped on purpose.");
+    assertTrue(configuration().contains(SECRET));
+  }
+
+  @Test
+  @Order(7)
+  void fencingAsksForTheNameOfTheNode() throws Exception {
+    Page page = admin("/actions/fence?node=" + serviceNode());
+    assertThat(page.locator("#card-plan")).containsText("Fence " + serviceNode());
+    page.locator("#field-confirm").fill(own.name());
+    press(page, "Apply");
+    assertThat(page.locator("#outcome")).containsText("was not confirmed");
+    Chromium.screenshot(page, "fence");
+    assertTrue(cluster.status(own).online(serviceNode()));
+  }
+
+  @Test
+  @Order(8)
+  void aServiceMovesWithoutAReloadWhenItsNodeLosesItsPower() throws Exception {
+    String lost = serviceNode();
+    Page page = admin("/");
+    assertThat(tile(page, lost)).containsText("started");
+    page.evaluate("window.sameDocument = true");
+    cluster.cutPower(cluster.node(lost));
+    assertThat(tile(page, lost).filter(new Locator.FilterOptions().setHasText("started")))
+        .hasCount(0);
+    Chromium.screenshot(page, "failover");
+    assertThat(page.locator(".tile[id$='/shop']:not([id^='tile-" + lost + "/'])"))
+        .containsText("started");
+    assertEquals(true, page.evaluate("window.sameDocument"));
+    Chromium.screenshot(page, "recovered");
+    answers(page, "/incidents", " in the last 24 hours", "incidents");
+    page.locator("#card-incidents").getByText(lost + " was lost").first().click();
+    assertThat(page.locator(".picture")).containsText("fence " + lost);
+    Chromium.inspect(page, "incident");
+  }
+
+  @Test
+  @Order(9)
+  void aLostConnectionIsShownWithLinksToTheOtherNodes() throws Exception {
+    Page page = admin("/");
+    assertThat(page.locator("body.connected")).isVisible();
+    console.close();
+    assertThat(page.locator("#lost")).isVisible();
+    assertThat(page.locator("#lost a")).hasCount(2);
+    Chromium.screenshot(page, "disconnected");
+  }
+
+  @Test
+  @Order(10)
+  void namesAndOutputWithMarkupStayText() throws Exception {
+    Page page = saved(SavedClusters.failing());
+    assertThat(page.locator("h1")).containsText("db is down: its start failed");
+    assertThat(page.locator(".node h2").first()).hasText(SavedClusters.MARKUP);
+    Chromium.inspect(page, "failing");
+    page.locator(".node h2 a").first().click();
+    assertThat(page.locator("#card-utilization")).containsText("3 of 8");
+    Chromium.screenshot(page, "failing-node");
+    for (String path :
+        List.of("/services/db", "/services/cache", "/what-if?standby=alpha", "/resilience")) {
+      go(page, path);
+      assertThat(page.locator("main")).containsText(SavedClusters.MARKUP);
+      assertThat(page.locator("body script")).hasCount(0);
+      Chromium.screenshot(page, "failing" + path.replaceAll("\\W", "-"));
+    }
+  }
+
+  @Test
+  @Order(11)
+  void anEmptyClusterOffersItsFirstResource() throws Exception {
+    Page page = saved(SavedClusters.running(2, 0));
+    assertThat(page.locator("h1")).hasText("There is no service yet.");
+    assertThat(named(page, AriaRole.LINK, "Create resource")).isVisible();
+    Chromium.screenshot(page, "empty");
+    for (String path : List.of("/what-if", "/resilience", "/configuration", "/nodes/node01")) {
+      assertEquals(200, go(page, path), path);
+      Chromium.screenshot(page, "empty" + path.replace('/', '-'));
+    }
+    assertEquals(404, go(page, "/services/nothing"));
+  }
+
+  @Test
+  @Order(12)
+  void aLargeClusterIsATableWithAFilter() throws Exception {
+    Page page = saved(SavedClusters.running(32, 1000));
+    assertThat(page.locator("h1")).hasText("All 1000 services run.");
+    assertThat(page.locator("#card-services")).containsText("1 to 50 of 1000");
+    page.reload();
+    System.out.println(
+        "SAMPLED: the overview of 1,000 resources is shown after "
+            + page.evaluate("Math.round(performance.getEntriesByType('navigation')[0].domComplete)")
+            + " ms");
+    Chromium.screenshot(page, "large");
+    page.locator("#filter").fill("app-99 node04");
+    assertThat(page.locator("#card-services tbody a.name"))
+        .hasText(new String[] {"app-99", "app-995"});
+  }
+
+  private Console serve(Optional<Path> file) throws AdminException {
+    Console started =
+        Console.start(
+            new Settings(
+                own.configuration(),
+                file,
+                Settings.listen(Optional.of("127.0.0.1:0")),
+                ImmutableList.of(),
+                Optional.empty()));
+    closer.register(started::close);
+    return started;
+  }
+
+  private Page saved(Element cib) throws IOException, AdminException {
+    Path file = Files.writeString(own.folder().resolve("saved.xml"), Xml.write(cib));
+    return browser.open(serve(Optional.of(file)).link(ROOT));
+  }
+
+  private Page admin(String path) throws AdminException {
+    Page page = browser.open(console.link(ROOT));
+    if (!path.equals("/")) {
+      go(page, path);
+    }
+    return page;
+  }
+
+  private Page editor(String field, String value) throws AdminException {
+    Page page = admin("/actions/update-resource?resource=mail");
+    page.getByText("Meta-attributes").first().click();
+    page.locator("[name='" + field + "']").fill(value);
+    press(page, "Preview");
+    assertThat(named(page, AriaRole.BUTTON, "Apply")).isVisible();
+    return page;
+  }
+
+  private String address(String path) {
+    return URI.create(console.url()).resolve(path).toString();
+  }
+
+  private String serviceNode() throws AdminException {
+    return cluster.serviceNode(own).name();
+  }
+
+  private String configuration() throws AdminException {
+    try (ClusterClient client = cluster.client(own)) {
+      return Xml.write(client.query("configuration"));
+    }
+  }
+
+  @CanIgnoreReturnValue
+  private static int go(Page page, String path) {
+    return Objects.requireNonNull(page.navigate(URI.create(page.url()).resolve(path).toString()))
+        .status();
+  }
+
+  private static void answers(Page page, String path, String answer, String name) {
+    go(page, path);
+    assertThat(page.locator("h1")).containsText(answer);
+    Chromium.inspect(page, name);
+  }
+
+  private static Locator tile(Page page, String node) {
+    return page.locator("[id='tile-" + node + "/shop']");
+  }
+
+  private static Locator named(Page page, AriaRole role, String name) {
+    return page.getByRole(role, new Page.GetByRoleOptions().setName(name).setExact(true));
+  }
+
+  private static void press(Page page, String button) {
+    named(page, AriaRole.BUTTON, button).click();
+  }
+
+  private static void apply(Page page) {
+    press(page, "Apply");
+    assertThat(page.locator("h1")).hasText("The cluster has accepted the change.");
+  }
+
+  private static void pressByKeyboard(Page page, Locator target) {
+    assertThat(target).isVisible();
+    for (int tabs = 0;
+        !Objects.equals(target.evaluate("one => one === document.activeElement"), true);
+        tabs++) {
+      assertTrue(tabs < 50, "the keyboard does not reach " + target);
+      page.keyboard().press("Tab");
+    }
+    page.keyboard().press("Enter");
+  }
+}
