@@ -13,6 +13,9 @@ import io.systole.console.Console;
 import io.systole.console.Settings;
 import io.systole.console.http.Limits;
 import io.systole.console.web.Route;
+import io.systole.ipc.IpcError;
+import io.systole.ipc.IpcServer;
+import io.systole.ipc.ServerOptions;
 import io.systole.posix.PrivateFiles;
 import java.io.IOException;
 import java.io.InputStream;
@@ -153,6 +156,22 @@ class ConsoleGuardsTest {
         403, ConsoleNode.act(alice, "set-options", "{'option':{'enable-acl':'false'}}").status());
     assertEquals(200, ConsoleNode.act(alice, "stop", "{'resource':'web'}").status());
     assertTrue(site.systole("cib", "log").contains("alice"));
+  }
+
+  /** The daemons' own gate decides, so it must receive the user. */
+  @Test
+  void otherDaemonsReceiveRequestsAsThoseOfTheUser() throws Exception {
+    ServerOptions fencer = ServerOptions.of(folder.resolve("run/fencer.sock"), "fencer", "test");
+    try (IpcServer _ =
+        IpcServer.open(
+            fencer,
+            request ->
+                request.fail(
+                    new IpcError("permission-denied", request.peer().credentials().user(), "")))) {
+      Client.Answer answer = site.alice().get("/api/v1/fence-history");
+      assertEquals(403, answer.status());
+      assertEquals("alice", answer.json().get("problem").getAsString());
+    }
   }
 
   @Test
