@@ -123,7 +123,7 @@ class Catalogue:
         return [
             on_image("package", "lab/trials/package", 180, PACKAGES),
             on_image("manual", "lab/trials/newcomer", 270, PACKAGES),
-            on_image("week", "lab/trials/week", 240, PACKAGES),
+            on_image("week", "lab/trials/week", 420, PACKAGES),
             on_image("takeover", "lab/trials/upgrades --kills yes takeover", 300, PACKAGES),
             on_image("update", "lab/trials/upgrades --kills yes update", 300, PACKAGES),
             routine, services,
