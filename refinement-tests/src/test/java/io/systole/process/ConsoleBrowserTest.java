@@ -177,6 +177,40 @@ class ConsoleBrowserTest {
   }
 
   @Test
+  @Order(4)
+  void constraintsAndOptionsAreEditedAndReverted() throws Exception {
+    Page page = admin("/actions/add-constraint?type=location");
+    page.locator("#field-first").selectOption("shop");
+    page.locator("#field-second").selectOption(own.name());
+    page.locator("[name='setting.score']").fill("-17");
+    press(page, "Preview");
+    apply(page);
+    assertTrue(configuration().contains("score=\"-17\""));
+    go(page, "/configuration");
+    page.locator("#card-history a").first().click();
+    named(page, AriaRole.LINK, "Revert to the version before").click();
+    apply(page);
+    assertFalse(configuration().contains("score=\"-17\""));
+    for (String link : List.of("Maintenance", "End maintenance")) {
+      go(page, link.equals("Maintenance") ? "/configuration" : "/");
+      named(page, AriaRole.LINK, link).click();
+      assertThat(page.locator("#command")).containsText("maintenance-mode");
+      assertThat(page.locator("#command")).not().containsText("stonith");
+      Chromium.screenshot(page, "options");
+      apply(page);
+    }
+    for (String action :
+        List.of(
+            "drain?node=" + own.name(),
+            "restart?resource=web",
+            "cleanup?resource=web",
+            "delete-resource?resource=shop")) {
+      go(page, "/actions/" + action);
+      assertEquals(1, named(page, AriaRole.BUTTON, "Apply").count(), page.innerText("main"));
+    }
+  }
+
+  @Test
   @Order(5)
   void anUpdateKeepsFocusAndTypedText() throws Exception {
     Page page = admin("/configuration");
@@ -188,8 +222,9 @@ class ConsoleBrowserTest {
     assertThat(page.locator("#filter")).isFocused();
     assertThat(page.locator("#filter")).hasValue("mai");
     assertEquals(40, page.evaluate("scrollY"));
+    go(page, "/configuration");
     page.locator("#card-history a").first().click();
-    assertThat(page.locator("#card-difference .added").first()).isVisible();
+    assertThat(page.locator("#card-difference")).containsText(SavedClusters.MARKUP);
     Chromium.screenshot(page, "revision");
   }
 
@@ -220,6 +255,7 @@ class ConsoleBrowserTest {
     page.getByLabel("Password").fill(PASSWORD);
     page.keyboard().press("Enter");
     assertThat(page.locator("h1")).containsText("has 1 resource");
+    assertThat(page.locator("#source")).containsText("you see a part of the cluster");
     for (String path :
         List.of(
             "/",
@@ -235,6 +271,7 @@ class ConsoleBrowserTest {
           .not()
           .containsText(Pattern.compile("shop|web|defect|no quorum"));
     }
+    assertEquals(403, go(page, "/resilience"));
     go(page, "/actions/standby?node=" + own.name());
     assertThat(page.locator("#outcome [role=alert]")).isVisible();
     assertThat(named(page, AriaRole.BUTTON, "Apply")).hasCount(0);

@@ -164,7 +164,12 @@ final class NodePage {
                 Parts.state(Words.tone(activity), Words.of(activity))));
       }
     }
-    return Parts.card("Services", Parts.rows(here, "No service runs here.", row -> row));
+    return Parts.card(
+        "Services",
+        Parts.rows(
+            here,
+            now.isPartial() ? "None of your services runs here." : "No service runs here.",
+            row -> row));
   }
 
   private Html fencing() {
@@ -178,7 +183,9 @@ final class NodePage {
             now.status().deviceTests().stream()
                 .filter(test -> coverage.devices().contains(test.device()))
                 .toList(),
-            "No device has this node as a target."));
+            now.isPartial()
+                ? "You see no device for this node."
+                : "No device has this node as a target."));
   }
 
   private Html load() {

@@ -49,7 +49,8 @@ final class ResiliencePage {
 
   private ResiliencePage() {}
 
-  static Page page(Visit visit) {
+  static Page page(Visit visit) throws AdminException {
+    visit.requireWholeCib();
     ClusterStatus status = visit.now().status();
     String mode = visit.value("rehearse");
     Html rehearsal;
@@ -89,6 +90,7 @@ final class ResiliencePage {
 
   static Response stream(Request request) throws AdminException {
     Visit visit = Visit.of(request);
+    visit.requireWholeCib();
     boolean pairs = visit.value("rehearse").equals("pairs");
     return Response.events(events -> {
       Html result;
@@ -221,7 +223,7 @@ final class ResiliencePage {
             .flatMap(scope -> scope.findings().stream().map(one -> Map.entry(scope.name(), one)))
             .sorted(Comparator.comparing(one -> tone(one.getValue()), Comparator.reverseOrder()))
             .toList();
-    Situation now = Situation.of(request.cib());
+    Situation now = Visit.of(request).now();
     return Parts.rows(
         findings,
         "All checks pass.",

@@ -47,11 +47,11 @@ final class Situation {
   private final Supplier<Plan> plan;
   private final Supplier<Plan> explained;
 
-  private Situation(Element seen) {
-    partial = !seen.has("epoch");
+  private Situation(Element seen, boolean live) {
+    partial = live && !seen.has("have-quorum") && !seen.has("update-user");
     quorum = seen.attribute("have-quorum").map(Values::isTrue);
     // Where access lists hide the quorum, the scheduler would take it as lost.
-    cib = partial && quorum.isEmpty() ? seen.with("have-quorum", "1") : seen;
+    cib = partial ? seen.with("have-quorum", "1") : seen;
     withoutSecrets = redaction.of(cib.withoutChildren(child -> child.is("status")));
     report = Suppliers.memoize(() -> StatusReport.of(cib));
     plan = Suppliers.memoize(() -> Plan.of(EffectiveCib.of(cib), SavedCib.now(cib), Origin.LIVE));
@@ -63,8 +63,8 @@ final class Situation {
             () -> Plan.explained(EffectiveCib.of(cib), SavedCib.now(cib), Origin.LIVE));
   }
 
-  static Situation of(Element cib) {
-    return RECENT.asMap().computeIfAbsent(cib, Situation::new);
+  static Situation of(Element cib, boolean live) {
+    return RECENT.asMap().computeIfAbsent(cib, _ -> new Situation(cib, live));
   }
 
   /** It has secrets, and is only for computations. */
@@ -82,7 +82,7 @@ final class Situation {
     return redaction.of(text);
   }
 
-  /** Whether access lists hide even the version. The cluster's plan is unknown then. */
+  /** Whether access lists hide the attributes of the root. The cluster's plan is unknown then. */
   boolean isPartial() {
     return partial;
   }

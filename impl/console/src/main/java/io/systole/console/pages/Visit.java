@@ -19,7 +19,11 @@ import java.util.List;
 record Visit(Request request, Fields fields, Situation now, Instant read) {
   static Visit of(Request request) throws AdminException {
     Cluster.View view = request.view();
-    return new Visit(request, request.fields(), Situation.of(view.cib()), view.time());
+    return new Visit(
+        request,
+        request.fields(),
+        Situation.of(view.cib(), request.site().cluster().file().isEmpty()),
+        view.time());
   }
 
   Session session() {
@@ -29,6 +33,14 @@ record Visit(Request request, Fields fields, Situation now, Instant read) {
   /** Whether it is about a cluster that runs, and not about a saved CIB. */
   boolean isLive() {
     return request.site().cluster().file().isEmpty();
+  }
+
+  /** Fails for a user who sees a part of the CIB. Failures played on that part would mislead. */
+  void requireWholeCib() throws AdminException {
+    if (now.isPartial()) {
+      throw new AdminException(
+          AdminException.Kind.NOT_ALLOWED, "this page needs the right to read the whole CIB", "");
+    }
   }
 
   /** The value of a field, or the empty string. */

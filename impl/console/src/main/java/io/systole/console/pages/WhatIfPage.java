@@ -45,7 +45,8 @@ final class WhatIfPage {
     now = visit.now();
   }
 
-  Page page() {
+  Page page() throws AdminException {
+    visit.requireWholeCib();
     boolean asked = FIELDS.stream().anyMatch(field -> !visit.values(field).isEmpty());
     Html answer =
         Parts.answer(
