@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Assumptions;
 
 /** The browser of this machine. Playwright downloads none. */
@@ -97,28 +98,48 @@ final class Chromium implements AutoCloseable {
     assertEquals(List.of(), found);
   }
 
-  /** Checks a page wide and light, and narrow and dark. Each width or scheme has its own rules. */
+  /** Checks a page narrow and wide, dark and light. It stays wide and light. */
   static void inspect(Page page, String name) {
     assertThat(page.getByText("Loading…")).hasCount(0);
-    for (boolean wide : List.of(false, true)) {
-      page.setViewportSize(wide ? WIDE : NARROW, HEIGHT);
-      page.emulateMedia(
-          new Page.EmulateMediaOptions()
-              .setColorScheme(wide ? ColorScheme.LIGHT : ColorScheme.DARK));
-      screenshot(page, wide ? name : name + "-narrow");
-      assertEquals(
-          true,
-          page.evaluate("document.documentElement.scrollWidth <= innerWidth"),
-          name + " is wider than the window");
-      assertEquals(
-          List.of(),
-          new AxeBuilder(page)
-              .setLegacyMode(true).analyze().getViolations().stream()
-                  .filter(rule -> rule.getImpact().matches("serious|critical"))
-                  .map(rule -> rule.getId() + ": " + rule.getNodes().getFirst().getHtml())
-                  .toList(),
-          name);
+    for (int width : List.of(NARROW, WIDE)) {
+      page.setViewportSize(width, HEIGHT);
+      for (ColorScheme scheme : List.of(ColorScheme.DARK, ColorScheme.LIGHT)) {
+        page.emulateMedia(new Page.EmulateMediaOptions().setColorScheme(scheme));
+        inspectAsShown(
+            page,
+            name
+                + (width == NARROW ? "-narrow" : "")
+                + (scheme == ColorScheme.DARK ? "-dark" : ""));
+      }
     }
+    assertEquals(List.of(), unreachedByKeyboard(page), name);
+  }
+
+  private static void inspectAsShown(Page page, String name) {
+    screenshot(page, name);
+    assertEquals(
+        true,
+        page.evaluate("document.documentElement.scrollWidth <= innerWidth"),
+        name + " is wider than the window");
+    assertEquals(
+        List.of(),
+        new AxeBuilder(page)
+            .setLegacyMode(true).analyze().getViolations().stream()
+                .filter(rule -> rule.getImpact().matches("serious|critical"))
+                .map(rule -> rule.getId() + ": " + rule.getNodes().getFirst().getHtml())
+                .toList(),
+        name);
+  }
+
+  /** The visible controls that the Tab key passes over. */
+  private static @Nullable Object unreachedByKeyboard(Page page) {
+    return page.evaluate(
+        """
+        [...document.querySelectorAll("a, button, input, select, textarea, summary")]
+          .filter(one => one.checkVisibility() && !one.disabled)
+          .filter(one => one.tabIndex < 0 || one.matches("a:not([href])"))
+          .map(one => one.outerHTML)
+        """);
   }
 
   static void screenshot(Page page, String name) {

@@ -365,15 +365,14 @@ class ConsoleBrowserTest {
     Page page = saved(SavedClusters.running(32, 1000));
     assertThat(page.locator("h1")).hasText("All 1000 services run.");
     assertThat(page.locator("#card-services")).containsText("1 to 50 of 1000");
-    page.reload();
-    System.out.println(
-        "SAMPLED: the overview of 1,000 resources is shown after "
-            + page.evaluate("Math.round(performance.getEntriesByType('navigation')[0].domComplete)")
-            + " ms");
     Chromium.screenshot(page, "large");
     page.locator("#filter").fill("app-99 node04");
     assertThat(page.locator("#card-services tbody a.name"))
         .hasText(new String[] {"app-99", "app-995"});
+    for (String path : List.of("/services/app-99", "/nodes/node04", "/what-if", "/configuration")) {
+      assertEquals(200, go(page, path), path);
+      Chromium.screenshot(page, "large" + path.replace('/', '-'));
+    }
   }
 
   private Console serve(Optional<Path> file) throws AdminException {

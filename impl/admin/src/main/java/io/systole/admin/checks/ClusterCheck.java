@@ -11,9 +11,11 @@ import io.systole.admin.status.WatchdogRefusals;
 import io.systole.cluster.corosync.CorosyncConf;
 import io.systole.kernel.NodeName;
 import io.systole.node.config.NodeConfiguration;
+import io.systole.node.config.NodeConfiguration.EngineType;
 import io.systole.scheduler.simulate.Services;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.xml.Element;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -34,7 +36,28 @@ public final class ClusterCheck {
     CLUSTER_AND_SSH
   }
 
-  public static CheckResults run(Session session, CorosyncConf conf, Reach reach)
+  /** Checks the nodes that answer through the cluster. They must run on Corosync. */
+  public static CheckResults run(Session session) throws AdminException {
+    if (session.configuration().engine().type() == EngineType.JGROUPS) {
+      throw new AdminException(
+          AdminException.Kind.NOT_INSTALLED,
+          "the checks are for nodes on Corosync, and this node has the embedded engine",
+          "");
+    }
+    return run(session, CorosyncConf.DEFAULT, Reach.CLUSTER);
+  }
+
+  public static CheckResults run(Session session, Path corosyncConf, Reach reach)
+      throws AdminException {
+    try {
+      return run(session, CorosyncConf.read(corosyncConf), reach);
+    } catch (CorosyncConf.MalformedException e) {
+      throw new AdminException(
+          AdminException.Kind.CONFIGURATION, String.valueOf(e.getMessage()), "Correct the file.");
+    }
+  }
+
+  private static CheckResults run(Session session, CorosyncConf conf, Reach reach)
       throws AdminException, CorosyncConf.MalformedException {
     if (session.actsForAnother()) {
       // The checks read files of this machine with the rights of the process.

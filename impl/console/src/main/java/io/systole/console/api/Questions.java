@@ -31,7 +31,6 @@ import io.systole.admin.timeline.TimeSpan;
 import io.systole.admin.timeline.Timeline;
 import io.systole.admin.why.Reasons;
 import io.systole.cib.upgrade.EffectiveCib;
-import io.systole.cluster.corosync.CorosyncConf;
 import io.systole.console.http.Fields;
 import io.systole.console.web.Request;
 import io.systole.scheduler.Origin;
@@ -187,13 +186,7 @@ final class Questions {
 
   private static CheckResults check(Request request) throws AdminException {
     request.session().requireOwnCluster();
-    try {
-      return ClusterCheck.run(
-          request.session(), CorosyncConf.read(CorosyncConf.DEFAULT), ClusterCheck.Reach.CLUSTER);
-    } catch (CorosyncConf.MalformedException e) {
-      throw new AdminException(
-          AdminException.Kind.CONFIGURATION, String.valueOf(e.getMessage()), "Correct the file.");
-    }
+    return ClusterCheck.run(request.session());
   }
 
   private static Origin origin(Request request) {

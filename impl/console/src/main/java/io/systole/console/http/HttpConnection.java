@@ -24,6 +24,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -124,7 +125,8 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
       } else {
         write(whole);
       }
-    } catch (IOException | AdminException e) {
+    } catch (IOException | AdminException | RejectedExecutionException e) {
+      // The loop rejects work when the console ends.
       LOG.log(Level.FINE, "an answer was not completed", e);
     } finally {
       if (!reusable) {

@@ -91,7 +91,7 @@ public final class Pages {
     Html part =
         Parts.orReason(() ->
             switch (request.segment("name")) {
-              case "events" -> Journals.recent(request.session());
+              case "events" -> Visit.of(request).now().recentEvents(request.session());
               case "outages" ->
                   Journals.outages(request.session(), request.fields().required("service"));
               case "history" -> ConfigurationPage.history(request.session());

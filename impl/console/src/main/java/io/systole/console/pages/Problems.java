@@ -120,7 +120,7 @@ final class Problems {
   private void fencer(Session session) {
     DaemonStatus daemons;
     try {
-      daemons = DaemonStatus.of(session, now.cluster());
+      daemons = now.daemons(session);
     } catch (AdminException e) {
       if (e.kind() != AdminException.Kind.NOT_ALLOWED) {
         found.add(

@@ -19,7 +19,6 @@ import io.systole.admin.rehearse.Rehearsal;
 import io.systole.admin.shell.Inquiry;
 import io.systole.admin.status.ClusterStatus;
 import io.systole.admin.status.ResourceList;
-import io.systole.cluster.corosync.CorosyncConf;
 import io.systole.console.http.Events;
 import io.systole.console.http.Response;
 import io.systole.console.web.Request;
@@ -248,13 +247,7 @@ final class ResiliencePage {
 
   private static CheckResults checkResults(Session session) throws AdminException {
     Inquiry.requireUnrestricted(session);
-    try {
-      return ClusterCheck.run(
-          session, CorosyncConf.read(CorosyncConf.DEFAULT), ClusterCheck.Reach.CLUSTER);
-    } catch (CorosyncConf.MalformedException e) {
-      throw new AdminException(
-          AdminException.Kind.CONFIGURATION, String.valueOf(e.getMessage()), "Correct the file.");
-    }
+    return ClusterCheck.run(session);
   }
 
   private static Tone tone(CheckResults.Finding finding) {

@@ -3,9 +3,12 @@ package io.systole.console.pages;
 import com.google.common.base.Suppliers;
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
+import io.systole.admin.AdminException;
+import io.systole.admin.Session;
 import io.systole.admin.access.SavedCib;
 import io.systole.admin.secrets.Redaction;
 import io.systole.admin.status.ClusterStatus;
+import io.systole.admin.status.DaemonStatus;
 import io.systole.admin.status.ServiceStates;
 import io.systole.admin.status.StatusReport;
 import io.systole.cib.upgrade.EffectiveCib;
@@ -38,6 +41,8 @@ final class Situation {
           .build();
 
   private final Element cib;
+  private final SharedAnswer<DaemonStatus> daemons = new SharedAnswer<>();
+  private final SharedAnswer<Html> recentEvents = new SharedAnswer<>();
   private final boolean partial;
   private final Optional<Boolean> quorum;
   private final Redaction redaction = new Redaction(_ -> false);
@@ -114,6 +119,14 @@ final class Situation {
 
   Plan explained() {
     return explained.get();
+  }
+
+  DaemonStatus daemons(Session session) throws AdminException {
+    return daemons.get(() -> DaemonStatus.of(session, cluster()));
+  }
+
+  Html recentEvents(Session session) throws AdminException {
+    return recentEvents.get(() -> Journals.recent(session));
   }
 
   /** The failed operations of some primitives, the newest first. */

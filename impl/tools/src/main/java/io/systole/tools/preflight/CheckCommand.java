@@ -2,7 +2,6 @@ package io.systole.tools.preflight;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
-import io.systole.admin.AdminException.Kind;
 import io.systole.admin.checks.CheckResults;
 import io.systole.admin.checks.ClusterCheck;
 import io.systole.admin.checks.Silences;
@@ -71,14 +70,8 @@ public final class CheckCommand implements ReadingCommand<CheckResults> {
           line.getOptionValue("reason", ""));
       return new CheckResults(ImmutableList.of());
     }
-    try {
-      CorosyncConf conf =
-          CorosyncConf.read(Path.of(line.getOptionValue("conf", CorosyncConf.DEFAULT.toString())));
-      return ClusterCheck.run(context, conf, reach(line));
-    } catch (CorosyncConf.MalformedException e) {
-      throw new AdminException(
-          Kind.CONFIGURATION, String.valueOf(e.getMessage()), "Correct the file.");
-    }
+    Path conf = Path.of(line.getOptionValue("conf", CorosyncConf.DEFAULT.toString()));
+    return ClusterCheck.run(context, conf, reach(line));
   }
 
   @Override

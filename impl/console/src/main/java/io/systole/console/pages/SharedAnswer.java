@@ -1,0 +1,31 @@
+package io.systole.console.pages;
+
+import io.systole.admin.AdminException;
+import org.jspecify.annotations.Nullable;
+
+/** An answer of the daemons that several open pages need. Only the first page asks for it. */
+final class SharedAnswer<T> {
+  @FunctionalInterface
+  interface Question<T> {
+    T ask() throws AdminException;
+  }
+
+  private @Nullable T answer;
+  private @Nullable AdminException failure;
+
+  /** A failure is kept too, so that pages do not wait in turn for a daemon that hangs. */
+  synchronized T get(Question<T> question) throws AdminException {
+    if (failure != null) {
+      throw failure;
+    }
+    if (answer == null) {
+      try {
+        answer = question.ask();
+      } catch (AdminException e) {
+        failure = e;
+        throw e;
+      }
+    }
+    return answer;
+  }
+}
