@@ -17,6 +17,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
@@ -87,7 +88,11 @@ public record Backup(
       }
     }
     throw AdminException.usage(
-        "this machine, '%s', is none of the nodes %s".formatted(host, String.join(", ", members())),
+        String.format(
+            Locale.ROOT,
+            "this machine, '%s', is none of the nodes %s",
+            host,
+            String.join(", ", members())),
         "Run the command on one of them, and name it with --self.");
   }
 
@@ -115,8 +120,11 @@ public record Backup(
           .caller()
           .notices()
           .accept(
-              "warning: %s; a restore derives its files from those of %s"
-                  .formatted(unreachable.getMessage(), self.node()));
+              String.format(
+                  Locale.ROOT,
+                  "warning: %s; a restore derives its files from those of %s",
+                  unreachable.getMessage(),
+                  self.node()));
       return Optional.empty();
     }
     return Optional.of(NodeFiles.read(machine, self.file(), self.cluster()));

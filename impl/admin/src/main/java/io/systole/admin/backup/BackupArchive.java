@@ -28,6 +28,7 @@ import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.SequencedMap;
 
@@ -168,7 +169,12 @@ public final class BackupArchive {
     if (!format.equals(Integer.toString(FORMAT))) {
       throw new AdminException(
           Kind.DATA,
-          "%s has format %s, and this version reads format %d".formatted(file, format, FORMAT),
+          String.format(
+              Locale.ROOT,
+              "%s has format %s, and this version reads format %d",
+              file,
+              format,
+              FORMAT),
           "Install the version that wrote it: " + manifest.attribute("version", "a newer one"));
     }
     return manifest;

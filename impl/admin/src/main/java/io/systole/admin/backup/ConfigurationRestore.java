@@ -14,6 +14,7 @@ import io.systole.node.config.NodeConfiguration;
 import io.systole.node.secrets.Secrets;
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 
 /** Gives a running cluster the secrets and the configuration of a backup. Its nodes stay. */
@@ -43,8 +44,11 @@ public record ConfigurationRestore(Session session, Backup backup) {
     if (!force && !self.cluster().equals(backup.origin().cluster())) {
       throw new AdminException(
           Kind.UNSAFE,
-          "the backup is of the cluster %s, and this is %s"
-              .formatted(backup.origin().cluster(), self.cluster()),
+          String.format(
+              Locale.ROOT,
+              "the backup is of the cluster %s, and this is %s",
+              backup.origin().cluster(),
+              self.cluster()),
           "Two clusters must not run the same services. Add --force if the other one is gone.");
     }
     Changes.Done<Apply.Applied> planned = Changes.preview(session, action(), now);

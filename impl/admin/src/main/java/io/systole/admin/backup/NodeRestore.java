@@ -15,6 +15,7 @@ import io.systole.xml.Element;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 
 /**
  * Makes a cluster of machines on which none runs. It starts without resources and fence devices, so
@@ -68,7 +69,11 @@ public record NodeRestore(Session session, Backup backup, Machine.Finder machine
     if (nodes.size() * 2 <= backup.members().size()) {
       throw new AdminException(
           Kind.NO_QUORUM,
-          "only %d of %d nodes can be reached".formatted(nodes.size(), backup.members().size()),
+          String.format(
+              Locale.ROOT,
+              "only %d of %d nodes can be reached",
+              nodes.size(),
+              backup.members().size()),
           "A new cluster needs more than half of them.");
     }
     String names = String.join(", ", nodes.stream().map(node -> node.machine().name()).toList());
@@ -87,9 +92,11 @@ public record NodeRestore(Session session, Backup backup, Machine.Finder machine
       throw new AdminException(
           Kind.UNSAFE,
           "Systole runs on " + name + ", but does not answer on this node",
-          ("To set up this machine, run 'systole node add' on %1$s. To restore the configuration,"
-                  + " run this command on %1$s.")
-              .formatted(name));
+          String.format(
+              Locale.ROOT,
+              "To set up this machine, run 'systole node add' on %1$s. To restore the"
+                  + " configuration, run this command on %1$s.",
+              name));
     }
     node.check();
     if (!force && node.belongsElsewhere()) {

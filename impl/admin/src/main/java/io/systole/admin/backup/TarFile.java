@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.LinkedHashMap;
+import java.util.Locale;
 import java.util.Map;
 import java.util.SequencedMap;
 import java.util.zip.GZIPInputStream;
@@ -105,6 +106,8 @@ final class TarFile {
 
   private static AdminException tooLarge(Path file) {
     return BackupArchive.invalid(
-        file, "it has more than %d MiB or %d files".formatted(MAX_BYTES >> 20, MAX_ENTRIES));
+        file,
+        String.format(
+            Locale.ROOT, "it has more than %d MiB or %d files", MAX_BYTES >> 20, MAX_ENTRIES));
   }
 }

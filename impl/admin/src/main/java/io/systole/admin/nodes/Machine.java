@@ -11,6 +11,7 @@ import io.systole.admin.shell.Shell;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -27,19 +28,22 @@ public record Machine(String name, Shell shell, String root) {
 
   /** Prints one line per file: mode, owner, group, a mark with the content, and the path. */
   private static final String READ =
-      """
-      while read -r place; do
-        [ -e "$root$place" ] || { [ ! -d "$root${place%%/*}" ] || ls "$root${place%%/*}" >/dev/null
-          continue; }
-        files=$(find -L "$root$place" -type f)
-        [ -z "$files" ] || printf '%%s\\n' "$files" | sort | while read -r file; do
-          [ "$(stat -Lc %%s "$file")" -le %d ] || { echo "$file is too large" >&2; exit 1; }
-          content=$(base64 -w0 <"$file")
-          printf '%%s =%%s %%s\\n' "$(stat -Lc '%%a %%U %%G' "$file")" "$content" "${file#"$root"}"
-        done
-      done
-      """
-          .formatted(MAX_FILE_BYTES);
+      String.format(
+          Locale.ROOT,
+          """
+          while read -r place; do
+            above=$root${place%%/*}
+            [ -e "$root$place" ] || { [ ! -d "$above" ] || ls "$above" >/dev/null; continue; }
+            files=$(find -L "$root$place" -type f)
+            [ -z "$files" ] || printf '%%s\\n' "$files" | sort | while read -r file; do
+              [ "$(stat -Lc %%s "$file")" -le %d ] || { echo "$file is too large" >&2; exit 1; }
+              content=$(base64 -w0 <"$file")
+              rights=$(stat -Lc '%%a %%U %%G' "$file")
+              printf '%%s =%%s %%s\\n' "$rights" "$content" "${file#"$root"}"
+            done
+          done
+          """,
+          MAX_FILE_BYTES);
 
   /** Takes those lines. A line that was cut off lacks its end, so it is not written. */
   private static final String WRITE =

@@ -15,6 +15,7 @@ import io.systole.kernel.NodeName;
 import io.systole.node.config.EngineQuorum;
 import io.systole.protocol.watchdog.Voting;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
@@ -59,9 +60,11 @@ record Membership(CorosyncText text) {
           || !known.get().name().equals(Optional.of(place.node().value()))) {
         throw new AdminException(
             Kind.EXISTS,
-            "the cluster has the node %s=%s"
-                .formatted(
-                    known.get().name().orElseThrow(), String.join("+", known.get().addresses())),
+            String.format(
+                Locale.ROOT,
+                "the cluster has the node %s=%s",
+                known.get().name().orElseThrow(),
+                String.join("+", known.get().addresses())),
             "A reload cannot change a node. Remove it, and add it again.");
       }
       return this;
@@ -134,9 +137,11 @@ record Membership(CorosyncText text) {
     int nodes = text.nodes().size();
     if (splitsEvenly() && nodes % 2 == 1) {
       return ImmutableList.of(
-          ("the quorum device uses ffsplit, which is for an even number of nodes; with %d, the"
-                  + " cluster depends on the arbiter when a node is lost")
-              .formatted(nodes));
+          String.format(
+              Locale.ROOT,
+              "the quorum device uses ffsplit, which is for an even number of nodes; with %d, the"
+                  + " cluster depends on the arbiter when a node is lost",
+              nodes));
     }
     return text.conf().twoNode()
         ? ImmutableList.of(
@@ -175,8 +180,12 @@ record Membership(CorosyncText text) {
     for (CorosyncConf.Node node : text.nodes()) {
       if (node.addresses().size() != place.addresses().size()) {
         throw AdminException.usage(
-            "the nodes have %d addresses each, and %s has %d"
-                .formatted(node.addresses().size(), place.node(), place.addresses().size()),
+            String.format(
+                Locale.ROOT,
+                "the nodes have %d addresses each, and %s has %d",
+                node.addresses().size(),
+                place.node(),
+                place.addresses().size()),
             "Give one address per link: NAME=ADDRESS+ADDRESS.");
       }
       for (int link = 0; link < place.addresses().size(); link++) {

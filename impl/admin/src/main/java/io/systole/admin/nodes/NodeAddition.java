@@ -21,6 +21,7 @@ import io.systole.xml.Element;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -150,8 +151,12 @@ public final class NodeAddition {
     if (!joined && corosync.membership().node(name).isEmpty() && present < wanted.quorum()) {
       throw new AdminException(
           Kind.NO_QUORUM,
-          "with %s the cluster needs %d votes, and has %d until that node has joined"
-              .formatted(name, wanted.quorum(), present),
+          String.format(
+              Locale.ROOT,
+              "with %s the cluster needs %d votes, and has %d until that node has joined",
+              name,
+              wanted.quorum(),
+              present),
           "Start the other nodes and the quorum device first.");
     }
   }
@@ -190,8 +195,12 @@ public final class NodeAddition {
           && installation.machine().holds("systemctl is-active -- " + Shell.quoted(unit))) {
         throw new AdminException(
             Kind.UNSAFE,
-            "%s runs on %s, so the cluster would find %s twice and restart it"
-                .formatted(unit, name, resource.id()),
+            String.format(
+                Locale.ROOT,
+                "%s runs on %s, so the cluster would find %s twice and restart it",
+                unit,
+                name,
+                resource.id()),
             "On " + name + ": systemctl disable --now " + unit);
       }
     }
@@ -205,20 +214,23 @@ public final class NodeAddition {
     if (cluster.options().fencing()
         && !new RunningFencer(session.cluster(), cluster).canFence(name)) {
       warnings.add(
-          ("no fence device can fence %1$s, so nothing is recovered after its loss; create one:"
-                  + " systole resource create power-%1$s stonith:AGENT pcmk_host_list=%1$s ...")
-              .formatted(name));
+          String.format(
+              Locale.ROOT,
+              "no fence device can fence %1$s, so nothing is recovered after its loss; create one:"
+                  + " systole resource create power-%1$s stonith:AGENT pcmk_host_list=%1$s ...",
+              name));
     }
     return warnings.addAll(wanted.warnings()).build();
   }
 
   private String releaseTitle() {
-    return "cluster: wait for %s, and %s"
-        .formatted(
-            name,
-            request.standby()
-                ? "put it in standby"
-                : "let it run resources unless that interrupts a service");
+    return String.format(
+        Locale.ROOT,
+        "cluster: wait for %s, and %s",
+        name,
+        request.standby()
+            ? "put it in standby"
+            : "let it run resources unless that interrupts a service");
   }
 
   private void ban() throws AdminException {
@@ -257,9 +269,12 @@ public final class NodeAddition {
           .caller()
           .notices()
           .accept(
-              ("%1$s is in standby, because its use would interrupt %2$s. To accept that:"
-                      + " systole node unstandby %1$s")
-                  .formatted(name, String.join(", ", moved)));
+              String.format(
+                  Locale.ROOT,
+                  "%1$s is in standby, because its use would interrupt %2$s. To accept that:"
+                      + " systole node unstandby %1$s",
+                  name,
+                  String.join(", ", moved)));
     }
   }
 

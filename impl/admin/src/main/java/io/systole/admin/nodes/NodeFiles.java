@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -61,8 +62,12 @@ public record NodeFiles(
     if (!first.settings().isOf(cluster, machine.name())) {
       throw new AdminException(
           Kind.CONFIGURATION,
-          "%s on %s is not that of this node of the cluster %s"
-              .formatted(configuration, machine, cluster),
+          String.format(
+              Locale.ROOT,
+              "%s on %s is not that of this node of the cluster %s",
+              configuration,
+              machine,
+              cluster),
           "Correct the file, or the address of that name.");
     }
     return first.plus(machine.read(first.places()));

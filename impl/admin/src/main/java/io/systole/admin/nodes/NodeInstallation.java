@@ -14,6 +14,7 @@ import io.systole.node.secrets.Secrets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -41,8 +42,10 @@ public record NodeInstallation(Machine machine, NodeFiles wanted) {
     String lock = machine.word(wanted.settings().run().resolve("supervisor.sock.lock"));
     return machine.holds(
         "systemctl is-active systole.service | grep -xE 'active|activating|deactivating'"
-            + " || { read -r pid <%s; grep -a systole \"/proc/${pid:-0}/cmdline\"; }"
-                .formatted(lock));
+            + String.format(
+                Locale.ROOT,
+                " || { read -r pid <%s; grep -a systole \"/proc/${pid:-0}/cmdline\"; }",
+                lock));
   }
 
   /** Whether the machine has stored a CIB. */
@@ -83,8 +86,11 @@ public record NodeInstallation(Machine machine, NodeFiles wanted) {
     if (!wanted.configuration().equals(DefaultConfiguration.FILE)) {
       throw new AdminException(
           Kind.CONFIGURATION,
-          "the unit systole reads %s, not %s"
-              .formatted(DefaultConfiguration.FILE, wanted.configuration()),
+          String.format(
+              Locale.ROOT,
+              "the unit systole reads %s, not %s",
+              DefaultConfiguration.FILE,
+              wanted.configuration()),
           "This command sets up only nodes that systemd starts from the package.");
     }
     List<String> units = new ArrayList<>(wanted.units());
@@ -142,7 +148,9 @@ public record NodeInstallation(Machine machine, NodeFiles wanted) {
     ImmutableList.Builder<String> details = ImmutableList.builder();
     for (MachineFile file : changed) {
       if (!NodeFiles.belongsToCluster(file.path())
-          && machine.holds("test -e %1$s || test -L %1$s".formatted(machine.word(file.path())))) {
+          && machine.holds(
+              String.format(
+                  Locale.ROOT, "test -e %1$s || test -L %1$s", machine.word(file.path())))) {
         throw new AdminException(
             Kind.EXISTS,
             machine + " has another " + file + ", outside the folders of the cluster",
@@ -208,11 +216,12 @@ public record NodeInstallation(Machine machine, NodeFiles wanted) {
     NodeSettings settings = wanted.settings();
     String _ =
         machine.must(
-            "state=%s run=%s copies=%s\n"
-                    .formatted(
-                        machine.word(settings.state()),
-                        machine.word(settings.run()),
-                        machine.word(Checkpoints.FOLDER))
+            String.format(
+                    Locale.ROOT,
+                    "state=%s run=%s copies=%s\n",
+                    machine.word(settings.state()),
+                    machine.word(settings.run()),
+                    machine.word(Checkpoints.FOLDER))
                 + SET_STATE_ASIDE);
   }
 
@@ -220,8 +229,12 @@ public record NodeInstallation(Machine machine, NodeFiles wanted) {
     if (!units.isEmpty()) {
       String _ =
           machine.must(
-              "systemctl --quiet %s %s || { journalctl --no-pager -n 10 -u %s; exit 1; }"
-                  .formatted(verb, String.join(" ", units), String.join(" -u ", units)));
+              String.format(
+                  Locale.ROOT,
+                  "systemctl --quiet %s %s || { journalctl --no-pager -n 10 -u %s; exit 1; }",
+                  verb,
+                  String.join(" ", units),
+                  String.join(" -u ", units)));
     }
   }
 
@@ -242,8 +255,11 @@ public record NodeInstallation(Machine machine, NodeFiles wanted) {
         wanted.files().stream().map(MachineFile::access).distinct().toList()) {
       if (!access.owner().equals("root") || !access.group().equals("root")) {
         need(
-            "getent passwd %s && getent group %s"
-                .formatted(Shell.quoted(access.owner()), Shell.quoted(access.group())),
+            String.format(
+                Locale.ROOT,
+                "getent passwd %s && getent group %s",
+                Shell.quoted(access.owner()),
+                Shell.quoted(access.group())),
             "the user " + access.owner() + " or the group " + access.group(),
             "Files of the cluster belong to them. Create them there.");
       }

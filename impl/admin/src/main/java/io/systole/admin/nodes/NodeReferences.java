@@ -5,6 +5,7 @@ import com.google.common.collect.ImmutableList;
 import io.systole.kernel.NodeName;
 import io.systole.xml.Element;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -69,9 +70,12 @@ public record NodeReferences(ImmutableList<Entry> deleted, ImmutableList<String>
       boolean onlyFences = key.equals("pcmk_host_list") && words.size() == 1;
       kept.add(
           onlyFences
-              ? "the device %1$s fences only %2$s; to delete it: systole resource delete %1$s"
-                  .formatted(owner.id(), node)
-              : "%s of %s still names %s".formatted(key, owner.id(), node));
+              ? String.format(
+                  Locale.ROOT,
+                  "the device %1$s fences only %2$s; to delete it: systole resource delete %1$s",
+                  owner.id(),
+                  node)
+              : String.format(Locale.ROOT, "%s of %s still names %s", key, owner.id(), node));
     }
     for (Element child : here.children()) {
       mentions(child.is("primitive") ? child : owner, child, node, kept);

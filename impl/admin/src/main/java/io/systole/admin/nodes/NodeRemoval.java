@@ -16,6 +16,7 @@ import io.systole.xml.Element;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 
 /** Removes a node from a running cluster on Corosync. The CIB loses it last. */
@@ -138,9 +139,11 @@ public final class NodeRemoval {
         throw unreachable;
       }
       warnings.add(
-          ("%s cannot be reached, so it keeps the cluster's keys and secrets; erase it, or disable"
-                  + " systole and corosync there before it joins a network")
-              .formatted(name));
+          String.format(
+              Locale.ROOT,
+              "%s cannot be reached, so it keeps the cluster's keys and secrets; erase it, or"
+                  + " disable systole and corosync there before it joins a network",
+              name));
       return Optional.empty();
     }
     Optional<MachineFile> conf = machine.read(corosync.files().corosyncConf().path());
@@ -171,7 +174,12 @@ public final class NodeRemoval {
     if (left < now.quorum()) {
       throw new AdminException(
           Kind.NO_QUORUM,
-          "without %s the cluster has %d votes, and needs %d".formatted(name, left, now.quorum()),
+          String.format(
+              Locale.ROOT,
+              "without %s the cluster has %d votes, and needs %d",
+              name,
+              left,
+              now.quorum()),
           "Start the other nodes and the quorum device first.");
     }
   }

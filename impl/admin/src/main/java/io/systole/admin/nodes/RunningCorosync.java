@@ -10,6 +10,7 @@ import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -79,7 +80,11 @@ record RunningCorosync(NodeConfiguration self, Machine local, NodeFiles files) {
     if (votes.present() < votes.quorum()) {
       throw new AdminException(
           Kind.NO_QUORUM,
-          "the cluster has %d votes, and needs %d".formatted(votes.present(), votes.quorum()),
+          String.format(
+              Locale.ROOT,
+              "the cluster has %d votes, and needs %d",
+              votes.present(),
+              votes.quorum()),
           "Start more nodes first.");
     }
     Optional<Node> unclean = cluster.nodes().stream().filter(Node::unclean).findFirst();
@@ -124,7 +129,13 @@ record RunningCorosync(NodeConfiguration self, Machine local, NodeFiles files) {
       if (difference.isPresent()) {
         throw new AdminException(
             Kind.CONFIGURATION,
-            "%s of %s and of %s differ in %s".formatted(file, local, node, difference.get()),
+            String.format(
+                Locale.ROOT,
+                "%s of %s and of %s differ in %s",
+                file,
+                local,
+                node,
+                difference.get()),
             "Copy the right file to all nodes, and run: corosync-cfgtool -R");
       }
     }

@@ -14,6 +14,7 @@ import io.systole.tools.ExitCode;
 import io.systole.tools.Terminal;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.Locale;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Options;
 
@@ -55,12 +56,13 @@ final class BackupCommand implements Command {
 
   static String summary(Backup backup) {
     int secrets = backup.secrets().size();
-    return "the configuration of %s at %s, %d %s, and the files of %s"
-        .formatted(
-            backup.origin().cluster(),
-            backup.origin().time(),
-            secrets,
-            secrets == 1 ? "secret" : "secrets",
-            String.join(", ", backup.nodes().stream().map(NodeFiles::node).toList()));
+    return String.format(
+        Locale.ROOT,
+        "the configuration of %s at %s, %d %s, and the files of %s",
+        backup.origin().cluster(),
+        backup.origin().time(),
+        secrets,
+        secrets == 1 ? "secret" : "secrets",
+        String.join(", ", backup.nodes().stream().map(NodeFiles::node).toList()));
   }
 }
