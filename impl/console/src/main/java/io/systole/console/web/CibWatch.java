@@ -17,7 +17,7 @@ final class CibWatch implements AutoCloseable {
   private static final Logger LOG = Logger.getLogger(CibWatch.class.getName());
 
   /** Changes that follow each other more closely are counted as one. */
-  private static final Duration GAP = Duration.ofMillis(150);
+  private static final Duration GAP = Duration.ofMillis(300);
 
   private static final Duration RETRY = Duration.ofMillis(400);
 
