@@ -100,7 +100,8 @@ def licences(image: Path) -> dict[str, str]:
 
 def libraries(image: Path) -> list[Library]:
     """All libraries of an image that are not its own modules."""
-    jars = sorted(jar for jar in image.glob("lib/**/*.jar") if not jar.name.startswith("systole-"))
+    jars = sorted((jar for jar in image.glob("lib/**/*.jar")
+                   if not jar.name.startswith("systole-")), key=lambda jar: jar.name)
     if not jars:
         sys.exit(f"{image} is no image: it has no lib/*.jar; build one with ci/build")
     known = licences(image)
