@@ -4,6 +4,7 @@ import com.google.common.base.Ascii;
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Maps;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
@@ -15,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -33,6 +35,10 @@ public record AddConstraint(
     implements ConfigurationEdit {
 
   private static final String SCORE = "score";
+
+  /** On a command line, these words may stand between the subjects. */
+  private static final ImmutableSet<String> FILLERS =
+      ImmutableSet.of("on", "with", "then", "needs");
 
   /** The kinds of constraints, with the attributes for their subjects and their other settings. */
   public enum Type {
@@ -61,6 +67,14 @@ public record AddConstraint(
     public String word() {
       return Ascii.toLowerCase(name());
     }
+  }
+
+  /** The subjects among the words of a command line. */
+  public static ImmutableList<String> withoutFillers(List<String> words) {
+    return IntStream.range(0, words.size())
+        .filter(at -> at % 2 == 0 || at == words.size() - 1 || !FILLERS.contains(words.get(at)))
+        .mapToObj(words::get)
+        .collect(ImmutableList.toImmutableList());
   }
 
   /** The closest request for an element. It may not express all of it. */
@@ -159,9 +173,18 @@ public record AddConstraint(
   @Override
   public List<String> words() {
     return new Words("constraint", "add", type.word())
-        .add(subjects)
+        .add(subjectWords())
         .value("--rule", rule)
         .pairs("", Maps.filterEntries(settings, one -> !one.equals(Map.entry("id", defaultId()))))
         .list();
+  }
+
+  /** A resource may have the name of a filler. Real fillers then keep it from being read as one. */
+  private List<String> subjectWords() {
+    if (withoutFillers(subjects).equals(subjects)) {
+      return subjects;
+    }
+    String filler = type == Type.ORDER ? "then" : "with";
+    return subjects.stream().flatMap(subject -> Stream.of(filler, subject)).skip(1).toList();
   }
 }

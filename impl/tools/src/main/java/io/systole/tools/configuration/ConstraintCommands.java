@@ -1,7 +1,6 @@
 package io.systole.tools.configuration;
 
 import com.google.common.collect.ImmutableList;
-import com.google.common.collect.ImmutableSet;
 import io.systole.admin.AdminException;
 import io.systole.admin.edits.AddConstraint;
 import io.systole.admin.edits.DeleteObjects;
@@ -18,16 +17,11 @@ import io.systole.tools.SimpleEdit;
 import io.systole.tools.UsageBuilder;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.commons.cli.CommandLine;
 
 /** {@code systole constraint ...}. */
 public final class ConstraintCommands {
-
-  /** These words may stand between the subjects. */
-  private static final ImmutableSet<String> FILLERS =
-      ImmutableSet.of("on", "with", "then", "needs");
 
   private ConstraintCommands() {}
 
@@ -77,11 +71,7 @@ public final class ConstraintCommands {
               .toList();
       return new AddConstraint(
           type,
-          IntStream.range(0, names.size())
-              .filter(
-                  at -> at % 2 == 0 || at == names.size() - 1 || !FILLERS.contains(names.get(at)))
-              .mapToObj(names::get)
-              .collect(ImmutableList.toImmutableList()),
+          AddConstraint.withoutFillers(names),
           arguments.value("rule"),
           Pairs.parse(settings));
     }

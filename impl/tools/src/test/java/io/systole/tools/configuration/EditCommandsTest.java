@@ -38,6 +38,14 @@ final class EditCommandsTest {
         "fence-level add node1 1 power");
   }
 
+  @Test
+  void aResourceMayHaveTheNameOfAFiller() throws Exception {
+    cluster.run(
+        "resource create with ocf:heartbeat:redis --bare",
+        "constraint add order power then with then db");
+    assertTrue(cluster.run("export --output-as=commands").contains("power then with then db"));
+  }
+
   /** Each change names the lines that come (+) and go (-), by a part of their text. */
   @ParameterizedTest
   @CsvSource(

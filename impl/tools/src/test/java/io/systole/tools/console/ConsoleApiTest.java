@@ -91,8 +91,8 @@ class ConsoleApiTest {
             List.of(), JsonSchemaCheck.problems(command.group(1), document), path.getKey());
       }
     }
-    // This node has neither a fencer nor agents.
-    assertEquals(List.of("fence-history 503", "agent show 404"), unanswered);
+    // This node has no fencer, no agents and no Corosync.
+    assertEquals(List.of("fence-history 503", "agent show 404", "cluster check 422"), unanswered);
     assertEquals(
         JsonParser.parseString(site.systole("why", "web", "--output-as=json"))
             .getAsJsonObject()
