@@ -3,8 +3,10 @@ package io.systole.process;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.admin.access.ClusterClient;
+import io.systole.admin.status.ClusterStatus;
 import io.systole.demo.local.DemoCib;
 import io.systole.demo.local.LocalLayout.LocalNode;
+import io.systole.demo.local.Placement;
 import io.systole.xml.Xml;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -58,10 +60,21 @@ final class ClusterAlertsTest {
           await(told, node, "fencing " + victim.name() + "  reboot Operation reboot of ");
         }
       }
-      cluster.awaitAllRun(cluster.otherThan(victim));
+      // The alerts can precede the CIB's first change after the loss.
+      var _ =
+          cluster.awaitStatus(
+              cluster.otherThan(victim),
+              status -> Placement.faults(status).isEmpty() && !hasService(status, victim),
+              "the service on another node");
       LocalNode service = cluster.serviceNode(cluster.otherThan(victim));
       await(told, service, "resource " + service.name() + " " + DemoCib.SERVICE + " start ok");
     }
+  }
+
+  private static boolean hasService(ClusterStatus status, LocalNode node) {
+    return status.resources().stream()
+        .flatMap(top -> top.primitives().stream())
+        .anyMatch(one -> one.id().equals(DemoCib.SERVICE) && one.active().containsKey(node.name()));
   }
 
   private static void await(Path folder, LocalNode node, String line)
