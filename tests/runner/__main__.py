@@ -87,6 +87,7 @@ def main() -> int:
     text = "\n".join(report.lines())
     (out / "report.txt").write_text(f"{text}\n")
     (out / "figures").write_text(f"{report.tests.figures()}\n")
+    (out / "failures").write_text("".join(f"{line}\n" for line in report.failures()))
     print(text)
     return 0 if report.passed() else 1
 

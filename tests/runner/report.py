@@ -32,6 +32,10 @@ class Report:
                   for (name, reason), count in self.tests.skip_reasons.items()]
         return lines + [f"{name}: {reason}" for name, reason in self.left_out.items()]
 
+    def failures(self) -> list[str]:
+        return self.tests.failures + [f"{result.name}: {line}"
+                                      for result in self.results for line in result.evidence]
+
     def verdict(self) -> str:
         if not self.passed():
             return f"FAILED: {', '.join(self.failed_stages()) or 'Java tests'}"
@@ -47,8 +51,8 @@ class Report:
             yield "\nslowest test classes:"
         for name, seconds in self.tests.seconds.most_common(SLOWEST_CLASSES):
             yield f"  {clock(seconds):>6}  {name}"
-        for title, items in (("failed tests", self.tests.failures),
-                             ("skipped or sampled", self.omissions())):
+        for title, items in (("skipped or sampled", self.omissions()),
+                             ("failures", self.failures())):
             if items:
                 yield f"\n{title}:"
             yield from (f"  {item}" for item in items)

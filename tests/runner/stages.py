@@ -13,6 +13,9 @@ from pathlib import Path
 SKIP_STATUS = 77
 POLL_SECONDS = 0.1
 CLEAN_UP_SECONDS = 120
+EVIDENCE_LINES = 6
+EVIDENCE_COLUMNS = 400
+FAILURE = re.compile(r"\b(?:FAILS?|FAILED|FAULT|ERROR)\b")
 OMISSION = re.compile(r"^(?:SKIPPED|SAMPLED): (.*)", re.M)
 
 
@@ -43,6 +46,13 @@ class Result:
     status: Status
     seconds: float = 0
     omissions: Sequence[str] = ()
+    evidence: Sequence[str] = ()  # of a failure, from the log
+
+
+def evidence(log: str) -> list[str]:
+    """The first lines that report a failure, or else the last lines."""
+    lines = [line[:EVIDENCE_COLUMNS] for line in log.splitlines() if line.strip()]
+    return list(filter(FAILURE.search, lines))[:EVIDENCE_LINES] or lines[-EVIDENCE_LINES:]
 
 
 class Running:
@@ -86,13 +96,15 @@ class Running:
         code = self.process.returncode
         if code is None:
             return None
-        omissions = list(dict.fromkeys(OMISSION.findall(self.log.read_text(errors="replace"))))
+        log = self.log.read_text(errors="replace")
+        omissions = list(dict.fromkeys(OMISSION.findall(log)))
         if code == SKIP_STATUS and not hangs:
             return Result(self.stage.name, Status.SKIPPED, seconds,
                           omissions or ["it cannot run on this machine"])
         status = Status.PASSED if code == 0 and not hangs else Status.FAILED
         return Result(self.stage.name, status, seconds,
-                      omissions + ([self.stage.sample] if self.stage.sample else []))
+                      omissions + ([self.stage.sample] if self.stage.sample else []),
+                      evidence(log) if status == Status.FAILED else ())
 
 
 class Runner:

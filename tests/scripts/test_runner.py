@@ -60,6 +60,12 @@ class StagesTest(InFolder):
         self.assertEqual([["no root"], ["8 of 80", "one list"]],
                          [result.omissions for result in self.results])
 
+    def test_a_failed_stage_keeps_the_lines_that_report_the_failure(self) -> None:
+        self.statuses(shell("cases", "echo FAILS one; seq 20; false"),
+                      shell("mute", "seq 20; false"), shell("good", "echo 0 FAILED"))
+        self.assertEqual([["FAILS one"], ["15", "16", "17", "18", "19", "20"], ()],
+                         [result.evidence for result in self.results])
+
     def test_two_stages_run_at_once(self) -> None:
         self.assertEqual(["passed", "passed"], self.statuses(
             shell("a", f"touch a; {await_file('b')}"), shell("b", f"touch b; {await_file('a')}")))
@@ -119,7 +125,9 @@ class ReportTest(InFolder):
         self.assertIn("  SlowTest.works: nobody listens", list(self.report().lines()))
 
     def test_a_failed_stage_fails_the_run(self) -> None:
-        self.assertEqual("FAILED: lint", self.report(Result("lint", Status.FAILED)).verdict())
+        report = self.report(Result("lint", Status.FAILED, evidence=["line 3"]), lab="not chosen")
+        self.assertEqual(["\nfailures:", "  lint: line 3", "\nFAILED: lint (2:05, SYSTOLE_SEED=7)"],
+                         list(report.lines())[-3:])
 
 
 class HistoryTest(InFolder):
