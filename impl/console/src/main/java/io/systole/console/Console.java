@@ -5,7 +5,6 @@ import com.google.common.util.concurrent.Uninterruptibles;
 import io.systole.admin.AdminException;
 import io.systole.admin.Caller;
 import io.systole.admin.Session;
-import io.systole.admin.access.CibAccess;
 import io.systole.console.access.ControlSocket;
 import io.systole.console.access.Logins;
 import io.systole.console.access.Tokens;
@@ -27,7 +26,6 @@ import io.systole.ipc.Access;
 import io.systole.ipc.IpcServer;
 import io.systole.node.access.RemoteAccounts;
 import io.systole.node.config.NodeConfiguration;
-import io.systole.xml.Element;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
@@ -113,14 +111,11 @@ public final class Console implements AutoCloseable {
   }
 
   private static Console ofFile(Settings settings, Path file) throws AdminException {
-    Element _ = CibAccess.ofFile(file.toString()).query("");
+    Cluster saved = Cluster.ofFile(file, settings.configuration());
     Port port = Port.open(settings);
     Logins logins =
         new Logins(Access.ownerAndRoot(), Optional.empty(), Optional.empty(), System::nanoTime);
-    return new Console(
-        port.listener(),
-        site(port, Cluster.ofFile(file, settings.configuration()), logins),
-        Optional.empty());
+    return new Console(port.listener(), site(port, saved, logins), Optional.empty());
   }
 
   private static Console ofNode(Settings settings) throws AdminException {

@@ -226,8 +226,10 @@ public final class Element {
   public int height() {
     int known = height;
     if (known == 0) {
-      if (children.size() > ManyChildren.FEW) {
-        known = many().height();
+      // The groups have digests too, which cost far more than a height. So none is made here.
+      ManyChildren groups = many;
+      if (groups != null) {
+        known = groups.height();
       } else {
         for (Element child : children) {
           known = Math.max(known, child.height());

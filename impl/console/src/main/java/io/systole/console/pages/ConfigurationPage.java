@@ -25,7 +25,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** What is configured, and who changed what? */
+/** The page of the configuration and of its history, with the author of each change. */
 final class ConfigurationPage {
   private static final int MAX_HISTORY = 20;
 

@@ -26,7 +26,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** What happened last night? */
+/** The pages of the incidents: their list, and the phases and events of each. */
 final class IncidentsPage {
   private static final ImmutableMap<Long, String> SPANS =
       ImmutableMap.of(1L, "hour", 24L, "24 hours", 168L, "7 days", 720L, "30 days");

@@ -29,7 +29,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** May I take a node down? */
+/** The page of a node: its services and health, and the plan if it is drained. */
 final class NodePage {
   private final Visit visit;
   private final Situation now;

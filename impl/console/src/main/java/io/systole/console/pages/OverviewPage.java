@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Is all well, and what runs where? */
+/** The first page: the problems of the cluster, and the place of each service. */
 final class OverviewPage {
   /** With more nodes or services, the columns become a table. */
   private static final int MAX_COLUMNS = 5;

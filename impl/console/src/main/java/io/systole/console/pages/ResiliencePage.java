@@ -33,7 +33,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Will the cluster survive? */
+/** The page of the rehearsed failures and the checks of the cluster. */
 final class ResiliencePage {
   /** It sends {@code progress} in percent, and then {@code result} as markup. */
   static final String STREAM = "/resilience/rehearsal";

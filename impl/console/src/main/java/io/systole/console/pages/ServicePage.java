@@ -26,7 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Why is a resource there, or why not? */
+/** The page of a service: its state, and the reasons for its place. */
 final class ServicePage {
   private final Visit visit;
   private final Situation now;

@@ -29,7 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** What happens if nodes or resources fail, or if the configuration changes? */
+/** The page that plays failures and changes on a copy of the CIB. */
 final class WhatIfPage {
   /** The most assumptions of a scenario. More choices than these are shown as a list. */
   private static final int MAX_ASSUMPTIONS = 64;

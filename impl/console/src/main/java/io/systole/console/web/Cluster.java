@@ -10,7 +10,11 @@ import io.systole.admin.access.CibAccess;
 import io.systole.console.access.User;
 import io.systole.node.config.NodeConfiguration;
 import io.systole.xml.Element;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -32,7 +36,13 @@ public final class Cluster implements AutoCloseable {
   /** A CIB as one user may read it, and when it was read. It has that user's secrets. */
   public record View(Element cib, Instant time) {}
 
-  private record Known(View view, CountDownLatch until) {}
+  /**
+   * @param until opens at the next change of a cluster that runs
+   * @param saved the version of a saved CIB's file
+   */
+  private record Known(View view, CountDownLatch until, Optional<FileVersion> saved) {}
+
+  private record FileVersion(FileTime modified, long size, @Nullable Object key) {}
 
   /** The requests of one user share one query. */
   private static final class Slot {
@@ -60,12 +70,14 @@ public final class Cluster implements AutoCloseable {
   }
 
   /**
-   * A saved CIB.
+   * A saved CIB. It is read at once, with the rights of this process.
    *
    * @param configuration of a node, for its agents; it need not exist
    */
-  public static Cluster ofFile(Path file, Path configuration) {
-    return new Cluster(configuration, Optional.of(file));
+  public static Cluster ofFile(Path file, Path configuration) throws AdminException {
+    Cluster cluster = new Cluster(configuration, Optional.of(file));
+    View _ = cluster.view(User.local(System.getProperty("user.name")));
+    return cluster;
   }
 
   /** The saved CIB; empty for a cluster that runs. */
@@ -89,13 +101,14 @@ public final class Cluster implements AutoCloseable {
     Slot slot = views.getUnchecked(user.name());
     synchronized (slot) {
       Known known = slot.known;
-      if (known == null
-          || known.until().getCount() == 0
-          || Duration.between(known.view().time(), Instant.now()).abs().compareTo(OLDEST_VIEW)
-              > 0) {
+      Optional<FileVersion> saved = file.flatMap(Cluster::version);
+      if (known != null && saved.isPresent() && saved.equals(known.saved())) {
+        return new View(known.view().cib(), Instant.now());
+      }
+      if (known == null || file.isPresent() || isOutdated(known)) {
         CountDownLatch until = watch.next();
         try (Session session = session(user, _ -> {})) {
-          known = new Known(new View(session.cib().query(""), Instant.now()), until);
+          known = new Known(new View(session.cib().query(""), Instant.now()), until, saved);
         }
         slot.known = known;
       }
@@ -103,9 +116,26 @@ public final class Cluster implements AutoCloseable {
     }
   }
 
-  /** Frees the CIBs that are kept for pages. */
+  private static boolean isOutdated(Known known) {
+    return known.until().getCount() == 0
+        || Duration.between(known.view().time(), Instant.now()).abs().compareTo(OLDEST_VIEW) > 0;
+  }
+
+  /** Empty if the file cannot be examined. The query then reports the reason. */
+  private static Optional<FileVersion> version(Path file) {
+    try {
+      BasicFileAttributes now = Files.readAttributes(file, BasicFileAttributes.class);
+      return Optional.of(new FileVersion(now.lastModifiedTime(), now.size(), now.fileKey()));
+    } catch (IOException e) {
+      return Optional.empty();
+    }
+  }
+
+  /** Frees the CIBs that are kept for pages. A saved one stays until its file changes. */
   public void forgetViews() {
-    views.invalidateAll();
+    if (file.isEmpty()) {
+      views.invalidateAll();
+    }
   }
 
   CibWatch watch() {

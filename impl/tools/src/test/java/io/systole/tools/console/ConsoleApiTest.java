@@ -209,6 +209,12 @@ class ConsoleApiTest {
       assertTrue(
           ConsoleNode.act(browser, "stop", "{'resource':'web'}").body().contains("saved CIB"));
       assertFalse(Files.readString(file).contains("Stopped"));
+
+      assertTrue(browser.get("/").body().contains("payroll"));
+      Files.writeString(file, Files.readString(file).replace("payroll", "invoicing"));
+      assertTrue(browser.get("/").body().contains("invoicing"));
+      Files.delete(file);
+      assertTrue(browser.get("/").body().contains("there is no such file"));
     }
   }
 
