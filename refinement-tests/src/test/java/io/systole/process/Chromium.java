@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Assumptions;
 
@@ -29,6 +30,7 @@ final class Chromium implements AutoCloseable {
   private static final int WIDE = 1440;
   private static final int NARROW = 390;
   private static final int HEIGHT = 800;
+  private static final int BROWSER_STOPS = 5;
 
   private final Playwright playwright;
   private final Browser browser;
@@ -131,15 +133,27 @@ final class Chromium implements AutoCloseable {
         name);
   }
 
-  /** The visible controls that the Tab key passes over. */
+  /**
+   * Goes through the page with the Tab key, and returns the visible controls that it passed over.
+   */
   private static @Nullable Object unreachedByKeyboard(Page page) {
-    return page.evaluate(
-        """
-        [...document.querySelectorAll("a, button, input, select, textarea, summary")]
-          .filter(one => one.checkVisibility() && !one.disabled)
-          .filter(one => one.tabIndex < 0 || one.matches("a:not([href])"))
-          .map(one => one.outerHTML)
-        """);
+    Object controls =
+        page.evaluate(
+            """
+            () => {
+              window.unreached = new Set(
+                [...document.querySelectorAll("a, button, input, select, textarea, summary")]
+                  .filter(one => one.checkVisibility() && !one.disabled)
+                  .filter(one => one.type !== "radio" || one.checked));
+              addEventListener("focusin", event => unreached.delete(event.target));
+              return unreached.size + document.querySelectorAll("[tabindex]").length;
+            }
+            """);
+    // The focus also passes the browser's own controls once.
+    for (int tabs = (Integer) Objects.requireNonNull(controls) + BROWSER_STOPS; tabs > 0; tabs--) {
+      page.keyboard().press("Tab");
+    }
+    return page.evaluate("[...unreached].filter(one => one.isConnected).map(one => one.outerHTML)");
   }
 
   static void screenshot(Page page, String name) {

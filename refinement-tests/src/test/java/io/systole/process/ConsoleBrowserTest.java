@@ -1,18 +1,26 @@
 package io.systole.process;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static io.systole.process.ConsoleSteps.answers;
+import static io.systole.process.ConsoleSteps.apply;
+import static io.systole.process.ConsoleSteps.go;
+import static io.systole.process.ConsoleSteps.named;
+import static io.systole.process.ConsoleSteps.press;
+import static io.systole.process.ConsoleSteps.pressByKeyboard;
+import static io.systole.process.ConsoleSteps.tile;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.io.Closer;
-import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
 import io.systole.admin.AdminException;
 import io.systole.admin.access.ClusterClient;
+import io.systole.admin.status.ClusterStatus;
 import io.systole.console.Console;
 import io.systole.console.Settings;
 import io.systole.demo.local.LocalLayout.LocalNode;
@@ -25,8 +33,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -111,12 +120,7 @@ class ConsoleBrowserTest {
   @Order(2)
   void aMoveIsPreviewedAndAppliedByKeyboard() throws Exception {
     String from = serviceNode();
-    String to =
-        cluster.nodes().stream()
-            .map(LocalNode::name)
-            .filter(name -> !name.equals(from) && !name.equals(own.name()))
-            .findFirst()
-            .orElseThrow();
+    String to = thirdNode();
     Page page = admin("/");
     Page watcher = admin("/");
     page.bringToFront();
@@ -201,13 +205,20 @@ class ConsoleBrowserTest {
     }
     for (String action :
         List.of(
-            "drain?node=" + own.name(),
-            "restart?resource=web",
-            "cleanup?resource=web",
-            "delete-resource?resource=shop")) {
+            "drain?node=" + own.name(), "cleanup?resource=web", "delete-resource?resource=shop")) {
       go(page, "/actions/" + action);
       assertEquals(1, named(page, AriaRole.BUTTON, "Apply").count(), page.innerText("main"));
     }
+  }
+
+  @Test
+  @Order(4)
+  void aRestartStopsAndStartsTheResource() throws Exception {
+    String before = lastStartOfWeb();
+    apply(admin("/actions/restart?resource=web"));
+    cluster.awaitAllRun(own);
+    assertNotEquals(before, lastStartOfWeb());
+    assertFalse(configuration().contains("Stopped"));
   }
 
   @Test
@@ -276,6 +287,21 @@ class ConsoleBrowserTest {
     assertThat(page.locator("#outcome [role=alert]")).isVisible();
     assertThat(named(page, AriaRole.BUTTON, "Apply")).hasCount(0);
     go(page, "/actions/stop?resource=mail");
+    // Her preview of a fencing is refused, so she borrows the basis of this one.
+    String refusal =
+        String.valueOf(
+            page.evaluate(
+                """
+                node => fetch("/api/v1/actions/fence", {
+                  method: "POST",
+                  headers: {"Content-Type": "application/json",
+                            "X-CSRF-Token": document.querySelector("[name=csrf]").value},
+                  body: JSON.stringify(
+                    {node, confirm: node, basis: document.querySelector("[name=basis]").value})
+                }).then(async answer => answer.status + " " + await answer.text())
+                """,
+                thirdNode()));
+    assertTrue(refusal.startsWith("403") && refusal.contains("carol"), refusal);
     apply(page);
     go(page, "/services/mail");
     assertThat(page.locator("h1")).hasText("mail is stopped on purpose.");
@@ -284,7 +310,7 @@ class ConsoleBrowserTest {
 
   @Test
   @Order(7)
-  void fencingAsksForTheNameOfTheNode() throws Exception {
+  void aNodeIsFencedOnlyWhenItsNameIsTyped() throws Exception {
     Page page = admin("/actions/fence?node=" + serviceNode());
     assertThat(page.locator("#card-plan")).containsText("Fence " + serviceNode());
     page.locator("#field-confirm").fill(own.name());
@@ -292,6 +318,24 @@ class ConsoleBrowserTest {
     assertThat(page.locator("#outcome")).containsText("was not confirmed");
     Chromium.screenshot(page, "fence");
     assertTrue(cluster.status(own).online(serviceNode()));
+
+    String third = thirdNode();
+    CountDownLatch lost = new CountDownLatch(1);
+    try (ClusterClient client = cluster.client(own)) {
+      client.watchCib(
+          cib -> {
+            if (!ClusterStatus.of(cib).online(third)) {
+              lost.countDown();
+            }
+          },
+          () -> {});
+      go(page, "/actions/fence?node=" + third);
+      page.locator("#field-confirm").fill(third);
+      apply(page);
+      assertTrue(lost.await(RealCluster.PATIENCE.toSeconds(), TimeUnit.SECONDS));
+    }
+    cluster.awaitStatus(own, status -> status.online(third), "the fenced node again");
+    cluster.awaitAllRun(own);
   }
 
   @Test
@@ -418,49 +462,32 @@ class ConsoleBrowserTest {
     return cluster.serviceNode(own).name();
   }
 
+  /** The node that has neither the service nor the console. */
+  private String thirdNode() throws AdminException {
+    List<String> taken = List.of(serviceNode(), own.name());
+    return cluster.nodes().stream()
+        .map(LocalNode::name)
+        .filter(name -> !taken.contains(name))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  /** The number of the call that has started it. */
+  private String lastStartOfWeb() throws AdminException {
+    try (ClusterClient client = cluster.client(own)) {
+      String status = Xml.write(client.query("status"));
+      return Pattern.compile("<lrm_rsc_op [^>]*operation_key=\"web_start_0\"[^>]*")
+          .matcher(status)
+          .results()
+          .map(start -> start.group().replaceAll(".* call-id=\"(-?\\d+)\".*", "$1"))
+          .findFirst()
+          .orElseThrow(() -> new AssertionError(status));
+    }
+  }
+
   private String configuration() throws AdminException {
     try (ClusterClient client = cluster.client(own)) {
       return Xml.write(client.query("configuration"));
     }
-  }
-
-  @CanIgnoreReturnValue
-  private static int go(Page page, String path) {
-    return Objects.requireNonNull(page.navigate(URI.create(page.url()).resolve(path).toString()))
-        .status();
-  }
-
-  private static void answers(Page page, String path, String answer, String name) {
-    go(page, path);
-    assertThat(page.locator("h1")).containsText(answer);
-    Chromium.inspect(page, name);
-  }
-
-  private static Locator tile(Page page, String node) {
-    return page.locator("[id='tile-" + node + "/shop']");
-  }
-
-  private static Locator named(Page page, AriaRole role, String name) {
-    return page.getByRole(role, new Page.GetByRoleOptions().setName(name).setExact(true));
-  }
-
-  private static void press(Page page, String button) {
-    named(page, AriaRole.BUTTON, button).click();
-  }
-
-  private static void apply(Page page) {
-    press(page, "Apply");
-    assertThat(page.locator("h1")).hasText("The cluster has accepted the change.");
-  }
-
-  private static void pressByKeyboard(Page page, Locator target) {
-    assertThat(target).isVisible();
-    for (int tabs = 0;
-        !Objects.equals(target.evaluate("one => one === document.activeElement"), true);
-        tabs++) {
-      assertTrue(tabs < 50, "the keyboard does not reach " + target);
-      page.keyboard().press("Tab");
-    }
-    page.keyboard().press("Enter");
   }
 }

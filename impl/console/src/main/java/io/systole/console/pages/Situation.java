@@ -13,6 +13,7 @@ import io.systole.admin.status.ServiceStates;
 import io.systole.admin.status.StatusReport;
 import io.systole.cib.upgrade.EffectiveCib;
 import io.systole.cib.values.Values;
+import io.systole.console.web.Cluster;
 import io.systole.scheduler.Origin;
 import io.systole.scheduler.Plan;
 import io.systole.scheduler.state.ClusterState;
@@ -52,11 +53,11 @@ final class Situation {
   private final Supplier<Plan> plan;
   private final Supplier<Plan> explained;
 
-  private Situation(Element seen, boolean live) {
-    partial = live && !seen.has("have-quorum") && !seen.has("update-user");
+  private Situation(Element seen, boolean partial) {
+    this.partial = partial;
     quorum = seen.attribute("have-quorum").map(Values::isTrue);
     // Where access lists hide the quorum, the scheduler would take it as lost.
-    cib = partial ? seen.with("have-quorum", "1") : seen;
+    cib = partial && quorum.isEmpty() ? seen.with("have-quorum", "1") : seen;
     withoutSecrets = redaction.of(cib.withoutChildren(child -> child.is("status")));
     report = Suppliers.memoize(() -> StatusReport.of(cib));
     plan = Suppliers.memoize(() -> Plan.of(EffectiveCib.of(cib), SavedCib.now(cib), Origin.LIVE));
@@ -68,8 +69,8 @@ final class Situation {
             () -> Plan.explained(EffectiveCib.of(cib), SavedCib.now(cib), Origin.LIVE));
   }
 
-  static Situation of(Element cib, boolean live) {
-    return RECENT.asMap().computeIfAbsent(cib, _ -> new Situation(cib, live));
+  static Situation of(Cluster.View view) {
+    return RECENT.asMap().computeIfAbsent(view.cib(), cib -> new Situation(cib, view.partial()));
   }
 
   /** It has secrets, and is only for computations. */
@@ -87,7 +88,7 @@ final class Situation {
     return redaction.of(text);
   }
 
-  /** Whether access lists hide the attributes of the root. The cluster's plan is unknown then. */
+  /** Whether access lists hide a part of the CIB. The cluster's plan is unknown then. */
   boolean isPartial() {
     return partial;
   }

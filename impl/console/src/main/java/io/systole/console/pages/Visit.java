@@ -19,11 +19,7 @@ import java.util.List;
 record Visit(Request request, Fields fields, Situation now, Instant read) {
   static Visit of(Request request) throws AdminException {
     Cluster.View view = request.view();
-    return new Visit(
-        request,
-        request.fields(),
-        Situation.of(view.cib(), request.site().cluster().file().isEmpty()),
-        view.time());
+    return new Visit(request, request.fields(), Situation.of(view), view.time());
   }
 
   Session session() {

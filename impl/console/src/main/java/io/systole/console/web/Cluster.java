@@ -33,8 +33,15 @@ public final class Cluster implements AutoCloseable {
 
   private static final int MAX_VIEWS = 8;
 
-  /** A CIB as one user may read it, and when it was read. It has that user's secrets. */
-  public record View(Element cib, Instant time) {}
+  /** The user of this process, whom no access list restricts. */
+  private static final User OWNER = User.local(System.getProperty("user.name"));
+
+  /**
+   * A CIB as one user may read it, and when it was read. It has that user's secrets.
+   *
+   * @param partial whether access lists hide a part of it
+   */
+  public record View(Element cib, boolean partial, Instant time) {}
 
   /**
    * @param until opens at the next change of a cluster that runs
@@ -76,7 +83,7 @@ public final class Cluster implements AutoCloseable {
    */
   public static Cluster ofFile(Path file, Path configuration) throws AdminException {
     Cluster cluster = new Cluster(configuration, Optional.of(file));
-    View _ = cluster.view(User.local(System.getProperty("user.name")));
+    View _ = cluster.view(OWNER);
     return cluster;
   }
 
@@ -103,17 +110,36 @@ public final class Cluster implements AutoCloseable {
       Known known = slot.known;
       Optional<FileVersion> saved = file.flatMap(Cluster::version);
       if (known != null && saved.isPresent() && saved.equals(known.saved())) {
-        return new View(known.view().cib(), Instant.now());
+        return new View(known.view().cib(), known.view().partial(), Instant.now());
       }
       if (known == null || file.isPresent() || isOutdated(known)) {
         CountDownLatch until = watch.next();
         try (Session session = session(user, _ -> {})) {
-          known = new Known(new View(session.cib().query(""), Instant.now()), until, saved);
+          Element seen = session.cib().query("");
+          boolean partial =
+              !user.name().equals(OWNER.name()) && lacksParts(seen, view(OWNER).cib());
+          known = new Known(new View(seen, partial, Instant.now()), until, saved);
         }
         slot.known = known;
       }
       return known.view();
     }
+  }
+
+  /**
+   * The cluster may have changed between the two queries. Only parts of the same version are
+   * compared.
+   */
+  private static boolean lacksParts(Element seen, Element whole) {
+    if (!seen.has("epoch")) {
+      return true;
+    }
+    boolean sameConfiguration = seen.attribute("epoch").equals(whole.attribute("epoch"));
+    boolean sameStatus = seen.attribute("num_updates").equals(whole.attribute("num_updates"));
+    return sameConfiguration
+        && (sameStatus
+            ? !seen.equals(whole)
+            : !seen.child("configuration").equals(whole.child("configuration")));
   }
 
   private static boolean isOutdated(Known known) {

@@ -36,6 +36,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Nobody gets more from the console than on the command line. */
 class ConsoleGuardsTest {
@@ -156,6 +158,22 @@ class ConsoleGuardsTest {
         403, ConsoleNode.act(alice, "set-options", "{'option':{'enable-acl':'false'}}").status());
     assertEquals(200, ConsoleNode.act(alice, "stop", "{'resource':'web'}").status());
     assertTrue(site.systole("cib", "log").contains("alice"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"read, false", "deny, true"})
+  void pagesAreMarkedIfAListHidesAnything(String right, boolean marked) throws Exception {
+    site.node.ask(
+        """
+        <change><modify section="acls" create="true"><acl_role id="own">
+          <acl_permission id="all" kind="read" xpath="/cib"/>
+          <acl_permission id="one" kind="RIGHT" reference="here"/>
+        </acl_role></modify></change>
+        """
+            .replace("RIGHT", right));
+    String page = site.alice().get("/").body();
+    assertTrue(page.contains("payroll"), page);
+    assertEquals(marked, page.contains("you see a part of the cluster"));
   }
 
   /** The daemons' own gate decides, so it must receive the user. */
