@@ -218,6 +218,10 @@ def shrink(office: Office) -> None:
     single(office)
     with office.work("a quorum device is added"):
         office.follow("two-nodes", "With a quorum device")
+        office.run("systole node drain node2 --dry-run; systemctl stop corosync-qdevice")
+        office.until("(systole node drain node2 --dry-run || true) | grep 'the quorum device'")
+        office.run("systemctl start corosync-qdevice")
+        office.until("corosync-quorumtool | grep 'Total votes: *3'")
     with office.work("a third node joins the quorum device"):
         office.expect("systole node add node3=192.0.2.13 --standby 2>&1", "even number of nodes")
         office.use(3)

@@ -40,26 +40,31 @@ public record Drain(Session session, String node, Duration limit) {
 
   public Outlook outlook() throws AdminException {
     Element cib = session.cluster().query("");
-    return outlook(cib, standby(cib, true), node, session.configuration().engine());
+    NodeConfiguration self = session.configuration();
+    String own = self.node().value();
+    return outlook(
+        cib,
+        standby(cib, true),
+        node,
+        self.engine(),
+        () -> RunningCorosync.votes(Machine.from(own).of(own)));
   }
 
-  static Outlook outlook(Element cib, Element standby, String node, NodeConfiguration.Engine engine)
+  /** Asks Corosync. Only it knows whether a quorum device gives its votes now. */
+  @FunctionalInterface
+  interface Count {
+    RunningCorosync.Votes votes() throws AdminException;
+  }
+
+  static Outlook outlook(
+      Element cib, Element standby, String node, NodeConfiguration.Engine engine, Count count)
       throws AdminException {
     ClusterState now = Services.present(cib);
     Element drained = CibFragments.merged(cib, "nodes", standby);
     Simulation.Outcome first = Simulation.run(drained, Request.execution(now.now()));
     ClusterState then = Services.present(Objects.requireNonNull(first.output()));
     List<String> obstacles = new ArrayList<>();
-    long others =
-        now.nodes().stream()
-            .filter(other -> other.isMember() && other.online() && !other.name().equals(node))
-            .count();
-    if (others < (engine.twoNode() ? 1 : engine.expectedVotes() / 2 + 1)) {
-      obstacles.add(
-          lenientFormat(
-              "the other nodes would have no quorum: %s of %s are left",
-              others, engine.expectedVotes()));
-    }
+    lossOfQuorum(now, node, engine, count).ifPresent(obstacles::add);
     now.nodes().stream()
         .filter(Node::unclean)
         .forEach(lost -> obstacles.add(lost.name() + " has to be fenced first"));
@@ -68,6 +73,28 @@ public record Drain(Session session, String node, Duration limit) {
     held(then, node).forEach(id -> obstacles.add(id + " would stay: it is unmanaged or blocked"));
     return new Outlook(
         PlanDifference.lines(Objects.requireNonNull(first.plan()), _ -> true), obstacles);
+  }
+
+  private static Optional<String> lossOfQuorum(
+      ClusterState now, String node, NodeConfiguration.Engine engine, Count count) {
+    List<Node> online = now.nodes().stream().filter(one -> one.isMember() && one.online()).toList();
+    long others = online.stream().filter(one -> !one.name().equals(node)).count();
+    String loss = "the other nodes would have no quorum: ";
+    if (engine.quorum().voting().device().isEmpty()) {
+      return others < (engine.twoNode() ? 1 : engine.expectedVotes() / 2 + 1)
+          ? Optional.of(loss + lenientFormat("%s of %s are left", others, engine.expectedVotes()))
+          : Optional.empty();
+    }
+    try {
+      RunningCorosync.Votes votes = count.votes();
+      long left = votes.present() - (online.size() - others);
+      String share = lenientFormat("%s of %s needed votes are left", left, votes.quorum());
+      return left < votes.quorum()
+          ? Optional.of(loss + share + "; check the quorum device")
+          : Optional.empty();
+    } catch (AdminException e) {
+      return Optional.of("the votes of the quorum device are unknown: " + e.getMessage());
+    }
   }
 
   /** Puts the node in standby or ends that, waits, and fails if a service has stopped working. */

@@ -69,6 +69,10 @@ record RunningCorosync(NodeConfiguration self, Machine local, NodeFiles files) {
   }
 
   Votes votes() throws AdminException {
+    return votes(local);
+  }
+
+  static Votes votes(Machine local) throws AdminException {
     // The status is not 0 without quorum.
     String text = local.must("corosync-quorumtool -s 2>&1 || true");
     return new Votes(number(text, "Total votes"), number(text, "Quorum"));
