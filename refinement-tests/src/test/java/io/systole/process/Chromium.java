@@ -30,7 +30,9 @@ final class Chromium implements AutoCloseable {
   private static final int WIDE = 1440;
   private static final int NARROW = 390;
   private static final int HEIGHT = 800;
-  private static final int BROWSER_STOPS = 5;
+
+  /** One round can miss controls: the browser has stops of its own, and a live page grows. */
+  private static final int TAB_ROUNDS = 4;
 
   private final Playwright playwright;
   private final Browser browser;
@@ -149,11 +151,14 @@ final class Chromium implements AutoCloseable {
               return unreached.size + document.querySelectorAll("[tabindex]").length;
             }
             """);
-    // The focus also passes the browser's own controls once.
-    for (int tabs = (Integer) Objects.requireNonNull(controls) + BROWSER_STOPS; tabs > 0; tabs--) {
-      page.keyboard().press("Tab");
+    int stops = (Integer) Objects.requireNonNull(controls);
+    String left = "[...unreached].filter(one => one.isConnected).map(one => one.outerHTML)";
+    for (int round = 0; round < TAB_ROUNDS && !List.of().equals(page.evaluate(left)); round++) {
+      for (int tab = 0; tab <= stops; tab++) {
+        page.keyboard().press("Tab");
+      }
     }
-    return page.evaluate("[...unreached].filter(one => one.isConnected).map(one => one.outerHTML)");
+    return page.evaluate(left);
   }
 
   static void screenshot(Page page, String name) {

@@ -52,6 +52,19 @@ final class ClusterAlertsTest {
                       <recipient id="log-to" value="%s"/></alert></alerts>\
                     """
                         .formatted(agent, told)));
+        var _ =
+            client.modify(
+                "resources",
+                Xml.parse(
+                    """
+                    <resources><clone id="markers">
+                      <primitive id="marker" class="ocf" provider="systole" type="Dummy"/>
+                    </clone></resources>\
+                    """));
+      }
+      // A loss is noticed at once. So each node has to prove first that it knows the alert.
+      for (LocalNode node : cluster.nodes()) {
+        await(told, node, "resource " + node.name() + " marker start ok");
       }
       cluster.cutPower(victim);
       for (LocalNode node : cluster.nodes()) {
