@@ -40,7 +40,10 @@ def try_console(node: Node) -> None:
     if node.run("systemctl is-active systole-console || true").strip() != "inactive":
         raise Failure("the console runs although nobody has enabled it")
     node.run("systemctl enable --now systole-console")
-    node.run("timeout 120 sh -c 'until systole console link; do sleep 0.5; done'")
+    # The console has a low priority, so repeated commands would delay its start.
+    node.run("until [ -S /run/systole/console.sock ]; do sleep 0.2;"
+             " systemctl --quiet is-active systole-console || systemctl status systole-console;"
+             " done; systole console link")
     client = Client(node)
     client.act("create-resource", {"resource": "unit", "agent": "ocf:systole:Dummy"})
     node.run("crm_resource --wait")
