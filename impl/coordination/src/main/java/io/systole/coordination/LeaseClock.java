@@ -1,7 +1,7 @@
 package io.systole.coordination;
 
 import io.systole.coordination.store.Store;
-import io.systole.coordination.wire.ReplicaWire.LeaseRecord;
+import io.systole.coordination.wire.StoreWire.LeaseRecord;
 import io.systole.kernel.NodeName;
 import java.time.Duration;
 import java.util.HashSet;

@@ -6,7 +6,7 @@ import io.systole.coordination.replica.Copy;
 import io.systole.coordination.replica.StoreEffect;
 import io.systole.coordination.wire.ReplicaWire.JournalFrame;
 import io.systole.coordination.wire.ReplicaWire.JournalRecord;
-import io.systole.coordination.wire.ReplicaWire.StoreCommand;
+import io.systole.coordination.wire.StoreWire.StoreCommand;
 import io.systole.posix.PrivateFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -16,7 +16,7 @@ import io.systole.coordination.wire.EtcdWire.PutRequest;
 import io.systole.coordination.wire.EtcdWire.RequestOp;
 import io.systole.coordination.wire.EtcdWire.TxnRequest;
 import io.systole.coordination.wire.ReplicaWire.ReplicaMessage;
-import io.systole.coordination.wire.ReplicaWire.StoreCommand;
+import io.systole.coordination.wire.StoreWire.StoreCommand;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.View;
 import io.systole.kernel.ViewId;

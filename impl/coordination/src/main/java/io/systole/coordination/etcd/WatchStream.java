@@ -10,7 +10,7 @@ import io.systole.coordination.wire.EtcdWire.KeyEvent;
 import io.systole.coordination.wire.EtcdWire.WatchCreate;
 import io.systole.coordination.wire.EtcdWire.WatchRequest;
 import io.systole.coordination.wire.EtcdWire.WatchResponse;
-import io.systole.coordination.wire.ReplicaWire.Revision;
+import io.systole.coordination.wire.StoreWire.Revision;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;

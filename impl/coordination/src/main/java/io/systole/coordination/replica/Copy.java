@@ -5,7 +5,7 @@ import io.systole.coordination.store.Store;
 import io.systole.coordination.wire.ReplicaWire.Checkpoint;
 import io.systole.coordination.wire.ReplicaWire.JournalRecord;
 import io.systole.coordination.wire.ReplicaWire.Position;
-import io.systole.coordination.wire.ReplicaWire.StoreCommand;
+import io.systole.coordination.wire.StoreWire.StoreCommand;
 import java.util.function.BiConsumer;
 
 /** The persistent state of a replica. */

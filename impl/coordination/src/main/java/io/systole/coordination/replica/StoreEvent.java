@@ -2,7 +2,7 @@ package io.systole.coordination.replica;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.coordination.wire.ReplicaWire.ReplicaMessage;
-import io.systole.coordination.wire.ReplicaWire.StoreCommand;
+import io.systole.coordination.wire.StoreWire.StoreCommand;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.View;
 

@@ -2,9 +2,9 @@ package io.systole.coordination.store;
 
 import io.systole.coordination.wire.EtcdWire.GrantRequest;
 import io.systole.coordination.wire.EtcdWire.TxnResponse;
-import io.systole.coordination.wire.ReplicaWire.LeaseRecord;
-import io.systole.coordination.wire.ReplicaWire.LogEntry;
-import io.systole.coordination.wire.ReplicaWire.StoreCommand;
+import io.systole.coordination.wire.StoreWire.LeaseRecord;
+import io.systole.coordination.wire.StoreWire.LogEntry;
+import io.systole.coordination.wire.StoreWire.StoreCommand;
 import java.util.Objects;
 import java.util.Optional;
 

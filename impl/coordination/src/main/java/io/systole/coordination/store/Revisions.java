@@ -1,6 +1,6 @@
 package io.systole.coordination.store;
 
-import io.systole.coordination.wire.ReplicaWire.Revision;
+import io.systole.coordination.wire.StoreWire.Revision;
 import org.pcollections.TreePMap;
 
 /**

@@ -15,7 +15,7 @@ import io.systole.coordination.wire.EtcdWire.ResponseHeader;
 import io.systole.coordination.wire.EtcdWire.ResponseOp;
 import io.systole.coordination.wire.EtcdWire.TxnRequest;
 import io.systole.coordination.wire.EtcdWire.TxnResponse;
-import io.systole.coordination.wire.ReplicaWire.Revision;
+import io.systole.coordination.wire.StoreWire.Revision;
 import java.util.Collection;
 
 /** Changes of keys that make one revision. Comparisons see the store as it was before. */

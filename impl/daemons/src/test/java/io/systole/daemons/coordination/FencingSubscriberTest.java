@@ -9,7 +9,7 @@ import io.systole.coordination.replica.StoreEffect;
 import io.systole.coordination.replica.StoreReplica;
 import io.systole.coordination.wire.EtcdWire.GrantRequest;
 import io.systole.coordination.wire.ReplicaWire.ReplicaMessage;
-import io.systole.coordination.wire.ReplicaWire.StoreCommand;
+import io.systole.coordination.wire.StoreWire.StoreCommand;
 import io.systole.daemons.controller.PlayedDaemon;
 import io.systole.daemons.local.LocalBus;
 import io.systole.daemons.runtime.BareContext;
