@@ -12,6 +12,7 @@ import io.systole.coordination.store.Applied;
 import io.systole.coordination.store.Store;
 import io.systole.coordination.store.StoreError;
 import io.systole.coordination.store.StoreException;
+import io.systole.coordination.wire.ReplicaWire.Position;
 import io.systole.coordination.wire.ReplicaWire.ReplicaMessage;
 import io.systole.coordination.wire.StoreWire.LeaseRecord;
 import io.systole.coordination.wire.StoreWire.StoreCommand;
@@ -25,6 +26,7 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -168,6 +170,52 @@ public final class StoreServer {
   /** Counts only after a request has succeeded. */
   public Store committed() {
     return committed;
+  }
+
+  /** Cheap enough for each tick. */
+  public StoreCondition condition() {
+    Position at = state.copy().position();
+    StoreCondition.Reason reason =
+        machine.mayLead(state) ? StoreCondition.Reason.STARTING : StoreCondition.Reason.NO_QUORUM;
+    return new StoreCondition(
+        current
+            ? Optional.empty()
+            : Optional.of(new StoreCondition.Waiting(reason, "The store has no term.")),
+        state.round().filter(_ -> current).map(round -> round.leader()),
+        ImmutableList.of(
+            new StoreCondition.Replica(
+                self(),
+                current ? StoreCondition.Standing.IN : StoreCondition.Standing.OUT,
+                at.getTerm(),
+                at.getIndex(),
+                committed.revision(),
+                0,
+                committed.bytes())),
+        ImmutableList.of());
+  }
+
+  /** The term of this replica's copy. */
+  public long term() {
+    return state.copy().position().getTerm();
+  }
+
+  /**
+   * The administrator accepts the newest copy in reach, although it may be old.
+   *
+   * @return the revision after the jump, once the store serves; or a {@link ConsentException}
+   */
+  public CompletableFuture<Long> accept() {
+    return CompletableFuture.failedFuture(new ConsentException("The store takes no consent."));
+  }
+
+  /**
+   * Replaces the contents on all replicas, also where the store waits for consent.
+   *
+   * @param contents as they were saved; this method lets the revision jump
+   * @return the revision after the jump, once the store serves; or a {@link ConsentException}
+   */
+  public CompletableFuture<Long> restore(Store contents) {
+    return accept();
   }
 
   public ReplicaState state() {

@@ -1,0 +1,72 @@
+package io.systole.coordination;
+
+import com.google.common.collect.ImmutableList;
+import io.systole.kernel.NodeName;
+import java.util.Optional;
+
+/**
+ * The condition of the store, as one replica sees it.
+ *
+ * @param waiting why this replica answers no requests; empty while it serves
+ * @param leader the node that numbers the entries; empty while this replica waits
+ * @param replicas this one and those of the other nodes that are up, by name
+ * @param warnings sentences about faults that do not stop the store, each with its remedy
+ */
+public record StoreCondition(
+    Optional<Waiting> waiting,
+    Optional<NodeName> leader,
+    ImmutableList<Replica> replicas,
+    ImmutableList<String> warnings) {
+  /** Why a replica does not serve. */
+  public enum Reason {
+    /** The replicas are forming a term. That takes a moment. */
+    STARTING,
+    /** The replica fetches the changes that it has missed. */
+    CATCHING_UP,
+    /** The node has no quorum. */
+    NO_QUORUM,
+    /** The newest copy in reach may be old. The store waits for more replicas, or for consent. */
+    NEEDS_CONSENT,
+    /** The replica has left the group, usually because of its disk. */
+    OUT
+  }
+
+  /**
+   * The reason for a wait.
+   *
+   * @param text sentences for the administrator, with the remedy
+   */
+  public record Waiting(Reason reason, String text) {}
+
+  /** The part that a replica has in the store. */
+  public enum Standing {
+    /** It is a member of the present term. */
+    IN,
+    /** It answers, but is in no term: it waits or catches up. */
+    OUT,
+    /** Its process is in the group and does not answer. */
+    SILENT,
+    /** Its node is up, and its process is not in the group. */
+    ABSENT
+  }
+
+  /**
+   * One replica. The numbers are the last that it has reported, or 0.
+   *
+   * @param index of its last entry
+   * @param lag how many entries it is behind the newest copy
+   * @param bytes the size of its keys and leases
+   */
+  public record Replica(
+      NodeName node,
+      Standing standing,
+      long term,
+      long index,
+      long revision,
+      long lag,
+      long bytes) {}
+
+  public boolean serving() {
+    return waiting.isEmpty();
+  }
+}
