@@ -1,32 +1,28 @@
 package io.systole.coordination.etcd;
 
-import com.google.common.base.Suppliers;
+import static io.systole.coordination.etcd.EtcdMethod.plain;
+
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Iterables;
 import com.google.protobuf.ByteString;
-import com.google.protobuf.Message;
 import io.systole.coordination.StoreCalls;
-import io.systole.coordination.replica.ReplicaState;
-import io.systole.coordination.store.Store;
+import io.systole.coordination.etcd.EtcdMethod.Shape;
 import io.systole.coordination.store.StoreError;
 import io.systole.coordination.store.StoreException;
+import io.systole.coordination.wire.EtcdWire.AuthStatusResponse;
 import io.systole.coordination.wire.EtcdWire.CompactRequest;
 import io.systole.coordination.wire.EtcdWire.DeleteRequest;
-import io.systole.coordination.wire.EtcdWire.EtcdMember;
 import io.systole.coordination.wire.EtcdWire.GrantRequest;
 import io.systole.coordination.wire.EtcdWire.LeaseRequest;
 import io.systole.coordination.wire.EtcdWire.LoginRequest;
 import io.systole.coordination.wire.EtcdWire.LoginResponse;
-import io.systole.coordination.wire.EtcdWire.MembersResponse;
 import io.systole.coordination.wire.EtcdWire.NoFields;
 import io.systole.coordination.wire.EtcdWire.PutRequest;
 import io.systole.coordination.wire.EtcdWire.RangeRequest;
 import io.systole.coordination.wire.EtcdWire.ResponseHeader;
-import io.systole.coordination.wire.EtcdWire.StatusResponse;
 import io.systole.coordination.wire.EtcdWire.TxnRequest;
 import io.systole.coordination.wire.EtcdWire.WatchRequest;
-import java.net.InetSocketAddress;
-import java.net.SocketAddress;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -34,34 +30,52 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 
-/** The methods, and the way from a connection's thread to that of the server. */
+/** The table of methods, and the admission of calls. */
 public final class EtcdApi {
-  /** The version of etcd whose interface this is. Clients choose their paths by it. */
-  static final String VERSION = "3.4.0";
+  /**
+   * The version of etcd whose behaviour clients may expect. From 3.5.13 on Kubernetes relies on the
+   * answers to progress requests, and kubeadm demands 3.5.24.
+   */
+  static final String VERSION = "3.5.24";
+
+  private static final String ETCD = "etcdserverpb.";
 
   private final StoreCalls unrestricted;
   private final Executor loop;
-  private final ImmutableMap<String, String> urls;
   private final Optional<Logins> logins;
+  private final WatchHub hub;
+  private final LeaderGuard guard;
+  private final Probes probes;
   private final Map<String, EtcdMethod> byPath = new HashMap<>();
+
+  /**
+   * Facts of the configuration that clients can ask for.
+   *
+   * @param urls at which clients reach the nodes, by name
+   * @param maxBytes the limit of the store
+   */
+  public record Site(ImmutableMap<String, String> urls, long maxBytes) {}
 
   /**
    * Serves a store.
    *
    * @param loop the thread of the server
-   * @param urls at which clients reach the nodes, by name
    */
-  public EtcdApi(
-      StoreCalls unrestricted,
-      Executor loop,
-      ImmutableMap<String, String> urls,
-      Optional<Logins> logins) {
+  public EtcdApi(StoreCalls unrestricted, Executor loop, Site site, Optional<Logins> logins) {
     this.unrestricted = unrestricted;
     this.loop = loop;
-    this.urls = urls;
     this.logins = logins;
-    for (EtcdMethod method : methods()) {
-      byPath.put("/etcdserverpb." + method.grpc(), method);
+    this.hub = new WatchHub(unrestricted.server(), loop);
+    this.guard = new LeaderGuard(unrestricted.server());
+    this.probes = new Probes(unrestricted.server(), loop, site, hub);
+    for (EtcdMethod method :
+        Iterables.concat(
+            keyMethods(),
+            leaseMethods(),
+            loginMethods(),
+            new Maintenance(site).methods(),
+            new Elections(hub).methods())) {
+      byPath.put("/" + method.grpc(), method);
       for (String path : method.json()) {
         byPath.put("/v3/" + path, method);
         byPath.put("/v3beta/" + path, method);
@@ -69,111 +83,115 @@ public final class EtcdApi {
     }
   }
 
-  static String text(StoreError error) {
-    return "etcdserver: " + error.text();
-  }
-
   Optional<EtcdMethod> method(String path) {
     return Optional.ofNullable(byPath.get(path));
   }
 
-  /** Whether the store can be read now. */
-  CompletableFuture<Boolean> health() {
-    return CompletableFuture.completedFuture(false)
-        .thenComposeAsync(unrestricted.server()::read, loop)
-        .handle((_, failure) -> failure == null);
+  Probes probes() {
+    return probes;
   }
 
-  /** Begins a call. The conversation is for the thread of the connection. */
-  Conversation open(EtcdMethod method, String token, SocketAddress client, Responses out)
+  /** Admits a client that needs no token. For the thread of the port. */
+  void greet(Connection connection) {
+    logins
+        .map(users -> users.byCertificate(connection.caller("", false)))
+        .orElse(Optional.of(""))
+        .ifPresent(connection::admit);
+  }
+
+  /** Begins a call, before its request is read. For the thread of the port. */
+  OpenCall open(EtcdMethod method, Caller caller, Connection connection, Outbox out)
       throws StoreException {
-    boolean local =
-        client instanceof InetSocketAddress address && address.getAddress().isLoopbackAddress();
     StoreCalls all =
-        new StoreCalls(unrestricted.server(), unrestricted.cluster(), "", ByteString.EMPTY, local);
-    StoreCalls calls =
-        logins.isEmpty() || method.isPublic() ? all : logins.get().restrict(all, token);
-    return new OnLoop(loop, Suppliers.memoize(() -> method.open().apply(calls, out)), out);
+        new StoreCalls(
+            unrestricted.server(), unrestricted.cluster(), "", ByteString.EMPTY, caller.local());
+    StoreCalls calls = method.isPublic() ? all : restrict(all, caller, connection);
+    Supplier<Conversation> start = () -> method.open().apply(calls, out);
+    return new OpenCall(
+        method, loop, out, caller.needsLeader() ? () -> guard.guarded(method, out, start) : start);
   }
 
-  private ImmutableList<EtcdMethod> methods() {
-    LeaseRequest lease = LeaseRequest.getDefaultInstance();
-    NoFields none = NoFields.getDefaultInstance();
+  private StoreCalls restrict(StoreCalls all, Caller caller, Connection connection)
+      throws StoreException {
+    if (logins.isEmpty()) {
+      return all;
+    }
+    String user = logins.get().user(caller);
+    connection.admit(user);
+    return logins.get().restrict(all, user);
+  }
+
+  private ImmutableList<EtcdMethod> keyMethods() {
     return ImmutableList.of(
-        EtcdMethod.of("KV/Range", RangeRequest.getDefaultInstance(), StoreCalls::range, "kv/range"),
-        EtcdMethod.of("KV/Put", PutRequest.getDefaultInstance(), StoreCalls::put, "kv/put"),
-        EtcdMethod.of(
-            "KV/DeleteRange",
+        plain(ETCD + "KV/Range", RangeRequest.getDefaultInstance(), StoreCalls::range, "kv/range"),
+        plain(ETCD + "KV/Put", PutRequest.getDefaultInstance(), StoreCalls::put, "kv/put"),
+        plain(
+            ETCD + "KV/DeleteRange",
             DeleteRequest.getDefaultInstance(),
             StoreCalls::delete,
             "kv/deleterange"),
-        EtcdMethod.of("KV/Txn", TxnRequest.getDefaultInstance(), StoreCalls::txn, "kv/txn"),
-        EtcdMethod.of(
-            "KV/Compact",
+        plain(ETCD + "KV/Txn", TxnRequest.getDefaultInstance(), StoreCalls::txn, "kv/txn"),
+        plain(
+            ETCD + "KV/Compact",
             CompactRequest.getDefaultInstance(),
             StoreCalls::compact,
             "kv/compaction"),
-        new EtcdMethod(
-            "Watch/Watch",
-            ImmutableList.of("watch"),
-            WatchRequest.getDefaultInstance(),
-            WatchStream::new),
-        EtcdMethod.of(
-            "Lease/LeaseGrant",
+        EtcdMethod.streaming(
+                Shape.DIALOGUE,
+                ETCD + "Watch/Watch",
+                WatchRequest.getDefaultInstance(),
+                (calls, out) -> new WatchStream(calls, hub, out))
+            .at("watch"));
+  }
+
+  private static ImmutableList<EtcdMethod> leaseMethods() {
+    LeaseRequest lease = LeaseRequest.getDefaultInstance();
+    return ImmutableList.of(
+        plain(
+            ETCD + "Lease/LeaseGrant",
             GrantRequest.getDefaultInstance(),
             StoreCalls::grant,
             "lease/grant"),
-        EtcdMethod.of("Lease/LeaseKeepAlive", lease, StoreCalls::renew, "lease/keepalive"),
-        EtcdMethod.of(
-            "Lease/LeaseRevoke", lease, StoreCalls::revoke, "lease/revoke", "kv/lease/revoke"),
-        EtcdMethod.of(
-            "Lease/LeaseTimeToLive",
+        EtcdMethod.answering(
+                Shape.DIALOGUE, ETCD + "Lease/LeaseKeepAlive", lease, StoreCalls::renew)
+            .at("lease/keepalive"),
+        plain(
+            ETCD + "Lease/LeaseRevoke",
+            lease,
+            StoreCalls::revoke,
+            "lease/revoke",
+            "kv/lease/revoke"),
+        plain(
+            ETCD + "Lease/LeaseTimeToLive",
             lease,
             StoreCalls::timeLeft,
             "lease/timetolive",
             "kv/lease/timetolive"),
-        EtcdMethod.of(
-            "Lease/LeaseLeases",
-            none,
+        plain(
+            ETCD + "Lease/LeaseLeases",
+            NoFields.getDefaultInstance(),
             (calls, _) -> calls.leases(),
             "lease/leases",
-            "kv/lease/leases"),
-        EtcdMethod.of(
-            "Cluster/MemberList", none, (calls, _) -> members(calls), "cluster/member/list"),
-        EtcdMethod.of(
-            "Maintenance/Status", none, (calls, _) -> status(calls), "maintenance/status"),
-        EtcdMethod.of(
-            "Auth/Authenticate",
+            "kv/lease/leases"));
+  }
+
+  private ImmutableList<EtcdMethod> loginMethods() {
+    return ImmutableList.of(
+        plain(
+            ETCD + "Auth/Authenticate",
             LoginRequest.getDefaultInstance(),
             this::logIn,
-            "auth/authenticate"));
-  }
-
-  private CompletableFuture<MembersResponse> members(StoreCalls calls) {
-    MembersResponse.Builder answer =
-        MembersResponse.newBuilder()
-            .setHeader(calls.header(Store.EMPTY).toBuilder().clearRevision());
-    urls.forEach((name, url) ->
-        answer.addMembers(
-            EtcdMember.newBuilder().setID(StoreCalls.id(name)).setName(name).addClientURLs(url)));
-    return CompletableFuture.completedFuture(answer.build());
-  }
-
-  private static CompletableFuture<StatusResponse> status(StoreCalls calls) {
-    return calls
-        .server()
-        .read(true)
-        .thenApply(read -> {
-          ReplicaState state = calls.server().state();
-          return StatusResponse.newBuilder()
-              .setHeader(calls.header(read.store()))
-              .setVersion(VERSION)
-              .setDbSize(read.store().bytes())
-              .setLeader(StoreCalls.id(state.round().orElseThrow().leader().value()))
-              .setRaftIndex(state.copy().position().getIndex())
-              .setRaftTerm(state.copy().position().getTerm())
-              .build();
-        });
+            "auth/authenticate"),
+        plain(
+            ETCD + "Auth/AuthStatus",
+            NoFields.getDefaultInstance(),
+            (calls, _) ->
+                CompletableFuture.completedFuture(
+                    AuthStatusResponse.newBuilder()
+                        .setHeader(calls.header(calls.server().committed()))
+                        .setEnabled(logins.isPresent())
+                        .build()),
+            "auth/status"));
   }
 
   private CompletableFuture<LoginResponse> logIn(StoreCalls calls, LoginRequest request)
@@ -183,29 +201,5 @@ public final class EtcdApi {
         .orElseThrow(() -> new StoreException(StoreError.NO_LOGIN))
         .token(request)
         .thenApply(token -> LoginResponse.newBuilder().setHeader(header).setToken(token).build());
-  }
-
-  private record OnLoop(Executor loop, Supplier<Conversation> inner, Responses out)
-      implements Conversation {
-    @Override
-    public void request(Message request) {
-      loop.execute(() -> {
-        try {
-          inner.get().request(request);
-        } catch (StoreException e) {
-          out.end(Optional.of(e.error()));
-        }
-      });
-    }
-
-    @Override
-    public void lastRequest() {
-      loop.execute(() -> inner.get().lastRequest());
-    }
-
-    @Override
-    public void cancel() {
-      loop.execute(() -> inner.get().cancel());
-    }
   }
 }

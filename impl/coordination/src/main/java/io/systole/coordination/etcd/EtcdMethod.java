@@ -5,55 +5,102 @@ import com.google.protobuf.Message;
 import io.systole.coordination.StoreCalls;
 import io.systole.coordination.store.StoreError;
 import io.systole.coordination.store.StoreException;
-import java.util.Optional;
+import io.systole.coordination.store.TransactionCheck;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 
 /**
  * A method of the interface.
  *
- * @param grpc its path for gRPC, after {@code /etcdserverpb.}
+ * @param grpc its path for gRPC, after the slash
  * @param json its paths in the gateway, after {@code /v3/}
  * @param request an empty request
  */
 record EtcdMethod(
     String grpc,
     ImmutableList<String> json,
+    Shape shape,
     Message request,
     BiFunction<StoreCalls, Responses, Conversation> open) {
+  /** The numbers of requests and answers in a call. */
+  enum Shape {
+    /** One request and one answer. */
+    PLAIN,
+    /** One request and one answer, for which the client may stop waiting. */
+    WAITING,
+    /** One request and many answers. */
+    ANSWERS,
+    /** Many requests and many answers. */
+    DIALOGUE
+  }
+
   /** Answers one request. */
   @FunctionalInterface
   interface Handler<Q> {
     CompletableFuture<? extends Message> answer(StoreCalls calls, Q request) throws StoreException;
   }
 
-  /** A method that has one answer per request. */
-  @SuppressWarnings("unchecked") // requests are parsed by the empty one
-  static <Q extends Message> EtcdMethod of(
+  static <Q extends Message> EtcdMethod plain(
       String grpc, Q request, Handler<Q> handler, String... json) {
-    return new EtcdMethod(
-        grpc,
-        ImmutableList.copyOf(json),
-        request,
-        (calls, out) -> new Answering(calls, (_, given) -> handler.answer(calls, (Q) given), out));
+    return answering(Shape.PLAIN, grpc, request, handler).at(json);
   }
 
-  boolean isStream() {
-    return grpc.equals("Watch/Watch") || grpc.equals("Lease/LeaseKeepAlive");
+  /**
+   * A method that has one answer per request. If the client leaves a call of the shape {@code
+   * WAITING}, the handler's future is cancelled.
+   */
+  @SuppressWarnings("unchecked") // requests are parsed by the empty one
+  static <Q extends Message> EtcdMethod answering(
+      Shape shape, String grpc, Q request, Handler<Q> handler) {
+    return streaming(
+        shape,
+        grpc,
+        request,
+        (calls, out) ->
+            new Answering(shape, calls, (_, given) -> handler.answer(calls, (Q) given), out));
+  }
+
+  static EtcdMethod streaming(
+      Shape shape,
+      String grpc,
+      Message request,
+      BiFunction<StoreCalls, Responses, Conversation> open) {
+    return new EtcdMethod(grpc, ImmutableList.of(), shape, request, open);
+  }
+
+  /** The same method with these paths in the gateway. */
+  EtcdMethod at(String... paths) {
+    return new EtcdMethod(grpc, ImmutableList.copyOf(paths), shape, request, open);
+  }
+
+  boolean takesManyRequests() {
+    return shape == Shape.DIALOGUE;
+  }
+
+  boolean hasManyAnswers() {
+    return shape == Shape.ANSWERS || shape == Shape.DIALOGUE;
   }
 
   /** Clients ask these before they log in. */
   boolean isPublic() {
-    return grpc.equals("Auth/Authenticate") || grpc.equals("Cluster/MemberList");
+    return grpc.endsWith("Auth/Authenticate") || grpc.endsWith("Cluster/MemberList");
+  }
+
+  /** The limit of one request, as protobuf. */
+  int maxBytes() {
+    return isPublic() ? PortLimits.PUBLIC_REQUEST_BYTES : TransactionCheck.MAX_BYTES;
   }
 
   private static final class Answering implements Conversation {
+    private final Shape shape;
     private final StoreCalls calls;
     private final Handler<Message> handler;
     private final Responses out;
     private CompletableFuture<?> answered = CompletableFuture.completedFuture(true);
+    private CompletableFuture<?> latest = answered;
 
-    Answering(StoreCalls calls, Handler<Message> handler, Responses out) {
+    Answering(Shape shape, StoreCalls calls, Handler<Message> handler, Responses out) {
+      this.shape = shape;
       this.calls = calls;
       this.handler = handler;
       this.out = out;
@@ -62,20 +109,31 @@ record EtcdMethod(
     @Override
     public void request(Message request) throws StoreException {
       StoreError.BUSY.when(!out.hasRoom());
+      CompletableFuture<? extends Message> answer = handler.answer(calls, request);
+      latest = answer;
       answered =
-          handler
-              .answer(calls, request)
-              .thenAcceptBoth(answered, (answer, _) -> out.send(answer))
+          answer
+              .thenAcceptBoth(answered, (message, _) -> out.send(message))
               .whenComplete((_, failure) -> {
-                if (failure != null) {
-                  out.end(Optional.of(StoreCalls.error(failure)));
+                if (failure != null && !answer.isCancelled()) {
+                  out.end(CallStatus.of(failure));
                 }
               });
+      if (shape != Shape.DIALOGUE) {
+        lastRequest();
+      }
     }
 
     @Override
     public void lastRequest() {
-      var _ = answered.thenRun(() -> out.end(Optional.empty()));
+      var _ = answered.thenRun(() -> out.end(CallStatus.OK));
+    }
+
+    @Override
+    public void cancel() {
+      if (shape == Shape.WAITING) {
+        latest.cancel(false);
+      }
     }
   }
 }

@@ -4,6 +4,7 @@ import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelInitializer;
@@ -13,7 +14,6 @@ import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.handler.codec.ByteToMessageDecoder;
-import io.netty.handler.codec.http.HttpObjectAggregator;
 import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.handler.codec.http.HttpServerKeepAliveHandler;
 import io.netty.handler.codec.http2.Http2FrameCodecBuilder;
@@ -21,7 +21,6 @@ import io.netty.handler.codec.http2.Http2MultiplexHandler;
 import io.netty.handler.codec.http2.Http2Settings;
 import io.netty.handler.flush.FlushConsolidationHandler;
 import io.netty.handler.ssl.SslHandler;
-import io.systole.coordination.store.TransactionCheck;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
@@ -37,8 +36,12 @@ import javax.net.ssl.SSLEngine;
 
 /** Listens for clients. The first bytes of a connection distinguish gRPC from the JSON gateway. */
 public final class EtcdServer implements AutoCloseable {
-  private static final int MAX_CONNECTIONS = 4096;
   private static final int MAX_STREAMS = 1024;
+  private static final int WINDOW_BYTES = 1 << 20;
+
+  /** Per connection and second. A client resets a stream for each call that it gives up. */
+  private static final int MAX_RESETS = 10_000;
+
   private static final String HTTP_2 = "PRI ";
 
   private final EventLoopGroup thread =
@@ -46,9 +49,10 @@ public final class EtcdServer implements AutoCloseable {
           1, Thread.ofPlatform().daemon().name("etcd").factory(), NioIoHandler.newFactory());
   private final EtcdApi api;
   private final Optional<SSLContext> tls;
-  private int connections;
+  private final Connections connections;
 
-  private EtcdServer(EtcdApi api, Optional<SSLContext> tls) {
+  private EtcdServer(EtcdApi api, Optional<SSLContext> tls, PortLimits limits) {
+    this.connections = new Connections(limits);
     this.api = api;
     this.tls = tls;
   }
@@ -56,7 +60,13 @@ public final class EtcdServer implements AutoCloseable {
   /** Opens the port. With {@code tls} each client needs a certificate. */
   public static EtcdServer listen(InetSocketAddress address, EtcdApi api, Optional<SSLContext> tls)
       throws IOException {
-    EtcdServer server = new EtcdServer(api, tls);
+    return listen(address, api, tls, PortLimits.USUAL);
+  }
+
+  static EtcdServer listen(
+      InetSocketAddress address, EtcdApi api, Optional<SSLContext> tls, PortLimits limits)
+      throws IOException {
+    EtcdServer server = new EtcdServer(api, tls, limits);
     ChannelFuture bound =
         new ServerBootstrap()
             .group(server.thread)
@@ -70,6 +80,10 @@ public final class EtcdServer implements AutoCloseable {
       throw new IOException(
           "can't listen at " + address + ": " + bound.cause().getMessage(), bound.cause());
     }
+    long pause = Connections.SWEEP.toMillis();
+    var _ =
+        server.thread.scheduleWithFixedDelay(
+            server.connections::sweep, pause, pause, TimeUnit.MILLISECONDS);
     return server;
   }
 
@@ -79,14 +93,12 @@ public final class EtcdServer implements AutoCloseable {
   }
 
   private void accept(Channel channel) {
-    var _ = channel.closeFuture().addListener(_ -> connections--);
-    if (++connections > MAX_CONNECTIONS) {
-      var _ = channel.close();
-      return;
-    }
-    channel.pipeline().addLast(new FlushConsolidationHandler(MAX_STREAMS, true));
+    Connection connection = connections.add(channel);
+    channel
+        .pipeline()
+        .addLast(new FlushConsolidationHandler(MAX_STREAMS, true), new Backlog(connection));
     tls.ifPresent(context -> channel.pipeline().addLast(new SslHandler(engine(context))));
-    channel.pipeline().addLast(new Choice(), new Failures());
+    channel.pipeline().addLast(new Choice(connection), new Failures());
   }
 
   private static SSLEngine engine(SSLContext context) {
@@ -109,33 +121,68 @@ public final class EtcdServer implements AutoCloseable {
   }
 
   private final class Choice extends ByteToMessageDecoder {
+    private final Connection connection;
+
+    Choice(Connection connection) {
+      this.connection = connection;
+    }
+
     @Override
     protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
       if (in.readableBytes() < HTTP_2.length()) {
         return;
       }
+      api.greet(connection);
       if (in.toString(in.readerIndex(), HTTP_2.length(), StandardCharsets.US_ASCII)
           .equals(HTTP_2)) {
-        context
-            .pipeline()
-            .addLast(
-                Http2FrameCodecBuilder.forServer()
-                    .initialSettings(
-                        Http2Settings.defaultSettings().maxConcurrentStreams(MAX_STREAMS))
-                    .build(),
-                new Http2MultiplexHandler(
-                    each(stream ->
-                        stream.pipeline().addLast(new GrpcCall(api, stream), new Failures()))));
+        context.pipeline().addLast(http2(), new Http2MultiplexHandler(each(this::call)));
       } else {
+        JsonGateway gateway = new JsonGateway(api, connection);
         context
             .pipeline()
             .addLast(
-                new HttpServerCodec(),
-                new HttpServerKeepAliveHandler(),
-                new HttpObjectAggregator(2 * TransactionCheck.MAX_BYTES),
-                new JsonGateway(api));
+                gateway.clock(), new HttpServerCodec(), new HttpServerKeepAliveHandler(), gateway);
       }
       context.pipeline().addLast(new Failures()).remove(this);
+    }
+
+    private void call(Channel stream) {
+      stream.pipeline().addLast(new GrpcCall(api, connection, stream), new Failures());
+    }
+
+    private static ChannelHandler http2() {
+      return Http2FrameCodecBuilder.forServer()
+          .initialSettings(
+              Http2Settings.defaultSettings()
+                  .maxConcurrentStreams(MAX_STREAMS)
+                  .initialWindowSize(WINDOW_BYTES))
+          .decoderEnforceMaxRstFramesPerWindow(MAX_RESETS, 1)
+          .build();
+    }
+  }
+
+  /** Reads no more from a client that does not read. Even a ping or a refusal has an answer. */
+  private static final class Backlog extends ChannelInboundHandlerAdapter {
+    private final Connection connection;
+    private long charged;
+
+    Backlog(Connection connection) {
+      this.connection = connection;
+    }
+
+    @Override
+    public void channelWritabilityChanged(ChannelHandlerContext context) {
+      Channel channel = context.channel();
+      channel.config().setAutoRead(channel.isWritable());
+      long before = charged;
+      charged = channel.isWritable() ? 0 : channel.config().getWriteBufferHighWaterMark();
+      if (channel.isWritable()) {
+        connection.stopWaiting(this);
+      } else {
+        connection.await(this);
+      }
+      connection.charge(charged - before);
+      context.fireChannelWritabilityChanged();
     }
   }
 

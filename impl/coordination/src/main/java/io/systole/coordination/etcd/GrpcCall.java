@@ -1,139 +1,210 @@
 package io.systole.coordination.etcd;
 
-import com.google.common.primitives.Ints;
+import com.google.common.io.ByteStreams;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.DiscardUnknownFieldsParser;
-import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.handler.codec.http2.DefaultHttp2DataFrame;
 import io.netty.handler.codec.http2.DefaultHttp2Headers;
 import io.netty.handler.codec.http2.DefaultHttp2HeadersFrame;
+import io.netty.handler.codec.http2.DefaultHttp2ResetFrame;
 import io.netty.handler.codec.http2.Http2DataFrame;
+import io.netty.handler.codec.http2.Http2Error;
 import io.netty.handler.codec.http2.Http2Headers;
 import io.netty.handler.codec.http2.Http2HeadersFrame;
 import io.netty.handler.codec.http2.Http2StreamFrame;
 import io.systole.coordination.store.StoreError;
 import io.systole.coordination.store.StoreException;
-import io.systole.coordination.store.TransactionCheck;
-import io.systole.coordination.wire.EtcdWire.NoFields;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
 import java.util.Optional;
+import java.util.zip.GZIPInputStream;
 
 /**
  * One stream of HTTP/2 as a call of gRPC. A message has a flag for compression and its length
  * before it.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // a failed write closes the channel
-final class GrpcCall extends SimpleChannelInboundHandler<Http2StreamFrame> implements Responses {
+final class GrpcCall extends SimpleChannelInboundHandler<Http2StreamFrame>
+    implements Outbox.Encoding {
   private static final int HEAD = 1 + Integer.BYTES;
 
   private final EtcdApi api;
+  private final Connection connection;
   private final Channel stream;
-  private ByteString received = ByteString.EMPTY;
-  private Optional<Conversation> conversation = Optional.empty();
-  private Message empty = NoFields.getDefaultInstance();
+  private final Outbox out;
+  private final RequestBuffer received;
+  private Optional<OpenCall> call = Optional.empty();
+  private String compression = "";
   private boolean begun;
+  private boolean clientEnded;
   private boolean ended;
 
-  GrpcCall(EtcdApi api, Channel stream) {
+  GrpcCall(EtcdApi api, Connection connection, Channel stream) {
     this.api = api;
+    this.connection = connection;
     this.stream = stream;
+    this.out = new Outbox(connection, stream.eventLoop(), this);
+    this.received = new RequestBuffer(connection);
   }
 
   @Override
   protected void channelRead0(ChannelHandlerContext context, Http2StreamFrame frame) {
     try {
-      if (frame instanceof Http2HeadersFrame first && conversation.isEmpty()) {
-        open(first.headers());
-      } else if (frame instanceof Http2DataFrame data && conversation.isPresent() && !ended) {
-        read(conversation.get(), data);
+      if (frame instanceof Http2HeadersFrame headers) {
+        clientEnded = headers.isEndStream();
+        if (call.isEmpty() && !ended) {
+          open(headers.headers());
+        }
+      } else if (frame instanceof Http2DataFrame data) {
+        clientEnded = data.isEndStream();
+        if (!ended) {
+          received.add(data.content());
+        }
+      } else {
+        return;
+      }
+      if (!ended) {
+        read(call.orElseThrow());
       }
     } catch (StoreException e) {
-      finish(Optional.of(e.error()));
-    } catch (InvalidProtocolBufferException e) {
-      finish(Optional.of(StoreError.MALFORMED));
+      refuse(CallStatus.of(e.error()));
+    } catch (IOException e) {
+      refuse(CallStatus.of(StoreError.MALFORMED));
     }
   }
 
   @Override
   public void channelInactive(ChannelHandlerContext context) {
-    ended = true;
-    conversation.ifPresent(Conversation::cancel);
+    stopReading();
+    out.close();
+    connection.stopWaiting(this);
   }
 
   @Override
-  public void send(Message response) {
+  public byte[] encode(MessagePart part) {
+    byte[] bytes = part.content().toByteArray();
+    return part.index() > 0
+        ? bytes
+        : ByteBuffer.allocate(HEAD + bytes.length)
+            .put((byte) 0)
+            .putInt(part.whole().getSerializedSize())
+            .put(bytes)
+            .array();
+  }
+
+  @Override
+  public ChannelFuture write(byte[] bytes, MessagePart part) {
+    if (!begun) {
+      begun = true;
+      stream.write(new DefaultHttp2HeadersFrame(headers()));
+    }
+    return stream.writeAndFlush(new DefaultHttp2DataFrame(Unpooled.wrappedBuffer(bytes)));
+  }
+
+  @Override
+  public void end(CallStatus status) {
+    stopReading();
+    Http2Headers trailers = begun ? new DefaultHttp2Headers() : headers();
+    trailers.setInt("grpc-status", status.code());
+    if (!status.text().isEmpty()) {
+      trailers.set("grpc-message", status.text());
+    }
+    // The stream takes memory until the client has read its end.
+    connection.await(this);
+    connection.charge(PortLimits.CALL_BYTES);
     stream
-        .eventLoop()
-        .execute(() -> {
-          if (!ended) {
-            if (!begun) {
-              stream.write(new DefaultHttp2HeadersFrame(headers()));
-            }
-            begun = true;
-            byte[] bytes = response.toByteArray();
-            stream.writeAndFlush(
-                new DefaultHttp2DataFrame(
-                    Unpooled.wrappedBuffer(new byte[1], Ints.toByteArray(bytes.length), bytes)));
+        .writeAndFlush(new DefaultHttp2HeadersFrame(trailers, true))
+        .addListener(_ -> {
+          connection.charge(-PortLimits.CALL_BYTES);
+          connection.stopWaiting(this);
+          if (!clientEnded) {
+            stream.writeAndFlush(new DefaultHttp2ResetFrame(Http2Error.NO_ERROR));
           }
         });
-  }
-
-  @Override
-  public void end(Optional<StoreError> error) {
-    stream.eventLoop().execute(() -> finish(error));
-  }
-
-  @Override
-  public boolean hasRoom() {
-    return stream.isWritable();
   }
 
   private void open(Http2Headers headers) throws StoreException {
     EtcdMethod method =
         api.method(String.valueOf(headers.path()))
             .orElseThrow(() -> new StoreException(StoreError.UNKNOWN_METHOD));
-    empty = method.request();
-    String token = headers.get("token", headers.get("authorization", "")).toString();
-    conversation = Optional.of(api.open(method, token, stream.remoteAddress(), this));
+    compression = headers.get("grpc-encoding", "identity").toString();
+    if (!compression.equals("identity") && !compression.equals("gzip")) {
+      refuse(CallStatus.UNKNOWN_COMPRESSION);
+      return;
+    }
+    Caller caller =
+        connection.caller(
+            headers.get("token", headers.get("authorization", "")).toString(),
+            headers.contains("hasleader", "true"));
+    call = Optional.of(api.open(method, caller, connection, out));
+    if (!method.takesManyRequests()) {
+      received.expect();
+    }
   }
 
-  private void read(Conversation call, Http2DataFrame data)
-      throws StoreException, InvalidProtocolBufferException {
-    received = received.concat(ByteString.copyFrom(data.content().nioBuffer()));
+  /** The only request of a call counts when the client has ended its side. */
+  private void read(OpenCall open) throws StoreException, IOException {
+    boolean many = open.method().takesManyRequests();
     while (received.size() >= HEAD) {
-      int length = Ints.fromByteArray(received.substring(1, HEAD).toByteArray());
-      StoreError.MALFORMED.when(received.byteAt(0) != 0);
-      StoreError.TOO_LARGE.when(length < 0 || length > TransactionCheck.MAX_BYTES);
-      if (received.size() < HEAD + length) {
+      ByteString head = received.peek(HEAD);
+      int length = head.asReadOnlyByteBuffer().getInt(1);
+      boolean compressed = head.byteAt(0) == 1 && compression.equals("gzip");
+      StoreError.MALFORMED.when(head.byteAt(0) != 0 && !compressed);
+      StoreError.TOO_LARGE.when(length < 0 || length > open.method().maxBytes());
+      StoreError.MALFORMED.when(!many && received.size() > HEAD + length);
+      if (received.size() < HEAD + length || (!many && !clientEnded)) {
         break;
       }
-      // Unknown fields would travel to replicas that may know them.
-      call.request(
-          DiscardUnknownFieldsParser.wrap(empty.getParserForType())
-              .parseFrom(received.substring(HEAD, HEAD + length)));
-      received = received.substring(HEAD + length);
+      ByteString bytes = received.take(HEAD + length).substring(HEAD);
+      open.request(parse(open.method(), compressed ? inflate(bytes, open.method()) : bytes));
+      if (!many) {
+        return;
+      }
     }
-    if (data.isEndStream()) {
-      StoreError.MALFORMED.when(!received.isEmpty());
-      call.lastRequest();
+    if (clientEnded) {
+      StoreError.MALFORMED.when(!many || received.size() > 0);
+      open.lastRequest();
     }
   }
 
-  private void finish(Optional<StoreError> error) {
+  private static ByteString inflate(ByteString bytes, EtcdMethod method)
+      throws StoreException, IOException {
+    try (InputStream in = new GZIPInputStream(bytes.newInput())) {
+      ByteString plain = ByteString.readFrom(ByteStreams.limit(in, method.maxBytes() + 1L));
+      StoreError.TOO_LARGE.when(plain.size() > method.maxBytes());
+      return plain;
+    }
+  }
+
+  /** Unknown fields would travel to replicas that may know them. */
+  private static Message parse(EtcdMethod method, ByteString bytes) throws IOException {
+    return DiscardUnknownFieldsParser.wrap(method.request().getParserForType()).parseFrom(bytes);
+  }
+
+  private void refuse(CallStatus status) {
+    stopReading();
+    out.end(status);
+  }
+
+  private void stopReading() {
     if (!ended) {
       ended = true;
-      Http2Headers trailers = begun ? new DefaultHttp2Headers() : headers();
-      trailers.setInt("grpc-status", error.map(StoreError::code).orElse(0));
-      error.ifPresent(why -> trailers.set("grpc-message", EtcdApi.text(why)));
-      stream.writeAndFlush(new DefaultHttp2HeadersFrame(trailers, true));
+      received.clear();
+      call.ifPresent(OpenCall::cancel);
     }
   }
 
   private static Http2Headers headers() {
-    return new DefaultHttp2Headers().status("200").set("content-type", "application/grpc");
+    return new DefaultHttp2Headers()
+        .status("200")
+        .set("content-type", "application/grpc")
+        .set("grpc-accept-encoding", "gzip");
   }
 }

@@ -4,91 +4,158 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.util.JsonFormat;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.SimpleChannelInboundHandler;
-import io.netty.handler.codec.http.FullHttpRequest;
+import io.netty.handler.codec.http.DefaultFullHttpResponse;
+import io.netty.handler.codec.http.HttpContent;
 import io.netty.handler.codec.http.HttpMethod;
+import io.netty.handler.codec.http.HttpObject;
+import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.handler.codec.http.HttpUtil;
+import io.netty.handler.codec.http.HttpVersion;
+import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.handler.codec.http.QueryStringDecoder;
 import io.systole.coordination.store.StoreError;
 import io.systole.coordination.store.StoreException;
-import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
-/** One connection of HTTP/1.1. Its requests come one after the other's answer. */
-final class JsonGateway extends SimpleChannelInboundHandler<FullHttpRequest> {
+/**
+ * One connection of HTTP/1.1. Its requests come one after the other's answer. The head of a request
+ * decides whether its body is kept.
+ */
+final class JsonGateway extends SimpleChannelInboundHandler<HttpObject> {
   private static final JsonFormat.Parser PARSER = JsonFormat.parser().ignoringUnknownFields();
 
   private final EtcdApi api;
-  private Optional<Conversation> conversation = Optional.empty();
-  private Optional<JsonResponses> last = Optional.empty();
+  private final Connection connection;
+  private final RequestBuffer body;
+  private Optional<Exchange> exchange = Optional.empty();
 
-  JsonGateway(EtcdApi api) {
+  /** The call whose body is being read. */
+  private Optional<OpenCall> reading = Optional.empty();
+
+  private record Exchange(JsonResponses answer, Outbox out) {
+    void close() {
+      answer.close();
+      out.close();
+    }
+  }
+
+  JsonGateway(EtcdApi api, Connection connection) {
     this.api = api;
+    this.connection = connection;
+    this.body = new RequestBuffer(connection);
+  }
+
+  /** The handler before the decoder. The time of a request begins with its first byte. */
+  ChannelHandler clock() {
+    return new ChannelInboundHandlerAdapter() {
+      @Override
+      public void channelRead(ChannelHandlerContext context, Object bytes) {
+        connection.await(JsonGateway.this);
+        context.fireChannelRead(bytes);
+      }
+    };
   }
 
   @Override
-  protected void channelRead0(ChannelHandlerContext context, FullHttpRequest request) {
-    if (request.decoderResult().isFailure() || last.filter(JsonResponses::isOpen).isPresent()) {
-      var _ = context.close();
+  protected void channelRead0(ChannelHandlerContext context, HttpObject part) {
+    boolean early =
+        part instanceof HttpRequest && exchange.filter(last -> last.answer().isOpen()).isPresent();
+    if (part.decoderResult().isFailure() || early || !context.channel().isActive()) {
+      connection.close();
       return;
     }
-    conversation.ifPresent(Conversation::cancel);
-    conversation = Optional.empty();
-    String path = new QueryStringDecoder(request.uri()).rawPath();
-    Optional<EtcdMethod> method =
-        api.method(path).filter(_ -> request.method().equals(HttpMethod.POST));
-    JsonResponses out =
-        new JsonResponses(context.channel(), method.filter(EtcdMethod::isStream).isPresent());
-    last = Optional.of(out);
-    switch (path) {
-      case "/version" ->
-          out.whole(
-              HttpResponseStatus.OK,
-              "{\"etcdserver\":\""
-                  + EtcdApi.VERSION
-                  + "\",\"etcdcluster\":\""
-                  + EtcdApi.VERSION
-                  + "\"}");
-      case "/health" -> {
-        var _ =
-            api.health()
-                .thenAcceptAsync(
-                    good ->
-                        out.whole(
-                            good ? HttpResponseStatus.OK : HttpResponseStatus.SERVICE_UNAVAILABLE,
-                            "{\"health\":\"" + good + "\"}"),
-                    context.executor());
+    try {
+      if (part instanceof HttpRequest head) {
+        begin(head, context.channel());
       }
-      default ->
-          method.ifPresentOrElse(
-              known -> call(known, request, context.channel(), out),
-              () -> out.end(Optional.of(StoreError.UNKNOWN_METHOD)));
+      if (part instanceof HttpContent content && reading.isPresent()) {
+        read(reading.get(), content);
+      }
+    } catch (StoreException e) {
+      refuse(e.error());
+    } catch (InvalidProtocolBufferException e) {
+      refuse(StoreError.MALFORMED);
+    }
+    if (part instanceof LastHttpContent) {
+      connection.stopWaiting(this);
     }
   }
 
   @Override
   public void channelInactive(ChannelHandlerContext context) {
-    conversation.ifPresent(Conversation::cancel);
+    body.clear();
+    exchange.ifPresent(Exchange::close);
   }
 
-  private void call(EtcdMethod method, FullHttpRequest request, Channel channel, Responses out) {
-    try {
-      // A web page must not reach the store through a browser on the node.
-      StoreError.DENIED.when(request.headers().contains("origin"));
-      Conversation call =
-          api.open(
-              method, request.headers().get("authorization", ""), channel.remoteAddress(), out);
-      conversation = Optional.of(call);
-      Message.Builder parsed = method.request().newBuilderForType();
-      String body = request.content().toString(StandardCharsets.UTF_8);
-      PARSER.merge(body.isBlank() ? "{}" : body, parsed);
-      call.request(parsed.build());
-      call.lastRequest();
-    } catch (StoreException e) {
-      out.end(Optional.of(e.error()));
-    } catch (InvalidProtocolBufferException e) {
-      out.end(Optional.of(StoreError.MALFORMED));
+  private void begin(HttpRequest head, Channel channel) throws StoreException {
+    exchange.ifPresent(Exchange::close);
+    QueryStringDecoder uri = new QueryStringDecoder(head.uri());
+    Optional<EtcdMethod> method =
+        api.method(uri.rawPath()).filter(_ -> head.method().equals(HttpMethod.POST));
+    JsonResponses answer =
+        new JsonResponses(channel, method.filter(EtcdMethod::hasManyAnswers).isPresent());
+    Outbox out = new Outbox(connection, channel.eventLoop(), answer);
+    exchange = Optional.of(new Exchange(answer, out));
+    if (method.isEmpty()) {
+      var _ =
+          api.probes()
+              .page(uri, connection.all().usage())
+              .orElseThrow(() -> new StoreException(StoreError.UNKNOWN_METHOD))
+              .thenAcceptAsync(
+                  page -> {
+                    answer.page(page);
+                    out.close();
+                  },
+                  channel.eventLoop());
+      return;
     }
+    // A web page must not reach the store through a browser on the node.
+    StoreError.DENIED.when(head.headers().contains("origin"));
+    Caller caller =
+        connection.caller(
+            head.headers().get("authorization", ""),
+            head.headers().contains("grpc-metadata-hasleader", "true", false));
+    OpenCall call = api.open(method.get(), caller, connection, out);
+    answer.atEnd(call::cancel);
+    StoreError.TOO_LARGE.when(HttpUtil.getContentLength(head, 0L) > limit(call));
+    reading = Optional.of(call);
+    if (HttpUtil.is100ContinueExpected(head)) {
+      var _ =
+          channel.writeAndFlush(
+              new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.CONTINUE));
+    }
+  }
+
+  private void read(OpenCall call, HttpContent content)
+      throws StoreException, InvalidProtocolBufferException {
+    StoreError.TOO_LARGE.when(body.size() + content.content().readableBytes() > limit(call));
+    body.add(content.content());
+    if (content instanceof LastHttpContent) {
+      reading = Optional.empty();
+      String text = body.take(body.size()).toStringUtf8();
+      Message.Builder parsed = call.method().request().newBuilderForType();
+      PARSER.merge(text.isBlank() ? "{}" : text, parsed);
+      call.request(parsed.build());
+      if (call.method().takesManyRequests()) {
+        call.lastRequest();
+      }
+    }
+  }
+
+  /** Base64 and the names of the fields make JSON longer. */
+  private static int limit(OpenCall call) {
+    return 2 * call.method().maxBytes();
+  }
+
+  /** The rest of the body is read and dropped, so that the client receives the answer. */
+  private void refuse(StoreError error) {
+    reading = Optional.empty();
+    body.clear();
+    exchange.orElseThrow().out().end(CallStatus.of(error));
   }
 }

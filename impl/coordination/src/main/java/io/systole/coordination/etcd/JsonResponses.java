@@ -6,9 +6,9 @@ import com.google.common.collect.ImmutableMap;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.util.JsonFormat;
-import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;
 import io.netty.handler.codec.http.DefaultHttpContent;
 import io.netty.handler.codec.http.DefaultHttpResponse;
@@ -17,22 +17,26 @@ import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.LastHttpContent;
-import io.systole.coordination.store.StoreError;
 import java.nio.charset.StandardCharsets;
-import java.util.Optional;
 
-/** The answer of the gateway: one object, or for a stream one chunk per object. */
+/**
+ * The answer of the gateway: one object, or for a stream one line per object. For the thread of the
+ * port.
+ */
 @SuppressWarnings("FutureReturnValueIgnored") // a failed write closes the channel
-final class JsonResponses implements Responses {
+final class JsonResponses implements Outbox.Encoding {
+  static final String TYPE = "application/json";
+
   private static final JsonFormat.Printer PRINTER =
       JsonFormat.printer().preservingProtoFieldNames().omittingInsignificantWhitespace();
 
   /** By the code of gRPC. All others are 400. */
   private static final ImmutableMap<Integer, Integer> STATUS =
-      ImmutableMap.of(5, 404, 7, 403, 8, 429, 12, 404, 14, 503, 16, 401);
+      ImmutableMap.of(2, 500, 5, 404, 7, 403, 8, 429, 12, 404, 14, 503, 16, 401);
 
   private final Channel channel;
   private final boolean stream;
+  private Runnable atEnd = () -> {};
   private boolean begun;
   private boolean open = true;
 
@@ -41,86 +45,103 @@ final class JsonResponses implements Responses {
     this.stream = stream;
   }
 
+  /** Each part is an object. The parts of a list lose their braces, and all but one its name. */
   @Override
-  public void send(Message response) {
-    later(() -> {
-      if (stream) {
-        chunk(HttpResponseStatus.OK, "{\"result\":" + json(response) + "}");
-      } else {
-        whole(HttpResponseStatus.OK, json(response));
-      }
-    });
+  public byte[] encode(MessagePart part) {
+    String json = json(part.content());
+    StringBuilder text = new StringBuilder(json.length() + 16);
+    if (part.index() == 0) {
+      text.append(stream ? "{\"result\":" : "").append(json, 0, json.length() - 1);
+    } else {
+      text.append(',')
+          .append(json, part.index() == 1 ? 1 : json.indexOf('[') + 1, json.length() - 2);
+    }
+    if (part.last()) {
+      text.append(part.index() == 0 ? "}" : "]}").append(stream ? "}\n" : "");
+    }
+    return text.toString().getBytes(StandardCharsets.UTF_8);
   }
 
   @Override
-  public void end(Optional<StoreError> error) {
-    later(() -> {
-      error.ifPresent(this::fail);
-      if (open) {
-        open = false;
-        channel.writeAndFlush(LastHttpContent.EMPTY_LAST_CONTENT);
-      }
-    });
+  public ChannelFuture write(byte[] bytes, MessagePart part) {
+    if (!stream && part.last() && part.index() == 0) {
+      return whole(HttpResponseStatus.OK, TYPE, bytes);
+    }
+    ChannelFuture written = chunk(HttpResponseStatus.OK, bytes);
+    if (!stream && part.last()) {
+      end(CallStatus.OK);
+    }
+    return written;
   }
 
   @Override
-  public boolean hasRoom() {
-    return channel.isWritable();
+  public void end(CallStatus status) {
+    if (open && !status.equals(CallStatus.OK)) {
+      fail(status);
+    }
+    if (open) {
+      close();
+      channel.writeAndFlush(LastHttpContent.EMPTY_LAST_CONTENT);
+    }
+  }
+
+  void page(Probes.Page page) {
+    whole(
+        page.good() ? HttpResponseStatus.OK : HttpResponseStatus.SERVICE_UNAVAILABLE,
+        page.type(),
+        page.text().getBytes(StandardCharsets.UTF_8));
   }
 
   boolean isOpen() {
     return open;
   }
 
-  /** For the thread of the connection. */
-  void whole(HttpResponseStatus status, String json) {
-    open = false;
-    ByteBuf body = Unpooled.copiedBuffer(json, StandardCharsets.UTF_8);
-    HttpResponse response = new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, status, body);
-    response
-        .headers()
-        .set("content-type", "application/json")
-        .setInt("content-length", body.readableBytes());
-    channel.writeAndFlush(response);
+  /** Sets the action that runs once when the answer is complete or the client has gone. */
+  void atEnd(Runnable action) {
+    atEnd = action;
   }
 
-  private void later(Runnable write) {
-    channel
-        .eventLoop()
-        .execute(() -> {
-          if (open) {
-            write.run();
-          }
-        });
-  }
-
-  private void fail(StoreError error) {
-    HttpResponseStatus status = HttpResponseStatus.valueOf(STATUS.getOrDefault(error.code(), 400));
-    String text = EtcdApi.text(error);
-    if (stream) {
-      chunk(
-          status,
-          lenientFormat(
-              "{\"error\":{\"grpc_code\":%s,\"http_code\":%s,\"message\":\"%s\"}}",
-              error.code(), status.code(), text));
-    } else {
-      whole(
-          status,
-          lenientFormat(
-              "{\"error\":\"%s\",\"message\":\"%s\",\"code\":%s}", text, text, error.code()));
+  void close() {
+    if (open) {
+      open = false;
+      atEnd.run();
     }
   }
 
-  private void chunk(HttpResponseStatus status, String json) {
+  private void fail(CallStatus error) {
+    HttpResponseStatus status = HttpResponseStatus.valueOf(STATUS.getOrDefault(error.code(), 400));
+    String text = error.text().replace("\"", "\\\"");
+    if (stream) {
+      String json =
+          lenientFormat(
+              "{\"error\":{\"grpc_code\":%s,\"http_code\":%s,\"message\":\"%s\"}}\n",
+              error.code(), status.code(), text);
+      chunk(status, json.getBytes(StandardCharsets.UTF_8));
+    } else {
+      String json =
+          lenientFormat(
+              "{\"error\":\"%s\",\"message\":\"%s\",\"code\":%s}", text, text, error.code());
+      whole(status, TYPE, json.getBytes(StandardCharsets.UTF_8));
+    }
+  }
+
+  private ChannelFuture whole(HttpResponseStatus status, String type, byte[] body) {
+    close();
+    HttpResponse response =
+        new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, status, Unpooled.wrappedBuffer(body));
+    response.headers().set("content-type", type).setInt("content-length", body.length);
+    return channel.writeAndFlush(response);
+  }
+
+  private ChannelFuture chunk(HttpResponseStatus status, byte[] bytes) {
     if (!begun) {
       begun = true;
       HttpResponse response = new DefaultHttpResponse(HttpVersion.HTTP_1_1, status);
-      response.headers().set("content-type", "application/json");
+      response.headers().set("content-type", TYPE);
       HttpUtil.setTransferEncodingChunked(response, true);
       channel.write(response);
     }
-    channel.writeAndFlush(
-        new DefaultHttpContent(Unpooled.copiedBuffer(json + "\n", StandardCharsets.UTF_8)));
+    return channel.writeAndFlush(new DefaultHttpContent(Unpooled.wrappedBuffer(bytes)));
   }
 
   private static String json(Message message) {

@@ -1,71 +1,118 @@
 package io.systole.coordination.etcd;
 
-import com.google.common.cache.Cache;
+import com.google.common.base.Splitter;
 import com.google.common.cache.CacheBuilder;
+import com.google.common.cache.CacheLoader;
+import com.google.common.cache.LoadingCache;
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableSet;
+import com.google.common.hash.HashCode;
+import com.google.common.hash.HashFunction;
+import com.google.common.hash.Hashing;
+import com.google.common.io.BaseEncoding;
+import com.google.common.primitives.Longs;
 import com.google.protobuf.ByteString;
 import io.systole.coordination.StoreCalls;
 import io.systole.coordination.store.StoreError;
 import io.systole.coordination.store.StoreException;
 import io.systole.coordination.wire.EtcdWire.LoginRequest;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
 import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.Executor;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
-import java.util.function.BiPredicate;
+import java.util.concurrent.ConcurrentHashMap;
 
-/** Users and their tokens. A token counts on this node alone. Safe for any thread. */
+/**
+ * Users, their certificates and their tokens. A token is signed with the user's account, so it
+ * counts on every node that has the same account, and ends when the password changes. Safe for any
+ * thread.
+ */
 public final class Logins {
   private static final Duration TOKEN_LIFE = Duration.ofMinutes(30);
-  private static final int MAX_TOKENS = 10_000;
+  private static final Duration SECRET_LIFE = Duration.ofSeconds(5);
   private static final int MAX_WAITING = 32;
+  private static final int MAX_WAITING_AGAIN = 1024;
+  private static final BaseEncoding BASE64 = BaseEncoding.base64Url().omitPadding();
 
   private final ImmutableMap<String, String> prefixes;
-  private final BiPredicate<String, String> passwords;
-  private final Cache<String, String> users =
-      CacheBuilder.newBuilder().expireAfterWrite(TOKEN_LIFE).maximumSize(MAX_TOKENS).build();
+  private final ImmutableSet<String> certified;
+  private final Accounts accounts;
+  private final InstantSource clock;
+  private final LoadingCache<String, Optional<HashFunction>> signers;
+
+  /** The last right password of each user, under a key that only this object has. */
+  private final Map<String, HashCode> accepted = new ConcurrentHashMap<>();
+
+  private final HashFunction disguise =
+      Hashing.hmacSha256(UUID.randomUUID().toString().getBytes(StandardCharsets.UTF_8));
 
   /** One thread, since a password is slow to check by design. */
-  private final Executor checker =
-      new ThreadPoolExecutor(
-          0,
-          1,
-          1,
-          TimeUnit.MINUTES,
-          new LinkedBlockingQueue<>(MAX_WAITING),
-          Thread.ofPlatform().daemon().name("logins").factory());
+  private final Worker checker = new Worker("logins", MAX_WAITING);
+
+  /** A client that repeats its login does not wait behind those who guess. */
+  private final Worker rechecker = new Worker("repeated-logins", MAX_WAITING_AGAIN);
+
+  /** The passwords. */
+  public interface Accounts {
+    /** Whether a user has a password. It may block. */
+    boolean admits(String user, String password);
+
+    /** A text that only the nodes know. It changes with the user's password. */
+    Optional<String> secret(String user);
+  }
 
   /**
    * Admits the users that have a prefix.
    *
-   * @param passwords whether a user has a password; it may block
+   * @param certified those of them who log in by certificate; the others have passwords
    */
-  public Logins(ImmutableMap<String, String> prefixes, BiPredicate<String, String> passwords) {
+  public Logins(
+      ImmutableMap<String, String> prefixes,
+      ImmutableSet<String> certified,
+      Accounts accounts,
+      InstantSource clock) {
     this.prefixes = prefixes;
-    this.passwords = passwords;
+    this.certified = certified;
+    this.accounts = accounts;
+    this.clock = clock;
+    this.signers =
+        CacheBuilder.newBuilder()
+            .expireAfterWrite(SECRET_LIFE)
+            .build(
+                CacheLoader.from(user ->
+                    accounts
+                        .secret(user)
+                        .map(secret ->
+                            Hashing.hmacSha256(secret.getBytes(StandardCharsets.UTF_8)))));
   }
 
   CompletableFuture<String> token(LoginRequest request) {
-    try {
-      return CompletableFuture.supplyAsync(() -> admit(request), checker);
-    } catch (RejectedExecutionException e) {
-      return CompletableFuture.failedFuture(new StoreException(StoreError.BUSY));
-    }
+    HashCode password = disguise.hashUnencodedChars(request.getPassword());
+    Worker worker = password.equals(accepted.get(request.getName())) ? rechecker : checker;
+    return worker.run(() -> admit(request, password));
   }
 
-  /** The calls with the rights of who has the token. */
-  StoreCalls restrict(StoreCalls calls, String token) throws StoreException {
-    StoreError.NO_USER.when(token.isEmpty());
-    String user = users.getIfPresent(token);
-    if (user == null) {
-      throw new StoreException(StoreError.BAD_TOKEN);
-    }
+  /** The user of a call. A token comes before the certificate. */
+  String user(Caller caller) throws StoreException {
+    return caller.token().isEmpty()
+        ? byCertificate(caller).orElseThrow(() -> new StoreException(StoreError.NO_USER))
+        : byToken(caller.token()).orElseThrow(() -> new StoreException(StoreError.BAD_TOKEN));
+  }
+
+  Optional<String> byCertificate(Caller caller) {
+    return certified.isEmpty()
+        ? Optional.empty()
+        : caller.certifiedName().get().filter(certified::contains);
+  }
+
+  /** The calls with the rights of a user. */
+  StoreCalls restrict(StoreCalls calls, String user) {
     String prefix = Objects.requireNonNull(prefixes.get(user));
     return prefix.isEmpty()
         ? calls
@@ -73,13 +120,48 @@ public final class Logins {
             calls.server(), calls.cluster(), user, ByteString.copyFromUtf8(prefix), calls.local());
   }
 
-  private String admit(LoginRequest request) {
-    if (!passwords.test(request.getName(), request.getPassword())
-        || !prefixes.containsKey(request.getName())) {
-      throw new CompletionException(new StoreException(StoreError.WRONG_PASSWORD));
+  private String admit(LoginRequest request, HashCode password) throws StoreException {
+    String user = request.getName();
+    if (!accounts.admits(user, request.getPassword()) || !hasPassword(user)) {
+      accepted.remove(user, password);
+      throw new StoreException(StoreError.WRONG_PASSWORD);
     }
-    String token = UUID.randomUUID().toString();
-    users.put(token, request.getName());
-    return token;
+    accepted.put(user, password);
+    signers.invalidate(user);
+    return signed(user, clock.instant().getEpochSecond())
+        .orElseThrow(() -> new StoreException(StoreError.WRONG_PASSWORD));
+  }
+
+  /** The clock of the node that has issued the token may be ahead. */
+  private Optional<String> byToken(String token) {
+    List<String> parts = Splitter.on('.').splitToList(token);
+    Long issued = parts.size() == 3 ? Longs.tryParse(parts.get(1)) : null;
+    long now = clock.instant().getEpochSecond();
+    long life = TOKEN_LIFE.toSeconds();
+    if (issued == null
+        || issued <= now - life
+        || issued >= now + life
+        || !BASE64.canDecode(parts.getFirst())) {
+      return Optional.empty();
+    }
+    String user = new String(BASE64.decode(parts.getFirst()), StandardCharsets.UTF_8);
+    return Optional.of(user)
+        .filter(this::hasPassword)
+        .flatMap(_ -> signed(user, issued))
+        .filter(right ->
+            MessageDigest.isEqual(
+                right.getBytes(StandardCharsets.UTF_8), token.getBytes(StandardCharsets.UTF_8)))
+        .map(_ -> user);
+  }
+
+  private Optional<String> signed(String user, long issued) {
+    String claim = BASE64.encode(user.getBytes(StandardCharsets.UTF_8)) + "." + issued;
+    return signers
+        .getUnchecked(user)
+        .map(signer -> claim + "." + BASE64.encode(signer.hashUnencodedChars(claim).asBytes()));
+  }
+
+  private boolean hasPassword(String user) {
+    return prefixes.containsKey(user) && !certified.contains(user);
   }
 }

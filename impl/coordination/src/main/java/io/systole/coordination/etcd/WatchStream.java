@@ -1,99 +1,100 @@
 package io.systole.coordination.etcd;
 
+import com.google.common.collect.Iterators;
+import com.google.common.collect.PeekingIterator;
+import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.systole.coordination.StoreCalls;
 import io.systole.coordination.store.KeyRange;
-import io.systole.coordination.store.Revisions;
 import io.systole.coordination.store.Store;
 import io.systole.coordination.store.StoreError;
 import io.systole.coordination.wire.EtcdWire.KeyEvent;
 import io.systole.coordination.wire.EtcdWire.WatchCreate;
 import io.systole.coordination.wire.EtcdWire.WatchRequest;
 import io.systole.coordination.wire.EtcdWire.WatchResponse;
-import io.systole.coordination.wire.StoreWire.Revision;
-import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
-/** The watches of one call. They follow the store's history as fast as their client reads. */
+/**
+ * The watches of one call. A watch that is up to date gets its changes from the {@link WatchHub}.
+ * One that lags reads them from the store's history, as fast as the client reads.
+ */
 final class WatchStream implements Conversation {
-  private static final int MAX_WATCHES = 4096;
+  private static final int MAX_WATCHES = 65_536;
   private static final long NO_WATCH = -1;
-  private static final Duration PROGRESS = Duration.ofMinutes(10);
+
+  /** The charge for a watch, besides its keys. */
+  private static final int WATCH_BYTES = 512;
+
+  /** A response takes no further revision beyond this size. */
+  private static final int RESPONSE_BYTES = 1 << 20;
 
   private final StoreCalls calls;
+  private final WatchHub hub;
   private final Responses out;
   private final Map<Long, Watch> watches = new LinkedHashMap<>();
-  private final Runnable stop;
+  private final LinkedHashSet<Watch> lagging = new LinkedHashSet<>();
+  private CompletableFuture<?> handled;
   private long nextId;
-  private Duration progressAt;
+  private boolean progressWanted;
+  private boolean cancelled;
 
-  /** A watch that has sent all before the revision {@code next}. */
-  private record Watch(WatchCreate request, KeyRange keys, long next) {
-    Stream<KeyEvent> events(Revision revision) {
-      return revision.getEventsList().stream()
-          .filter(event ->
-              keys.contains(event.getKv().getKey())
-                  && !request
-                      .getFiltersList()
-                      .contains(
-                          event.getType() == KeyEvent.Type.PUT
-                              ? WatchCreate.Filter.NOPUT
-                              : WatchCreate.Filter.NODELETE))
-          .map(event -> request.getPrevKv() ? event : event.toBuilder().clearPrevKv().build());
-    }
-  }
-
-  WatchStream(StoreCalls calls, Responses out) {
+  WatchStream(StoreCalls calls, WatchHub hub, Responses out) {
     this.calls = calls;
+    this.hub = hub;
     this.out = out;
-    this.progressAt = calls.server().now();
-    this.stop = calls.server().observe(this::advance);
+    this.handled = calls.server().read(true);
   }
 
   @Override
   public void request(Message request) {
-    var _ =
-        calls
-            .server()
-            .read(true)
+    handled =
+        handled
             .thenRun(() -> handle((WatchRequest) request))
             .whenComplete((_, failure) -> {
               if (failure != null) {
-                out.end(Optional.of(StoreCalls.error(failure)));
+                out.end(CallStatus.of(failure));
               }
             });
   }
 
   @Override
   public void cancel() {
-    stop.run();
+    cancelled = true;
+    watches.values().forEach(hub::remove);
+    watches.clear();
+    lagging.clear();
   }
 
   private void handle(WatchRequest request) {
-    switch (request.getKindCase()) {
-      case CREATE_REQUEST -> create(request.getCreateRequest());
-      case CANCEL_REQUEST -> {
-        long id = request.getCancelRequest().getWatchId();
-        if (watches.remove(id) != null) {
-          out.send(response(id).setCanceled(true).build());
-        }
-      }
-      case PROGRESS_REQUEST -> {
-        if (watches.values().stream().allMatch(this::isUpToDate)) {
-          out.send(response(NO_WATCH).build());
-        }
-      }
-      case KIND_NOT_SET -> out.end(Optional.of(StoreError.MALFORMED));
+    if (cancelled) {
+      return;
     }
+    Store store = hub.advance();
+    switch (request.getKindCase()) {
+      case CREATE_REQUEST -> create(request.getCreateRequest(), store);
+      case CANCEL_REQUEST -> {
+        Watch watch = watches.get(request.getCancelRequest().getWatchId());
+        if (watch != null) {
+          watch.end(0);
+        }
+      }
+      case PROGRESS_REQUEST -> progressWanted = true;
+      case KIND_NOT_SET -> out.end(CallStatus.of(StoreError.MALFORMED));
+    }
+    catchUp();
   }
 
-  private void create(WatchCreate request) {
-    KeyRange keys = new KeyRange(request.getKey(), request.getRangeEnd());
+  private void create(WatchCreate request, Store store) {
+    // As in etcd, a missing key stands for the least one.
+    ByteString from =
+        request.getKey().isEmpty() ? ByteString.copyFrom(new byte[1]) : request.getKey();
+    KeyRange keys = new KeyRange(from, request.getRangeEnd());
     while (watches.containsKey(nextId)) {
       nextId++;
     }
@@ -109,18 +110,20 @@ final class WatchStream implements Conversation {
       return;
     }
     out.send(response(id).setCreated(true).build());
-    watches.put(
-        id,
-        new Watch(
-            request,
-            keys,
-            request.getStartRevision() > 0 ? request.getStartRevision() : store().revision() + 1));
-    advance(id);
+    Watch watch = new Watch(id, request, keys);
+    watch.next = request.getStartRevision() > 0 ? request.getStartRevision() : store.revision() + 1;
+    watches.put(id, watch);
+    out.charge(watch.charge());
+    if (watch.next > store.revision()) {
+      hub.add(watch);
+    } else {
+      lagging.add(watch);
+    }
   }
 
   private Optional<String> refusal(long id, KeyRange keys) {
     if (!keys.isBelow(calls.prefix())) {
-      return Optional.of(EtcdApi.text(StoreError.DENIED));
+      return Optional.of(CallStatus.of(StoreError.DENIED).text());
     }
     if (watches.size() >= MAX_WATCHES || watches.containsKey(id)) {
       return Optional.of("the id is in use, or the stream has " + MAX_WATCHES + " watches");
@@ -128,46 +131,153 @@ final class WatchStream implements Conversation {
     return keys.isEmpty() ? Optional.of("mvcc: watcher range is empty") : Optional.empty();
   }
 
-  private void advance() {
-    List.copyOf(watches.keySet()).forEach(this::advance);
-    if (calls.server().now().minus(progressAt).compareTo(PROGRESS) >= 0 && out.hasRoom()) {
-      progressAt = calls.server().now();
-      watches.forEach((id, watch) -> {
-        if (watch.request().getProgressNotify() && isUpToDate(watch)) {
-          out.send(response(id).build());
-        }
-      });
+  /**
+   * Lets lagging watches go on, in turn. The answer to a progress request promises that every watch
+   * has sent all changes up to its revision, so it waits for them.
+   */
+  private void catchUp() {
+    Store store = hub.advance();
+    while (!lagging.isEmpty() && out.hasRoom()) {
+      lagging.removeFirst().catchUp(store);
+    }
+    if (!lagging.isEmpty()) {
+      resumeLater();
+    } else if (progressWanted && !cancelled) {
+      progressWanted = false;
+      // A client would take the revision as the new start of a watch that begins in the future.
+      if (watches.values().stream().allMatch(Watch::hasBegun)) {
+        out.send(response(NO_WATCH).build());
+      }
     }
   }
 
-  private void advance(long id) {
-    Watch watch = Objects.requireNonNull(watches.get(id));
-    if (isUpToDate(watch) || !out.hasRoom()) {
-      return;
-    }
-    Revisions history = store().history();
-    if (watch.next() < history.compacted()) {
-      watches.remove(id);
-      out.send(response(id).setCanceled(true).setCompactRevision(history.compacted()).build());
-      return;
-    }
-    List<KeyEvent> events =
-        history.kept().tailMap(watch.next()).values().stream().flatMap(watch::events).toList();
-    watches.put(id, new Watch(watch.request(), watch.keys(), store().revision() + 1));
-    if (!events.isEmpty()) {
-      out.send(response(id).addAllEvents(events).build());
-    }
-  }
-
-  private boolean isUpToDate(Watch watch) {
-    return watch.next() > store().revision();
-  }
-
-  private Store store() {
-    return calls.server().committed();
+  private void resumeLater() {
+    hub.whenRoom(out, this::catchUp);
   }
 
   private WatchResponse.Builder response(long id) {
-    return WatchResponse.newBuilder().setHeader(calls.header(store())).setWatchId(id);
+    return WatchResponse.newBuilder()
+        .setHeader(calls.header(calls.server().committed()))
+        .setWatchId(id);
+  }
+
+  private final class Watch implements WatchHub.Watcher {
+    private final long id;
+    private final WatchCreate request;
+    private final KeyRange keys;
+
+    /** No change before this revision is left to send. */
+    private long next;
+
+    private boolean idle = true;
+
+    Watch(long id, WatchCreate request, KeyRange keys) {
+      this.id = id;
+      this.request = request;
+      this.keys = keys;
+    }
+
+    @Override
+    public KeyRange keys() {
+      return keys;
+    }
+
+    @Override
+    public void changed(List<KeyEvent> events) {
+      if (!send(events.stream())) {
+        missed(next);
+      }
+    }
+
+    @Override
+    public void missed(long from) {
+      next = Math.max(next, from);
+      hub.remove(this);
+      lagging.add(this);
+      resumeLater();
+    }
+
+    @Override
+    public void progress() {
+      if (request.getProgressNotify() && idle && hasBegun() && out.hasRoom()) {
+        out.send(response(id).build());
+      }
+      idle = true;
+    }
+
+    boolean hasBegun() {
+      return request.getStartRevision() <= calls.server().committed().revision() + 1;
+    }
+
+    long charge() {
+      return (long) WATCH_BYTES + request.getSerializedSize();
+    }
+
+    void catchUp(Store store) {
+      if (next < store.history().compacted()) {
+        end(store.history().compacted());
+      } else if (send(
+          WatchHub.events(store, next).filter(event -> keys.contains(event.getKv().getKey())))) {
+        hub.add(this);
+      } else {
+        lagging.add(this);
+      }
+    }
+
+    /** Ends the watch, because of a compaction if that revision is not 0. */
+    void end(long compacted) {
+      watches.remove(id);
+      lagging.remove(this);
+      hub.remove(this);
+      out.charge(-charge());
+      out.send(response(id).setCanceled(true).setCompactRevision(compacted).build());
+    }
+
+    /** Sends whole revisions while there is room, and returns whether all were sent. */
+    private boolean send(Stream<KeyEvent> events) {
+      PeekingIterator<KeyEvent> rest =
+          Iterators.peekingIterator(Iterators.filter(events.iterator(), this::wants));
+      while (rest.hasNext()) {
+        next = rest.peek().getKv().getModRevision();
+        if (!out.hasRoom()) {
+          return false;
+        }
+        idle = false;
+        sendResponse(rest);
+      }
+      return true;
+    }
+
+    private void sendResponse(PeekingIterator<KeyEvent> rest) {
+      WatchResponse.Builder response = response(id);
+      long bytes = 0;
+      long revision = next;
+      while (rest.hasNext()
+          && (bytes < RESPONSE_BYTES || rest.peek().getKv().getModRevision() == revision)) {
+        if (bytes >= RESPONSE_BYTES && request.getFragment()) {
+          out.send(response.setFragment(true).build());
+          response = response(id);
+          bytes = 0;
+        }
+        KeyEvent whole = rest.next();
+        KeyEvent event = request.getPrevKv() ? whole : whole.toBuilder().clearPrevKv().build();
+        revision = event.getKv().getModRevision();
+        bytes += event.getSerializedSize();
+        response.addEvents(event);
+      }
+      if (rest.hasNext()) {
+        response.getHeaderBuilder().setRevision(revision);
+      }
+      next = revision + 1;
+      out.send(response.build());
+    }
+
+    private boolean wants(KeyEvent event) {
+      boolean put = event.getType() == KeyEvent.Type.PUT;
+      return event.getKv().getModRevision() >= request.getStartRevision()
+          && !request
+              .getFiltersList()
+              .contains(put ? WatchCreate.Filter.NOPUT : WatchCreate.Filter.NODELETE);
+    }
   }
 }

@@ -51,6 +51,10 @@ final class EtcdNode implements StoreServer.World, AutoCloseable {
   private long views;
 
   EtcdNode(Optional<Logins> logins) throws IOException {
+    this(logins, PortLimits.USUAL);
+  }
+
+  EtcdNode(Optional<Logins> logins, PortLimits limits) throws IOException {
     try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       address = new InetSocketAddress(free.getInetAddress(), free.getLocalPort());
     }
@@ -58,9 +62,9 @@ final class EtcdNode implements StoreServer.World, AutoCloseable {
         new EtcdApi(
             new StoreCalls(store, "test", "", ByteString.EMPTY, false),
             task -> thread.execute(() -> turn(task)),
-            ImmutableMap.of("n1", "http://n1:2379"),
+            new EtcdApi.Site(ImmutableMap.of("n1", "http://n1:2379"), 2 << 20),
             logins);
-    server = EtcdServer.listen(address, api, Optional.empty());
+    server = EtcdServer.listen(address, api, Optional.empty(), limits);
     setQuorum(true);
   }
 

@@ -2,27 +2,39 @@ package io.systole.coordination.etcd;
 
 import static com.google.protobuf.ByteString.copyFromUtf8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.common.primitives.Bytes;
+import com.google.common.primitives.Ints;
+import io.systole.coordination.wire.EtcdWire.AlarmRequest;
+import io.systole.coordination.wire.EtcdWire.AlarmResponse;
 import io.systole.coordination.wire.EtcdWire.CompactRequest;
 import io.systole.coordination.wire.EtcdWire.Compare;
 import io.systole.coordination.wire.EtcdWire.DeleteRequest;
 import io.systole.coordination.wire.EtcdWire.DeleteResponse;
 import io.systole.coordination.wire.EtcdWire.GrantRequest;
+import io.systole.coordination.wire.EtcdWire.HashRequest;
+import io.systole.coordination.wire.EtcdWire.HashResponse;
 import io.systole.coordination.wire.EtcdWire.HeaderResponse;
 import io.systole.coordination.wire.EtcdWire.LeaseRequest;
 import io.systole.coordination.wire.EtcdWire.LeaseResponse;
+import io.systole.coordination.wire.EtcdWire.MemberAlarm;
 import io.systole.coordination.wire.EtcdWire.MembersResponse;
 import io.systole.coordination.wire.EtcdWire.NoFields;
+import io.systole.coordination.wire.EtcdWire.PutRequest;
 import io.systole.coordination.wire.EtcdWire.PutResponse;
 import io.systole.coordination.wire.EtcdWire.RangeRequest;
 import io.systole.coordination.wire.EtcdWire.RequestOp;
 import io.systole.coordination.wire.EtcdWire.StatusResponse;
 import io.systole.coordination.wire.EtcdWire.TxnRequest;
 import io.systole.coordination.wire.EtcdWire.TxnResponse;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
 
 /** Keys, leases and errors by gRPC. Clients compare the codes and the texts of errors. */
@@ -112,6 +124,61 @@ class EtcdServerTest extends WithGrpc {
     }
     call.end().answer(PutResponse.parser());
     assertEquals(List.of("k=v"), get(range("k", "")));
+  }
+
+  @Test
+  void aRequestMayBeCompressedButNotBeyondTheLimit() throws Exception {
+    sendZipped(putting("k", "v")).answer(PutResponse.parser());
+    assertEquals(List.of("k=v"), get(range("k", "")));
+    assertEquals(
+        "3 etcdserver: request is too large",
+        sendZipped(putting("k", "x".repeat(9 << 20))).status());
+    assertTrue(client.open("KV/Put", "", "grpc-encoding", "snappy").status().startsWith("12 "));
+  }
+
+  private GrpcClient.Call sendZipped(PutRequest.Builder request) throws IOException {
+    ByteArrayOutputStream zipped = new ByteArrayOutputStream();
+    try (GZIPOutputStream out = new GZIPOutputStream(zipped)) {
+      request.build().writeTo(out);
+    }
+    return client
+        .open("KV/Put", "", "grpc-encoding", "gzip")
+        .write(Bytes.concat(new byte[] {1}, Ints.toByteArray(zipped.size()), zipped.toByteArray()))
+        .end();
+  }
+
+  @Test
+  void theAlarmFollowsTheSizeOfTheStore() throws Exception {
+    put("a", "x".repeat(1000 << 10));
+    assertEquals(List.of(), alarms());
+    put("b", "x".repeat(1000 << 10));
+    assertEquals(List.of(MemberAlarm.Type.NOSPACE), alarms());
+    put("b", "");
+    assertEquals(List.of(), alarms());
+  }
+
+  private List<MemberAlarm.Type> alarms() throws Exception {
+    return call("Maintenance/Alarm", AlarmRequest.newBuilder())
+        .answer(AlarmResponse.parser())
+        .getAlarmsList()
+        .stream()
+        .map(MemberAlarm::getAlarm)
+        .toList();
+  }
+
+  @Test
+  void theHashDependsOnTheKeysAtItsRevision() throws Exception {
+    long first = put("k", "1");
+    int then = hash(0);
+    put("k", "2");
+    assertNotEquals(then, hash(0));
+    assertEquals(then, hash(first));
+  }
+
+  private int hash(long revision) throws Exception {
+    return call("Maintenance/HashKV", HashRequest.newBuilder().setRevision(revision))
+        .answer(HashResponse.parser())
+        .getHash();
   }
 
   @Test

@@ -69,15 +69,19 @@ final class GrpcClient implements AutoCloseable {
     return Bytes.concat(new byte[1], Ints.toByteArray(bytes.length), bytes);
   }
 
-  Call open(String method, String token) {
+  /** A method without a package is one of etcdserverpb. {@code more} has names and values. */
+  Call open(String method, String token, String... more) {
     Http2Headers headers =
         new DefaultHttp2Headers()
             .method("POST")
             .scheme("http")
-            .path("/etcdserverpb." + method)
+            .path((method.contains(".") ? "/" : "/etcdserverpb.") + method)
             .set("content-type", "application/grpc");
     if (!token.isEmpty()) {
       headers.set("token", token);
+    }
+    for (int i = 0; i < more.length; i += 2) {
+      headers.set(more[i], more[i + 1]);
     }
     Receiver receiver = new Receiver();
     Channel stream =
@@ -88,6 +92,11 @@ final class GrpcClient implements AutoCloseable {
             .getNow();
     var _ = stream.writeAndFlush(new DefaultHttp2HeadersFrame(headers));
     return new Call(stream, receiver.received);
+  }
+
+  /** Waits until the server has closed the connection. */
+  boolean awaitClose() {
+    return connection.closeFuture().awaitUninterruptibly(EtcdNode.PATIENCE.toMillis());
   }
 
   @Override

@@ -3,6 +3,10 @@ package io.systole.coordination.etcd;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.protobuf.util.JsonFormat;
+import io.systole.coordination.wire.EtcdWire.KeyEvent;
+import io.systole.coordination.wire.EtcdWire.RangeResponse;
+import io.systole.coordination.wire.EtcdWire.WatchResponse;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.time.Duration;
@@ -36,7 +40,7 @@ class JsonGatewayTest {
 
   @Test
   void aLeaderTakesItsKeyRenewsItAndLosesIt() throws Exception {
-    assertAnswer(200, "'etcdcluster':'3.4.0'}", json.get("/version"));
+    assertAnswer(200, "'etcdcluster':'3.5.0'}", json.get("/version"));
     assertAnswer(200, "'ID':'7','TTL':'30'}", json.post("/v3/lease/grant", "{'TTL':30,'ID':7}"));
     Iterator<String> watch = json.stream("/v3/watch", "{'create_request':" + KEY + "}");
     assertEnd("'created':true}}", watch.next());
@@ -62,7 +66,17 @@ class JsonGatewayTest {
   @Test
   void withoutQuorumRequestsAndTheHealthCheckFail() throws Exception {
     assertAnswer(200, "{'health':'true'}", json.get("/health"));
+    assertAnswer(200, "ok\n", json.get("/readyz"));
+    assertTrue(json.get("/metrics").body().contains("\netcd_server_has_leader 1\n"));
     node.setQuorum(false);
+    assertAnswer(503, "failed\n", json.get("/readyz"));
+    assertAnswer(200, "ok\n", json.get("/livez"));
+    assertAnswer(200, "{'health':'true'}", json.get("/health?serializable=true"));
+    assertTrue(json.get("/metrics").body().contains("\netcd_server_has_leader 0\n"));
+    assertAnswer(
+        503,
+        "no leader','code':14}",
+        json.post("/v3/kv/range", KEY, "Grpc-Metadata-Hasleader", "true"));
     assertAnswer(503, "{'health':'false'}", json.get("/health"));
     assertAnswer(503, "request timed out','code':14}", json.post("/v3/kv/range", KEY));
     assertAnswer(
@@ -78,10 +92,28 @@ class JsonGatewayTest {
       assertAnswer(400, "request is malformed','code':3}", json.post("/v3/kv/txn", body));
     }
     assertAnswer(400, "key is not provided','code':3}", json.post("/v3/kv/put", ""));
-    assertAnswer(404, "'code':12}", json.post("/v3/maintenance/snapshot", "{}"));
+    assertAnswer(404, "'code':12}", json.post("/v3/cluster/member/add", "{}"));
     assertAnswer(404, "'code':12}", json.get("/v3/kv/put"));
     assertAnswer(400, "is not enabled','code':9}", json.post("/v3/auth/authenticate", "{}"));
     assertEquals(1, node.committed().revision());
+  }
+
+  @Test
+  void aLongAnswerIsOneObjectAlthoughItIsSentInParts() throws Exception {
+    for (String key : List.of("YQ==", "Yg==", "Yw==", "ZA==", "ZQ==")) {
+      json.post("/v3/kv/put", "{'key':'" + key + "','value':'" + "AAAA".repeat(15_000) + "'}");
+    }
+    String all = "{'key':'YQ==','range_end':'AA==','start_revision':1}";
+    RangeResponse.Builder list = RangeResponse.newBuilder();
+    JsonFormat.parser().merge(json.post("/v3/kv/range", all).body(), list);
+    assertEquals(List.copyOf(node.committed().keys().values()), list.getKvsList());
+    assertEquals(5, list.getCount());
+
+    Iterator<String> watch = json.stream("/v3/watch", "{'create_request':" + all + "}");
+    assertEnd("'created':true}}", watch.next());
+    WatchResponse.Builder changes = WatchResponse.newBuilder();
+    JsonFormat.parser().merge(watch.next().replaceAll("^\\{\"result\":(.*)}$", "$1"), changes);
+    assertEquals(list.getKvsList(), changes.getEventsList().stream().map(KeyEvent::getKv).toList());
   }
 
   @Test

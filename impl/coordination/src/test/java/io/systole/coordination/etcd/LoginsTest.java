@@ -2,23 +2,30 @@ package io.systole.coordination.etcd;
 
 import static com.google.protobuf.ByteString.copyFromUtf8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.google.common.collect.ImmutableMap;
+import io.systole.coordination.store.StoreException;
+import io.systole.coordination.wire.EtcdWire.AuthStatusResponse;
 import io.systole.coordination.wire.EtcdWire.CompactRequest;
 import io.systole.coordination.wire.EtcdWire.Compare;
 import io.systole.coordination.wire.EtcdWire.HeaderResponse;
+import io.systole.coordination.wire.EtcdWire.LeaderRequest;
 import io.systole.coordination.wire.EtcdWire.LeaseRequest;
 import io.systole.coordination.wire.EtcdWire.LeaseResponse;
 import io.systole.coordination.wire.EtcdWire.LeasesResponse;
 import io.systole.coordination.wire.EtcdWire.LoginRequest;
-import io.systole.coordination.wire.EtcdWire.LoginResponse;
 import io.systole.coordination.wire.EtcdWire.MembersResponse;
 import io.systole.coordination.wire.EtcdWire.NoFields;
 import io.systole.coordination.wire.EtcdWire.RequestOp;
 import io.systole.coordination.wire.EtcdWire.TxnRequest;
 import io.systole.coordination.wire.EtcdWire.WatchResponse;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class LoginsTest extends WithGrpc {
@@ -26,10 +33,7 @@ class LoginsTest extends WithGrpc {
 
   @Override
   Optional<Logins> logins() {
-    return Optional.of(
-        new Logins(
-            ImmutableMap.of("root", "", "patroni", "/service/", "other", "/other/"),
-            (user, password) -> password.equals("secret of " + user)));
+    return Optional.of(new TestAccounts().logins());
   }
 
   @Test
@@ -103,17 +107,82 @@ class LoginsTest extends WithGrpc {
     }
   }
 
+  @Test
+  void aTokenCountsOnEveryNodeWithTheAccountForHalfAnHour() throws Exception {
+    logIn("patroni");
+    TestAccounts other = new TestAccounts();
+    assertEquals("patroni", other.logins().user(bearer(token)));
+    other.now = other.now.plus(Duration.ofMinutes(29));
+    assertEquals("patroni", other.logins().user(bearer(token)));
+    other.now = other.now.plus(Duration.ofMinutes(1));
+    assertThrows(StoreException.class, () -> other.logins().user(bearer(token)));
+  }
+
+  @Test
+  void aTokenEndsWithThePasswordAndCannotBeAltered() throws Exception {
+    logIn("patroni");
+    TestAccounts changed = new TestAccounts();
+    changed.salt = "new";
+    assertThrows(StoreException.class, () -> changed.logins().user(bearer(token)));
+    String asRoot = "cm9vdA" + token.substring(token.indexOf('.'));
+    String later = token.replace(".1000000.", ".1000001.");
+    for (String forged : List.of(asRoot, later, token + "A", "..", "%.1000000.")) {
+      token = forged;
+      assertEquals("16 etcdserver: invalid auth token", call("KV/Put", putting("k", "")).status());
+    }
+  }
+
+  @Test
+  void onlyAUserThatIsConfiguredSoLogsInByCertificate() throws Exception {
+    Logins logins = new TestAccounts().logins();
+    assertEquals("kube", logins.user(new Caller("", () -> Optional.of("kube"), true, false)));
+    assertThrows(
+        StoreException.class,
+        () -> logins.user(new Caller("", () -> Optional.of("root"), true, false)));
+    assertTrue(authenticate("kube", "secret of kube").status().startsWith("3 "));
+  }
+
+  @Test
+  void aRepeatedLoginDoesNotWaitBehindGuesses() throws Exception {
+    TestAccounts accounts = new TestAccounts();
+    Logins logins = accounts.logins();
+    LoginRequest right =
+        LoginRequest.newBuilder().setName("root").setPassword("secret of root").build();
+    String first = logins.token(right).get();
+    try {
+      LoginRequest guess = right.toBuilder().setPassword(TestAccounts.SLOW).build();
+      long refused =
+          Stream.generate(() -> logins.token(guess)).limit(50).filter(Future::isDone).count();
+      assertTrue(refused > 0);
+      assertEquals(first, logins.token(right).get(60, TimeUnit.SECONDS));
+    } finally {
+      accounts.slow.complete(true);
+    }
+  }
+
+  @Test
+  void maintenanceAndLocksKeepToTheRightsOfTheUser() throws Exception {
+    logIn("patroni");
+    assertTrue(
+        call("Auth/AuthStatus", NoFields.newBuilder())
+            .answer(AuthStatusResponse.parser())
+            .getEnabled());
+    for (String method : List.of("Maintenance/HashKV", "Maintenance/Defragment")) {
+      assertEquals(DENIED, call(method, NoFields.newBuilder()).status());
+    }
+    LeaderRequest.Builder foreign = LeaderRequest.newBuilder().setName(copyFromUtf8("/other"));
+    for (String method : List.of("v3lockpb.Lock/Lock", "v3electionpb.Election/Observe")) {
+      assertEquals(DENIED, call(method, foreign).status());
+    }
+  }
+
+  private static Caller bearer(String token) {
+    return new Caller(token, Optional::empty, true, false);
+  }
+
   private int leases() throws Exception {
     return call("Lease/LeaseLeases", NoFields.newBuilder())
         .answer(LeasesResponse.parser())
         .getLeasesCount();
-  }
-
-  private void logIn(String user) throws Exception {
-    token = authenticate(user, "secret of " + user).answer(LoginResponse.parser()).getToken();
-  }
-
-  private GrpcClient.Call authenticate(String user, String password) {
-    return call("Auth/Authenticate", LoginRequest.newBuilder().setName(user).setPassword(password));
   }
 }

@@ -5,6 +5,8 @@ import static com.google.protobuf.ByteString.copyFromUtf8;
 import com.google.protobuf.MessageLite;
 import io.systole.coordination.wire.EtcdWire.GrantRequest;
 import io.systole.coordination.wire.EtcdWire.LeaseResponse;
+import io.systole.coordination.wire.EtcdWire.LoginRequest;
+import io.systole.coordination.wire.EtcdWire.LoginResponse;
 import io.systole.coordination.wire.EtcdWire.PutRequest;
 import io.systole.coordination.wire.EtcdWire.PutResponse;
 import io.systole.coordination.wire.EtcdWire.RangeRequest;
@@ -29,9 +31,13 @@ abstract class WithGrpc {
     return Optional.empty();
   }
 
+  PortLimits limits() {
+    return PortLimits.USUAL;
+  }
+
   @BeforeEach
   void startServer() throws IOException {
-    node = new EtcdNode(logins());
+    node = new EtcdNode(logins(), limits());
     client = new GrpcClient(node.address());
   }
 
@@ -43,6 +49,14 @@ abstract class WithGrpc {
 
   GrpcClient.Call call(String method, MessageLite.Builder request) {
     return client.open(method, token).send(request).end();
+  }
+
+  void logIn(String user) throws Exception {
+    token = authenticate(user, "secret of " + user).answer(LoginResponse.parser()).getToken();
+  }
+
+  GrpcClient.Call authenticate(String user, String password) {
+    return call("Auth/Authenticate", LoginRequest.newBuilder().setName(user).setPassword(password));
   }
 
   /** Returns the revision. */

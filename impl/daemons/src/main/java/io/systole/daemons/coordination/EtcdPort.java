@@ -14,9 +14,10 @@ import io.systole.node.config.CoordinationSettings;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.time.InstantSource;
 import java.util.Optional;
+import java.util.logging.Logger;
 import javax.net.ssl.SSLContext;
 
 /** Opens the etcd interface as it is configured, and again if that fails. */
@@ -35,21 +36,13 @@ final class EtcdPort {
   void open() {
     try {
       InetAddress address = InetAddress.getByName(settings.address());
-      if (!address.isLoopbackAddress()
-          && (settings.certificates().isEmpty() || settings.accounts().isEmpty())) {
-        throw new IOException(
-            "an address other than loopback needs certificate, key, ca and accounts"
-                + " in <coordination>");
-      }
-      if (!settings.prefixes().isEmpty() && settings.accounts().isEmpty()) {
-        throw new IOException("a <user> needs accounts in <coordination>");
-      }
+      check(address);
       Optional<SSLContext> tls =
           settings.certificates().isEmpty()
               ? Optional.empty()
               : Optional.of(RemoteTls.context(settings.certificates().get()));
-      EtcdApi api =
-          new EtcdApi(calls, context.loop(), urls(address), settings.accounts().map(this::logins));
+      EtcdApi.Site site = new EtcdApi.Site(urls(address), settings.maxBytes());
+      EtcdApi api = new EtcdApi(calls, context.loop(), site, logins());
       server =
           Optional.of(EtcdServer.listen(new InetSocketAddress(address, settings.port()), api, tls));
     } catch (IOException | GeneralSecurityException e) {
@@ -60,6 +53,26 @@ final class EtcdPort {
 
   void close() {
     server.ifPresent(EtcdServer::close);
+  }
+
+  private void check(InetAddress address) throws IOException {
+    if (!address.isLoopbackAddress() && (settings.certificates().isEmpty() || !hasLogins())) {
+      throw new IOException(
+          "an address other than loopback needs certificate, key and ca in <coordination>,"
+              + " and accounts or a <user login=\"certificate\">");
+    }
+    if (!settings.certified().containsAll(settings.prefixes().keySet())
+        && settings.accounts().isEmpty()) {
+      throw new IOException("a <user> needs accounts in <coordination>, or login=\"certificate\"");
+    }
+    if (!settings.certified().isEmpty() && settings.certificates().isEmpty()) {
+      throw new IOException(
+          "a <user login=\"certificate\"> needs certificate, key and ca in <coordination>");
+    }
+  }
+
+  private boolean hasLogins() {
+    return settings.accounts().isPresent() || !settings.certified().isEmpty();
   }
 
   /** A client on loopback has to stay with its own node. Others reach each node by its name. */
@@ -79,17 +92,35 @@ final class EtcdPort {
         + HostAndPort.fromParts(host, settings.port());
   }
 
-  private Logins logins(Path file) {
-    RemoteAccounts accounts = new RemoteAccounts(file);
-    return new Logins(
-        settings.prefixes(),
-        (user, password) -> {
-          try {
-            return accounts.admits(user, password);
-          } catch (IOException e) {
-            context.log().warning("a login is refused: " + e);
-            return false;
-          }
-        });
+  private Optional<Logins> logins() {
+    Logins.Accounts accounts =
+        new AccountsFile(settings.accounts().map(RemoteAccounts::new), context.log());
+    return hasLogins()
+        ? Optional.of(
+            new Logins(settings.prefixes(), settings.certified(), accounts, InstantSource.system()))
+        : Optional.empty();
+  }
+
+  private record AccountsFile(Optional<RemoteAccounts> file, Logger log)
+      implements Logins.Accounts {
+    @Override
+    public boolean admits(String user, String password) {
+      try {
+        return file.isPresent() && file.get().admits(user, password);
+      } catch (IOException e) {
+        log.warning("a login is refused: " + e);
+        return false;
+      }
+    }
+
+    @Override
+    public Optional<String> secret(String user) {
+      try {
+        return file.isPresent() ? file.get().secret(user) : Optional.empty();
+      } catch (IOException e) {
+        log.warning("a token is refused: " + e);
+        return Optional.empty();
+      }
+    }
   }
 }

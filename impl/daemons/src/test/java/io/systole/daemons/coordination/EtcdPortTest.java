@@ -23,6 +23,8 @@ import javax.net.ssl.TrustManagerFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class EtcdPortTest {
   private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
@@ -77,6 +79,33 @@ class EtcdPortTest {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource({"node, '', 200", "node, /a, 403", "other, '', 400"})
+  void theNameInACertificateIsAUser(String user, String prefix, int status, @TempDir Path folder)
+      throws Exception {
+    TestCertificates certificates = TestCertificates.make(folder, "node");
+    int number;
+    try (ServerSocket free = new ServerSocket(0, 1, LOOPBACK)) {
+      number = free.getLocalPort();
+    }
+    String element =
+        "<coordination port='%d' certificate='../node.crt' key='../node.key' ca='../node.crt'>"
+                .formatted(number)
+            + "<user name='%s' login='certificate' prefix='%s'/></coordination>"
+                .formatted(user, prefix);
+    try (StoreNode node = new StoreNode(bus, "n1", folder, element)) {
+      EtcdPort port = open(node);
+      assertTrue(node.onLoop(() -> true));
+      assertEquals(
+          "HTTP/1.1 " + status,
+          ask(
+              RemoteTls.context(certificates.of("node", "node")),
+              number,
+              "POST /v3/maintenance/defragment"));
+      port.close();
+    }
+  }
+
   private static EtcdPort open(StoreNode node) {
     EtcdPort port =
         new EtcdPort(node, node.configuration().coordination().orElseThrow(), node.calls);
@@ -85,9 +114,13 @@ class EtcdPortTest {
   }
 
   private static String version(SSLContext client, int port) throws IOException {
+    return ask(client, port, "GET /version");
+  }
+
+  private static String ask(SSLContext client, int port, String request) throws IOException {
     try (Socket socket = client.getSocketFactory().createSocket(LOOPBACK, port)) {
       socket.setSoTimeout(60_000);
-      socket.getOutputStream().write("GET /version HTTP/1.1\r\n\r\n".getBytes(US_ASCII));
+      socket.getOutputStream().write((request + " HTTP/1.1\r\n\r\n").getBytes(US_ASCII));
       byte[] status = new byte["HTTP/1.1 200".length()];
       new DataInputStream(socket.getInputStream()).readFully(status);
       return new String(status, US_ASCII);

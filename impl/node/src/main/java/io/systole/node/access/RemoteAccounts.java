@@ -71,10 +71,7 @@ public final class RemoteAccounts {
    * @throws IOException if the file can't be read, or if everyone can read or change it
    */
   public boolean admits(String user, String password) throws IOException {
-    Optional<String> exposure = PrivateFiles.exposure(file);
-    if (exposure.isPresent()) {
-      throw new IOException("nobody may log in, since " + exposure.get());
-    }
+    checkPrivate();
     List<String> lines =
         Files.readAllLines(file).stream()
             .filter(line -> !line.startsWith("#") && line.contains(":"))
@@ -97,6 +94,23 @@ public final class RemoteAccounts {
     return Files.readAllLines(file).stream()
         .filter(line -> !line.startsWith("#") && line.startsWith(user + ":"))
         .findFirst();
+  }
+
+  /**
+   * The line of a user's account, as a secret that all nodes with this file share.
+   *
+   * @throws IOException also if everyone can read or change the file
+   */
+  public Optional<String> secret(String user) throws IOException {
+    checkPrivate();
+    return entry(user).map(String::strip);
+  }
+
+  private void checkPrivate() throws IOException {
+    Optional<String> exposure = PrivateFiles.exposure(file);
+    if (exposure.isPresent()) {
+      throw new IOException("nobody may log in, since " + exposure.get());
+    }
   }
 
   private static byte[] random() {

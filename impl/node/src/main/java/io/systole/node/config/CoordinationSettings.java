@@ -1,6 +1,8 @@
 package io.systole.node.config;
 
 import com.google.common.collect.ImmutableSortedMap;
+import com.google.common.collect.ImmutableSortedSet;
+import com.google.common.collect.Maps;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
@@ -12,6 +14,7 @@ import java.util.TreeMap;
  * @param port of the etcd interface; 0 if there is none
  * @param accounts the file of passwords; with it every client has to log in
  * @param prefixes by user: how the keys begin that he may use
+ * @param certified the users who log in by the name in their certificate
  */
 public record CoordinationSettings(
     String address,
@@ -19,7 +22,8 @@ public record CoordinationSettings(
     long maxBytes,
     Optional<NodeConfiguration.Certificates> certificates,
     Optional<Path> accounts,
-    ImmutableSortedMap<String, String> prefixes) {
+    ImmutableSortedMap<String, String> prefixes,
+    ImmutableSortedSet<String> certified) {
   private static final int DEFAULT_MEBIBYTES = 16;
   private static final int MAX_MEBIBYTES = 32;
 
@@ -37,10 +41,12 @@ public record CoordinationSettings(
       throw given.wrong("mebibytes", "1 to " + MAX_MEBIBYTES);
     }
     Map<String, String> prefixes = new TreeMap<>();
+    Map<String, Boolean> certified = new TreeMap<>();
     for (ConfigurationElement user : given.children("user")) {
-      user.allowAttributes("name", "prefix");
+      user.allowAttributes("name", "prefix", "login");
       user.allowChildren();
       prefixes.put(user.needed("name"), user.element().attribute("prefix", ""));
+      certified.put(user.needed("name"), logsInByCertificate(user));
     }
     return Optional.of(
         new CoordinationSettings(
@@ -49,6 +55,16 @@ public record CoordinationSettings(
             (long) size << 20,
             ConfigurationReader.certificates(given),
             given.path("accounts"),
-            ImmutableSortedMap.copyOf(prefixes)));
+            ImmutableSortedMap.copyOf(prefixes),
+            ImmutableSortedSet.copyOf(Maps.filterValues(certified, yes -> yes).keySet())));
+  }
+
+  private static boolean logsInByCertificate(ConfigurationElement user)
+      throws ConfigurationException {
+    return switch (user.element().attribute("login", "password")) {
+      case "password" -> false;
+      case "certificate" -> true;
+      default -> throw user.wrong("login", "password or certificate");
+    };
   }
 }

@@ -1,0 +1,39 @@
+package io.systole.coordination.etcd;
+
+import com.google.common.base.Throwables;
+import io.systole.coordination.StoreCalls;
+import io.systole.coordination.store.StoreError;
+
+/** The end of a call, with a code of gRPC. Clients compare the texts letter by letter. */
+record CallStatus(int code, String text) {
+  static final CallStatus OK = new CallStatus(0, "");
+  static final CallStatus NO_LEADER = new CallStatus(14, "etcdserver: no leader");
+  static final CallStatus UNKNOWN_COMPRESSION =
+      new CallStatus(12, "etcdserver: the only compression is gzip");
+
+  static CallStatus of(StoreError error) {
+    return new CallStatus(error.code(), "etcdserver: " + error.text());
+  }
+
+  static CallStatus of(Throwable failure) {
+    return Throwables.getRootCause(failure) instanceof Failure own
+        ? new CallStatus(own.code, String.valueOf(own.getMessage()))
+        : of(StoreCalls.error(failure));
+  }
+
+  /** Fails a future with this status. */
+  RuntimeException failure() {
+    return new Failure(this);
+  }
+
+  private static final class Failure extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    private final int code;
+
+    Failure(CallStatus status) {
+      super(status.text(), null, false, false);
+      this.code = status.code();
+    }
+  }
+}

@@ -1,0 +1,139 @@
+package io.systole.coordination.etcd;
+
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.handler.ssl.SslHandler;
+import java.net.InetSocketAddress;
+import java.util.LinkedHashMap;
+import java.util.Optional;
+import javax.naming.InvalidNameException;
+import javax.naming.ldap.LdapName;
+import javax.net.ssl.SSLPeerUnverifiedException;
+
+/** The account of one client's connection in {@link Connections}. For the thread of the port. */
+final class Connection {
+  private final Connections all;
+  private final Channel channel;
+
+  /** Since when the port waits for this client, by the reason, the oldest first. */
+  private final LinkedHashMap<Object, Long> waits = new LinkedHashMap<>();
+
+  private Optional<String> user = Optional.empty();
+  private long held;
+  private int calls;
+  private long activeNanos = System.nanoTime();
+  private boolean closed;
+
+  Connection(Connections all, Channel channel) {
+    this.all = all;
+    this.channel = channel;
+    await(this);
+  }
+
+  /** The client has proved to be this user. It is the empty name on a port without logins. */
+  void admit(String name) {
+    if (user.isEmpty()) {
+      long bytes = held;
+      charge(-bytes);
+      user = Optional.of(name);
+      stopWaiting(this);
+      charge(bytes);
+    }
+  }
+
+  void callBegins() {
+    calls++;
+    charge(PortLimits.CALL_BYTES);
+  }
+
+  void callEnds() {
+    calls--;
+    activeNanos = System.nanoTime();
+    charge(-PortLimits.CALL_BYTES);
+    if (user.isEmpty()) {
+      stopWaiting(this);
+      await(this);
+    }
+  }
+
+  /** Takes bytes from the budget, or returns them. This may close any connection, also this one. */
+  void charge(long bytes) {
+    if (!closed && bytes != 0) {
+      held += bytes;
+      all.charged(this, bytes);
+    }
+  }
+
+  /** Starts a time limit, unless it runs already. */
+  void await(Object reason) {
+    waits.putIfAbsent(reason, System.nanoTime());
+  }
+
+  void stopWaiting(Object reason) {
+    waits.remove(reason);
+  }
+
+  /** Closes the socket at once. TLS and HTTP/2 would wait for the client to read their farewell. */
+  void close() {
+    if (!closed) {
+      closed = true;
+      all.closed(this);
+      ChannelHandlerContext first = channel.pipeline().firstContext();
+      var _ = first == null ? channel.close() : first.close();
+    }
+  }
+
+  /** The identity of a call on this connection. */
+  Caller caller(String token, boolean needsLeader) {
+    boolean local =
+        channel.remoteAddress() instanceof InetSocketAddress address
+            && address.getAddress().isLoopbackAddress();
+    return new Caller(token, this::certifiedName, local, needsLeader);
+  }
+
+  Connections all() {
+    return all;
+  }
+
+  Optional<String> user() {
+    return user;
+  }
+
+  long held() {
+    return held;
+  }
+
+  boolean hasCalls() {
+    return calls > 0;
+  }
+
+  long idleNanos(long now) {
+    return now - activeNanos;
+  }
+
+  /** How long the port has been waiting for this client. */
+  long stalledNanos(long now) {
+    return waits.isEmpty() ? 0 : now - waits.firstEntry().getValue();
+  }
+
+  @Override
+  public String toString() {
+    return channel.remoteAddress() + user.map(name -> " " + name).orElse("").stripTrailing();
+  }
+
+  private Optional<String> certifiedName() {
+    SslHandler tls = channel.pipeline().get(SslHandler.class);
+    if (tls == null) {
+      return Optional.empty();
+    }
+    try {
+      return new LdapName(tls.engine().getSession().getPeerPrincipal().getName())
+          .getRdns().reversed().stream()
+              .filter(part -> part.getType().equals("CN"))
+              .map(part -> part.getValue().toString())
+              .findFirst();
+    } catch (SSLPeerUnverifiedException | InvalidNameException e) {
+      return Optional.empty();
+    }
+  }
+}

@@ -1,0 +1,161 @@
+package io.systole.coordination.etcd;
+
+import io.netty.channel.Channel;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.ToLongFunction;
+import java.util.logging.Logger;
+import java.util.stream.Collectors;
+
+/**
+ * Keeps all connections within the {@link PortLimits}. A newcomer is never refused, because whoever
+ * fills the port would then silence it. Instead a connection of those who take most is closed. For
+ * the thread of the port.
+ */
+final class Connections {
+  /** How often {@link #sweep} is to be called. */
+  static final Duration SWEEP = Duration.ofMillis(500);
+
+  private static final Logger LOG = Logger.getLogger(Connections.class.getName());
+
+  /** The time limit for the holders of large amounts while an answer waits for room. */
+  private static final Duration SHORT_PATIENCE = Duration.ofSeconds(2);
+
+  private static final Duration LOG_PAUSE = Duration.ofMinutes(1);
+
+  private final PortLimits limits;
+  private final Set<Connection> open = new LinkedHashSet<>();
+  private final LinkedHashSet<Runnable> waiting = new LinkedHashSet<>();
+  private long bytes;
+  private long strangerBytes;
+  private long dropped;
+  private boolean waking;
+  private long loggedNanos = System.nanoTime() - LOG_PAUSE.toNanos();
+
+  /** The figures for the metrics. */
+  record Usage(int connections, long bytes, long dropped) {}
+
+  Connections(PortLimits limits) {
+    this.limits = limits;
+  }
+
+  Connection add(Channel channel) {
+    if (open.size() >= limits.connections()) {
+      long now = System.nanoTime();
+      List<Connection> strangers = strangers();
+      drop(
+          Collections.max(
+              strangers.size() >= limits.strangers() ? strangers : ofGreatestUser(_ -> 1),
+              Comparator.<Connection>comparingLong(one -> one.stalledNanos(now))
+                  .thenComparing(one -> !one.hasCalls())
+                  .thenComparingLong(one -> one.idleNanos(now))),
+          "the port has " + limits.connections() + " connections");
+    }
+    Connection connection = new Connection(this, channel);
+    open.add(connection);
+    var _ = channel.closeFuture().addListener(_ -> connection.close());
+    return connection;
+  }
+
+  /** Closes the connections whose time is over, and lets waiting answers go on. */
+  void sweep() {
+    long now = System.nanoTime();
+    for (Connection one : List.copyOf(open)) {
+      boolean inTheWay = !waiting.isEmpty() && one.held() > MessagePart.BYTES;
+      if (one.stalledNanos(now) > limits.patience().toNanos()
+          || (inTheWay && one.stalledNanos(now) > SHORT_PATIENCE.toNanos())) {
+        drop(one, "it does not log in, finish its request or read its answer");
+      }
+    }
+    wake();
+    // Open calls alone may fill half of the budget. They must not stop large answers for good.
+    if (!waiting.isEmpty()) {
+      waiting.removeLast().run();
+    }
+  }
+
+  /**
+   * Whether a large answer may be encoded now. It may wait instead, so that a change for many
+   * watchers does not overrun the budget.
+   */
+  boolean hasRoom() {
+    return bytes < limits.bytes() / 2;
+  }
+
+  /** Runs {@code turn} when it may encode one large part. The latest comes first. */
+  void queue(Runnable turn) {
+    waiting.add(turn);
+  }
+
+  void leaveQueue(Runnable turn) {
+    waiting.remove(turn);
+  }
+
+  /** Gives the room that has become free to waiting answers. */
+  void wake() {
+    if (!waking) {
+      waking = true;
+      while (!waiting.isEmpty() && hasRoom()) {
+        waiting.removeLast().run();
+      }
+      waking = false;
+    }
+  }
+
+  Usage usage() {
+    return new Usage(open.size(), bytes, dropped);
+  }
+
+  void charged(Connection connection, long more) {
+    count(connection, more);
+    while (more > 0 && strangerBytes > limits.strangerBytes()) {
+      drop(costliest(strangers()), "clients without a login have used up their budget");
+    }
+    while (more > 0 && bytes > limits.bytes()) {
+      drop(
+          costliest(ofGreatestUser(Connection::held)),
+          "unfinished requests and unread answers have used up the budget");
+    }
+  }
+
+  void closed(Connection connection) {
+    open.remove(connection);
+    count(connection, -connection.held());
+  }
+
+  private void count(Connection connection, long more) {
+    bytes += more;
+    strangerBytes += connection.user().isEmpty() ? more : 0;
+  }
+
+  private List<Connection> strangers() {
+    return open.stream().filter(one -> one.user().isEmpty()).toList();
+  }
+
+  private List<Connection> ofGreatestUser(ToLongFunction<Connection> measure) {
+    return Collections.max(
+        open.stream().collect(Collectors.groupingBy(Connection::user)).values(),
+        Comparator.comparingLong(own -> own.stream().mapToLong(measure).sum()));
+  }
+
+  /** A client that works holds its bytes only for moments. */
+  private static Connection costliest(List<Connection> candidates) {
+    long now = System.nanoTime();
+    return Collections.max(
+        candidates, Comparator.comparingDouble(one -> one.held() * (one.stalledNanos(now) + 1.0)));
+  }
+
+  private void drop(Connection connection, String reason) {
+    dropped++;
+    long now = System.nanoTime();
+    if (now - loggedNanos >= LOG_PAUSE.toNanos()) {
+      loggedNanos = now;
+      LOG.warning(connection + " is disconnected, since " + reason + " (" + dropped + " so far)");
+    }
+    connection.close();
+  }
+}

@@ -1,0 +1,92 @@
+package io.systole.coordination.etcd;
+
+import com.google.protobuf.Message;
+import io.systole.coordination.StoreCondition;
+import io.systole.coordination.StoreServer;
+import io.systole.coordination.store.StoreException;
+import java.time.Duration;
+import java.util.LinkedHashSet;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/**
+ * Ends the calls with the header {@code hasleader} while this replica does not serve. Their clients
+ * then turn to another node. For the thread of the server.
+ */
+final class LeaderGuard {
+  /** Without quorum the other nodes may go on, and this node's watchers would fall behind. */
+  private static final Duration WITHOUT_QUORUM = Duration.ofSeconds(3);
+
+  /** It covers the fencing of the other node of two. Kubernetes lists all again after an end. */
+  private static final Duration WITH_QUORUM = Duration.ofSeconds(25);
+
+  private final StoreServer server;
+  private final Set<Responses> streams = new LinkedHashSet<>();
+  private Runnable stop = () -> {};
+  private Duration checkedAt = Duration.ZERO;
+  private Duration servedAt = Duration.ZERO;
+
+  LeaderGuard(StoreServer server) {
+    this.server = server;
+  }
+
+  /** Starts a call, or refuses it if the node has no quorum. */
+  Conversation guarded(EtcdMethod method, Responses out, Supplier<Conversation> start) {
+    if (lacksQuorum(server.condition())) {
+      out.end(CallStatus.NO_LEADER);
+      return _ -> {};
+    }
+    Conversation inner = start.get();
+    if (method.shape() == EtcdMethod.Shape.PLAIN) {
+      return inner;
+    }
+    if (streams.isEmpty()) {
+      servedAt = server.now();
+      stop = server.observe(this::check);
+    }
+    streams.add(out);
+    return new Conversation() {
+      @Override
+      public void request(Message request) throws StoreException {
+        inner.request(request);
+      }
+
+      @Override
+      public void lastRequest() {
+        inner.lastRequest();
+      }
+
+      @Override
+      public void cancel() {
+        if (streams.remove(out) && streams.isEmpty()) {
+          stop.run();
+        }
+        inner.cancel();
+      }
+    };
+  }
+
+  private void check() {
+    Duration now = server.now();
+    if (now.minus(checkedAt).compareTo(StoreServer.TICK) < 0) {
+      return;
+    }
+    checkedAt = now;
+    StoreCondition condition = server.condition();
+    Duration patience = lacksQuorum(condition) ? WITHOUT_QUORUM : WITH_QUORUM;
+    if (condition.serving()) {
+      servedAt = now;
+    } else if (now.minus(servedAt).compareTo(patience) >= 0) {
+      streams.forEach(out -> out.end(CallStatus.NO_LEADER));
+      streams.clear();
+      stop.run();
+    }
+  }
+
+  private static boolean lacksQuorum(StoreCondition condition) {
+    return condition
+        .waiting()
+        .filter(why -> why.reason() == StoreCondition.Reason.NO_QUORUM)
+        .isPresent();
+  }
+}

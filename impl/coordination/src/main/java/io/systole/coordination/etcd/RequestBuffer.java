@@ -1,0 +1,51 @@
+package io.systole.coordination.etcd;
+
+import com.google.protobuf.ByteString;
+import io.netty.buffer.ByteBuf;
+
+/** The bytes of an unfinished request. They count for the budget, and their time is limited. */
+final class RequestBuffer {
+  private final Connection connection;
+  private ByteString bytes = ByteString.EMPTY;
+
+  RequestBuffer(Connection connection) {
+    this.connection = connection;
+  }
+
+  /** Starts the time of a request. Its first byte does so too. */
+  void expect() {
+    connection.await(this);
+  }
+
+  void add(ByteBuf more) {
+    if (more.isReadable()) {
+      expect();
+      bytes = bytes.concat(ByteString.copyFrom(more.nioBuffer()));
+      connection.charge(more.readableBytes());
+    }
+  }
+
+  int size() {
+    return bytes.size();
+  }
+
+  ByteString peek(int length) {
+    return bytes.substring(0, length);
+  }
+
+  /** Removes a whole request. The time of the next one begins. */
+  ByteString take(int length) {
+    ByteString request = peek(length);
+    bytes = bytes.substring(length);
+    connection.charge(-length);
+    connection.stopWaiting(this);
+    if (!bytes.isEmpty()) {
+      expect();
+    }
+    return request;
+  }
+
+  void clear() {
+    ByteString _ = take(size());
+  }
+}
