@@ -4,24 +4,49 @@ import io.systole.coordination.store.Store;
 import io.systole.coordination.wire.StoreWire.LeaseRecord;
 import io.systole.kernel.NodeName;
 import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
  * Finds the expired leases. It ends none: a command does that, on all replicas alike. A lease's
- * time counts from when this clock first sees its renewal, which is later than for its holder.
+ * time counts from when this clock first sees its grant or renewal, which is later than for its
+ * holder. The work of a call depends on the leases that changed or are due, not on their number.
  */
 final class LeaseClock {
-  private final Map<LeaseRecord, Duration> seen = new LinkedHashMap<>();
-  private final Set<LeaseRecord> orphaned = new HashSet<>();
+  /** Ended leases are dropped when they outnumber the others by this. */
+  private static final int MAX_ENDED = 1024;
+
+  private final Map<Long, Deadline> byId = new HashMap<>();
+  private final NavigableSet<Deadline> byTime =
+      new TreeSet<>(
+          Comparator.comparing(Deadline::at).thenComparingLong(one -> one.lease().getId()));
+
+  /**
+   * Leases that were reported as expired. No renewal may succeed while their command is on its way.
+   */
+  private final Set<LeaseRecord> expired = new HashSet<>();
+
+  private final Set<LeaseRecord> orphaned = new LinkedHashSet<>();
+  private long seenStamp = -1;
+  private long seenEpoch;
+
+  private record Deadline(LeaseRecord lease, Duration at) {}
 
   /** No holder could renew for a while, so each has its whole time again. */
   void restart() {
-    seen.clear();
+    byId.clear();
+    byTime.clear();
+    expired.clear();
+    seenStamp = -1;
   }
 
   /** The holders on a node are off. */
@@ -32,21 +57,78 @@ final class LeaseClock {
   }
 
   /**
+   * Takes a renewal that is not in the log. One that changes the lease's node needs the log.
+   *
+   * @param lease as the store has it now
+   * @return false if the lease was reported as due, so that the holder must count it as ended
+   */
+  boolean renewed(LeaseRecord lease, Duration now) {
+    if (expired.contains(lease) || orphaned.contains(lease)) {
+      return false;
+    }
+    start(lease, now);
+    return true;
+  }
+
+  /**
    * The leases that should end.
    *
    * @param leading whether this node reports those whose time is over. One node is enough for that
    */
   List<LeaseRecord> due(Store store, Duration now, boolean leading) {
+    follow(store, now);
     Predicate<LeaseRecord> replaced = lease -> !lease.equals(store.leases().get(lease.getId()));
-    seen.keySet().removeIf(replaced);
     orphaned.removeIf(replaced);
-    store.leases().values().forEach(lease -> seen.putIfAbsent(lease, now));
-    return seen.keySet().stream()
-        .filter(lease -> orphaned.contains(lease) || (leading && left(lease, now).isNegative()))
-        .toList();
+    expired.removeIf(replaced);
+    if (byId.size() > 2 * store.leases().size() + MAX_ENDED) {
+      byTime.stream().filter(one -> replaced.test(one.lease)).toList().forEach(this::drop);
+    }
+    Set<LeaseRecord> due = new LinkedHashSet<>(orphaned);
+    if (leading) {
+      for (Deadline over : byTime.stream().takeWhile(one -> one.at.compareTo(now) < 0).toList()) {
+        if (replaced.test(over.lease)) {
+          drop(over);
+        } else {
+          expired.add(over.lease);
+          due.add(over.lease);
+        }
+      }
+    }
+    return List.copyOf(due);
   }
 
   Duration left(LeaseRecord lease, Duration now) {
-    return seen.getOrDefault(lease, now).plusSeconds(lease.getSeconds()).minus(now);
+    return deadline(lease).map(at -> at.minus(now)).orElse(Duration.ofSeconds(lease.getSeconds()));
+  }
+
+  /** Starts the time of the leases that the log has granted or renewed since the last call. */
+  private void follow(Store store, Duration now) {
+    if (store.epoch() != seenEpoch) {
+      restart();
+      seenEpoch = store.epoch();
+    }
+    for (LeaseRecord lease : store.leaseTable().stampedAfter(seenStamp)) {
+      seenStamp = lease.getStamp();
+      if (deadline(lease).isEmpty()) {
+        start(lease, now);
+      }
+    }
+  }
+
+  private Optional<Duration> deadline(LeaseRecord lease) {
+    return Optional.ofNullable(byId.get(lease.getId()))
+        .filter(known -> known.lease.equals(lease))
+        .map(Deadline::at);
+  }
+
+  private void start(LeaseRecord lease, Duration now) {
+    Deadline next = new Deadline(lease, now.plusSeconds(lease.getSeconds()));
+    Optional.ofNullable(byId.put(lease.getId(), next)).ifPresent(byTime::remove);
+    byTime.add(next);
+  }
+
+  private void drop(Deadline ended) {
+    byId.remove(ended.lease.getId());
+    byTime.remove(ended);
   }
 }

@@ -1,9 +1,11 @@
 package io.systole.coordination;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.common.primitives.Bytes;
 import com.google.protobuf.ByteString;
 import io.systole.coordination.replica.Copy;
 import io.systole.coordination.replica.StoreEffect;
@@ -17,9 +19,12 @@ import io.systole.coordination.wire.StoreWire.StoreCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
 import java.util.Arrays;
+import java.util.Deque;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -68,32 +73,90 @@ class StoreJournalTest {
   }
 
   @Test
-  void aTornEndLosesOnlyItsOwnFrame() throws IOException {
+  void aTornEndLosesOnlyItsOwnFrameAndIsRemoved() throws IOException {
+    Copy before = write(2, 5).lastEntry().getValue();
+    byte[] sealed = Files.readAllBytes(file());
+    StoreEffect.Save next = put(before, 5);
+    byte[] frame = Frames.of(next.record()).array();
+    for (int size = 0; size < frame.length; size++) {
+      byte[] cut = Arrays.copyOf(frame, size);
+      byte[] holed = frame.clone();
+      holed[size] ^= 1;
+      for (byte[] torn : List.of(cut, holed, new byte[size])) {
+        Files.write(file(), Bytes.concat(sealed, torn));
+        assertEquals(before, StoreJournal.read(file()));
+      }
+    }
+    try (StoreJournal journal = StoreJournal.open(file()).journal()) {
+      journal.append(List.of(next));
+    }
+    assertEquals(next.copy(), StoreJournal.read(file()));
+  }
+
+  @Test
+  void everyChangedOrMissingByteIsNoticed() throws IOException {
     NavigableMap<Long, Copy> copies = write(3, 5);
     byte[] whole = Files.readAllBytes(file());
-    for (long size = copies.firstKey(); size <= whole.length; size++) {
-      Files.write(file(), Arrays.copyOf(whole, (int) size));
-      assertEquals(copies.floorEntry(size).getValue(), StoreJournal.read(file()));
+    for (int at = 0; at < whole.length; at++) {
+      byte[] changed = whole.clone();
+      changed[at] ^= 0x40;
+      for (byte[] damaged : List.of(changed, Arrays.copyOf(whole, at))) {
+        Files.write(file(), damaged);
+        StoreJournal.Damaged found =
+            assertThrows(StoreJournal.Damaged.class, () -> StoreJournal.open(file()), "byte " + at);
+        if (at >= copies.firstKey()) {
+          assertEquals(Optional.of(copies.floorEntry((long) at).getValue()), found.readable());
+        }
+        assertArrayEquals(damaged, Files.readAllBytes(file()));
+      }
     }
   }
 
   @Test
-  void damageBeforeTheEndIsRefused() throws IOException {
-    long lastFrame = write(2, 5).firstKey();
-    byte[] whole = Files.readAllBytes(file());
-    for (int at = 0; at < lastFrame; at++) {
-      byte[] damaged = whole.clone();
-      damaged[at] ^= 1;
-      Files.write(file(), damaged);
-      assertThrows(IOException.class, () -> StoreJournal.read(file()), "byte " + at);
+  void aNewerFormatIsNoDamage() throws IOException {
+    Files.writeString(file(), "systole store 3\n");
+    assertEquals(
+        file() + " has a newer format; install the version that wrote it",
+        assertThrows(IOException.class, () -> StoreJournal.open(file())).getMessage());
+  }
+
+  @Test
+  void writesGoOnWhileTheFileIsWrittenAnew() throws IOException {
+    Deque<Runnable> aside = new ArrayDeque<>();
+    Copy copy = Copy.EMPTY;
+    try (StoreJournal journal = new StoreJournal(file(), copy, aside::add)) {
+      for (int i = 0; i < 20; i++) {
+        copy = append(journal, copy, 1 << 20);
+      }
+      assertEquals(1, aside.size());
+      assertEquals(copy, StoreJournal.read(file()));
+      aside.remove().run();
+      copy = append(journal, append(journal, copy, 1), 2);
+      assertTrue(Files.size(file()) < 12 << 20, Files.size(file()) + " bytes");
+      assertEquals(copy, StoreJournal.read(file()));
+      aside.forEach(Runnable::run);
     }
   }
 
   @Test
-  void theFileStaysSmall() throws IOException {
-    NavigableMap<Long, Copy> copies = write(30, 1 << 20);
-    assertTrue(copies.lastKey() < 16 << 20);
-    assertEquals(copies.get(Files.size(file())), StoreJournal.read(file()));
+  void aReplacedCopyEndsTheRewriting() throws IOException {
+    Deque<Runnable> aside = new ArrayDeque<>();
+    Copy copy = Copy.EMPTY;
+    try (StoreJournal journal = new StoreJournal(file(), copy, aside::add)) {
+      while (aside.isEmpty()) {
+        copy = append(journal, copy, 1 << 20);
+      }
+      Copy other = put(Copy.EMPTY, 7).copy();
+      journal.replace(other);
+      aside.forEach(Runnable::run);
+      assertEquals(append(journal, other, 1), StoreJournal.read(file()));
+    }
+  }
+
+  private static Copy append(StoreJournal journal, Copy before, int bytes) throws IOException {
+    StoreEffect.Save save = put(before, bytes);
+    journal.append(List.of(save));
+    return save.copy();
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.systole.coordination.store;
 
+import com.google.protobuf.ByteString;
 import io.systole.coordination.wire.EtcdWire.GrantRequest;
 import io.systole.coordination.wire.EtcdWire.TxnResponse;
 import io.systole.coordination.wire.StoreWire.LeaseRecord;
@@ -21,7 +22,9 @@ public record Applied(Store store, TxnResponse answer, Optional<StoreError> erro
   public static Applied of(Store store, StoreCommand command, LogEntry entry) {
     try {
       Applied applied = run(store, command, entry.getIndex());
-      StoreError.FULL.when(applied.store.bytes() > Math.max(store.bytes(), entry.getMaxBytes()));
+      StoreError.FULL.when(
+          !store.room().applications().areConfigured()
+              && applied.store.bytes() > Math.max(store.bytes(), entry.getMaxBytes()));
       return applied;
     } catch (StoreException e) {
       return new Applied(store, TxnResponse.getDefaultInstance(), Optional.of(e.error()));
@@ -33,6 +36,7 @@ public record Applied(Store store, TxnResponse answer, Optional<StoreError> erro
       case TXN -> {
         Transaction transaction = new Transaction(store, command.getUser());
         TxnResponse answer = transaction.run(command.getTxn());
+        StoreError.FULL.when(!transaction.fits(command.getSocket()));
         yield new Applied(transaction.end(), answer, Optional.empty());
       }
       case GRANT -> to(grant(store, command, index));
@@ -59,11 +63,13 @@ public record Applied(Store store, TxnResponse answer, Optional<StoreError> erro
                   .filter(command.getExpire()::equals)
                   .map(lease -> end(store, lease))
                   .orElse(store));
-      case COMPACT -> {
-        StoreError.COMPACTED.when(command.getCompact() <= store.history().compacted());
-        StoreError.FUTURE.when(command.getCompact() > store.revision());
-        yield to(store.at(store.revision(), store.history().from(command.getCompact())));
-      }
+      case COMPACT -> to(compact(store, command.getCompact(), command.getPrefix()));
+      case FORGET ->
+          to(
+              Retention.compact(
+                  store,
+                  store.history().starts().from(Math.min(command.getForget(), store.revision()))));
+      case CONFIGURE -> to(store.with(command.getConfigure()));
       case KIND_NOT_SET -> to(store);
     };
   }
@@ -76,14 +82,28 @@ public record Applied(Store store, TxnResponse answer, Optional<StoreError> erro
     GrantRequest request = command.getGrant();
     StoreError.LEASE_TOO_LONG.when(request.getTTL() > LONGEST_LEASE_SECONDS);
     StoreError.LEASE_EXISTS.when(store.leases().containsKey(request.getID()));
-    return store.with(
-        LeaseRecord.newBuilder()
-            .setId(request.getID())
-            .setSeconds(Math.max(SHORTEST_LEASE_SECONDS, request.getTTL()))
-            .setNode(command.getNode())
-            .setUser(command.getUser())
-            .setStamp(index)
-            .build());
+    Store next =
+        store.with(
+            LeaseRecord.newBuilder()
+                .setId(request.getID())
+                .setSeconds(Math.max(SHORTEST_LEASE_SECONDS, request.getTTL()))
+                .setNode(command.getNode())
+                .setUser(command.getUser())
+                .setStamp(index)
+                .build());
+    StoreError.FULL.when(
+        next.room().applications().areConfigured()
+            && !next.room().admitsLeases(command.getUser(), command.getSocket()));
+    return next;
+  }
+
+  private static Store compact(Store store, long revision, ByteString prefix)
+      throws StoreException {
+    HistoryStarts starts = store.history().starts();
+    HistoryStarts next = prefix.isEmpty() ? starts.from(revision) : starts.from(revision, prefix);
+    StoreError.COMPACTED.when(next.equals(starts));
+    StoreError.FUTURE.when(revision > store.revision());
+    return Retention.compact(store, next);
   }
 
   private static Store end(Store store, LeaseRecord lease) {

@@ -1,6 +1,5 @@
 package io.systole.coordination.store;
 
-import com.google.common.collect.ImmutableList;
 import com.google.protobuf.ByteString;
 import io.systole.coordination.wire.EtcdWire.KeyValue;
 import java.util.Collection;
@@ -49,13 +48,25 @@ public record KeyRange(ByteString from, ByteString end) {
     return !contains(from);
   }
 
+  /** Whether one of its keys can begin with {@code prefix}. */
+  boolean meets(ByteString prefix) {
+    return from.startsWith(prefix) || contains(prefix);
+  }
+
   Collection<KeyValue> in(TreePMap<ByteString, KeyValue> keys) {
+    return end.isEmpty()
+        ? Optional.ofNullable(keys.get(from)).stream().toList()
+        : part(keys).values();
+  }
+
+  <V> TreePMap<ByteString, V> part(TreePMap<ByteString, V> all) {
     if (end.isEmpty()) {
-      return Optional.ofNullable(keys.get(from)).stream().toList();
+      V one = all.get(from);
+      return one == null ? TreePMap.empty(ORDER) : TreePMap.singleton(ORDER, from, one);
     }
     if (isEmpty()) {
-      return ImmutableList.of();
+      return TreePMap.empty(ORDER);
     }
-    return (end.equals(ZERO) ? keys.tailMap(from) : keys.subMap(from, end)).values();
+    return end.equals(ZERO) ? all.tailMap(from) : all.subMap(from, end);
   }
 }

@@ -1,5 +1,6 @@
 package io.systole.coordination.store;
 
+import com.google.common.collect.Streams;
 import io.systole.coordination.wire.EtcdWire.KeyValue;
 import io.systole.coordination.wire.EtcdWire.RangeRequest;
 import io.systole.coordination.wire.EtcdWire.RangeResponse;
@@ -14,15 +15,17 @@ public final class RangeQuery {
 
   /** The answer, without its header. */
   public static RangeResponse.Builder run(Store store, RangeRequest request) throws StoreException {
+    KeyRange range = new KeyRange(request.getKey(), request.getRangeEnd());
     Collection<KeyValue> all =
-        new KeyRange(request.getKey(), request.getRangeEnd())
-            .in(request.getRevision() > 0 ? store.keysAt(request.getRevision()) : store.keys());
+        request.getRevision() > 0
+            ? PastKeys.of(store, range, request.getRevision())
+            : range.in(store.keys());
     RangeResponse.Builder answer = RangeResponse.newBuilder().setCount(all.size());
     if (request.getCountOnly()) {
       return answer;
     }
     Stream<KeyValue> found =
-        all.stream()
+        Streams.stream(all.iterator())
             .filter(pair ->
                 within(
                         pair.getModRevision(),

@@ -1,32 +1,124 @@
 package io.systole.coordination.store;
 
+import com.google.protobuf.ByteString;
+import io.systole.coordination.wire.EtcdWire.KeyEvent;
+import io.systole.coordination.wire.EtcdWire.KeyValue;
 import io.systole.coordination.wire.StoreWire.Revision;
+import java.util.Objects;
+import java.util.function.Predicate;
 import org.pcollections.TreePMap;
+import org.pcollections.TreePSet;
 
 /**
- * The latest changes, for watches and for reads of the past.
+ * The latest changes, for watches and for reads of the past. Events before {@link Store#compacted}
+ * may be missing, or may still wait for their removal.
  *
- * @param compacted the oldest revision that can be read
+ * @param byKey the events of each key, the oldest first
+ * @param encodedBytes of all revisions
  */
-public record Revisions(TreePMap<Long, Revision> kept, long compacted, long bytes) {
-  static final Revisions NONE = new Revisions(TreePMap.empty(), 0, 0);
+public record Revisions(
+    TreePMap<Long, Revision> kept,
+    TreePMap<ByteString, TreePSet<KeyEvent>> byKey,
+    HistoryShares shares,
+    HistoryStarts starts,
+    long encodedBytes) {
+  static final TreePSet<KeyEvent> NO_EVENTS = TreePSet.empty(Revisions::compareAge);
 
-  private static final int MAX_COUNT = 10_000;
-  private static final long MAX_BYTES = 4 << 20;
+  static final Revisions NONE =
+      new Revisions(
+          TreePMap.empty(),
+          TreePMap.empty(KeyRange.ORDER),
+          HistoryShares.NONE,
+          HistoryStarts.at(0),
+          0);
 
-  Revisions plus(Revision next) {
-    Revisions more =
-        new Revisions(
-            kept.plus(next.getNumber(), next), compacted, bytes + next.getSerializedSize());
-    while (more.kept.size() > MAX_COUNT || (more.bytes > MAX_BYTES && more.kept.size() > 1)) {
-      more = more.from(more.kept.firstKey() + 1);
-    }
-    return more;
+  /** The oldest revision at which all keys can be read. {@link Store#compacted} is exact. */
+  public long compacted() {
+    return starts.latest();
   }
 
-  Revisions from(long oldest) {
-    long freed =
-        kept.headMap(oldest).values().stream().mapToLong(Revision::getSerializedSize).sum();
-    return new Revisions(kept.tailMap(oldest), oldest, bytes - freed);
+  /** The memory that the history needs beside the present keys. */
+  public long bytes() {
+    return shares.bytes();
+  }
+
+  /** Sorts after the events up to a revision, and before all later ones. */
+  static KeyEvent endOf(long revision) {
+    return KeyEvent.newBuilder().setKv(KeyValue.newBuilder().setModRevision(revision + 1)).build();
+  }
+
+  TreePSet<KeyEvent> of(ByteString key) {
+    return byKey.getOrDefault(key, NO_EVENTS);
+  }
+
+  Revisions with(HistoryStarts next) {
+    return new Revisions(kept, byKey, shares, next, encodedBytes);
+  }
+
+  Revisions plus(Revision next, Applications applications) {
+    Revisions more = this;
+    for (KeyEvent event : next.getEventsList()) {
+      more = more.indexing(event, applications);
+    }
+    return more.listing(next);
+  }
+
+  /** With an event of a revision that {@link #listing} will add. */
+  Revisions indexing(KeyEvent event, Applications applications) {
+    ByteString key = event.getKv().getKey();
+    return new Revisions(
+        kept,
+        byKey.plus(key, of(key).plus(event)),
+        shares.plus(applications.of(key), event),
+        starts,
+        encodedBytes);
+  }
+
+  Revisions listing(Revision next) {
+    return new Revisions(
+        kept.plus(next.getNumber(), next),
+        byKey,
+        shares,
+        starts,
+        encodedBytes + next.getSerializedSize());
+  }
+
+  /** Without the events that some applications have in one revision. */
+  Revisions minus(long number, Predicate<ByteString> chosen, Applications applications) {
+    Revision old = Objects.requireNonNull(kept.get(number));
+    Revision.Builder rest = Revision.newBuilder().setNumber(number);
+    TreePMap<ByteString, TreePSet<KeyEvent>> keys = byKey;
+    HistoryShares less = shares;
+    for (KeyEvent event : old.getEventsList()) {
+      ByteString key = event.getKv().getKey();
+      ByteString application = applications.of(key);
+      if (chosen.test(application)) {
+        TreePSet<KeyEvent> others = of(key).minus(event);
+        keys = others.isEmpty() ? keys.minus(key) : keys.plus(key, others);
+        less = less.minus(application, event);
+      } else {
+        rest.addEvents(event);
+      }
+    }
+    Revisions without =
+        new Revisions(
+            kept.minus(number), keys, less, starts, encodedBytes - old.getSerializedSize());
+    return rest.getEventsCount() == 0 ? without : without.listing(rest.build());
+  }
+
+  /** For other applications. Their history begins where that of all old ones is whole. */
+  Revisions regrouped(Applications applications) {
+    Revisions all = NONE.with(HistoryStarts.at(compacted()));
+    for (Revision one : kept.tailMap(compacted()).values()) {
+      all = all.plus(one, applications);
+    }
+    return all;
+  }
+
+  private static int compareAge(KeyEvent one, KeyEvent other) {
+    int order = Long.compare(one.getKv().getModRevision(), other.getKv().getModRevision());
+    return order != 0
+        ? order
+        : KeyRange.ORDER.compare(one.getKv().getKey(), other.getKv().getKey());
   }
 }

@@ -1,11 +1,12 @@
 package io.systole.coordination.store;
 
 import com.google.protobuf.ByteString;
-import io.systole.coordination.wire.EtcdWire.KeyEvent;
 import io.systole.coordination.wire.EtcdWire.KeyValue;
+import io.systole.coordination.wire.StoreWire.ImagePart;
 import io.systole.coordination.wire.StoreWire.LeaseRecord;
 import io.systole.coordination.wire.StoreWire.Revision;
 import io.systole.coordination.wire.StoreWire.StoreImage;
+import io.systole.coordination.wire.StoreWire.StoreLimits;
 import java.util.Optional;
 import org.pcollections.TreePMap;
 import org.pcollections.TreePSet;
@@ -15,24 +16,30 @@ import org.pcollections.TreePSet;
  * not changed.
  *
  * @param revision counts the commands that have changed keys, from 1
- * @param attached the keys of each lease that has any
- * @param bytes what keys and leases count for the limit
+ * @param epoch the revision after the last jump, or 0
  */
 public record Store(
     long revision,
+    long epoch,
     TreePMap<ByteString, KeyValue> keys,
-    TreePMap<Long, LeaseRecord> leases,
-    TreePMap<Long, TreePSet<ByteString>> attached,
+    Leases leaseTable,
     Revisions history,
-    long bytes) {
+    Room room) {
   public static final Store EMPTY =
-      new Store(
-          1, TreePMap.empty(KeyRange.ORDER), TreePMap.empty(), TreePMap.empty(), Revisions.NONE, 0);
+      new Store(1, 0, TreePMap.empty(KeyRange.ORDER), Leases.NONE, Revisions.NONE, Room.EMPTY);
 
-  /** The bytes added to the size of each key and lease. */
-  private static final int OVERHEAD = 128;
+  /** The least distance of a jump. */
+  private static final long JUMP_REVISIONS = 1_000_000_000;
 
+  /** Reads an image in one message. */
   public static Store of(StoreImage image) {
+    if (image.getPartsCount() > 0) {
+      ImageReader reader = ImageReader.START;
+      for (ImagePart part : image.getPartsList()) {
+        reader = reader.plus(part);
+      }
+      return reader.store().orElseThrow();
+    }
     Store store = EMPTY;
     for (LeaseRecord lease : image.getLeasesList()) {
       store = store.with(lease);
@@ -40,92 +47,129 @@ public record Store(
     for (KeyValue pair : image.getKeysList()) {
       store = store.with(pair);
     }
-    Revisions history = Revisions.NONE.from(image.getCompacted());
+    Revisions history = Revisions.NONE.with(HistoryStarts.at(image.getCompacted()));
     for (Revision one : image.getHistoryList()) {
-      history = history.plus(one);
+      history = history.plus(one, Applications.NONE);
     }
     return store.at(image.getRevision(), history);
   }
 
+  /** The image in one message. {@link ImageParts} suits a store of any size. */
   public StoreImage image() {
-    return StoreImage.newBuilder()
-        .setRevision(revision)
-        .setCompacted(history.compacted())
-        .addAllKeys(keys.values())
-        .addAllLeases(leases.values())
-        .addAllHistory(history.kept().values())
-        .build();
+    return StoreImage.newBuilder().addAllParts(ImageParts.all(this)).build();
+  }
+
+  /**
+   * The store after a copy that may be old was accepted or restored. It keeps keys and leases. Its
+   * history ends, so every client has to list again.
+   *
+   * <p>Lost copies may have jumped too, and nobody knows how far. So the revision also passes the
+   * microseconds since 1970, which grow faster than any store's revision and still fit in the
+   * numbers of JavaScript.
+   *
+   * @param known the greatest revision that another copy is known to have had, or 0
+   * @param epochMillis the time of day. All replicas must use the same value
+   */
+  public Store jumped(long known, long epochMillis) {
+    long next = Math.max(Math.max(revision, known) + JUMP_REVISIONS, epochMillis * 1000);
+    return new Store(
+        next,
+        next,
+        keys,
+        leaseTable.unstamped(),
+        Revisions.NONE.with(HistoryStarts.at(next)),
+        room);
+  }
+
+  /** The present keys and leases alone, as a snapshot has them. */
+  public Store withoutHistory() {
+    return at(revision, Revisions.NONE.with(HistoryStarts.at(revision)));
+  }
+
+  public TreePMap<Long, LeaseRecord> leases() {
+    return leaseTable.byId();
   }
 
   /** A lease, if there is one that {@code user} may use. The empty user may use all. */
   public Optional<LeaseRecord> lease(long id, String user) {
-    return Optional.ofNullable(leases.get(id))
+    return Optional.ofNullable(leases().get(id))
         .filter(lease -> user.isEmpty() || lease.getUser().equals(user));
   }
 
   public TreePSet<ByteString> keysOf(long lease) {
-    return attached.getOrDefault(lease, TreePSet.empty(KeyRange.ORDER));
+    return leaseTable.keysOf(lease);
   }
 
-  /** The keys as they were. */
-  TreePMap<ByteString, KeyValue> keysAt(long past) throws StoreException {
-    StoreError.FUTURE.when(past > revision);
-    StoreError.COMPACTED.when(past < history.compacted());
-    TreePMap<ByteString, KeyValue> then = keys;
-    for (Revision later : history.kept().tailMap(past, false).descendingMap().values()) {
-      for (KeyEvent event : later.getEventsList()) {
-        ByteString key = event.getKv().getKey();
-        then = event.hasPrevKv() ? then.plus(key, event.getPrevKv()) : then.minus(key);
-      }
-    }
-    return then;
+  /** The size of keys and leases, as it counts for the limit. */
+  public long bytes() {
+    return room.bytes();
+  }
+
+  /**
+   * The oldest revision at which these keys can be read, and from which they can be watched. Each
+   * application has a history of its own.
+   */
+  public long compacted(KeyRange range) {
+    return history.starts().of(range, room.applications());
   }
 
   Store at(long next, Revisions changes) {
-    return new Store(next, keys, leases, attached, changes, bytes);
+    return new Store(next, epoch, keys, leaseTable, changes, room);
   }
 
-  /** With a key that it does not have. */
+  Store with(Revisions changes) {
+    return at(revision, changes);
+  }
+
+  /** With a new key, or a new value of a key. */
   Store with(KeyValue pair) {
+    KeyValue old = keys.get(pair.getKey());
     return new Store(
         revision,
+        epoch,
         keys.plus(pair.getKey(), pair),
-        leases,
-        attach(pair.getLease(), keysOf(pair.getLease()).plus(pair.getKey())),
+        (old == null ? leaseTable : leaseTable.detach(old)).attach(pair),
         history,
-        bytes + size(pair));
+        room.plus(pair.getKey(), Room.size(pair) - (old == null ? 0 : Room.size(old))));
   }
 
   Store with(LeaseRecord lease) {
+    Room next = leases().containsKey(lease.getId()) ? room : room.plusLeases(lease.getUser(), 1);
+    return new Store(revision, epoch, keys, leaseTable.plus(lease), history, next);
+  }
+
+  /** With other limits. Other prefixes make it necessary to count all keys again. */
+  Store with(StoreLimits limits) {
+    Applications next = new Applications(limits);
+    if (next.prefixes().equals(room.applications().prefixes())) {
+      return new Store(revision, epoch, keys, leaseTable, history, room.with(next));
+    }
     return new Store(
         revision,
+        epoch,
         keys,
-        leases.plus(lease.getId(), lease),
-        attached,
-        history,
-        leases.containsKey(lease.getId()) ? bytes : bytes + OVERHEAD);
+        leaseTable,
+        history.regrouped(next),
+        room.recounted(next, keys.values()));
   }
 
   Store without(KeyValue pair) {
     return new Store(
         revision,
+        epoch,
         keys.minus(pair.getKey()),
-        leases,
-        attach(pair.getLease(), keysOf(pair.getLease()).minus(pair.getKey())),
+        leaseTable.detach(pair),
         history,
-        bytes - size(pair));
+        room.plus(pair.getKey(), -Room.size(pair)));
   }
 
   Store without(LeaseRecord lease) {
     return new Store(
-        revision, keys, leases.minus(lease.getId()), attached, history, bytes - OVERHEAD);
-  }
-
-  private TreePMap<Long, TreePSet<ByteString>> attach(long lease, TreePSet<ByteString> held) {
-    return lease == 0 || held.isEmpty() ? attached.minus(lease) : attached.plus(lease, held);
-  }
-
-  private static long size(KeyValue pair) {
-    return (long) OVERHEAD + pair.getKey().size() + pair.getValue().size();
+        revision,
+        epoch,
+        keys,
+        leaseTable.minus(lease),
+        history,
+        room.plusLeases(lease.getUser(), -1));
   }
 }

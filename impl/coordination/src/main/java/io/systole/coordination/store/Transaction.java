@@ -38,9 +38,22 @@ final class Transaction {
 
   /** The store with all that was done. */
   Store end() {
-    return changes.getEventsCount() == 0
-        ? store
-        : store.at(changes.getNumber(), store.history().plus(changes.build()));
+    if (changes.getEventsCount() == 0) {
+      return store;
+    }
+    Revisions history = store.history().plus(changes.build(), store.room().applications());
+    return Retention.trim(store.at(changes.getNumber(), history));
+  }
+
+  /** Whether each application that has grown had the room for that. */
+  boolean fits(boolean socket) {
+    Room room = store.room();
+    return !room.applications().areConfigured()
+        || changes.getEventsList().stream()
+            .map(event -> room.applications().of(event.getKv().getKey()))
+            .allMatch(application ->
+                room.usedBy(application) <= before.room().usedBy(application)
+                    || room.admits(application, socket));
   }
 
   TxnResponse run(TxnRequest request) throws StoreException {
@@ -98,7 +111,7 @@ final class Transaction {
             .setValue(request.getIgnoreValue() ? old.getValue() : request.getValue())
             .setLease(request.getIgnoreLease() ? old.getLease() : request.getLease())
             .build();
-    store = (exists ? store.without(old) : store).with(pair);
+    store = store.with(pair);
     KeyEvent.Builder event = KeyEvent.newBuilder().setKv(pair);
     changes.addEvents(exists ? event.setPrevKv(old) : event);
     PutResponse.Builder answer = PutResponse.newBuilder().setHeader(header());

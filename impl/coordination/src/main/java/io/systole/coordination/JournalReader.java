@@ -1,0 +1,139 @@
+package io.systole.coordination;
+
+import com.google.common.io.CountingInputStream;
+import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
+import io.systole.coordination.replica.Copy;
+import io.systole.coordination.store.ImageReader;
+import io.systole.coordination.store.Store;
+import io.systole.coordination.wire.ReplicaWire.JournalFrame;
+import io.systole.coordination.wire.ReplicaWire.JournalRecord;
+import io.systole.coordination.wire.ReplicaWire.Position;
+import io.systole.coordination.wire.StoreWire.ImagePart;
+import java.io.BufferedInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/** Reads a journal of any format, one frame at a time. */
+final class JournalReader {
+  private static final String NAME = "systole store ";
+
+  /** Its frames hold lists of records, the first of them a whole image. It has no seal. */
+  private static final ByteString FORMAT_1 = ByteString.copyFromUtf8(NAME + "1\n");
+
+  private final Path file;
+  private final CountingInputStream in;
+  private Optional<Copy> copy = Optional.empty();
+  private long length;
+  private long commands;
+
+  /**
+   * The contents of a journal.
+   *
+   * @param length of the file without a torn end
+   * @param commands how many follow the image
+   * @param current whether the file has the present format
+   */
+  record Contents(Copy copy, long length, long commands, boolean current) {}
+
+  private JournalReader(Path file, InputStream in) {
+    this.file = file;
+    this.in = new CountingInputStream(in);
+  }
+
+  static Contents read(Path file) throws IOException {
+    try (InputStream in = new BufferedInputStream(Files.newInputStream(file))) {
+      return new JournalReader(file, in).contents();
+    }
+  }
+
+  private Contents contents() throws IOException {
+    ByteString format = ByteString.copyFrom(in.readNBytes(FORMAT_1.size()));
+    boolean current = format.equals(JournalFile.FORMAT);
+    try {
+      if (current) {
+        readFormat2();
+      } else if (format.equals(FORMAT_1)) {
+        readFormat1();
+      } else if (format.toStringUtf8().matches(NAME + "[3-9]\n")) {
+        throw new IOException(file + " has a newer format; install the version that wrote it");
+      }
+    } catch (InvalidProtocolBufferException e) {
+      throw (IOException) damaged().initCause(e);
+    }
+    return new Contents(copy.orElseThrow(this::damaged), length, commands, current);
+  }
+
+  private void readFormat2() throws IOException {
+    long sealed =
+        JournalFile.sealed(in.readNBytes(JournalFile.SEAL_BYTES)).orElseThrow(this::damaged);
+    Copy start = new Copy(Position.getDefaultInstance(), readImage());
+    while (Frames.read(in) instanceof Frames.Read.Whole(ByteString content)) {
+      start = apply(start, JournalRecord.parseFrom(content));
+    }
+    if (length < sealed) {
+      throw damaged();
+    }
+  }
+
+  private Store readImage() throws IOException {
+    ImageReader image = ImageReader.START;
+    while (!image.whole()) {
+      if (!(Frames.read(in) instanceof Frames.Read.Whole(ByteString content))) {
+        throw damaged();
+      }
+      ImagePart part = ImagePart.parseFrom(content);
+      if (!image.expects(part)) {
+        throw damaged();
+      }
+      image = image.plus(part);
+      length = in.getCount();
+    }
+    return image.store().orElseThrow();
+  }
+
+  /** Each frame was forced to the disk before the next, so only the last one can be torn. */
+  private void readFormat1() throws IOException {
+    Frames.Read frame = Frames.read(in);
+    for (; frame instanceof Frames.Read.Whole(ByteString content); frame = Frames.read(in)) {
+      for (JournalRecord record : JournalFrame.parseFrom(content).getRecordsList()) {
+        Copy _ = apply(copy.orElse(Copy.EMPTY), record);
+      }
+    }
+    boolean torn =
+        switch (frame) {
+          case Frames.Read.BadContent _ -> in.read() < 0;
+          case Frames.Read.BadHead _ -> endsWithZeros();
+          case Frames.Read.Cut _, Frames.Read.Whole _ -> true;
+        };
+    if (!torn) {
+      throw damaged();
+    }
+  }
+
+  private boolean endsWithZeros() throws IOException {
+    try (InputStream rest = new BufferedInputStream(Files.newInputStream(file))) {
+      rest.skipNBytes(length);
+      int next = rest.read();
+      while (next == 0) {
+        next = rest.read();
+      }
+      return next < 0;
+    }
+  }
+
+  private Copy apply(Copy before, JournalRecord record) {
+    Copy after = before.after(record, (_, _) -> {});
+    copy = Optional.of(after);
+    commands += record.getEntry().getCommandsCount();
+    length = in.getCount();
+    return after;
+  }
+
+  private StoreJournal.Damaged damaged() {
+    return new StoreJournal.Damaged(file, length, copy);
+  }
+}

@@ -1,0 +1,166 @@
+package io.systole.coordination;
+
+import com.google.common.collect.AbstractIterator;
+import com.google.common.hash.Hasher;
+import com.google.common.hash.Hashing;
+import com.google.common.hash.HashingInputStream;
+import com.google.common.io.CountingInputStream;
+import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
+import io.systole.coordination.store.ImageParts;
+import io.systole.coordination.store.ImageReader;
+import io.systole.coordination.store.Store;
+import io.systole.coordination.wire.StoreWire.ImageHead;
+import io.systole.coordination.wire.StoreWire.ImagePart;
+import java.io.BufferedInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.security.MessageDigest;
+import java.util.Iterator;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A saved store: a line that names the format, the parts of its image as {@link Frames}, zeros up
+ * to a multiple of 512 bytes, and the SHA-256 of all that. {@code etcdctl snapshot save} recognises
+ * the checksum by that length. A snapshot has the keys and leases, and no history.
+ */
+public final class SnapshotFile {
+  private static final String NAME = "systole snapshot ";
+  private static final ByteString FORMAT = ByteString.copyFromUtf8(NAME + "1\n");
+  private static final int BLOCK_BYTES = 512;
+  private static final int SUM_BYTES = 32;
+
+  /** The database files of etcd have this number after the 16 bytes of their first page's head. */
+  private static final ByteString ETCD_MAGIC = ByteString.fromHex("edda0ced");
+
+  private static final int ETCD_MAGIC_OFFSET = 16;
+
+  private SnapshotFile() {}
+
+  /** A file that is no whole snapshot. The message continues a sentence after the file's name. */
+  public static final class Unusable extends IOException {
+    private static final long serialVersionUID = 1L;
+
+    Unusable(String why) {
+      super(why);
+    }
+  }
+
+  /**
+   * The bytes of the file in pieces of about 1 MiB, at most 2 MiB and a half. Each is made when it
+   * is asked for, on any thread.
+   */
+  public static Iterator<ByteString> pieces(Store store) {
+    Iterator<ImagePart> parts = ImageParts.all(store.withoutHistory()).iterator();
+    Hasher sum = Hashing.sha256().newHasher();
+    return new AbstractIterator<>() {
+      private long size;
+      private boolean ended;
+
+      @Override
+      protected @Nullable ByteString computeNext() {
+        if (ended) {
+          return endOfData();
+        }
+        ByteString piece = ByteString.copyFrom(Frames.of(parts.next()));
+        piece = size == 0 ? FORMAT.concat(piece) : piece;
+        size += piece.size();
+        ended = !parts.hasNext();
+        piece = ended ? piece.concat(ByteString.copyFrom(new byte[padding(size)])) : piece;
+        piece.asReadOnlyByteBufferList().forEach(sum::putBytes);
+        return ended ? piece.concat(ByteString.copyFrom(sum.hash().asBytes())) : piece;
+      }
+    };
+  }
+
+  /**
+   * Reads a whole snapshot. Its revision has not {@linkplain Store#jumped jumped} yet.
+   *
+   * @throws Unusable if the input is cut, damaged, or no snapshot of Systole
+   */
+  public static Store read(InputStream in) throws IOException {
+    AtomicReference<ImageReader> reader = new AtomicReference<>(ImageReader.START);
+    ImageHead _ = scan(in, part -> reader.set(reader.get().plus(part)));
+    return reader.get().store().orElseThrow();
+  }
+
+  /** Checks a snapshot as {@link #read} does, with the memory for one part. */
+  public static ImageHead check(InputStream in) throws IOException {
+    return scan(in, _ -> {});
+  }
+
+  private static ImageHead scan(InputStream source, Consumer<ImagePart> parts) throws IOException {
+    InputStream buffered = new BufferedInputStream(source);
+    checkFormat(buffered);
+    HashingInputStream hashed = new HashingInputStream(Hashing.sha256(), buffered);
+    CountingInputStream in = new CountingInputStream(hashed);
+    byte[] _ = in.readNBytes(FORMAT.size());
+    ImagePart part = part(in, 0);
+    ImageHead head = part.getHead();
+    parts.accept(part);
+    while (!part.getLast()) {
+      part = part(in, part.getNumber() + 1);
+      parts.accept(part);
+    }
+    byte[] _ = in.readNBytes(padding(in.getCount()));
+    byte[] sum = buffered.readNBytes(SUM_BYTES);
+    if (sum.length < SUM_BYTES) {
+      throw cut(in.getCount() + sum.length);
+    }
+    if (!MessageDigest.isEqual(sum, hashed.hash().asBytes()) || buffered.read() >= 0) {
+      throw new Unusable("is damaged: its SHA-256 does not match; use another snapshot");
+    }
+    return head;
+  }
+
+  private static void checkFormat(InputStream in) throws IOException {
+    int length = ETCD_MAGIC_OFFSET + ETCD_MAGIC.size();
+    in.mark(length);
+    ByteString start = ByteString.copyFrom(in.readNBytes(length));
+    in.reset();
+    if (start.startsWith(FORMAT)) {
+      return;
+    }
+    if (FORMAT.startsWith(start)) {
+      throw cut(start.size());
+    }
+    if (start.startsWith(ByteString.copyFromUtf8(NAME))) {
+      throw new Unusable("is a snapshot of another format; install the version that wrote it");
+    }
+    throw new Unusable(
+        start.size() == length && start.endsWith(ETCD_MAGIC)
+            ? "is a snapshot of etcd itself, whose format Systole does not read; restore it with"
+                + " etcd, and copy the keys with etcdctl make-mirror"
+            : "is not a snapshot of Systole's store");
+  }
+
+  private static ImagePart part(CountingInputStream in, long number) throws IOException {
+    long at = in.getCount();
+    Frames.Read frame = Frames.read(in);
+    if (frame instanceof Frames.Read.Cut) {
+      throw cut(in.getCount());
+    }
+    Unusable damaged = new Unusable("is damaged after byte " + at + "; use another snapshot");
+    if (frame instanceof Frames.Read.Whole(ByteString content)) {
+      try {
+        ImagePart part = ImagePart.parseFrom(content);
+        if (part.getNumber() == number && part.hasHead() == (number == 0)) {
+          return part;
+        }
+      } catch (InvalidProtocolBufferException e) {
+        damaged.initCause(e);
+      }
+    }
+    throw damaged;
+  }
+
+  private static Unusable cut(long size) {
+    return new Unusable("is cut off after " + size + " bytes; copy or save it again");
+  }
+
+  private static int padding(long size) {
+    return Math.floorMod(-size, BLOCK_BYTES);
+  }
+}

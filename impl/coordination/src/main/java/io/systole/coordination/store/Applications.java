@@ -1,0 +1,68 @@
+package io.systole.coordination.store;
+
+import com.google.common.collect.Lists;
+import com.google.protobuf.ByteString;
+import io.systole.coordination.wire.StoreWire.Application;
+import io.systole.coordination.wire.StoreWire.StoreLimits;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Assigns each key to an application, which is named by a prefix. The longest configured prefix
+ * counts. Any other key belongs to its first folder, such as {@code /registry/} or {@code backup/}.
+ * The keys without a folder are one application, with the empty prefix.
+ */
+public record Applications(StoreLimits limits) {
+  static final Applications NONE = new Applications(StoreLimits.getDefaultInstance());
+
+  /** A longer first part of a key is no folder. */
+  private static final int MAX_FOLDER_BYTES = 256;
+
+  /** Whether a command has set limits. Until then the rules of journal format 1 apply. */
+  public boolean areConfigured() {
+    return limits.getMaxBytes() > 0;
+  }
+
+  /** The prefix of a key's application. */
+  public ByteString of(ByteString key) {
+    ByteString longest = ByteString.EMPTY;
+    for (Application one : limits.getApplicationsList()) {
+      if (one.getPrefix().size() > longest.size() && key.startsWith(one.getPrefix())) {
+        longest = one.getPrefix();
+      }
+    }
+    return longest.isEmpty() ? folder(key) : longest;
+  }
+
+  /** The configuration of an application, if it has one. */
+  public Optional<Application> named(ByteString prefix) {
+    return limits.getApplicationsList().stream()
+        .filter(one -> one.getPrefix().equals(prefix))
+        .findFirst();
+  }
+
+  /** The application that has all keys of a range, if the range shows that. */
+  Optional<ByteString> owning(KeyRange range) {
+    ByteString first = of(range.from());
+    boolean alone =
+        !first.isEmpty()
+            && range.isBelow(first)
+            && prefixes().stream()
+                .noneMatch(other -> other.size() > first.size() && range.meets(other));
+    return alone || range.end().isEmpty() ? Optional.of(first) : Optional.empty();
+  }
+
+  List<ByteString> prefixes() {
+    return Lists.transform(limits.getApplicationsList(), Application::getPrefix);
+  }
+
+  private static ByteString folder(ByteString key) {
+    for (int at = 1; at < Math.min(key.size(), MAX_FOLDER_BYTES); at++) {
+      if (key.byteAt(at) == '/') {
+        // A substring would keep the whole key in memory.
+        return ByteString.copyFrom(key.substring(0, at + 1).toByteArray());
+      }
+    }
+    return ByteString.EMPTY;
+  }
+}

@@ -1,0 +1,61 @@
+package io.systole.coordination.store;
+
+import com.google.protobuf.ByteString;
+import io.systole.coordination.wire.EtcdWire.KeyEvent;
+import java.util.Comparator;
+import org.pcollections.TreePMap;
+import org.pcollections.TreePSet;
+
+/**
+ * The events of the history, by application.
+ *
+ * @param bySize the same shares, the largest last
+ * @param bytes the memory that all events need beside the present keys
+ */
+public record HistoryShares(
+    TreePMap<ByteString, Share> byApplication, TreePSet<Share> bySize, long bytes) {
+  /** The bytes that an event needs for its objects and in the indexes. */
+  private static final int OVERHEAD = 640;
+
+  private static final Comparator<Share> BY_SIZE =
+      Comparator.comparingLong(Share::bytes).thenComparing(Share::application, KeyRange.ORDER);
+
+  static final HistoryShares NONE =
+      new HistoryShares(TreePMap.empty(KeyRange.ORDER), TreePSet.empty(BY_SIZE), 0);
+
+  /** The events of one application, the oldest first. */
+  public record Share(ByteString application, TreePSet<KeyEvent> events, long bytes) {
+    long oldest() {
+      return events.first().getKv().getModRevision();
+    }
+  }
+
+  /** The share of an application, which may be empty. */
+  public Share of(ByteString application) {
+    Share share = byApplication.get(application);
+    return share == null ? new Share(application, Revisions.NO_EVENTS, 0) : share;
+  }
+
+  HistoryShares plus(ByteString application, KeyEvent event) {
+    Share old = of(application);
+    return replace(old, old.events.plus(event), size(event));
+  }
+
+  HistoryShares minus(ByteString application, KeyEvent event) {
+    Share old = of(application);
+    return replace(old, old.events.minus(event), -size(event));
+  }
+
+  private HistoryShares replace(Share old, TreePSet<KeyEvent> events, long more) {
+    Share next = new Share(old.application, events, old.bytes + more);
+    return events.isEmpty()
+        ? new HistoryShares(byApplication.minus(old.application), bySize.minus(old), bytes + more)
+        : new HistoryShares(
+            byApplication.plus(old.application, next), bySize.minus(old).plus(next), bytes + more);
+  }
+
+  /** The new value is counted as a present key, or with the event that replaces it. */
+  private static long size(KeyEvent event) {
+    return (long) OVERHEAD + event.getKv().getKey().size() + event.getPrevKv().getValue().size();
+  }
+}

@@ -1,0 +1,96 @@
+package io.systole.coordination.store;
+
+import com.google.common.base.Preconditions;
+import com.google.common.collect.ImmutableList;
+import io.systole.coordination.wire.EtcdWire.KeyEvent;
+import io.systole.coordination.wire.EtcdWire.KeyValue;
+import io.systole.coordination.wire.StoreWire.HistoryStart;
+import io.systole.coordination.wire.StoreWire.ImageHead;
+import io.systole.coordination.wire.StoreWire.ImagePart;
+import io.systole.coordination.wire.StoreWire.LeaseRecord;
+import io.systole.coordination.wire.StoreWire.Revision;
+import java.util.Optional;
+import org.pcollections.ConsPStack;
+import org.pcollections.PStack;
+
+/**
+ * Rebuilds a store from the parts of its image. A value.
+ *
+ * @param parts how many it has taken
+ * @param open the events of the revision that the next part may continue, the last first
+ */
+public record ImageReader(Store partial, long parts, PStack<KeyEvent> open, boolean whole) {
+  public static final ImageReader START =
+      new ImageReader(Store.EMPTY, 0, ConsPStack.empty(), false);
+
+  /** Whether this part is the next one. */
+  public boolean expects(ImagePart part) {
+    return !whole && part.getNumber() == parts && part.hasHead() == (parts == 0);
+  }
+
+  /** Takes a part that it {@link #expects}. */
+  public ImageReader plus(ImagePart part) {
+    Preconditions.checkArgument(expects(part), "part %s after %s parts", part.getNumber(), parts);
+    Store store = part.hasHead() ? begin(part.getHead()) : partial;
+    for (LeaseRecord lease : part.getLeasesList()) {
+      store = store.with(lease);
+    }
+    for (KeyValue pair : part.getKeysList()) {
+      store = store.with(pair);
+    }
+    PStack<KeyEvent> events = open;
+    for (KeyEvent sent : part.getEventsList()) {
+      if (!events.isEmpty() && revisionOf(events.getFirst()) != revisionOf(sent)) {
+        store = close(store, events);
+        events = ConsPStack.empty();
+      }
+      KeyValue old = store.keys().get(sent.getKv().getKey());
+      KeyEvent event = old == null ? sent : sent.toBuilder().setPrevKv(old).build();
+      if (event.getType() == KeyEvent.Type.PUT) {
+        store = store.with(event.getKv());
+      } else if (old != null) {
+        store = store.without(old);
+      }
+      store = store.with(store.history().indexing(event, store.room().applications()));
+      events = events.plus(event);
+    }
+    return part.getLast()
+        ? new ImageReader(close(store, events), parts + 1, ConsPStack.empty(), true)
+        : new ImageReader(store, parts + 1, events, false);
+  }
+
+  /** The store, once the last part is taken. */
+  public Optional<Store> store() {
+    return whole ? Optional.of(partial) : Optional.empty();
+  }
+
+  private static Store begin(ImageHead head) {
+    HistoryStarts starts = HistoryStarts.at(head.getCompacted());
+    for (HistoryStart start : head.getStartsList()) {
+      starts = starts.from(start.getRevision(), start.getPrefix());
+    }
+    return new Store(
+        head.getRevision(),
+        head.getEpoch(),
+        Store.EMPTY.keys(),
+        Leases.NONE,
+        Revisions.NONE.with(starts),
+        Room.EMPTY.with(new Applications(head.getLimits())));
+  }
+
+  private static Store close(Store store, PStack<KeyEvent> events) {
+    if (events.isEmpty()) {
+      return store;
+    }
+    Revision revision =
+        Revision.newBuilder()
+            .setNumber(revisionOf(events.getFirst()))
+            .addAllEvents(ImmutableList.copyOf(events).reverse())
+            .build();
+    return store.with(store.history().listing(revision));
+  }
+
+  private static long revisionOf(KeyEvent event) {
+    return event.getKv().getModRevision();
+  }
+}

@@ -1,0 +1,106 @@
+package io.systole.coordination.store;
+
+import com.google.protobuf.ByteString;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** Decides which events leave the history. */
+public final class Retention {
+  /** One command removes about this many ended events, so that no request waits long for it. */
+  private static final int MAX_REMOVED_EVENTS = 4096;
+
+  /** The limits of a store that no command has configured. */
+  private static final int UNCONFIGURED_REVISIONS = 10_000;
+
+  private static final long UNCONFIGURED_BYTES = 4 << 20;
+
+  private Retention() {}
+
+  /** Whether events wait for their removal. Each {@code forget} command removes some. */
+  public static boolean hasEndedEvents(Store store) {
+    return nextEnded(store.history()).isPresent();
+  }
+
+  /** Begins the history at later revisions. */
+  static Store compact(Store store, HistoryStarts starts) {
+    Applications applications = store.room().applications();
+    return store.with(
+        sweep(
+            store.history().with(starts),
+            applications,
+            applications.areConfigured() ? MAX_REMOVED_EVENTS : Integer.MAX_VALUE));
+  }
+
+  /**
+   * Keeps the history within its limit. The application with the largest history loses its oldest
+   * revisions. The newest revision always stays, for the watches.
+   */
+  static Store trim(Store store) {
+    Applications applications = store.room().applications();
+    if (!applications.areConfigured()) {
+      return store.with(trimUnconfigured(store.history()));
+    }
+    long limit = store.room().maxHistoryBytes();
+    Revisions history = store.history();
+    while (history.bytes() > limit) {
+      Optional<Ended> next = nextEnded(history);
+      if (next.isEmpty()) {
+        HistoryShares.Share largest = history.shares().bySize().last();
+        if (largest.oldest() == store.revision()) {
+          break;
+        }
+        history = history.with(history.starts().from(largest.oldest() + 1, largest.application()));
+        next = nextEnded(history);
+      }
+      history = next.orElseThrow().removeFrom(history, applications);
+    }
+    return store.with(history);
+  }
+
+  /** The events of some applications in one revision. */
+  private record Ended(long revision, Predicate<ByteString> chosen) {
+    Revisions removeFrom(Revisions history, Applications applications) {
+      return history.minus(revision, chosen, applications);
+    }
+  }
+
+  private static Revisions trimUnconfigured(Revisions all) {
+    Revisions history = all;
+    while (history.kept().size() > UNCONFIGURED_REVISIONS
+        || (history.encodedBytes() > UNCONFIGURED_BYTES && history.kept().size() > 1)) {
+      long oldest = history.kept().firstKey();
+      history =
+          history
+              .minus(oldest, _ -> true, Applications.NONE)
+              .with(history.starts().from(oldest + 1));
+    }
+    return history;
+  }
+
+  private static Revisions sweep(Revisions all, Applications applications, int mostEvents) {
+    Revisions history = all;
+    long removed = 0;
+    for (Optional<Ended> next = nextEnded(history);
+        next.isPresent() && removed < mostEvents;
+        next = nextEnded(history)) {
+      removed += Objects.requireNonNull(history.kept().get(next.get().revision)).getEventsCount();
+      history = next.get().removeFrom(history, applications);
+    }
+    return history;
+  }
+
+  private static Optional<Ended> nextEnded(Revisions history) {
+    if (!history.kept().isEmpty() && history.kept().firstKey() < history.starts().common()) {
+      return Optional.of(new Ended(history.kept().firstKey(), _ -> true));
+    }
+    for (Map.Entry<ByteString, Long> start : history.starts().later().entrySet()) {
+      HistoryShares.Share share = history.shares().of(start.getKey());
+      if (!share.events().isEmpty() && share.oldest() < start.getValue()) {
+        return Optional.of(new Ended(share.oldest(), start.getKey()::equals));
+      }
+    }
+    return Optional.empty();
+  }
+}

@@ -1,0 +1,130 @@
+package io.systole.coordination.store;
+
+import com.google.protobuf.ByteString;
+import io.systole.coordination.wire.EtcdWire.KeyValue;
+import io.systole.coordination.wire.StoreWire.Application;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.pcollections.TreePMap;
+
+/**
+ * The space that each application uses, and the rule for more.
+ *
+ * <p>An application with a limit of its own has exactly that room. All others share the rest. When
+ * that is used up, an application that holds little still grows, into a reserve of a quarter of the
+ * store's limit. Half of the reserve is promised to the configured applications. The local socket
+ * has a last reserve, for locks.
+ *
+ * @param used bytes of keys, by application
+ * @param leases their number, by user
+ * @param bytes of all keys and leases
+ */
+public record Room(
+    Applications applications,
+    TreePMap<ByteString, Long> used,
+    TreePMap<String, Long> leases,
+    long bytes) {
+  static final Room EMPTY =
+      new Room(Applications.NONE, TreePMap.empty(KeyRange.ORDER), TreePMap.empty(), 0);
+
+  /** The bytes added to the size of each key and lease. */
+  private static final int OVERHEAD = 128;
+
+  /** Each user can always have so many leases. */
+  private static final int PROMISED_LEASES = 256;
+
+  private static final long SOCKET_RESERVE_BYTES = 1 << 20;
+
+  /** The limit for keys and leases, without the reserves. 0 until a command has set it. */
+  public long maxBytes() {
+    return applications.limits().getMaxBytes();
+  }
+
+  /** History may use the room that keys leave free, and half of the limit besides. */
+  public long maxHistoryBytes() {
+    return Math.max(maxBytes() / 4, maxBytes() + maxBytes() / 2 - bytes);
+  }
+
+  /** Whether the applications without room of their own have used up what they share. */
+  public boolean isFull() {
+    return applications.areConfigured() && excess() >= 0;
+  }
+
+  static long size(KeyValue pair) {
+    return (long) OVERHEAD + pair.getKey().size() + pair.getValue().size();
+  }
+
+  /** Whether an application may have grown to its present size. */
+  boolean admits(ByteString application, boolean socket) {
+    long size = usedBy(application);
+    Optional<Application> configured = applications.named(application);
+    if (configured.isEmpty()) {
+      return admitsUnnamed(size, socket);
+    }
+    long own = configured.get().getMaxBytes();
+    return own > 0 ? size <= own : size <= promise() || excess() <= 0;
+  }
+
+  /** Whether a user may have got the present number of leases. */
+  boolean admitsLeases(String user, boolean socket) {
+    long count = leases.getOrDefault(user, 0L);
+    // Without accounts the socket and the port have the same user.
+    return count <= PROMISED_LEASES || admitsUnnamed(socket ? 0 : OVERHEAD * count, socket);
+  }
+
+  long usedBy(ByteString application) {
+    return used.getOrDefault(application, 0L);
+  }
+
+  Room plus(ByteString key, long more) {
+    return more == 0
+        ? this
+        : new Room(applications, add(used, applications.of(key), more), leases, bytes + more);
+  }
+
+  Room plusLeases(String user, long more) {
+    return new Room(applications, used, add(leases, user, more), bytes + more * OVERHEAD);
+  }
+
+  Room with(Applications next) {
+    return new Room(next, used, leases, bytes);
+  }
+
+  Room recounted(Applications next, Iterable<KeyValue> keys) {
+    Map<ByteString, Long> sums = new TreeMap<>(KeyRange.ORDER);
+    keys.forEach(pair -> sums.merge(next.of(pair.getKey()), size(pair), Long::sum));
+    return new Room(next, TreePMap.from(KeyRange.ORDER, sums), leases, bytes);
+  }
+
+  private boolean admitsUnnamed(long size, boolean socket) {
+    long excess = excess();
+    if (excess <= 0) {
+      return true;
+    }
+    for (Application one : applications.limits().getApplicationsList()) {
+      excess -= one.getMaxBytes() > 0 ? 0 : Math.min(promise(), usedBy(one.getPrefix()));
+    }
+    return size <= maxBytes() / 16
+        && excess <= maxBytes() / 8 + (socket ? SOCKET_RESERVE_BYTES : 0);
+  }
+
+  /** The bytes that a configured application can always have. */
+  private long promise() {
+    return maxBytes() / 8 / Math.max(2, applications.limits().getApplicationsCount());
+  }
+
+  /** By how many bytes the shared room is overfull. */
+  private long excess() {
+    long taken = bytes;
+    for (Application one : applications.limits().getApplicationsList()) {
+      taken += Math.max(0, one.getMaxBytes() - usedBy(one.getPrefix()));
+    }
+    return taken - maxBytes();
+  }
+
+  private static <K> TreePMap<K, Long> add(TreePMap<K, Long> sums, K key, long more) {
+    long sum = sums.getOrDefault(key, 0L) + more;
+    return sum == 0 ? sums.minus(key) : sums.plus(key, sum);
+  }
+}
