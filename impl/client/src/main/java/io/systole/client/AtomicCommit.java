@@ -6,6 +6,7 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
@@ -26,33 +27,51 @@ public record AtomicCommit(
   private static final String COMMIT = "commit";
   private static final String DECISION = "decision";
 
+  /** The name belongs to a commit with other participants or phases. This one has no vote there. */
+  public static final class OtherCommitException extends IllegalArgumentException {
+    private static final long serialVersionUID = 1L;
+
+    OtherCommitException(String message) {
+      super(message);
+    }
+  }
+
   /**
    * Takes part, and returns whether all commit.
    *
    * @param votes one for two phases (prepare), two for three (prepare, pre-commit). Each is asked
    *     only when all have agreed to the one before
    * @throws IpcException if the result is not known; call again
+   * @throws OtherCommitException if the votes in the store name other participants
    */
   public boolean run(List<BooleanSupplier> votes) throws IpcException {
     // Participants that disagree on who takes part, or on the phases, do not count each other.
     String yes = votes.size() + " " + participants;
     boolean agreed = true;
     for (int phase = 0; agreed && phase < votes.size(); phase++) {
+      Coordinator.Entries before = store.retrying(timeout, () -> store.list(folder(name)));
+      checkParticipants(before);
       agreed =
-          store.retrying(timeout, () -> store.get(folder(name) + DECISION)).isEmpty()
+          decision(before).isEmpty()
               && votes.get(phase).getAsBoolean()
               && allAgree(folder(name) + phase + "/", yes);
     }
     String proposal = agreed ? COMMIT : "abort";
-    return store.retrying(
-        timeout,
-        () -> {
-          boolean _ = store.putIf(folder(name) + DECISION, proposal, 0);
-          return store
-              .get(folder(name) + DECISION)
-              .filter(decision -> decision.value().equals(COMMIT))
-              .isPresent();
-        });
+    Coordinator.Entries after =
+        store.retrying(
+            timeout,
+            () -> {
+              boolean _ = store.putIf(folder(name) + DECISION, proposal, 0);
+              return store.list(folder(name));
+            });
+    boolean committed = decision(after).filter(COMMIT::equals).isPresent();
+    if (committed
+        && !votes.isEmpty()
+        && !allVoted(after, folder(name) + (votes.size() - 1) + "/", yes)) {
+      throw new OtherCommitException(
+          "the commit '" + name + "' was decided by other participants, or in other phases");
+    }
+    return committed;
   }
 
   /** Removes a commit from the store. All participants must know its result. */
@@ -62,20 +81,41 @@ public record AtomicCommit(
 
   private boolean allAgree(String phase, String yes) throws IpcException {
     boolean _ = store.retrying(timeout, () -> store.putIf(phase + self, yes, 0));
-    Predicate<Coordinator.Entries> complete =
-        now ->
-            participants.stream()
-                .allMatch(one ->
-                    now.all().stream()
-                        .anyMatch(
-                            vote -> vote.key().equals(phase + one) && vote.value().equals(yes)));
-    Predicate<Coordinator.Entries> decided =
-        now -> now.all().stream().anyMatch(entry -> entry.key().equals(folder(name) + DECISION));
+    Predicate<Coordinator.Entries> complete = now -> allVoted(now, phase, yes);
+    Predicate<Coordinator.Entries> decided = now -> decision(now).isPresent();
     try {
       return complete.test(store.await(folder(name), complete.or(decided), timeout));
     } catch (TimeoutException e) {
       return false;
     }
+  }
+
+  private void checkParticipants(Coordinator.Entries now) {
+    List<String> lists =
+        now.all().stream()
+            .filter(entry -> entry.key().startsWith(folder(name) + "0/"))
+            .map(vote -> vote.value().substring(vote.value().indexOf(' ') + 1))
+            .toList();
+    if (!lists.isEmpty() && !lists.contains(participants.toString())) {
+      throw new OtherCommitException(
+          "the commit '" + name + "' has the participants " + lists.getFirst());
+    }
+  }
+
+  private boolean allVoted(Coordinator.Entries now, String phase, String yes) {
+    return participants.stream()
+        .allMatch(one -> value(now, phase + one).filter(yes::equals).isPresent());
+  }
+
+  private Optional<String> decision(Coordinator.Entries now) {
+    return value(now, folder(name) + DECISION);
+  }
+
+  private static Optional<String> value(Coordinator.Entries now, String key) {
+    return now.all().stream()
+        .filter(entry -> entry.key().equals(key))
+        .map(Coordinator.Entry::value)
+        .findFirst();
   }
 
   private static String folder(String name) {

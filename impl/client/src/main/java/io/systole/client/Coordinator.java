@@ -10,11 +10,18 @@ import io.systole.xml.Element;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.Base64;
+import java.util.Comparator;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The store of this node. It connects at first use, and again after a restart of the daemon. Safe
@@ -96,6 +103,30 @@ public final class Coordinator implements AutoCloseable {
   }
 
   /**
+   * Reports the keys that begin with {@code prefix}, and then their changes, also through a loss of
+   * quorum. If the store has forgotten changes, the differences to the present keys stand for them.
+   *
+   * @param receiver is also called every few seconds without changes; it returns whether to go on
+   */
+  public void follow(String prefix, Predicate<Entries> receiver) throws IpcException {
+    Map<String, Entry> known = new TreeMap<>();
+    Entries news = list(prefix);
+    while (receiver.test(news)) {
+      for (Entry entry : news.all()) {
+        known.compute(entry.key(), (_, _) -> entry.created() == 0 ? null : entry);
+      }
+      long seen = news.revision();
+      news =
+          retrying(
+              ChronoUnit.CENTURIES.getDuration(),
+              () -> {
+                Optional<Entries> kept = keptChanges(prefix, seen, LONGEST_WAIT);
+                return kept.isPresent() ? kept.get() : differences(known, list(prefix));
+              });
+    }
+  }
+
+  /**
    * Waits until the keys that begin with {@code prefix} are as wanted, also through a loss of
    * quorum.
    */
@@ -111,7 +142,7 @@ public final class Coordinator implements AutoCloseable {
                 if (!left.isPositive()) {
                   return Optional.<Entries>empty();
                 }
-                awaitChange(prefix, now.revision(), left);
+                Optional<Entries> _ = keptChanges(prefix, now.revision(), left);
                 now = list(prefix);
               }
               return Optional.of(now);
@@ -159,15 +190,32 @@ public final class Coordinator implements AutoCloseable {
     return Long.parseLong(element.attribute(name, "0"));
   }
 
-  /** Changes that the store has forgotten end the wait too: the caller reads the keys again. */
-  private void awaitChange(String prefix, long after, Duration wait) throws IpcException {
+  /** The result is empty if the store has forgotten changes. The caller reads the keys again. */
+  private Optional<Entries> keptChanges(String prefix, long after, Duration wait)
+      throws IpcException {
     try {
-      Entries _ = changes(prefix, after, wait);
+      return Optional.of(changes(prefix, after, wait));
     } catch (IpcException e) {
       if (!e.error().code().equals("compacted")) {
         throw e;
       }
+      return Optional.empty();
     }
+  }
+
+  /** After a restore a key can be older than it was. So all keys are compared. */
+  private static Entries differences(Map<String, Entry> known, Entries now) {
+    Set<String> present = now.all().stream().map(Entry::key).collect(Collectors.toSet());
+    Stream<Entry> written =
+        now.all().stream()
+            .filter(entry -> !entry.equals(known.get(entry.key())))
+            .sorted(Comparator.comparingLong(Entry::changed));
+    Stream<Entry> deleted =
+        known.keySet().stream()
+            .filter(key -> !present.contains(key))
+            .map(key -> new Entry(key, "", 0, now.revision()));
+    return new Entries(
+        now.revision(), Stream.concat(written, deleted).collect(ImmutableList.toImmutableList()));
   }
 
   private static boolean mayPass(IpcException failure) {

@@ -4,8 +4,18 @@ import io.systole.ipc.IpcException;
 import java.time.Duration;
 import java.util.concurrent.TimeoutException;
 
-/** A service's report that it is ready on a node, for whoever has started it. */
-public record Readiness(Coordinator store, String node, String service) {
+/**
+ * A service's report that it is ready on a node, for whoever has started it.
+ *
+ * @param boot names the present start of the node, as {@code /proc/sys/kernel/random/boot_id} does.
+ *     A report counts only if one of the two names begins with the other
+ */
+public record Readiness(Coordinator store, String node, String service, String boot) {
+  /** A report that counts until it is reset, also after a reboot. */
+  public Readiness(Coordinator store, String node, String service) {
+    this(store, node, service, "");
+  }
+
   /** Withdraws the report. To be called before the service is started. */
   public void reset(Duration timeout) throws IpcException {
     boolean _ =
@@ -18,13 +28,27 @@ public record Readiness(Coordinator store, String node, String service) {
   }
 
   public void report(Duration timeout) throws IpcException {
-    boolean _ = store.retrying(timeout, () -> store.putIf(key(), "ready", 0));
+    boolean _ =
+        store.retrying(
+            timeout,
+            () -> {
+              store.put(key(), value());
+              return true;
+            });
   }
 
   public void await(Duration timeout) throws IpcException, TimeoutException {
     Coordinator.Entries _ =
-        store.await(
-            key(), now -> now.all().stream().anyMatch(entry -> entry.key().equals(key())), timeout);
+        store.await(key(), now -> now.all().stream().anyMatch(this::counts), timeout);
+  }
+
+  private boolean counts(Coordinator.Entry report) {
+    return report.key().equals(key())
+        && (report.value().startsWith(value()) || value().startsWith(report.value()));
+  }
+
+  private String value() {
+    return ("ready " + boot).strip();
   }
 
   private String key() {

@@ -120,6 +120,26 @@ class AtomicCommitTest extends WithStore {
     assertThrows(IpcException.class, () -> participant("a", Duration.ZERO).run(List.of(NOT_ASKED)));
   }
 
+  @Test
+  void anotherListOfParticipantsOrOfPhasesNeverGetsTheCommit() throws Exception {
+    assertTrue(alone("v2").run(List.of(YES)));
+    assertThrows(
+        AtomicCommit.OtherCommitException.class,
+        () -> participant("b", PATIENCE).run(List.of(NOT_ASKED)));
+    assertThrows(
+        AtomicCommit.OtherCommitException.class,
+        () -> alone("v2").run(List.of(NOT_ASKED, NOT_ASKED)));
+  }
+
+  @Test
+  void aRefusedParticipantDoesNotAbortTheOthers() throws Exception {
+    Future<Boolean> a = waiting(participant("a", PATIENCE), List.of(YES));
+    assertThrows(
+        AtomicCommit.OtherCommitException.class, () -> alone("v2").run(List.of(NOT_ASKED)));
+    assertTrue(participant("b", PATIENCE).run(List.of(YES)));
+    assertTrue(a.get());
+  }
+
   private AtomicCommit participant(String self, Duration timeout) {
     return new AtomicCommit(daemon.client(), "v2", self, ImmutableSortedSet.of("a", "b"), timeout);
   }

@@ -13,6 +13,7 @@ import io.systole.client.Coordinator.Entries;
 import io.systole.client.Coordinator.Entry;
 import io.systole.ipc.IpcException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
@@ -173,6 +174,44 @@ class CoordinatorTest extends WithStore {
     assertDoesNotThrow(() -> db.await(Duration.ZERO));
     db.reset(PATIENCE);
     assertThrows(TimeoutException.class, () -> db.await(Duration.ZERO));
+  }
+
+  @Test
+  void aReadinessReportOfAnEarlierBootDoesNotCount() throws Exception {
+    new Readiness(store, "n1", "db", "first").report(PATIENCE);
+    Readiness rebooted = new Readiness(store, "n1", "db", "second");
+    assertThrows(TimeoutException.class, () -> rebooted.await(Duration.ZERO));
+    rebooted.report(PATIENCE);
+    assertDoesNotThrow(() -> rebooted.await(Duration.ZERO));
+  }
+
+  @Test
+  void aFollowerReceivesTheDifferencesAfterACompaction() throws Exception {
+    for (String key : List.of("/f/same", "/f/changed", "/f/gone")) {
+      store.put(key, "old");
+    }
+    Future<StoreDaemon.Held> wait = daemon.hold("changes");
+    List<String> seen = new ArrayList<>();
+    Future<Boolean> follower =
+        inBackground(() -> {
+          daemon
+              .client()
+              .follow(
+                  "/f/",
+                  news -> {
+                    news.all().forEach(entry -> seen.add(entry.key() + "=" + entry.value()));
+                    return seen.size() == 3;
+                  });
+          return true;
+        });
+    StoreDaemon.Held held = wait.get();
+    store.put("/f/changed", "new");
+    store.delete("/f/gone");
+    store.put("/f/added", "new");
+    held.fail("compacted");
+    assertTrue(follower.get());
+    assertEquals(
+        List.of("/f/changed=new", "/f/added=new", "/f/gone="), seen.subList(3, seen.size()));
   }
 
   private static List<String> keys(Entries entries) {

@@ -50,13 +50,24 @@ public final class BootId {
     }
   }
 
+  /** As much of the mark of this run as this user may read. It makes no file. */
+  public static String visible(Path memory) throws IOException {
+    Path file = memory.resolve(FILE);
+    String kernel = Files.readString(BOOT_ID).strip() + "/";
+    return Files.isReadable(file) ? kernel + read(file) : kernel;
+  }
+
+  private static String read(Path file) throws IOException {
+    return Files.readString(file, StandardCharsets.US_ASCII).strip();
+  }
+
   private static String own(Path memory) throws IOException {
     NodeFolders.makePassable(memory);
     Path file = memory.resolve(FILE);
     if (Files.notExists(file)) {
       make(file);
     }
-    return Files.readString(file, StandardCharsets.US_ASCII).strip();
+    return read(file);
   }
 
   /** Roles start at the same time. A link is made whole, and by one of them alone. */

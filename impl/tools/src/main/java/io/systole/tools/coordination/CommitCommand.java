@@ -7,6 +7,8 @@ import io.systole.admin.AdminException;
 import io.systole.client.AtomicCommit;
 import io.systole.client.Coordinator;
 import io.systole.ipc.IpcException;
+import io.systole.tools.Command.Example;
+import io.systole.tools.Command.Usage;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
 import io.systole.tools.LongOptions;
@@ -28,7 +30,8 @@ final class CommitCommand implements StoreTool {
         "Decide together whether all commit",
         "Each participant runs this command. All end with 0 for commit, or all"
             + " with 1 for abort. With 69 the result is not known: run it again. The"
-            + " result stays in the store until --forget.",
+            + " result stays in the store until --forget. Another list of participants"
+            + " under the same name is refused with 64.",
         ImmutableList.of(
             new Example(
                 "systole commit v2 --among n1,n2 --prepare ./stage",
@@ -73,12 +76,16 @@ final class CommitCommand implements StoreTool {
                 Stream.ofNullable(line.getOptionValue("pre-commit")))
             .<BooleanSupplier>map(command -> () -> vote(context, command))
             .toList();
-    boolean committed =
-        new AtomicCommit(
-                store, name, self, all, context.seconds(line, "timeout", Duration.ofMinutes(1)))
-            .run(votes);
-    context.terminal().line(committed ? "commit" : "abort");
-    return committed ? ExitCode.OK : ExitCode.ERROR;
+    Duration timeout = context.seconds(line, "timeout", Duration.ofMinutes(1));
+    try {
+      boolean committed = new AtomicCommit(store, name, self, all, timeout).run(votes);
+      context.terminal().line(committed ? "commit" : "abort");
+      return committed ? ExitCode.OK : ExitCode.ERROR;
+    } catch (AtomicCommit.OtherCommitException e) {
+      throw AdminException.usage(
+          String.valueOf(e.getMessage()),
+          "Give all participants the same --among and the same phases, or choose another name.");
+    }
   }
 
   private static boolean vote(Context context, String command) {

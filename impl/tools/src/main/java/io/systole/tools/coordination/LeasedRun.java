@@ -12,13 +12,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
 
 /**
  * Runs a command only while its lease is held. A guard process kills it if this process is killed
  * or paused.
  */
-record LeasedRun(Lease lease, long token) {
+record LeasedRun(Lease lease, long token, Terminal terminal) {
   /** The part of the lease's remaining time after which the guard kills. */
   private static final double GUARD_SHARE = 0.9;
 
@@ -27,55 +26,62 @@ record LeasedRun(Lease lease, long token) {
    *
    * @return its status; empty if it was stopped because the lease is lost
    */
-  OptionalInt run(List<String> command, Terminal terminal) throws IOException {
+  OptionalInt run(List<String> command, Termination termination) throws IOException {
     Process guard =
-        new ProcessBuilder("setsid", Image.home().resolve("libexec/lease-guard").toString())
+        new ProcessBuilder("setsid", helper("lease-guard"))
             .redirectError(ProcessBuilder.Redirect.INHERIT)
             .start();
-    ProcessBuilder builder =
-        new ProcessBuilder(
-                ImmutableList.<String>builder().add("setsid", "--").addAll(command).build())
-            .inheritIO();
-    builder.environment().put("SYSTOLE_FENCING_TOKEN", Long.toString(token));
     CompletableFuture<Boolean> released = new CompletableFuture<>();
     try (PrintStream orders =
         new PrintStream(guard.getOutputStream(), true, StandardCharsets.UTF_8)) {
       if (guard.getInputStream().read() < 0) {
         throw new IOException("its guard does not start");
       }
-      Process child = builder.start();
-      Consumer<String> order =
-          signal ->
-              orders.printf(
-                  Locale.ROOT,
-                  "%d %.3f %s%n",
-                  child.pid(),
-                  Math.max(1, lease.timeLeft().toMillis() * GUARD_SHARE) / 1000,
-                  signal);
-      order.accept("");
-      lease.onRenewal(() -> order.accept(""));
-      var _ = lease.lost().thenRun(() -> order.accept("TERM"));
-      Runtime.getRuntime()
-          .addShutdownHook(
-              new Thread(() -> {
-                order.accept("TERM");
-                released.join();
-              }));
-      int status = child.onExit().join().exitValue();
+      termination.runs(() -> {
+        order(orders, "TERM");
+        released.join();
+      });
+      order(orders, "");
+      lease.onRenewal(() -> order(orders, ""));
+      var _ = lease.lost().thenRun(() -> order(orders, "TERM"));
+      int status = start(command, guard).onExit().join().exitValue();
       return lease.lost().isDone() ? OptionalInt.empty() : OptionalInt.of(status);
     } finally {
       // The end of its input makes the guard kill what the command has left.
       Process _ = guard.onExit().join();
-      release(terminal);
+      release(lease, terminal);
       released.complete(true);
     }
   }
 
-  private void release(Terminal terminal) {
+  static void release(Lease lease, Terminal terminal) {
     try {
       lease.close();
     } catch (IpcException e) {
       terminal.err().println("the lock is free only when its lease has expired: " + e.error());
     }
+  }
+
+  /** The job writes its process group to the guard's input before the command begins. */
+  private Process start(List<String> command, Process guard) throws IOException {
+    ProcessBuilder builder =
+        new ProcessBuilder(
+                ImmutableList.<String>builder()
+                    .add(helper("leased-job"), "/proc/" + guard.pid() + "/fd/0")
+                    .addAll(command)
+                    .build())
+            .inheritIO();
+    builder.environment().put("SYSTOLE_FENCING_TOKEN", Long.toString(token));
+    return builder.start();
+  }
+
+  private void order(PrintStream guard, String signal) {
+    double seconds = Math.max(1, lease.timeLeft().toMillis() * GUARD_SHARE) / 1000;
+    // One write, because the job writes to the same pipe.
+    guard.print(String.format(Locale.ROOT, "0 %.3f %s\n", seconds, signal));
+  }
+
+  private static String helper(String name) {
+    return Image.home().resolve("libexec").resolve(name).toString();
   }
 }

@@ -7,6 +7,8 @@ import io.systole.client.ClusterLock;
 import io.systole.client.Coordinator;
 import io.systole.client.Lease;
 import io.systole.ipc.IpcException;
+import io.systole.tools.Command.Example;
+import io.systole.tools.Command.Usage;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
 import io.systole.tools.LongOptions;
@@ -47,7 +49,9 @@ record LockCommand(boolean elect) implements StoreTool {
             .addOption(
                 LongOptions.value(
                     "ttl", "SECONDS", "How long the lease lasts without renewal (20)."))
-            .addOption(LongOptions.value("timeout", "SECONDS", "How long to wait (for ever).")));
+            .addOption(
+                LongOptions.value(
+                    "timeout", "SECONDS", "How long to wait (for ever). 0 only tries.")));
   }
 
   @Override
@@ -60,8 +64,12 @@ record LockCommand(boolean elect) implements StoreTool {
       return holder.isPresent() ? ExitCode.OK : ExitCode.NO_SUCH;
     }
     do {
-      OptionalInt status =
-          acquire(context, line, store).run(words.subList(1, words.size()), context.terminal());
+      OptionalInt status;
+      try (Termination termination = new Termination()) {
+        status =
+            acquire(context, line, store, termination)
+                .run(words.subList(1, words.size()), termination);
+      }
       if (status.isPresent()) {
         return exactly(status.getAsInt());
       }
@@ -71,15 +79,17 @@ record LockCommand(boolean elect) implements StoreTool {
   }
 
   /** A lease that is lost in the queue is replaced. */
-  private static LeasedRun acquire(Context context, CommandLine line, Coordinator store)
+  private static LeasedRun acquire(
+      Context context, CommandLine line, Coordinator store, Termination termination)
       throws AdminException, IpcException, TimeoutException {
     Duration life = context.seconds(line, "ttl", LEASE);
-    Duration timeout = context.seconds(line, "timeout", FOR_EVER);
+    Duration timeout = StoreTool.timeout(context, line);
     String node = context.configuration().node().value();
     Stopwatch watch = Stopwatch.createStarted();
     Coordinator.Attempt<Optional<LeasedRun>> attempt =
         () -> {
           Lease lease = Lease.grant(store, life);
+          termination.runs(() -> LeasedRun.release(lease, context.terminal()));
           try {
             return Optional.of(
                 new LeasedRun(
@@ -89,7 +99,8 @@ record LockCommand(boolean elect) implements StoreTool {
                             line.getArgList().getFirst(),
                             node,
                             timeout.minus(watch.elapsed()))
-                        .token()));
+                        .token(),
+                    context.terminal()));
           } catch (TimeoutException e) {
             lease.close();
             return Optional.empty();

@@ -1,21 +1,33 @@
 package io.systole.tools.coordination;
 
+import com.google.common.base.Stopwatch;
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.client.Coordinator;
 import io.systole.client.Readiness;
+import io.systole.daemons.runtime.BootId;
 import io.systole.ipc.IpcException;
+import io.systole.node.AgentEnvironment;
+import io.systole.node.config.NodeConfiguration;
+import io.systole.tools.Command.Example;
+import io.systole.tools.Command.Usage;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
 import io.systole.tools.LongOptions;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Options;
 
 /** {@code systole ready}. */
 final class ReadyCommand implements StoreTool {
+  /** The time between SIGTERM and SIGKILL. */
+  private static final Duration GRACE = Duration.ofSeconds(2);
+
   @Override
   public Usage usage() {
     return new Usage(
@@ -24,7 +36,7 @@ final class ReadyCommand implements StoreTool {
         "Report that a service is ready, or wait for that",
         "With a command, an earlier report is withdrawn, the command starts the"
             + " service, and the new report is awaited. An agent's start needs no"
-            + " more.",
+            + " more. A report from before the node's reboot does not count.",
         ImmutableList.of(
             new Example(
                 "systole ready --name db -- systemctl start db", "returns when db is ready"),
@@ -34,7 +46,9 @@ final class ReadyCommand implements StoreTool {
                 LongOptions.value(
                     "name", "NAME", "The service (the resource of the calling agent)."))
             .addOption(LongOptions.flag("wait", "Only wait for the report."))
-            .addOption(LongOptions.value("timeout", "SECONDS", "How long to wait (for ever).")));
+            .addOption(
+                LongOptions.value(
+                    "timeout", "SECONDS", "How long to wait, for the command too (for ever).")));
   }
 
   @Override
@@ -44,20 +58,48 @@ final class ReadyCommand implements StoreTool {
     if (name.isEmpty()) {
       throw AdminException.usage("the service has no name", "Give --name.");
     }
-    Readiness readiness = new Readiness(store, context.configuration().node().value(), name);
-    Duration timeout = context.seconds(line, "timeout", FOR_EVER);
+    NodeConfiguration node = context.configuration();
+    Readiness readiness =
+        new Readiness(
+            store, node.node().value(), name, BootId.visible(AgentEnvironment.memory(node)));
+    Duration timeout = StoreTool.timeout(context, line);
+    Stopwatch watch = Stopwatch.createStarted();
     boolean starts = !line.getArgList().isEmpty();
     if (starts) {
       readiness.reset(timeout);
-      if (!StoreTool.succeeds(line.getArgList())) {
+      if (!start(line.getArgList(), timeout.minus(watch.elapsed()))) {
         return ExitCode.ERROR;
       }
     }
     if (starts || line.hasOption("wait")) {
-      readiness.await(timeout);
+      readiness.await(timeout.minus(watch.elapsed()));
     } else {
       readiness.report(timeout);
     }
     return ExitCode.OK;
+  }
+
+  /** Returns whether the command has succeeded. One that takes too long ends with its children. */
+  private static boolean start(List<String> command, Duration limit)
+      throws IOException, TimeoutException {
+    Process starter = new ProcessBuilder(command).inheritIO().start();
+    if (endsWithin(starter, limit)) {
+      return starter.exitValue() == 0;
+    }
+    List<ProcessHandle> all =
+        Stream.concat(Stream.of(starter.toHandle()), starter.descendants()).toList();
+    all.forEach(ProcessHandle::destroy);
+    if (!endsWithin(starter, GRACE)) {
+      all.forEach(ProcessHandle::destroyForcibly);
+    }
+    throw new TimeoutException();
+  }
+
+  private static boolean endsWithin(Process process, Duration limit) {
+    return process
+        .onExit()
+        .thenApply(_ -> true)
+        .completeOnTimeout(false, limit.toMillis(), TimeUnit.MILLISECONDS)
+        .join();
   }
 }

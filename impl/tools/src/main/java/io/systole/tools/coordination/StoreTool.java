@@ -52,6 +52,13 @@ public interface StoreTool extends Command {
     }
   }
 
+  /** The option {@code --timeout}. With 0 the store is asked once. */
+  static Duration timeout(Context context, CommandLine line) throws AdminException {
+    return line.getOptionValue("timeout", "").equals("0")
+        ? Duration.ZERO
+        : context.seconds(line, "timeout", FOR_EVER);
+  }
+
   /** Runs a program on this terminal, and returns whether it has succeeded. */
   static boolean succeeds(List<String> command) throws IOException {
     return new ProcessBuilder(command).inheritIO().start().onExit().join().exitValue() == 0;

@@ -5,6 +5,8 @@ import io.systole.admin.AdminException;
 import io.systole.client.Coordinator;
 import io.systole.ipc.IpcException;
 import io.systole.kernel.PlainText;
+import io.systole.tools.Command.Example;
+import io.systole.tools.Command.Usage;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
 import io.systole.tools.LongOptions;
@@ -28,24 +30,21 @@ final class WatchCommand implements StoreTool {
   public ExitCode run(Context context, CommandLine line, Coordinator store)
       throws AdminException, IpcException {
     String prefix = context.oneArgument(line, "PREFIX");
-    Coordinator.Entries news = store.list(prefix);
-    while (true) {
-      for (Coordinator.Entry entry : news.all()) {
-        context
-            .terminal()
-            .line(
-                String.join(
-                    "\t",
-                    Long.toString(entry.changed()),
-                    entry.created() == 0 ? "delete" : "put",
-                    PlainText.line(entry.key()),
-                    PlainText.line(entry.value())));
-      }
-      if (line.hasOption("once") || context.terminal().out().checkError()) {
-        return ExitCode.OK;
-      }
-      long seen = news.revision();
-      news = store.retrying(FOR_EVER, () -> store.changes(prefix, seen, FOR_EVER));
-    }
+    store.follow(
+        prefix,
+        news -> {
+          news.all().forEach(entry -> context.terminal().line(line(entry)));
+          return !line.hasOption("once") && !context.terminal().out().checkError();
+        });
+    return ExitCode.OK;
+  }
+
+  private static String line(Coordinator.Entry entry) {
+    return String.join(
+        "\t",
+        Long.toString(entry.changed()),
+        entry.created() == 0 ? "delete" : "put",
+        PlainText.line(entry.key()),
+        PlainText.line(entry.value()));
   }
 }

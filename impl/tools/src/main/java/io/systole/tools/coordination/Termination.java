@@ -1,0 +1,47 @@
+package io.systole.tools.coordination;
+
+/** Runs one action when a signal ends the process. */
+final class Termination implements AutoCloseable {
+  private final Thread hook = new Thread(this::terminate);
+  private Runnable action = () -> {};
+  private boolean begun;
+
+  Termination() {
+    Runtime.getRuntime().addShutdownHook(hook);
+  }
+
+  /** Replaces the action. If the process is ending, this waits for its end. */
+  void runs(Runnable next) {
+    if (!replace(next)) {
+      awaitEnd();
+    }
+  }
+
+  @Override
+  public void close() {
+    try {
+      Runtime.getRuntime().removeShutdownHook(hook);
+    } catch (IllegalStateException ending) {
+      awaitEnd();
+    }
+  }
+
+  private synchronized boolean replace(Runnable next) {
+    action = begun ? action : next;
+    return !begun;
+  }
+
+  private synchronized Runnable begin() {
+    begun = true;
+    return action;
+  }
+
+  private void terminate() {
+    begin().run();
+  }
+
+  /** During a shutdown {@code exit} blocks, and the status stays that of the signal. */
+  private static void awaitEnd() {
+    Runtime.getRuntime().exit(0);
+  }
+}
