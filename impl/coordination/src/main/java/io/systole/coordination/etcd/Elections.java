@@ -156,15 +156,7 @@ record Elections(WatchHub hub) {
     @Override
     public void request(Message request) throws StoreException {
       ByteString name = ((LeaderRequest) request).getName();
-      var _ =
-          calls
-              .range(QueuePlace.first(name).build())
-              .thenRun(() -> begin(name))
-              .whenComplete((_, failure) -> {
-                if (failure != null) {
-                  out.end(CallStatus.of(failure));
-                }
-              });
+      out.endOnFailure(calls.range(QueuePlace.first(name).build()).thenRun(() -> begin(name)));
     }
 
     @Override

@@ -26,6 +26,8 @@ import io.systole.coordination.wire.EtcdWire.NoFields;
 import io.systole.coordination.wire.EtcdWire.RangeRequest;
 import io.systole.coordination.wire.EtcdWire.ResponseHeader;
 import io.systole.coordination.wire.EtcdWire.StatusResponse;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /** The methods for monitoring and maintenance jobs. For the thread of the server. */
@@ -38,6 +40,8 @@ final class Maintenance {
 
   private final EtcdApi.Site site;
   private final Worker hasher = new Worker("hashes", MAX_WAITING_HASHES);
+  private final Worker snapshotWriter = new Worker("snapshots", 2 * SnapshotStream.MAX_STREAMS);
+  private final Set<SnapshotStream> snapshots = new HashSet<>();
 
   Maintenance(EtcdApi.Site site) {
     this.site = site;
@@ -51,6 +55,12 @@ final class Maintenance {
             none,
             (calls, _) -> members(calls),
             "cluster/member/list"),
+        EtcdMethod.streaming(
+                EtcdMethod.Shape.ANSWERS,
+                SERVICE + "Snapshot",
+                none,
+                (calls, out) -> new SnapshotStream(calls, out, snapshotWriter, snapshots))
+            .at("maintenance/snapshot"),
         plain(SERVICE + "Status", none, (calls, _) -> status(calls), "maintenance/status"),
         plain(
             SERVICE + "Alarm",
@@ -133,8 +143,9 @@ final class Maintenance {
   }
 
   private boolean isFull(Store store) {
-    return site.maxBytes() - store.bytes()
-        < Math.min(site.maxBytes() / FREE_SHARE, TransactionCheck.MAX_BYTES);
+    return store.room().isFull()
+        || site.maxBytes() - store.bytes()
+            < Math.min(site.maxBytes() / FREE_SHARE, TransactionCheck.MAX_BYTES);
   }
 
   /** A checksum of this replica's keys at a revision. Replicas that agree have the same. */

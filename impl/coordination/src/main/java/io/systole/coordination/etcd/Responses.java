@@ -1,6 +1,7 @@
 package io.systole.coordination.etcd;
 
 import com.google.protobuf.Message;
+import java.util.concurrent.CompletableFuture;
 
 /** The way back to the client of one call. For any thread; nothing blocks. */
 interface Responses {
@@ -8,6 +9,16 @@ interface Responses {
 
   /** Ends the call after the responses that were sent. Later ones are dropped. */
   void end(CallStatus status);
+
+  /** Ends the call if a step of it fails. */
+  default void endOnFailure(CompletableFuture<?> step) {
+    var _ =
+        step.whenComplete((_, failure) -> {
+          if (failure != null) {
+            end(CallStatus.of(failure));
+          }
+        });
+  }
 
   /** Whether the client has read most of what was sent. */
   boolean hasRoom();

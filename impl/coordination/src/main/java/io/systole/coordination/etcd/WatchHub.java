@@ -114,12 +114,16 @@ final class WatchHub {
     if (from > revision || byPrefix.isEmpty()) {
       return store;
     }
-    if (from < store.history().compacted()) {
-      List.copyOf(byPrefix.values()).forEach(watcher -> watcher.missed(from));
-      return store;
-    }
     Map<Watcher, List<KeyEvent>> found = new LinkedHashMap<>();
     events(store, from).forEach(event -> match(event, found));
+    if (from < store.history().compacted()) {
+      for (Watcher watcher : List.copyOf(byPrefix.values())) {
+        if (from < store.compacted(watcher.keys())) {
+          found.remove(watcher);
+          watcher.missed(from);
+        }
+      }
+    }
     found.forEach(Watcher::changed);
     return store;
   }

@@ -53,14 +53,8 @@ final class WatchStream implements Conversation {
 
   @Override
   public void request(Message request) {
-    handled =
-        handled
-            .thenRun(() -> handle((WatchRequest) request))
-            .whenComplete((_, failure) -> {
-              if (failure != null) {
-                out.end(CallStatus.of(failure));
-              }
-            });
+    handled = handled.thenRun(() -> handle((WatchRequest) request));
+    out.endOnFailure(handled);
   }
 
   @Override
@@ -214,8 +208,8 @@ final class WatchStream implements Conversation {
     }
 
     void catchUp(Store store) {
-      if (next < store.history().compacted()) {
-        end(store.history().compacted());
+      if (next < store.compacted(keys)) {
+        end(store.compacted(keys));
       } else if (send(
           WatchHub.events(store, next).filter(event -> keys.contains(event.getKv().getKey())))) {
         hub.add(this);

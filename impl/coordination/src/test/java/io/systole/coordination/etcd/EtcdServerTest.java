@@ -7,6 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.primitives.Bytes;
 import com.google.common.primitives.Ints;
+import com.google.protobuf.ByteString;
+import io.systole.coordination.SnapshotFile;
+import io.systole.coordination.store.Store;
 import io.systole.coordination.wire.EtcdWire.AlarmRequest;
 import io.systole.coordination.wire.EtcdWire.AlarmResponse;
 import io.systole.coordination.wire.EtcdWire.CompactRequest;
@@ -26,6 +29,7 @@ import io.systole.coordination.wire.EtcdWire.PutRequest;
 import io.systole.coordination.wire.EtcdWire.PutResponse;
 import io.systole.coordination.wire.EtcdWire.RangeRequest;
 import io.systole.coordination.wire.EtcdWire.RequestOp;
+import io.systole.coordination.wire.EtcdWire.SnapshotResponse;
 import io.systole.coordination.wire.EtcdWire.StatusResponse;
 import io.systole.coordination.wire.EtcdWire.TxnRequest;
 import io.systole.coordination.wire.EtcdWire.TxnResponse;
@@ -179,6 +183,31 @@ class EtcdServerTest extends WithGrpc {
     return call("Maintenance/HashKV", HashRequest.newBuilder().setRevision(revision))
         .answer(HashResponse.parser())
         .getHash();
+  }
+
+  @Test
+  void aSnapshotHasTheStoreOfItsStartWhileWritesGoOn() throws Exception {
+    for (String key : List.of("a", "b", "c")) {
+      put(key, key.repeat(600_000));
+    }
+    Store before = node.committed();
+    GrpcClient.Call call = call("Maintenance/Snapshot", NoFields.newBuilder());
+    ByteString file = call.next(SnapshotResponse.parser()).getBlob();
+    put("c", "later");
+    while (file.size() % 512 != 32 || file.size() < 1_800_000) {
+      file = file.concat(call.next(SnapshotResponse.parser()).getBlob());
+    }
+    assertEquals("0", call.status());
+    Store saved = SnapshotFile.read(file.newInput());
+    assertEquals(before.revision(), saved.revision());
+    assertTrue(before.keys().equals(saved.keys()));
+  }
+
+  @Test
+  void snapshotsThatHaveEndedGiveTheirPlaceBack() throws Exception {
+    for (int i = 0; i <= SnapshotStream.MAX_STREAMS; i++) {
+      call("Maintenance/Snapshot", NoFields.newBuilder()).answer(SnapshotResponse.parser());
+    }
   }
 
   @Test

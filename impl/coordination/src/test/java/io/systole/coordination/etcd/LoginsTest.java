@@ -167,7 +167,8 @@ class LoginsTest extends WithGrpc {
         call("Auth/AuthStatus", NoFields.newBuilder())
             .answer(AuthStatusResponse.parser())
             .getEnabled());
-    for (String method : List.of("Maintenance/HashKV", "Maintenance/Defragment")) {
+    for (String method :
+        List.of("Maintenance/HashKV", "Maintenance/Defragment", "Maintenance/Snapshot")) {
       assertEquals(DENIED, call(method, NoFields.newBuilder()).status());
     }
     LeaderRequest.Builder foreign = LeaderRequest.newBuilder().setName(copyFromUtf8("/other"));
