@@ -40,9 +40,21 @@ import java.util.logging.Logger;
  * @param user empty if the client may use all leases
  * @param prefix of the keys that it may use
  * @param local whether it runs on this node, so that its leases may end when the node is fenced
+ * @param socket whether it uses the local socket, which has a reserve in a full store
  */
 public record StoreCalls(
-    StoreServer server, String cluster, String user, ByteString prefix, boolean local) {
+    StoreServer server,
+    String cluster,
+    String user,
+    ByteString prefix,
+    boolean local,
+    boolean socket) {
+  /** For a client of the etcd port. */
+  public StoreCalls(
+      StoreServer server, String cluster, String user, ByteString prefix, boolean local) {
+    this(server, cluster, user, prefix, local, false);
+  }
+
   public CompletableFuture<RangeResponse> range(RangeRequest request) throws StoreException {
     TransactionCheck.check(only(RequestOp.newBuilder().setRequestRange(request)), prefix);
     return server
@@ -77,9 +89,11 @@ public record StoreCalls(
         .thenApply(done -> done.answer().toBuilder().setHeader(header(done.store())).build());
   }
 
-  public CompletableFuture<HeaderResponse> compact(CompactRequest request) throws StoreException {
-    StoreError.DENIED.when(!prefix.isEmpty());
-    return server.submit(command().setCompact(request.getRevision())).thenApply(this::plain);
+  /** Ends the history of the keys that the client may use. */
+  public CompletableFuture<HeaderResponse> compact(CompactRequest request) {
+    return server
+        .submit(command().setCompact(request.getRevision()).setPrefix(prefix))
+        .thenApply(this::plain);
   }
 
   public CompletableFuture<LeaseResponse> grant(GrantRequest request) {
@@ -160,7 +174,10 @@ public record StoreCalls(
   }
 
   private StoreCommand.Builder command() {
-    return StoreCommand.newBuilder().setUser(user).setNode(local ? server.self().value() : "");
+    return StoreCommand.newBuilder()
+        .setUser(user)
+        .setSocket(socket)
+        .setNode(local ? server.self().value() : "");
   }
 
   private static TxnRequest only(RequestOp.Builder operation) {

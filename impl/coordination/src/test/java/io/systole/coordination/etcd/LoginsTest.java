@@ -57,6 +57,23 @@ class LoginsTest extends WithGrpc {
   }
 
   @Test
+  void aUserCompactsOnlyTheKeysOfItsPrefix() throws Exception {
+    logIn("root");
+    put("/service/leader", "n1");
+    put("/other/key", "old");
+    put("/other/key", "new");
+    logIn("patroni");
+    CompactRequest.Builder compact = CompactRequest.newBuilder().setRevision(4);
+    assertEquals(
+        4, call("KV/Compact", compact).answer(HeaderResponse.parser()).getHeader().getRevision());
+    assertEquals(
+        "11 etcdserver: mvcc: required revision has been compacted",
+        call("KV/Range", range("/service/leader", "").setRevision(3)).status());
+    logIn("root");
+    assertEquals(List.of("/other/key=old"), get(range("/other/key", "").setRevision(3)));
+  }
+
+  @Test
   void aUserHasOnlyTheKeysOfItsPrefix() throws Exception {
     logIn("root");
     put("/service0", "hidden");
@@ -66,7 +83,6 @@ class LoginsTest extends WithGrpc {
     assertEquals(DENIED, call("KV/Put", putting("/service", "v")).status());
     assertEquals(DENIED, call("KV/Range", range("/service/", "/service1")).status());
     assertEquals(DENIED, call("KV/Range", range("/service/", "\0")).status());
-    assertEquals(DENIED, call("KV/Compact", CompactRequest.newBuilder().setRevision(2)).status());
     TxnRequest.Builder guess =
         TxnRequest.newBuilder().addCompare(Compare.newBuilder().setKey(copyFromUtf8("/service0")));
     TxnRequest.Builder nested =

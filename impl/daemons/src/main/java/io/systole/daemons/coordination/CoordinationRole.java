@@ -3,11 +3,13 @@ package io.systole.daemons.coordination;
 import com.google.protobuf.ByteString;
 import io.systole.coordination.StoreCalls;
 import io.systole.coordination.StoreServer;
+import io.systole.coordination.StoreUpkeep;
 import io.systole.daemons.runtime.Role;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.daemons.runtime.RoleException;
 import io.systole.ipc.IpcRequest;
 import io.systole.node.config.CoordinationSettings;
+import io.systole.node.config.StoreSize;
 import java.util.Optional;
 
 /** {@code systoled coordination}. Its troubles never end the node: it logs them and tries again. */
@@ -36,7 +38,7 @@ public final class CoordinationRole implements Role {
     StoreGroup group = new StoreGroup(context, settings);
     StoreServer server = group.server();
     StoreCalls calls =
-        new StoreCalls(server, context.configuration().cluster(), "", ByteString.EMPTY, true);
+        new StoreCalls(server, context.configuration().cluster(), "", ByteString.EMPTY, true, true);
     Optional<EtcdPort> port =
         settings.port() == 0
             ? Optional.empty()
@@ -48,6 +50,9 @@ public final class CoordinationRole implements Role {
     group.join();
     port.ifPresent(EtcdPort::open);
     var _ = context.loop().every(StoreServer.TICK, "leases", server::tick);
+    StoreSize size = settings.size();
+    StoreUpkeep upkeep = new StoreUpkeep(size.maxBytes(), size.applications(), size.history());
+    var _ = context.loop().every(StoreServer.TICK, "upkeep", () -> upkeep.tick(server));
   }
 
   @Override

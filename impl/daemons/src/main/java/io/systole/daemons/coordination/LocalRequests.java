@@ -116,7 +116,7 @@ record LocalRequests(StoreCalls calls) {
                   .map(KeyEvent::getKv)
                   .filter(pair -> keys.contains(pair.getKey()))
                   .toList();
-          if (after < store.history().compacted() - 1) {
+          if (after < store.compacted(keys) - 1) {
             answer.completeExceptionally(new StoreException(StoreError.COMPACTED));
           } else if (!changed.isEmpty()
               || server.now().compareTo(end) >= 0

@@ -19,13 +19,15 @@ import java.util.TreeMap;
 public record CoordinationSettings(
     String address,
     int port,
-    long maxBytes,
+    StoreSize size,
     Optional<NodeConfiguration.Certificates> certificates,
     Optional<Path> accounts,
     ImmutableSortedMap<String, String> prefixes,
     ImmutableSortedSet<String> certified) {
-  private static final int DEFAULT_MEBIBYTES = 16;
-  private static final int MAX_MEBIBYTES = 32;
+  /** The limit for keys and leases. */
+  public long maxBytes() {
+    return size.maxBytes();
+  }
 
   static Optional<CoordinationSettings> read(ConfigurationElement root)
       throws ConfigurationException {
@@ -34,12 +36,9 @@ public record CoordinationSettings(
       return Optional.empty();
     }
     ConfigurationElement given = found.get();
-    given.allowAttributes("address", "port", "mebibytes", "accounts", "certificate", "key", "ca");
-    given.allowChildren("user");
-    int size = given.number("mebibytes", DEFAULT_MEBIBYTES);
-    if (size < 1 || size > MAX_MEBIBYTES) {
-      throw given.wrong("mebibytes", "1 to " + MAX_MEBIBYTES);
-    }
+    given.allowAttributes(
+        "address", "port", "mebibytes", "history", "accounts", "certificate", "key", "ca");
+    given.allowChildren("user", "application");
     Map<String, String> prefixes = new TreeMap<>();
     Map<String, Boolean> certified = new TreeMap<>();
     for (ConfigurationElement user : given.children("user")) {
@@ -52,7 +51,7 @@ public record CoordinationSettings(
         new CoordinationSettings(
             given.element().attribute("address", "127.0.0.1"),
             given.has("port") ? ConfigurationReader.port(given, 0) : 0,
-            (long) size << 20,
+            StoreSize.read(given, prefixes.values()),
             ConfigurationReader.certificates(given),
             given.path("accounts"),
             ImmutableSortedMap.copyOf(prefixes),

@@ -1,0 +1,92 @@
+package io.systole.coordination;
+
+import com.google.protobuf.ByteString;
+import io.systole.coordination.store.Retention;
+import io.systole.coordination.store.Store;
+import io.systole.coordination.wire.StoreWire.Application;
+import io.systole.coordination.wire.StoreWire.StoreCommand;
+import io.systole.coordination.wire.StoreWire.StoreLimits;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Finds the commands by which the leader gives the store its limits and ends old history. Only
+ * commands change the store, so all replicas agree. Every replica runs this, so that a new leader
+ * knows the age of the revisions. For one thread.
+ */
+public final class StoreUpkeep {
+  /** History ends in this many steps per period, so it lasts that fraction longer at most. */
+  private static final int STEPS = 256;
+
+  private final StoreLimits limits;
+  private final Duration history;
+  private final Deque<Sample> samples = new ArrayDeque<>();
+  private long oldestNeeded;
+  private long epoch;
+  private boolean submitted;
+
+  /** The store had this revision at that time. */
+  private record Sample(Duration at, long revision) {}
+
+  /**
+   * Takes the settings of this node. They count while it leads.
+   *
+   * @param applications by prefix: the bytes of its own room, or 0
+   */
+  public StoreUpkeep(long maxBytes, Map<String, Long> applications, Duration history) {
+    StoreLimits.Builder all = StoreLimits.newBuilder().setMaxBytes(maxBytes);
+    applications.forEach((prefix, bytes) ->
+        all.addApplications(
+            Application.newBuilder()
+                .setPrefix(ByteString.copyFromUtf8(prefix))
+                .setMaxBytes(bytes)));
+    this.limits = all.build();
+    this.history = history;
+  }
+
+  /** Submits the next command, if one is due and none is under way. */
+  public void tick(StoreServer server) {
+    StoreCondition condition = server.condition();
+    if (!condition.serving()) {
+      return;
+    }
+    Optional<StoreCommand.Builder> command = due(server.committed(), server.now());
+    if (command.isPresent()
+        && !submitted
+        && condition.leader().equals(Optional.of(server.self()))) {
+      submitted = true;
+      // If the command fails, it is due again at the next tick.
+      var _ = server.submit(command.get()).whenComplete((_, _) -> submitted = false);
+    }
+  }
+
+  Optional<StoreCommand.Builder> due(Store store, Duration now) {
+    observe(store, now);
+    if (!store.room().applications().limits().equals(limits)) {
+      return Optional.of(StoreCommand.newBuilder().setConfigure(limits));
+    }
+    boolean old =
+        !store.history().kept().isEmpty() && store.history().kept().firstKey() < oldestNeeded;
+    return old || Retention.hasEndedEvents(store)
+        ? Optional.of(StoreCommand.newBuilder().setForget(oldestNeeded))
+        : Optional.empty();
+  }
+
+  private void observe(Store store, Duration now) {
+    if (store.epoch() != epoch) {
+      epoch = store.epoch();
+      samples.clear();
+      oldestNeeded = 0;
+    }
+    if (samples.isEmpty()
+        || now.minus(samples.getLast().at).compareTo(history.dividedBy(STEPS)) >= 0) {
+      samples.add(new Sample(now, store.revision()));
+    }
+    while (!samples.isEmpty() && now.minus(samples.getFirst().at).compareTo(history) >= 0) {
+      oldestNeeded = samples.removeFirst().revision;
+    }
+  }
+}

@@ -1,0 +1,53 @@
+package io.systole.node.config;
+
+import com.google.common.collect.ImmutableSortedMap;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * The room and the history that {@code <coordination>} gives the store.
+ *
+ * @param maxBytes of keys and leases
+ * @param history how long a revision stays readable, unless a client compacts it earlier
+ * @param applications by prefix: the bytes of its own room, or 0 if it shares the rest
+ */
+public record StoreSize(
+    long maxBytes, Duration history, ImmutableSortedMap<String, Long> applications) {
+  /** The launcher {@code systoled} sizes the heap for this default too. */
+  private static final int DEFAULT_MEBIBYTES = 256;
+
+  private static final int MAX_MEBIBYTES = 2048;
+  private static final Duration DEFAULT_HISTORY = Duration.ofHours(1);
+
+  /** The prefix of each user is an application too. */
+  static StoreSize read(ConfigurationElement given, Collection<String> userPrefixes)
+      throws ConfigurationException {
+    long maxBytes = bytes(given, DEFAULT_MEBIBYTES);
+    Map<String, Long> applications = new TreeMap<>();
+    userPrefixes.stream().filter(one -> !one.isEmpty()).forEach(one -> applications.put(one, 0L));
+    for (ConfigurationElement one : given.children("application")) {
+      one.allowAttributes("prefix", "mebibytes");
+      one.allowChildren();
+      applications.put(one.needed("prefix"), one.has("mebibytes") ? bytes(one, 0) : 0);
+    }
+    long own = applications.values().stream().mapToLong(Long::longValue).sum();
+    if (own > maxBytes) {
+      throw given.wrong("mebibytes", "at least " + (own >> 20) + ", the sum of its applications");
+    }
+    return new StoreSize(
+        maxBytes,
+        given.duration("history", DEFAULT_HISTORY),
+        ImmutableSortedMap.copyOf(applications));
+  }
+
+  private static long bytes(ConfigurationElement element, int otherwise)
+      throws ConfigurationException {
+    int size = element.number("mebibytes", otherwise);
+    if (size < 1 || size > MAX_MEBIBYTES) {
+      throw element.wrong("mebibytes", "1 to " + MAX_MEBIBYTES);
+    }
+    return (long) size << 20;
+  }
+}
