@@ -1,7 +1,6 @@
 package io.systole.coordination.etcd;
 
 import java.util.Optional;
-import java.util.function.Supplier;
 
 /**
  * The sender of a call.
@@ -11,5 +10,4 @@ import java.util.function.Supplier;
  * @param local whether the client is on loopback
  * @param needsLeader whether the call is to fail while the store does not serve
  */
-record Caller(
-    String token, Supplier<Optional<String>> certifiedName, boolean local, boolean needsLeader) {}
+record Caller(String token, Optional<String> certifiedName, boolean local, boolean needsLeader) {}

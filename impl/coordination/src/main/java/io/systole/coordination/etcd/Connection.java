@@ -1,11 +1,13 @@
 package io.systole.coordination.etcd;
 
+import com.google.common.base.Suppliers;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.ssl.SslHandler;
 import java.net.InetSocketAddress;
 import java.util.LinkedHashMap;
 import java.util.Optional;
+import java.util.function.Supplier;
 import javax.naming.InvalidNameException;
 import javax.naming.ldap.LdapName;
 import javax.net.ssl.SSLPeerUnverifiedException;
@@ -17,6 +19,10 @@ final class Connection {
 
   /** Since when the port waits for this client, by the reason, the oldest first. */
   private final LinkedHashMap<Object, Long> waits = new LinkedHashMap<>();
+
+  /** It is read after the handshake, when the first bytes of a request have arrived. */
+  private final Supplier<Optional<String>> certifiedName =
+      Suppliers.memoize(this::readCertifiedName);
 
   private Optional<String> user = Optional.empty();
   private long held;
@@ -88,7 +94,7 @@ final class Connection {
     boolean local =
         channel.remoteAddress() instanceof InetSocketAddress address
             && address.getAddress().isLoopbackAddress();
-    return new Caller(token, this::certifiedName, local, needsLeader);
+    return new Caller(token, certifiedName.get(), local, needsLeader);
   }
 
   Connections all() {
@@ -121,7 +127,7 @@ final class Connection {
     return channel.remoteAddress() + user.map(name -> " " + name).orElse("").stripTrailing();
   }
 
-  private Optional<String> certifiedName() {
+  private Optional<String> readCertifiedName() {
     SslHandler tls = channel.pipeline().get(SslHandler.class);
     if (tls == null) {
       return Optional.empty();

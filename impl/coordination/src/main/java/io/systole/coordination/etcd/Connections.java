@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.ToLongFunction;
 import java.util.logging.Logger;
 import java.util.stream.Collectors;
@@ -50,7 +51,7 @@ final class Connections {
       drop(
           Collections.max(
               strangers.size() >= limits.strangers() ? strangers : ofGreatestUser(_ -> 1),
-              Comparator.<Connection>comparingLong(one -> one.stalledNanos(now))
+              Comparator.<Connection>comparingLong(one -> stalledSeconds(one, now))
                   .thenComparing(one -> !one.hasCalls())
                   .thenComparingLong(one -> one.idleNanos(now))),
           "the port has " + limits.connections() + " connections");
@@ -146,7 +147,12 @@ final class Connections {
   private static Connection costliest(List<Connection> candidates) {
     long now = System.nanoTime();
     return Collections.max(
-        candidates, Comparator.comparingDouble(one -> one.held() * (one.stalledNanos(now) + 1.0)));
+        candidates, Comparator.comparingLong(one -> one.held() * (1 + stalledSeconds(one, now))));
+  }
+
+  /** Whole seconds, so that a request which is just arriving does not count as stalled. */
+  private static long stalledSeconds(Connection connection, long now) {
+    return TimeUnit.NANOSECONDS.toSeconds(connection.stalledNanos(now));
   }
 
   private void drop(Connection connection, String reason) {

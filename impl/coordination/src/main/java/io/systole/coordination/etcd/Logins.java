@@ -5,7 +5,6 @@ import com.google.common.cache.CacheBuilder;
 import com.google.common.cache.CacheLoader;
 import com.google.common.cache.LoadingCache;
 import com.google.common.collect.ImmutableMap;
-import com.google.common.collect.ImmutableSet;
 import com.google.common.hash.HashCode;
 import com.google.common.hash.HashFunction;
 import com.google.common.hash.Hashing;
@@ -40,8 +39,7 @@ public final class Logins {
   private static final int MAX_WAITING_AGAIN = 1024;
   private static final BaseEncoding BASE64 = BaseEncoding.base64Url().omitPadding();
 
-  private final ImmutableMap<String, String> prefixes;
-  private final ImmutableSet<String> certified;
+  private final ImmutableMap<String, User> users;
   private final Accounts accounts;
   private final InstantSource clock;
   private final LoadingCache<String, Optional<HashFunction>> signers;
@@ -68,17 +66,16 @@ public final class Logins {
   }
 
   /**
-   * Admits the users that have a prefix.
+   * The rights of a user.
    *
-   * @param certified those of them who log in by certificate; the others have passwords
+   * @param prefix of the keys that it may use
+   * @param byCertificate whether it logs in by certificate, and not by password
+   * @param timedLeases whether its leases outlast the fencing of their node
    */
-  public Logins(
-      ImmutableMap<String, String> prefixes,
-      ImmutableSet<String> certified,
-      Accounts accounts,
-      InstantSource clock) {
-    this.prefixes = prefixes;
-    this.certified = certified;
+  public record User(String prefix, boolean byCertificate, boolean timedLeases) {}
+
+  public Logins(ImmutableMap<String, User> users, Accounts accounts, InstantSource clock) {
+    this.users = users;
     this.accounts = accounts;
     this.clock = clock;
     this.signers =
@@ -106,18 +103,18 @@ public final class Logins {
   }
 
   Optional<String> byCertificate(Caller caller) {
-    return certified.isEmpty()
-        ? Optional.empty()
-        : caller.certifiedName().get().filter(certified::contains);
+    return caller.certifiedName().filter(name -> logsIn(name, true));
   }
 
-  /** The calls with the rights of a user. */
-  StoreCalls restrict(StoreCalls calls, String user) {
-    String prefix = Objects.requireNonNull(prefixes.get(user));
-    return prefix.isEmpty()
-        ? calls
-        : new StoreCalls(
-            calls.server(), calls.cluster(), user, ByteString.copyFromUtf8(prefix), calls.local());
+  /** The calls with the rights of a user. One with all keys also has all leases. */
+  StoreCalls restrict(StoreCalls calls, String name) {
+    User user = Objects.requireNonNull(users.get(name));
+    return new StoreCalls(
+        calls.server(),
+        calls.cluster(),
+        user.prefix().isEmpty() ? "" : name,
+        ByteString.copyFromUtf8(user.prefix()),
+        calls.local() && !user.timedLeases());
   }
 
   private String admit(LoginRequest request, HashCode password) throws StoreException {
@@ -161,7 +158,12 @@ public final class Logins {
         .map(signer -> claim + "." + BASE64.encode(signer.hashUnencodedChars(claim).asBytes()));
   }
 
+  private boolean logsIn(String name, boolean byCertificate) {
+    User user = users.get(name);
+    return user != null && user.byCertificate() == byCertificate;
+  }
+
   private boolean hasPassword(String user) {
-    return prefixes.containsKey(user) && !certified.contains(user);
+    return logsIn(user, false);
   }
 }

@@ -151,10 +151,9 @@ class LoginsTest extends WithGrpc {
   @Test
   void onlyAUserThatIsConfiguredSoLogsInByCertificate() throws Exception {
     Logins logins = new TestAccounts().logins();
-    assertEquals("kube", logins.user(new Caller("", () -> Optional.of("kube"), true, false)));
+    assertEquals("kube", logins.user(new Caller("", Optional.of("kube"), true, false)));
     assertThrows(
-        StoreException.class,
-        () -> logins.user(new Caller("", () -> Optional.of("root"), true, false)));
+        StoreException.class, () -> logins.user(new Caller("", Optional.of("root"), true, false)));
     assertTrue(authenticate("kube", "secret of kube").status().startsWith("3 "));
   }
 
@@ -193,8 +192,18 @@ class LoginsTest extends WithGrpc {
     }
   }
 
+  @Test
+  void aTimedLeaseBelongsToNoNode() throws Exception {
+    logIn("patroni");
+    long fenced = grant(60);
+    logIn("other");
+    long timed = grant(60);
+    assertEquals("n1", node.committed().lease(fenced, "").orElseThrow().getNode());
+    assertEquals("", node.committed().lease(timed, "").orElseThrow().getNode());
+  }
+
   private static Caller bearer(String token) {
-    return new Caller(token, Optional::empty, true, false);
+    return new Caller(token, Optional.empty(), true, false);
   }
 
   private int leases() throws Exception {

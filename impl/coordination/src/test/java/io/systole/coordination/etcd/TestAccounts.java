@@ -1,7 +1,6 @@
 package io.systole.coordination.etcd;
 
 import com.google.common.collect.ImmutableMap;
-import com.google.common.collect.ImmutableSet;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -17,8 +16,11 @@ final class TestAccounts implements Logins.Accounts {
 
   Logins logins() {
     return new Logins(
-        ImmutableMap.of("root", "", "patroni", "/service/", "other", "/other/", "kube", ""),
-        ImmutableSet.of("kube"),
+        ImmutableMap.of(
+            "root", new Logins.User("", false, false),
+            "patroni", new Logins.User("/service/", false, false),
+            "other", new Logins.User("/other/", false, true),
+            "kube", new Logins.User("", true, false)),
         this,
         () -> now);
   }

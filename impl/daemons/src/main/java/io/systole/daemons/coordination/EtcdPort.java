@@ -61,18 +61,22 @@ final class EtcdPort {
           "an address other than loopback needs certificate, key and ca in <coordination>,"
               + " and accounts or a <user login=\"certificate\">");
     }
-    if (!settings.certified().containsAll(settings.prefixes().keySet())
-        && settings.accounts().isEmpty()) {
+    if (hasUser(false) && settings.accounts().isEmpty()) {
       throw new IOException("a <user> needs accounts in <coordination>, or login=\"certificate\"");
     }
-    if (!settings.certified().isEmpty() && settings.certificates().isEmpty()) {
+    if (hasUser(true) && settings.certificates().isEmpty()) {
       throw new IOException(
           "a <user login=\"certificate\"> needs certificate, key and ca in <coordination>");
     }
   }
 
+  private boolean hasUser(boolean byCertificate) {
+    return settings.users().values().stream()
+        .anyMatch(user -> user.byCertificate() == byCertificate);
+  }
+
   private boolean hasLogins() {
-    return settings.accounts().isPresent() || !settings.certified().isEmpty();
+    return settings.accounts().isPresent() || hasUser(true);
   }
 
   /** A client on loopback has to stay with its own node. Others reach each node by its name. */
@@ -95,9 +99,13 @@ final class EtcdPort {
   private Optional<Logins> logins() {
     Logins.Accounts accounts =
         new AccountsFile(settings.accounts().map(RemoteAccounts::new), context.log());
+    ImmutableMap<String, Logins.User> users =
+        ImmutableMap.copyOf(
+            Maps.transformValues(
+                settings.users(),
+                user -> new Logins.User(user.prefix(), user.byCertificate(), user.timedLeases())));
     return hasLogins()
-        ? Optional.of(
-            new Logins(settings.prefixes(), settings.certified(), accounts, InstantSource.system()))
+        ? Optional.of(new Logins(users, accounts, InstantSource.system()))
         : Optional.empty();
   }
 

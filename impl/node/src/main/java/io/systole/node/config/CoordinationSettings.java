@@ -1,8 +1,7 @@
 package io.systole.node.config;
 
+import com.google.common.collect.Collections2;
 import com.google.common.collect.ImmutableSortedMap;
-import com.google.common.collect.ImmutableSortedSet;
-import com.google.common.collect.Maps;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
@@ -13,8 +12,7 @@ import java.util.TreeMap;
  *
  * @param port of the etcd interface; 0 if there is none
  * @param accounts the file of passwords; with it every client has to log in
- * @param prefixes by user: how the keys begin that he may use
- * @param certified the users who log in by the name in their certificate
+ * @param users of the etcd interface, by name
  */
 public record CoordinationSettings(
     String address,
@@ -22,8 +20,16 @@ public record CoordinationSettings(
     StoreSize size,
     Optional<NodeConfiguration.Certificates> certificates,
     Optional<Path> accounts,
-    ImmutableSortedMap<String, String> prefixes,
-    ImmutableSortedSet<String> certified) {
+    ImmutableSortedMap<String, User> users) {
+  /**
+   * The element {@code <user>}.
+   *
+   * @param prefix of the keys that the user may use
+   * @param byCertificate whether the name is that of a certificate, and not of an account
+   * @param timedLeases whether the user's leases outlast the fencing of their node
+   */
+  public record User(String prefix, boolean byCertificate, boolean timedLeases) {}
+
   /** The limit for keys and leases. */
   public long maxBytes() {
     return size.maxBytes();
@@ -39,31 +45,35 @@ public record CoordinationSettings(
     given.allowAttributes(
         "address", "port", "mebibytes", "history", "accounts", "certificate", "key", "ca");
     given.allowChildren("user", "application");
-    Map<String, String> prefixes = new TreeMap<>();
-    Map<String, Boolean> certified = new TreeMap<>();
+    Map<String, User> users = new TreeMap<>();
     for (ConfigurationElement user : given.children("user")) {
-      user.allowAttributes("name", "prefix", "login");
+      user.allowAttributes("name", "prefix", "login", "leases");
       user.allowChildren();
-      prefixes.put(user.needed("name"), user.element().attribute("prefix", ""));
-      certified.put(user.needed("name"), logsInByCertificate(user));
+      users.put(
+          user.needed("name"),
+          new User(
+              user.element().attribute("prefix", ""),
+              chooses(user, "login", "password", "certificate"),
+              chooses(user, "leases", "fenced", "timed")));
     }
     return Optional.of(
         new CoordinationSettings(
             given.element().attribute("address", "127.0.0.1"),
             given.has("port") ? ConfigurationReader.port(given, 0) : 0,
-            StoreSize.read(given, prefixes.values()),
+            StoreSize.read(given, Collections2.transform(users.values(), User::prefix)),
             ConfigurationReader.certificates(given),
             given.path("accounts"),
-            ImmutableSortedMap.copyOf(prefixes),
-            ImmutableSortedSet.copyOf(Maps.filterValues(certified, yes -> yes).keySet())));
+            ImmutableSortedMap.copyOf(users)));
   }
 
-  private static boolean logsInByCertificate(ConfigurationElement user)
+  /** Whether an attribute with two values has the other one than its default. */
+  private static boolean chooses(
+      ConfigurationElement element, String name, String usual, String other)
       throws ConfigurationException {
-    return switch (user.element().attribute("login", "password")) {
-      case "password" -> false;
-      case "certificate" -> true;
-      default -> throw user.wrong("login", "password or certificate");
-    };
+    String value = element.element().attribute(name, usual);
+    if (!value.equals(usual) && !value.equals(other)) {
+      throw element.wrong(name, usual + " or " + other);
+    }
+    return value.equals(other);
   }
 }

@@ -81,7 +81,7 @@ final class ReadyCommand implements StoreTool {
 
   /** Returns whether the command has succeeded. One that takes too long ends with its children. */
   private static boolean start(List<String> command, Duration limit)
-      throws IOException, TimeoutException {
+      throws IOException, AdminException {
     Process starter = new ProcessBuilder(command).inheritIO().start();
     if (endsWithin(starter, limit)) {
       return starter.exitValue() == 0;
@@ -92,7 +92,10 @@ final class ReadyCommand implements StoreTool {
     if (!endsWithin(starter, GRACE)) {
       all.forEach(ProcessHandle::destroyForcibly);
     }
-    throw new TimeoutException();
+    throw new AdminException(
+        AdminException.Kind.ERROR,
+        "the start command has not returned in time, so it was stopped",
+        "Let it return when it has started the service, or give a longer --timeout.");
   }
 
   private static boolean endsWithin(Process process, Duration limit) {
