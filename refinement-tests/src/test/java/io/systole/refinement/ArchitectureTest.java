@@ -91,6 +91,7 @@ class ArchitectureTest {
                   "ipc",
                   "agents",
                   "remote",
+                  "coordination",
                   "node"))
           .put(
               "console",

@@ -16,9 +16,9 @@ import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.security.MessageDigest;
+import java.util.HexFormat;
 import java.util.Iterator;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,9 +35,23 @@ public final class SnapshotFile {
   /** The database files of etcd have this number after the 16 bytes of their first page's head. */
   private static final ByteString ETCD_MAGIC = ByteString.fromHex("edda0ced");
 
-  private static final int ETCD_MAGIC_OFFSET = 16;
+  private static final int START_BYTES = 16 + ETCD_MAGIC.size();
 
   private SnapshotFile() {}
+
+  /**
+   * The contents of a whole snapshot.
+   *
+   * @param bytes of its keys and leases, as they count for the limit
+   * @param sha256 the checksum at its end
+   */
+  public record Summary(long revision, long keys, long bytes, long fileBytes, String sha256) {}
+
+  /** Receives the encoded parts of the image. */
+  @FunctionalInterface
+  public interface Parts<E extends Exception> {
+    void take(byte[] part) throws E;
+  }
 
   /** A file that is no whole snapshot. The message continues a sentence after the file's name. */
   public static final class Unusable extends IOException {
@@ -82,16 +96,24 @@ public final class SnapshotFile {
    */
   public static Store read(InputStream in) throws IOException {
     AtomicReference<ImageReader> reader = new AtomicReference<>(ImageReader.START);
-    ImageHead _ = scan(in, part -> reader.set(reader.get().plus(part)));
+    Parts<IOException> parts = part -> reader.set(reader.get().plus(ImagePart.parseFrom(part)));
+    Summary _ = scan(in, parts);
     return reader.get().store().orElseThrow();
   }
 
-  /** Checks a snapshot as {@link #read} does, with the memory for one part. */
-  public static ImageHead check(InputStream in) throws IOException {
-    return scan(in, _ -> {});
+  /** Whether the input begins as a snapshot of Systole or of etcd does. */
+  public static boolean isRecognised(InputStream in) throws IOException {
+    ByteString start = ByteString.copyFrom(in.readNBytes(START_BYTES));
+    return start.startsWith(ByteString.copyFromUtf8(NAME)) || isOfEtcd(start);
   }
 
-  private static ImageHead scan(InputStream source, Consumer<ImagePart> parts) throws IOException {
+  /**
+   * Checks a snapshot with the memory for one part. The parts count only if this returns.
+   *
+   * @throws Unusable if the input is cut, damaged, or no snapshot of Systole
+   */
+  public static <E extends Exception> Summary scan(InputStream source, Parts<E> parts)
+      throws IOException, E {
     InputStream buffered = new BufferedInputStream(source);
     checkFormat(buffered);
     HashingInputStream hashed = new HashingInputStream(Hashing.sha256(), buffered);
@@ -99,10 +121,10 @@ public final class SnapshotFile {
     byte[] _ = in.readNBytes(FORMAT.size());
     ImagePart part = part(in, 0);
     ImageHead head = part.getHead();
-    parts.accept(part);
+    parts.take(part.toByteArray());
     while (!part.getLast()) {
       part = part(in, part.getNumber() + 1);
-      parts.accept(part);
+      parts.take(part.toByteArray());
     }
     byte[] _ = in.readNBytes(padding(in.getCount()));
     byte[] sum = buffered.readNBytes(SUM_BYTES);
@@ -112,13 +134,17 @@ public final class SnapshotFile {
     if (!MessageDigest.isEqual(sum, hashed.hash().asBytes()) || buffered.read() >= 0) {
       throw new Unusable("is damaged: its SHA-256 does not match; use another snapshot");
     }
-    return head;
+    return new Summary(
+        head.getRevision(),
+        head.getKeys(),
+        head.getBytes(),
+        in.getCount() + SUM_BYTES,
+        HexFormat.of().formatHex(sum));
   }
 
   private static void checkFormat(InputStream in) throws IOException {
-    int length = ETCD_MAGIC_OFFSET + ETCD_MAGIC.size();
-    in.mark(length);
-    ByteString start = ByteString.copyFrom(in.readNBytes(length));
+    in.mark(START_BYTES);
+    ByteString start = ByteString.copyFrom(in.readNBytes(START_BYTES));
     in.reset();
     if (start.startsWith(FORMAT)) {
       return;
@@ -130,10 +156,14 @@ public final class SnapshotFile {
       throw new Unusable("is a snapshot of another format; install the version that wrote it");
     }
     throw new Unusable(
-        start.size() == length && start.endsWith(ETCD_MAGIC)
+        isOfEtcd(start)
             ? "is a snapshot of etcd itself, whose format Systole does not read; restore it with"
                 + " etcd, and copy the keys with etcdctl make-mirror"
             : "is not a snapshot of Systole's store");
+  }
+
+  private static boolean isOfEtcd(ByteString start) {
+    return start.size() == START_BYTES && start.endsWith(ETCD_MAGIC);
   }
 
   private static ImagePart part(CountingInputStream in, long number) throws IOException {

@@ -46,7 +46,7 @@ class SnapshotFileTest {
         Hashing.sha256().hashBytes(file, 0, file.length - 32).asBytes(),
         Arrays.copyOfRange(file, file.length - 32, file.length));
     assertEquals(log.store().withoutHistory(), SnapshotFile.read(new ByteArrayInputStream(file)));
-    assertEquals(keys, SnapshotFile.check(new ByteArrayInputStream(file)).getKeys());
+    assertEquals(keys, SnapshotFile.scan(new ByteArrayInputStream(file), _ -> {}).keys());
   }
 
   @Test

@@ -39,6 +39,10 @@ import io.systole.tools.status.ResourceListCommand;
 import io.systole.tools.status.ResourceShowCommand;
 import io.systole.tools.status.StatusCommand;
 import io.systole.tools.status.UnitStatusCommand;
+import io.systole.tools.store.StoreAcceptCommand;
+import io.systole.tools.store.StoreRestoreCommand;
+import io.systole.tools.store.StoreSnapshotCommand;
+import io.systole.tools.store.StoreStatusCommand;
 import io.systole.tools.takeover.TakeoverCommand;
 import io.systole.tools.trace.TraceCommands;
 import io.systole.tools.verify.VerifyCommand;
@@ -109,6 +113,8 @@ final class CommandTable {
             .add(new RehearseCommand())
             .add(new AccountCommand())
             .addAll(StoreTool.all())
+            .add(new StoreStatusCommand(), new StoreAcceptCommand())
+            .add(new StoreSnapshotCommand(), new StoreRestoreCommand())
             .addAll(TraceCommands.all())
             .build(),
         () -> ServiceLoader.load(Command.class));

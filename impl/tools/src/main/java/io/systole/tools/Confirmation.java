@@ -10,6 +10,12 @@ public final class Confirmation {
 
   private Confirmation() {}
 
+  /** Whether a person is at the terminal. */
+  @SuppressWarnings("SystemConsoleNull") // as below
+  public static boolean canAsk() {
+    return System.console() != null;
+  }
+
   /**
    * Returns if {@code --yes} is given or the answer is yes.
    *

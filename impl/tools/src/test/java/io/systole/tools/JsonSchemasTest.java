@@ -47,6 +47,7 @@ final class JsonSchemasTest {
           "ready",
           "remote account",
           "report",
+          "store snapshot",
           "takeover",
           "trace conform",
           "trace record");

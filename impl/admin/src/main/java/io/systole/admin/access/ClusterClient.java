@@ -39,6 +39,9 @@ public final class ClusterClient implements AutoCloseable {
   /** The variable that asks for compressed messages. */
   private static final String COMPRESS = "SYSTOLE_COMPRESS";
 
+  private static final String STORE = "coordination";
+  private static final Duration STORE_STATUS = Duration.ofSeconds(3);
+
   private static final String NOT_SYNCHRONISED = "not-synchronised";
   private static final String AWAITS_FENCING = "awaits-fencing";
   private static final String UNKNOWN_OUTCOME = "unknown-outcome";
@@ -333,6 +336,33 @@ public final class ClusterClient implements AutoCloseable {
   /** Answers {@code <ask-nodes>}. */
   public Element askNodes(Element request) throws AdminException {
     return request("controller", request);
+  }
+
+  /** The condition of the node's replica of the store. One that hangs delays the caller little. */
+  public Element storeStatus() throws AdminException {
+    ClientOptions brief = options(STORE).withConnectTimeout(STORE_STATUS);
+    try (IpcClient client = IpcClient.connect(brief, ClientListener.NONE)) {
+      return client.request(Element.of("store-status"), STORE_STATUS);
+    } catch (IpcException e) {
+      throw failed(STORE, e);
+    }
+  }
+
+  /** Sends a request to the node's replica of the store. */
+  public Element store(Element request) throws AdminException {
+    return store(request, options(STORE).requestTimeout());
+  }
+
+  /** The same, for a request that takes long. */
+  public Element store(Element request, Duration timeout) throws AdminException {
+    try {
+      return client(STORE).request(request, timeout);
+    } catch (IpcException e) {
+      throw code(e).equals("unavailable")
+          ? new AdminException(
+              Kind.UNAVAILABLE, "the store does not serve", "'systole store status' shows why.")
+          : failed(STORE, e);
+    }
   }
 
   /** The processes of the node. */

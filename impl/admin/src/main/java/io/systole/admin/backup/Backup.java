@@ -9,6 +9,7 @@ import io.systole.admin.nodes.Machine;
 import io.systole.admin.nodes.NodeFiles;
 import io.systole.admin.secrets.SecretCopies;
 import io.systole.admin.shell.Neighbours;
+import io.systole.admin.store.SavedStore;
 import io.systole.kernel.NodeName;
 import io.systole.node.config.NodeConfiguration;
 import io.systole.node.secrets.Secrets;
@@ -26,12 +27,14 @@ import java.util.function.UnaryOperator;
  *
  * @param cib without its status
  * @param nodes the files of each node that could be reached; first those of the node that made it
+ * @param store the keys and leases of applications
  */
 public record Backup(
     Origin origin,
     Element cib,
     ImmutableList<SecretCopies.Secret> secrets,
-    ImmutableList<NodeFiles> nodes) {
+    ImmutableList<NodeFiles> nodes,
+    Optional<SavedStore> store) {
 
   /**
    * The source of a backup.
@@ -40,7 +43,10 @@ public record Backup(
    */
   public record Origin(String cluster, Instant time, String version) {}
 
-  /** Reads a running cluster. A node that cannot be reached is left out, with a notice. */
+  /**
+   * Reads a running cluster, but not its store. A node that cannot be reached is left out, with a
+   * notice.
+   */
   public static Backup of(Session session, Machine.Finder machines, Instant now)
       throws AdminException {
     Element cib = session.cluster().query("").withoutChildren(child -> child.is("status"));
@@ -66,7 +72,13 @@ public record Backup(
         new Origin(self.cluster(), now.truncatedTo(ChronoUnit.SECONDS), Version.build()),
         cib,
         SecretCopies.complete(Secrets.of(self), cib),
-        ImmutableList.copyOf(nodes));
+        ImmutableList.copyOf(nodes),
+        Optional.empty());
+  }
+
+  /** The same with a snapshot of the store, or without one. */
+  public Backup with(Optional<SavedStore> saved) {
+    return new Backup(origin, cib, secrets, nodes, saved);
   }
 
   /** The names of all nodes of the cluster, also of those whose files are missing. */

@@ -9,6 +9,7 @@ import io.systole.admin.nodes.Machine;
 import io.systole.admin.nodes.MachineFile;
 import io.systole.admin.nodes.NodeFiles;
 import io.systole.admin.secrets.SecretCopies;
+import io.systole.admin.store.SavedStore;
 import io.systole.cib.Cib;
 import io.systole.cib.CibException;
 import io.systole.cib.Finding;
@@ -39,7 +40,10 @@ import java.util.SequencedMap;
 public final class BackupArchive {
 
   /** Raise it when an older version would restore a newer archive wrongly. */
-  static final int FORMAT = 1;
+  static final int FORMAT = 2;
+
+  /** An archive without a store has this format, which older versions read too. */
+  private static final int WITHOUT_STORE = 1;
 
   static final String MANIFEST = "manifest.xml";
 
@@ -60,20 +64,16 @@ public final class BackupArchive {
 
   /** Writes a backup. One that {@link #read} would refuse is not written. */
   public static void write(Backup backup, Path file, boolean replace) throws AdminException {
-    if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)
-        && !(replace && Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS))) {
-      throw new AdminException(
-          Kind.EXISTS, file + " is there already", "Name another file. --force replaces a file.");
-    }
+    checkTarget(file, replace);
     SequencedMap<String, byte[]> entries = entries(backup);
-    Backup _ = new BackupArchive(file, new LinkedHashMap<>(entries)).backup();
+    Backup _ = new BackupArchive(file, new LinkedHashMap<>(entries)).backup(backup.store());
     if (entries.size() > TarFile.MAX_ENTRIES
         || entries.values().stream().mapToLong(bytes -> bytes.length).sum()
             > TarFile.MAX_BYTES / 2) {
       throw new AdminException(Kind.DATA, "the cluster's files are too large for a backup", "");
     }
     try {
-      TarFile.write(file, entries, backup.origin().time());
+      TarFile.write(file, entries, backup.store(), backup.origin().time());
     } catch (IOException e) {
       throw new AdminException(
           Kind.CANNOT_CREATE, "cannot write " + file + ": " + InputFiles.reason(e), "");
@@ -82,7 +82,29 @@ public final class BackupArchive {
 
   /** Reads a backup, and checks all of it. */
   public static Backup read(Path file) throws AdminException {
-    return new BackupArchive(file, TarFile.read(file)).backup();
+    TarFile.Contents contents = TarFile.read(file);
+    return new BackupArchive(file, contents.entries()).backup(contents.store());
+  }
+
+  /** Checks a backup or a snapshot, and returns its store. */
+  public static SavedStore storeIn(Path file) throws AdminException {
+    if (!TarFile.isTar(file)) {
+      return SavedStore.of(file);
+    }
+    return read(file)
+        .store()
+        .orElseThrow(() ->
+            new AdminException(
+                Kind.DATA, file + " is a backup without a store", "Nothing was changed."));
+  }
+
+  /** Fails if a file is in the way. Only a plain file is ever replaced. */
+  public static void checkTarget(Path file, boolean replace) throws AdminException {
+    if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)
+        && !(replace && Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS))) {
+      throw new AdminException(
+          Kind.EXISTS, file + " is there already", "Name another file. --force replaces a file.");
+    }
   }
 
   static AdminException invalid(Path file, String reason) {
@@ -94,7 +116,7 @@ public final class BackupArchive {
     BackupArchive archive = new BackupArchive(Path.of(""), new LinkedHashMap<>());
     Element.Builder manifest =
         Element.builder("systole-backup")
-            .attribute("format", FORMAT)
+            .attribute("format", backup.store().isPresent() ? FORMAT : WITHOUT_STORE)
             .attribute("cluster", backup.origin().cluster())
             .attribute("time", backup.origin().time().toString())
             .attribute("version", backup.origin().version())
@@ -107,8 +129,14 @@ public final class BackupArchive {
               utf8(secret.value())));
     }
     backup.nodes().forEach(node -> manifest.child(archive.put(node)));
+    backup.store().ifPresent(store -> manifest.child(listed(store)));
     archive.entries.putFirst(MANIFEST, utf8(Xml.writeIndented(manifest.build())));
     return archive.entries;
+  }
+
+  /** A snapshot ends with a checksum of its own. */
+  private static Element listed(SavedStore store) {
+    return Element.of("store", "entry", TarFile.STORE, "checksum", store.summary().sha256());
   }
 
   private Element put(NodeFiles node) {
@@ -133,7 +161,7 @@ public final class BackupArchive {
     return listed.with("entry", name).with("sha256", digest(content));
   }
 
-  private Backup backup() throws AdminException {
+  private Backup backup(Optional<SavedStore> store) throws AdminException {
     Element manifest = manifest();
     ImmutableList.Builder<SecretCopies.Secret> secrets = ImmutableList.builder();
     for (Element secret : manifest.children("secret")) {
@@ -143,7 +171,14 @@ public final class BackupArchive {
     for (Element node : manifest.children("node")) {
       nodes.add(node(node));
     }
-    Backup backup = new Backup(origin(manifest), cib(manifest), secrets.build(), nodes.build());
+    Backup backup =
+        new Backup(origin(manifest), cib(manifest), secrets.build(), nodes.build(), store);
+    if (!manifest
+        .child("store")
+        .map(one -> one.attribute("checksum", ""))
+        .equals(store.map(one -> one.summary().sha256()))) {
+      throw invalid(file, "its " + TarFile.STORE + " is missing, or is not that of the manifest");
+    }
     if (!entries.isEmpty()) {
       throw invalid(file, "the manifest does not list " + entries.firstEntry().getKey());
     }
@@ -166,12 +201,13 @@ public final class BackupArchive {
       throw invalid(file, MANIFEST + " is not Systole's");
     }
     String format = manifest.attribute("format", "");
-    if (!format.equals(Integer.toString(FORMAT))) {
+    if (!format.equals(Integer.toString(FORMAT))
+        && !format.equals(Integer.toString(WITHOUT_STORE))) {
       throw new AdminException(
           Kind.DATA,
           String.format(
               Locale.ROOT,
-              "%s has format %s, and this version reads format %d",
+              "%s has format %s, and this version reads up to format %d",
               file,
               format,
               FORMAT),

@@ -1,12 +1,14 @@
 package io.systole.admin.backup;
 
 import com.google.common.io.ByteStreams;
-import com.google.common.io.CountingInputStream;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.InputFiles;
+import io.systole.admin.store.SavedStore;
+import io.systole.coordination.SnapshotFile;
 import io.systole.posix.PrivateFiles;
 import java.io.BufferedInputStream;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -17,6 +19,7 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
@@ -25,35 +28,49 @@ import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 import org.apache.commons.compress.archivers.tar.TarConstants;
 
-/** A compressed tar file of plain files. It is read into memory, and never unpacked to a disk. */
+/**
+ * A compressed tar file of plain files. It is never unpacked to a disk. All but the snapshot of the
+ * store is read into memory.
+ */
 final class TarFile {
 
   static final int MAX_ENTRIES = 20_000;
 
-  /** Of the whole archive after decompression, with its headers. */
+  static final String STORE = "store.snapshot";
+
+  /** Of the archive after decompression, with its headers and without the store. */
   static final int MAX_BYTES = 64 << 20;
 
+  private static final long MAX_STORE_BYTES = 3L << 30;
+  private static final int BUFFER_BYTES = 64 << 10;
   private static final int PRIVATE_FILE = 0100600;
 
   private TarFile() {}
 
+  /** The checked snapshot of the store, and all other entries by their names. */
+  record Contents(SequencedMap<String, byte[]> entries, Optional<SavedStore> store) {}
+
   /** Writes the file in one step, with mode 0600. */
-  static void write(Path file, SequencedMap<String, byte[]> entries, Instant time)
+  static void write(
+      Path file, SequencedMap<String, byte[]> entries, Optional<SavedStore> store, Instant time)
       throws IOException {
     Path target = file.toAbsolutePath();
     Path fresh = Files.createTempFile(target.getParent(), ".", ".new");
     try {
       try (OutputStream out = PrivateFiles.stream(fresh);
           TarArchiveOutputStream tar =
-              new TarArchiveOutputStream(new GZIPOutputStream(out), "UTF-8")) {
+              new TarArchiveOutputStream(new GZIPOutputStream(out, BUFFER_BYTES), "UTF-8")) {
         tar.setLongFileMode(TarArchiveOutputStream.LONGFILE_POSIX);
         for (Map.Entry<String, byte[]> one : entries.entrySet()) {
-          TarArchiveEntry entry = new TarArchiveEntry(one.getKey());
-          entry.setSize(one.getValue().length);
-          entry.setMode(PRIVATE_FILE);
-          entry.setLastModifiedTime(FileTime.from(time));
-          tar.putArchiveEntry(entry);
+          tar.putArchiveEntry(entry(one.getKey(), one.getValue().length, time));
           tar.write(one.getValue());
+          tar.closeArchiveEntry();
+        }
+        if (store.isPresent()) {
+          tar.putArchiveEntry(entry(STORE, store.get().summary().fileBytes(), time));
+          try (InputStream snapshot = store.get().source().open()) {
+            snapshot.transferTo(tar);
+          }
           tar.closeArchiveEntry();
         }
       }
@@ -64,8 +81,7 @@ final class TarFile {
     }
   }
 
-  /** All entries by their names. */
-  static SequencedMap<String, byte[]> read(Path file) throws AdminException {
+  static Contents read(Path file) throws AdminException {
     try (InputStream in = new BufferedInputStream(Files.newInputStream(file))) {
       return read(file, in);
     } catch (IOException e) {
@@ -74,34 +90,85 @@ final class TarFile {
     }
   }
 
-  private static SequencedMap<String, byte[]> read(Path file, InputStream in)
-      throws AdminException {
+  /** Whether a file begins as a compressed tar file does. */
+  static boolean isTar(Path file) {
+    if (!Files.isRegularFile(file)) {
+      return false;
+    }
+    try (InputStream in = new GZIPInputStream(Files.newInputStream(file))) {
+      byte[] head = in.readNBytes(TarConstants.DEFAULT_RCDSIZE);
+      return TarArchiveInputStream.matches(head, head.length);
+    } catch (IOException e) {
+      // The reader of the other kind of file reports the fault.
+      return false;
+    }
+  }
+
+  private static Contents read(Path file, InputStream in) throws AdminException {
     SequencedMap<String, byte[]> entries = new LinkedHashMap<>();
+    Optional<SavedStore> store = Optional.empty();
     long size = 0;
-    try (CountingInputStream plain =
-            new CountingInputStream(ByteStreams.limit(new GZIPInputStream(in), MAX_BYTES));
+    try (Limited plain = new Limited(new GZIPInputStream(in, BUFFER_BYTES));
         TarArchiveInputStream tar = new TarArchiveInputStream(plain, "UTF-8")) {
       for (TarArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
-        size += entry.getRealSize();
+        boolean isStore = entry.getName().equals(STORE) && store.isEmpty();
+        size += isStore ? 0 : entry.getRealSize();
         if (size > MAX_BYTES || size < 0 || entries.size() >= MAX_ENTRIES) {
           throw tooLarge(file);
         }
         if (entry.getLinkFlag() != TarConstants.LF_NORMAL || entry.isSparse()) {
           throw BackupArchive.invalid(file, entry.getName() + " is no plain file");
         }
-        if (entries.put(entry.getName(), tar.readAllBytes()) != null) {
+        if (isStore) {
+          plain.left += Math.min(entry.getRealSize(), MAX_STORE_BYTES);
+          store = Optional.of(store(file, tar));
+        } else if (entries.put(entry.getName(), tar.readAllBytes()) != null) {
           throw BackupArchive.invalid(file, "it has " + entry.getName() + " twice");
         }
       }
       // The checksum of the compressed stream is at its end.
       long _ = ByteStreams.exhaust(plain);
-      if (plain.getCount() >= MAX_BYTES) {
+      if (plain.left == 0) {
         throw tooLarge(file);
       }
-      return entries;
+      return new Contents(entries, store);
     } catch (IOException | IllegalArgumentException e) {
       throw BackupArchive.invalid(file, "it is damaged, or no compressed tar file (" + e + ")");
     }
+  }
+
+  private static SavedStore store(Path file, InputStream entry) throws AdminException, IOException {
+    try {
+      return new SavedStore(
+          STORE + " in " + file, () -> openStore(file), SnapshotFile.scan(entry, _ -> {}));
+    } catch (SnapshotFile.Unusable e) {
+      throw BackupArchive.invalid(file, STORE + " " + e.getMessage());
+    }
+  }
+
+  private static InputStream openStore(Path file) throws IOException {
+    InputStream in = Files.newInputStream(file);
+    try {
+      TarArchiveInputStream tar =
+          new TarArchiveInputStream(new GZIPInputStream(in, BUFFER_BYTES), "UTF-8");
+      for (TarArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
+        if (entry.getName().equals(STORE)) {
+          return tar;
+        }
+      }
+      throw new EOFException("it has changed meanwhile");
+    } catch (IOException e) {
+      in.close();
+      throw e;
+    }
+  }
+
+  private static TarArchiveEntry entry(String name, long size, Instant time) {
+    TarArchiveEntry entry = new TarArchiveEntry(name);
+    entry.setSize(size);
+    entry.setMode(PRIVATE_FILE);
+    entry.setLastModifiedTime(FileTime.from(time));
+    return entry;
   }
 
   private static AdminException tooLarge(Path file) {
@@ -109,5 +176,33 @@ final class TarFile {
         file,
         String.format(
             Locale.ROOT, "it has more than %d MiB or %d files", MAX_BYTES >> 20, MAX_ENTRIES));
+  }
+
+  /** Ends early at a limit, which the reader raises by the size of the store. */
+  private static final class Limited extends InputStream {
+    private final InputStream in;
+    private long left = MAX_BYTES;
+
+    Limited(InputStream in) {
+      this.in = in;
+    }
+
+    @Override
+    public int read() throws IOException {
+      byte[] one = new byte[1];
+      return read(one, 0, 1) < 0 ? -1 : Byte.toUnsignedInt(one[0]);
+    }
+
+    @Override
+    public int read(byte[] into, int offset, int length) throws IOException {
+      int count = left == 0 ? -1 : in.read(into, offset, (int) Math.min(length, left));
+      left -= Math.max(0, count);
+      return count;
+    }
+
+    @Override
+    public void close() throws IOException {
+      in.close();
+    }
   }
 }

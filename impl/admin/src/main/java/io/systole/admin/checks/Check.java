@@ -54,6 +54,9 @@ public enum Check {
   UNIT_RESTART(Severity.WARNING),
   UNIT_LOOP(Severity.WARNING),
   UNIT_TIMEOUT(Severity.WARNING),
+  STORE_CONDITION(Severity.WARNING),
+  LEASE_TIME(Severity.WARNING),
+  STORE_PAUSE(Severity.NOTE),
   VAIN_OPTION(Severity.NOTE),
   DETECTION_TIME(Severity.NOTE),
   NOT_CHECKED(Severity.NOTE);

@@ -122,6 +122,7 @@ public final class ClusterCheck {
     } catch (AdminException e) {
       out.add(Check.NOT_CHECKED, "the devices are not looked at: " + e.getMessage(), "", "");
     }
+    StoreChecks.run(session, cluster, conf, out);
     return Optional.of(cluster);
   }
 

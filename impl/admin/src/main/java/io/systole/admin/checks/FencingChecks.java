@@ -78,14 +78,8 @@ record FencingChecks(ClusterState cluster, Findings out) {
     long priority = cluster.options().millis(ClusterOption.PRIORITY_FENCING_DELAY);
     long longest =
         devices().stream()
-            .flatMap(device ->
-                Maps.filterKeys(
-                    Parameters.of(cluster, device, null),
-                    name -> name.matches("pcmk_delay_.*|delay"))
-                    .values()
-                    .stream())
-            .flatMap(value -> Splitter.onPattern("[; ]").splitToStream(value))
-            .mapToLong(delay -> Values.millis(delay.replaceFirst(".*:", "")).orElse(0))
+            .mapToLong(device ->
+                longestMillis(Parameters.of(cluster, device, null), "pcmk_delay_.*|delay"))
             .max()
             .orElse(0);
     if (nodes == 2 && !devices().isEmpty() && priority == 0 && longest == 0) {
@@ -109,6 +103,15 @@ record FencingChecks(ClusterState cluster, Findings out) {
           ClusterOption.PRIORITY_FENCING_DELAY,
           2 * longest + "ms");
     }
+  }
+
+  /** The longest time in the parameters with such names. A value may have one for each node. */
+  static long longestMillis(Map<String, String> parameters, String names) {
+    return Maps.filterKeys(parameters, name -> name.matches(names)).values().stream()
+        .flatMap(value -> Splitter.onPattern("[; ]").splitToStream(value))
+        .mapToLong(delay -> Values.millis(delay.replaceFirst(".*:", "")).orElse(0))
+        .max()
+        .orElse(0);
   }
 
   private void device(Resource device) {

@@ -4,6 +4,7 @@ import com.google.common.collect.Multimaps;
 import io.systole.admin.AdminException;
 import io.systole.admin.access.ClusterClient;
 import io.systole.admin.shell.NodeShell;
+import io.systole.admin.store.StoreStatus;
 import io.systole.cib.values.Values;
 import io.systole.cluster.corosync.CorosyncConf;
 import io.systole.node.config.NodeConfiguration;
@@ -37,6 +38,9 @@ public final class NodeMetrics implements AutoCloseable {
     collect("systole", this::ofDaemons, out);
     if (node.engine().type() == NodeConfiguration.EngineType.COROSYNC) {
       collect("corosync", NodeMetrics::ofCorosync, out);
+    }
+    if (node.coordination().isPresent()) {
+      collect("store", this::ofStore, out);
     }
     availability.write(out, now());
     return out.metrics();
@@ -102,6 +106,13 @@ public final class NodeMetrics implements AutoCloseable {
                   key.getFirst(),
                   "result",
                   key.getLast()));
+      return true;
+    }
+  }
+
+  private boolean ofStore(Exposition out) throws AdminException {
+    try (ClusterClient client = new ClusterClient(node.run())) {
+      StoreMetrics.write(StoreStatus.of(client, node), out);
       return true;
     }
   }

@@ -7,6 +7,7 @@ import com.google.common.primitives.Longs;
 import io.systole.admin.AdminException;
 import io.systole.admin.Session;
 import io.systole.admin.access.ClusterClient;
+import io.systole.admin.store.StoreStatus;
 import io.systole.node.config.NodeConfiguration.EngineType;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
@@ -21,14 +22,16 @@ import java.util.Optional;
  *
  * @param alerts the last results of this node, by alert and recipient
  * @param strangers nodes that the embedded engine has rejected
- * @param unanswered a sentence for each question about fencing that got no answer
+ * @param unanswered a sentence for each question about fencing or the store that got no answer
+ * @param store empty if the node has no store for applications, or if it does not answer
  */
 public record DaemonStatus(
     ImmutableList<FailingFencing> failingFencings,
     ImmutableList<WatchdogRefusal> watchdogRefusals,
     ImmutableList<AlertResult> alerts,
     ImmutableList<String> strangers,
-    ImmutableList<String> unanswered) {
+    ImmutableList<String> unanswered,
+    Optional<StoreStatus> store) {
 
   /**
    * Why the cluster does not rely on the watchdogs of some nodes.
@@ -85,12 +88,21 @@ public record DaemonStatus(
     } catch (AdminException e) {
       unanswered.add("The state of watchdog fencing can't be read: " + e.getMessage());
     }
+    Optional<StoreStatus> store = Optional.empty();
+    try {
+      if (session.configuration().coordination().isPresent()) {
+        store = Optional.of(StoreStatus.of(client, session.configuration()));
+      }
+    } catch (AdminException e) {
+      unanswered.add("The condition of the store can't be read: " + e.getMessage());
+    }
     return new DaemonStatus(
         fencings,
         refusals.build(),
         alerts(client, cluster.cib()),
         strangers(session, client),
-        unanswered.build());
+        unanswered.build(),
+        store);
   }
 
   private static ImmutableList<FailingFencing> failingFencings(

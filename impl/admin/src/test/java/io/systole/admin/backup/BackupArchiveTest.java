@@ -7,10 +7,16 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
+import com.google.protobuf.ByteString;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.nodes.FolderMachine;
 import io.systole.admin.secrets.SecretCopies;
+import io.systole.admin.store.SavedStore;
+import io.systole.coordination.SnapshotFile;
+import io.systole.coordination.store.Store;
+import io.systole.coordination.wire.EtcdWire.KeyValue;
+import io.systole.coordination.wire.StoreWire.StoreImage;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import java.nio.file.Files;
@@ -18,7 +24,9 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.zip.GZIPOutputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
@@ -51,7 +59,8 @@ final class BackupArchiveTest {
         new Backup.Origin("shop", Instant.parse("2026-01-02T03:04:05Z"), "1.0"),
         cib,
         ImmutableList.of(new SecretCopies.Secret("db", "password", "s\u00e9same\n")),
-        ImmutableList.of(FolderMachine.first(folder).files()));
+        ImmutableList.of(FolderMachine.first(folder).files()),
+        Optional.empty());
   }
 
   @BeforeEach
@@ -83,7 +92,7 @@ final class BackupArchiveTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "format=\"1\" | format=\"2\" | has format 2",
+        "format=\"1\" | format=\"3\" | has format 3",
         "path=\"/etc/corosync/authkey | path=\"/etc/corosync/../shadow | no plain absolute path",
         "path=\"/etc/corosync/authkey | path=\"etc/corosync/authkey | no plain absolute path",
         "path=\"/etc/corosync/authkey | path=\"/etc/corosync/a&#10;b | no plain absolute path",
@@ -104,7 +113,7 @@ final class BackupArchiveTest {
     String manifest =
         new String(Objects.requireNonNull(entries.get(BackupArchive.MANIFEST)), UTF_8);
     entries.put(BackupArchive.MANIFEST, manifest.replace(old, replacement).getBytes(UTF_8));
-    TarFile.write(file, entries, Instant.EPOCH);
+    TarFile.write(file, entries, Optional.empty(), Instant.EPOCH);
     assertRefused(reason);
   }
 
@@ -119,6 +128,40 @@ final class BackupArchiveTest {
     whole[whole.length - 6]++;
     Files.write(file, whole);
     assertRefused("damaged");
+  }
+
+  /** A snapshot with so many keys of 1 MiB. */
+  private static SavedStore snapshot(int keys) throws AdminException {
+    StoreImage.Builder image = StoreImage.newBuilder().setRevision(2);
+    for (int i = 0; i < keys; i++) {
+      image.addKeys(
+          KeyValue.newBuilder()
+              .setKey(ByteString.copyFromUtf8("key" + i))
+              .setValue(ByteString.copyFrom(new byte[1 << 20])));
+    }
+    ByteString bytes =
+        ByteString.copyFrom(ImmutableList.copyOf(SnapshotFile.pieces(Store.of(image.build()))));
+    return SavedStore.of("snapshot", bytes::newInput);
+  }
+
+  @Test
+  void theStoreMayBeLargerThanAllElse() throws Exception {
+    SavedStore store = snapshot(65);
+    BackupArchive.write(backup.with(Optional.of(store)), file, false);
+    SavedStore read = BackupArchive.storeIn(file);
+    assertEquals(store.summary(), read.summary());
+    assertEquals(store.summary(), SavedStore.of("again", read.source()).summary());
+  }
+
+  @Test
+  void onlyTheStoreOfTheManifestIsTaken() throws Exception {
+    SequencedMap<String, byte[]> listing =
+        BackupArchive.entries(backup.with(Optional.of(snapshot(0))));
+    for (Optional<SavedStore> other :
+        List.of(Optional.of(snapshot(1)), Optional.<SavedStore>empty())) {
+      TarFile.write(file, listing, other, Instant.EPOCH);
+      assertRefused("is missing, or is not that of the manifest");
+    }
   }
 
   @Test
@@ -137,7 +180,7 @@ final class BackupArchiveTest {
   void tooMuchContentIsRefused() throws Exception {
     SequencedMap<String, byte[]> entries = BackupArchive.entries(backup);
     entries.put("zeros", new byte[TarFile.MAX_BYTES]);
-    TarFile.write(file, entries, Instant.EPOCH);
+    TarFile.write(file, entries, Optional.empty(), Instant.EPOCH);
     assertRefused("more than 64 MiB");
   }
 

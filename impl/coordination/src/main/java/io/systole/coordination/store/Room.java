@@ -51,6 +51,11 @@ public record Room(
     return applications.areConfigured() && excess() >= 0;
   }
 
+  /** The most that a store with this limit can hold. */
+  public static long withReserves(long maxBytes) {
+    return maxBytes + maxBytes / 4 + SOCKET_RESERVE_BYTES;
+  }
+
   static long size(KeyValue pair) {
     return (long) OVERHEAD + pair.getKey().size() + pair.getValue().size();
   }
@@ -73,7 +78,7 @@ public record Room(
     return count <= PROMISED_LEASES || admitsUnnamed(socket ? 0 : OVERHEAD * count, socket);
   }
 
-  long usedBy(ByteString application) {
+  public long usedBy(ByteString application) {
     return used.getOrDefault(application, 0L);
   }
 

@@ -20,6 +20,12 @@ public final class RequestRules {
   private static final RequestRule STATUS_READERS =
       RequestRule.one(Senders.READERS, _ -> Element.of("status"));
 
+  private static final ImmutableList<String> KEY_REQUESTS =
+      ImmutableList.of("get", "changes", "put", "delete", "grant", "renew", "revoke");
+  private static final ImmutableList<String> STORE_REQUESTS =
+      ImmutableList.of(
+          "store-usage", "accept", "snapshot", "next-piece", "restore-part", "restore");
+
   private static final ImmutableMap<String, ImmutableMap<String, RequestRule>> TABLE =
       ImmutableMap.of(
           "cib",
@@ -75,9 +81,11 @@ public final class RequestRules {
           "scheduler",
           ImmutableMap.of("schedule", ADMITTED, "command", DAEMONS),
           "coordination",
-          Maps.toMap(
-              ImmutableList.of("get", "changes", "put", "delete", "grant", "renew", "revoke"),
-              _ -> UNRESTRICTED),
+          ImmutableMap.<String, RequestRule>builder()
+              .putAll(Maps.toMap(KEY_REQUESTS, _ -> UNRESTRICTED))
+              .putAll(Maps.toMap(STORE_REQUESTS, _ -> UNRESTRICTED))
+              .put("store-status", STATUS_READERS)
+              .buildOrThrow(),
           "executor",
           daemons(
               "execute",

@@ -19,7 +19,11 @@ public final class CoordinationRole implements Role {
   private Optional<Parts> parts = Optional.empty();
 
   private record Parts(
-      StoreGroup group, LocalRequests requests, FencingSubscriber news, Optional<EtcdPort> port) {}
+      StoreGroup group,
+      LocalRequests requests,
+      AdministrationRequests administration,
+      FencingSubscriber news,
+      Optional<EtcdPort> port) {}
 
   @Override
   public String name() {
@@ -46,7 +50,11 @@ public final class CoordinationRole implements Role {
     parts =
         Optional.of(
             new Parts(
-                group, new LocalRequests(calls), new FencingSubscriber(context, server), port));
+                group,
+                new LocalRequests(calls),
+                new AdministrationRequests(context, server, settings.maxBytes()),
+                new FencingSubscriber(context, server),
+                port));
     group.join();
     port.ifPresent(EtcdPort::open);
     var _ = context.loop().every(StoreServer.TICK, "leases", server::tick);
@@ -57,7 +65,10 @@ public final class CoordinationRole implements Role {
 
   @Override
   public void requested(IpcRequest request) {
-    parts.orElseThrow().requests().requested(request);
+    Parts all = parts.orElseThrow();
+    if (!all.administration().handles(request)) {
+      all.requests().requested(request);
+    }
   }
 
   @Override
@@ -65,6 +76,7 @@ public final class CoordinationRole implements Role {
     parts.ifPresent(p -> {
       p.port().ifPresent(EtcdPort::close);
       p.news().close();
+      p.administration().close();
       p.group().leave();
     });
   }

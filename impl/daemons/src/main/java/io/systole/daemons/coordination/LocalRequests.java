@@ -1,6 +1,5 @@
 package io.systole.daemons.coordination;
 
-import com.google.common.base.Ascii;
 import com.google.protobuf.ByteString;
 import io.systole.coordination.StoreCalls;
 import io.systole.coordination.StoreServer;
@@ -157,8 +156,8 @@ record LocalRequests(StoreCalls calls) {
         .build();
   }
 
-  private static IpcError refusal(StoreError error) {
-    String code = Ascii.toLowerCase(error.name()).replace('_', '-');
+  static IpcError refusal(StoreError error) {
+    String code = StoreReports.word(error);
     return error == StoreError.UNAVAILABLE
         ? new IpcError(
             code,
@@ -171,11 +170,11 @@ record LocalRequests(StoreCalls calls) {
     return Long.parseLong(body.attribute(name, "0").strip());
   }
 
-  private static ByteString bytes(Element body, String name) {
+  static ByteString bytes(Element body, String name) {
     return ByteString.copyFrom(Base64.getMimeDecoder().decode(body.attribute(name, "")));
   }
 
-  private static String text(ByteString bytes) {
+  static String text(ByteString bytes) {
     return Base64.getEncoder().encodeToString(bytes.toByteArray());
   }
 }

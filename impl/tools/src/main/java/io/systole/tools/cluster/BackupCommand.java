@@ -6,15 +6,21 @@ import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.backup.Backup;
 import io.systole.admin.backup.BackupArchive;
+import io.systole.admin.backup.StoreBackup;
 import io.systole.admin.nodes.Machine;
 import io.systole.admin.nodes.NodeFiles;
+import io.systole.admin.store.SavedStore;
 import io.systole.tools.Command;
+import io.systole.tools.Command.Example;
+import io.systole.tools.Command.Usage;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
+import io.systole.tools.LongOptions;
 import io.systole.tools.Terminal;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Locale;
+import java.util.Optional;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Options;
 
@@ -27,12 +33,19 @@ final class BackupCommand implements Command {
         "backup",
         "FILE",
         "Save everything that the cluster needs in one file",
-        "Saves the configuration, the secrets, and of each node corosync.conf, systole.xml, keys,"
+        "Saves the configuration, the secrets, the store for applications, and of each node"
+            + " corosync.conf, systole.xml, keys,"
             + " accounts, certificates and the settings of SBD. Other nodes are read by ssh. The"
             + " file is a compressed tar file with mode 0600, and is not encrypted.",
         ImmutableList.of(new Example("systole backup shop.tar.gz", "saves the cluster")),
         new Options()
             .addOption(flag("force", "Replace the file if it is there."))
+            .addOption(flag("no-store", "Leave the store for applications out."))
+            .addOption(
+                LongOptions.value(
+                    "store-snapshot",
+                    "FILE",
+                    "Take this snapshot of the store, as of etcdctl snapshot save."))
             .addOption(flag("dry-run", "List the content, and write no file.")));
   }
 
@@ -40,15 +53,33 @@ final class BackupCommand implements Command {
   public ExitCode run(Context context, CommandLine line) throws AdminException {
     Path file = Path.of(context.oneArgument(line, "FILE"));
     Machine.Finder machines = Machine.from(context.configuration().node().value());
+    Optional<String> given = Optional.ofNullable(line.getOptionValue("store-snapshot"));
+    if (given.isPresent() && line.hasOption("no-store")) {
+      throw AdminException.usage("--no-store contradicts --store-snapshot", "Give one of them.");
+    }
     Backup backup = Backup.of(context, machines, Instant.now());
+    if (given.isPresent()) {
+      backup = backup.with(Optional.of(SavedStore.of(Path.of(given.get()))));
+    }
+    boolean snapshot =
+        given.isEmpty()
+            && !line.hasOption("no-store")
+            && context.configuration().coordination().isPresent();
     Terminal terminal = context.terminal();
     if (Procedures.isDryRun(line)) {
       backup.secrets().forEach(secret -> terminal.line(secret.toString()));
       for (NodeFiles node : backup.nodes()) {
         node.files().forEach(one -> terminal.line(node.node() + ": " + one));
       }
+      if (snapshot || given.isPresent()) {
+        terminal.line("the keys and leases of the store");
+      }
     } else {
-      BackupArchive.write(backup, file, line.hasOption("force"));
+      BackupArchive.checkTarget(file, line.hasOption("force"));
+      try (StoreBackup store = new StoreBackup(context, file)) {
+        backup = snapshot ? backup.with(store.take()) : backup;
+        BackupArchive.write(backup, file, line.hasOption("force"));
+      }
     }
     Procedures.conclude(terminal, line, file + " has " + summary(backup));
     return ExitCode.OK;
@@ -58,11 +89,12 @@ final class BackupCommand implements Command {
     int secrets = backup.secrets().size();
     return String.format(
         Locale.ROOT,
-        "the configuration of %s at %s, %d %s, and the files of %s",
+        "the configuration of %s at %s, %d %s, %sand the files of %s",
         backup.origin().cluster(),
         backup.origin().time(),
         secrets,
         secrets == 1 ? "secret" : "secrets",
+        backup.store().map(store -> store.text() + ", ").orElse(""),
         String.join(", ", backup.nodes().stream().map(NodeFiles::node).toList()));
   }
 }

@@ -7,14 +7,19 @@ import io.systole.admin.backup.ConfigurationRestore;
 import io.systole.admin.backup.NodeRestore;
 import io.systole.admin.nodes.Machine;
 import io.systole.admin.nodes.Procedure;
+import io.systole.admin.store.SavedStore;
+import io.systole.admin.store.StoreAdministration;
 import io.systole.node.config.DefaultConfiguration;
 import io.systole.tools.ChangeOutput;
 import io.systole.tools.Command;
+import io.systole.tools.Command.Usage;
 import io.systole.tools.Confirmation;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
 import io.systole.tools.Terminal;
 import io.systole.tools.UsageBuilder;
+import io.systole.tools.store.StoreRestoreCommand;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Optional;
@@ -30,13 +35,15 @@ final class RestoreCommand implements Command {
         new UsageBuilder(
                 "restore", "FILE", "Restore a backup onto the cluster or onto new machines")
             .description(
-                "If Systole runs on this node, the command restores the secrets and the"
+                "If Systole runs on this node, the command restores the secrets, the store and the"
                     + " configuration. It shows the difference and the plan, and asks. Otherwise it"
                     + " first writes the files of all nodes by ssh, and starts them. The whole file"
-                    + " is checked before anything is written.")
+                    + " is checked before anything is written. A snapshot of the store is"
+                    + " restored as by systole store restore.")
             .example("shop.tar.gz --dry-run", "prints the changes")
             .example("shop.tar.gz --yes --wait", "restores, and waits for the services")
             .flag("force", "Accept another cluster's backup, or set a stopped node's CIB aside.")
+            .flag("no-store", "Keep the present keys of the store for applications.")
             .flag("skip-offline", "Leave out new machines that can't be reached.")
             .value("self", "NODE", "This node, on a new machine (default: the machine's name).")
             .build();
@@ -49,6 +56,9 @@ final class RestoreCommand implements Command {
   public ExitCode run(Context context, CommandLine line) throws AdminException {
     ChangeOutput.checkWait(context, line);
     Path file = Path.of(context.oneArgument(line, "FILE"));
+    if (Files.isRegularFile(file) && SavedStore.isSnapshot(file) && !line.hasOption("no-store")) {
+      return new StoreRestoreCommand().run(context, line);
+    }
     Backup backup = BackupArchive.read(file);
     Terminal terminal = context.terminal();
     terminal.line(file + " has " + BackupCommand.summary(backup));
@@ -56,23 +66,45 @@ final class RestoreCommand implements Command {
     if (!running) {
       restoreNodes(context, line, backup);
       if (Procedures.isDryRun(line)) {
+        backup
+            .store()
+            .filter(_ -> !line.hasOption("no-store"))
+            .ifPresent(_ -> terminal.line("cluster: restore the store"));
         terminal.line("cluster: restore the configuration");
         Procedures.conclude(terminal, line, "");
         return ExitCode.OK;
       }
     }
+    return restoreContents(context, line, backup, running);
+  }
+
+  /** The store comes first, because the restored resources may use it. */
+  private static ExitCode restoreContents(
+      Context context, CommandLine line, Backup backup, boolean running) throws AdminException {
+    Terminal terminal = context.terminal();
     ConfigurationRestore restore = new ConfigurationRestore(context, backup);
     ConfigurationRestore.Outlook outlook = restore.preview(line.hasOption("force"), Instant.now());
     for (String node : outlook.foreignNodes()) {
       terminal.err().println("warning: " + node + " is no node of this cluster, and is left out");
     }
+    Optional<SavedStore> store = store(context, line, backup);
+    if (store.isPresent()) {
+      if (!running) {
+        new StoreAdministration(context).awaitStart(ChangeOutput.limit(context, line));
+      }
+      terminal.line(StoreRestoreCommand.effect(context, store.get()));
+    }
     if (!outlook.changes()) {
       terminal.line("The configuration and the secrets are as in the backup.");
-      return ChangeOutput.await(context, line, Optional.empty());
+      if (store.isEmpty()) {
+        return ChangeOutput.await(context, line, Optional.empty());
+      }
     }
     outlook.secrets().forEach(secret -> terminal.line("~ " + secret));
-    (running ? outlook.preview().lines() : outlook.preview().plan().lines())
-        .forEach(terminal::line);
+    if (outlook.changes()) {
+      (running ? outlook.preview().lines() : outlook.preview().plan().lines())
+          .forEach(terminal::line);
+    }
     if (Procedures.isDryRun(line)) {
       Procedures.conclude(terminal, line, "");
       return ExitCode.OK;
@@ -80,8 +112,27 @@ final class RestoreCommand implements Command {
     if (running) {
       confirm(line, "Restore this?");
     }
+    if (store.isPresent()) {
+      StoreRestoreCommand.restore(context, store.get());
+    }
+    if (!outlook.changes()) {
+      return ChangeOutput.await(context, line, Optional.empty());
+    }
     terminal.line("version " + restore.apply(outlook));
     return ChangeOutput.await(context, line, Optional.of(outlook.preview()));
+  }
+
+  private static Optional<SavedStore> store(Context context, CommandLine line, Backup backup)
+      throws AdminException {
+    Optional<SavedStore> store = backup.store().filter(_ -> !line.hasOption("no-store"));
+    if (store.isPresent() && context.configuration().coordination().isEmpty()) {
+      context
+          .terminal()
+          .err()
+          .println("warning: this node has no store, so the saved one is left out");
+      return Optional.empty();
+    }
+    return store;
   }
 
   private static void restoreNodes(Context context, CommandLine line, Backup backup)

@@ -1,8 +1,10 @@
 package io.systole.tools.coordination;
 
 import com.google.common.base.Stopwatch;
+import com.google.common.collect.Comparators;
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
+import io.systole.admin.checks.StorePause;
 import io.systole.client.ClusterLock;
 import io.systole.client.Coordinator;
 import io.systole.client.Lease;
@@ -48,7 +50,10 @@ record LockCommand(boolean elect) implements StoreTool {
         new Options()
             .addOption(
                 LongOptions.value(
-                    "ttl", "SECONDS", "How long the lease lasts without renewal (20)."))
+                    "ttl",
+                    "SECONDS",
+                    "How long the lease lasts without renewal (20; on two nodes as long as fencing"
+                        + " needs)."))
             .addOption(
                 LongOptions.value(
                     "timeout", "SECONDS", "How long to wait (for ever). 0 only tries.")));
@@ -82,7 +87,8 @@ record LockCommand(boolean elect) implements StoreTool {
   private static LeasedRun acquire(
       Context context, CommandLine line, Coordinator store, Termination termination)
       throws AdminException, IpcException, TimeoutException {
-    Duration life = context.seconds(line, "ttl", LEASE);
+    Duration life =
+        line.hasOption("ttl") ? context.seconds(line, "ttl", LEASE) : usualLease(context);
     Duration timeout = StoreTool.timeout(context, line);
     String node = context.configuration().node().value();
     Stopwatch watch = Stopwatch.createStarted();
@@ -116,6 +122,25 @@ record LockCommand(boolean elect) implements StoreTool {
       }
     } while (watch.elapsed().compareTo(timeout) < 0);
     throw new TimeoutException();
+  }
+
+  /** The holder has to outlast the fencing of the other node of two. */
+  private static Duration usualLease(Context context) {
+    try {
+      long least = StorePause.ofTwoNodes(context).map(StorePause::leastLeaseSeconds).orElse(0L);
+      return Comparators.max(LEASE, Duration.ofSeconds(least));
+    } catch (AdminException e) {
+      // The store may serve while the CIB manager or the fencer restarts.
+      context
+          .terminal()
+          .err()
+          .println(
+              "warning: the lease lasts "
+                  + LEASE.toSeconds()
+                  + " s, since the time of a fencing is not known: "
+                  + e.getMessage());
+      return LEASE;
+    }
   }
 
   /** A command may end with a status that has no name here. */

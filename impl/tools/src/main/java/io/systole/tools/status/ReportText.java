@@ -9,6 +9,7 @@ import io.systole.cib.values.Score;
 import io.systole.kernel.PlainText;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.tools.Terminal;
+import io.systole.tools.store.StoreText;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -111,6 +112,12 @@ final class ReportText {
           PlainText.line(one.targets() + ": " + one.reason()),
           "  " + PlainText.line(one.remedy()));
     }
+    daemons
+        .store()
+        .ifPresent(store -> {
+          add("");
+          lines.addAll(new StoreText(terminal).lines(store));
+        });
     daemons.unanswered().forEach(problem -> add("", problem));
     section("Last alerts of this node", daemons.alerts().stream().map(this::alert));
     daemons

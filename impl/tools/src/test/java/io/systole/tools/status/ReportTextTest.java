@@ -63,7 +63,8 @@ class ReportTextTest {
                 AlertResult.of(alert.with("recipient", "/f").with("status", "ok")),
                 AlertResult.of(alert.with("status", "failed").with("reason", "no mail"))),
             ImmutableList.of(),
-            ImmutableList.of());
+            ImmutableList.of(),
+            Optional.empty());
     assertEquals(
         """
         no node has joined yet; a cluster that starts needs some seconds

@@ -1,0 +1,144 @@
+package io.systole.admin.store;
+
+import com.google.common.base.Ascii;
+import com.google.common.base.Enums;
+import com.google.common.collect.ImmutableList;
+import com.google.common.primitives.Longs;
+import io.systole.admin.AdminException;
+import io.systole.admin.access.ClusterClient;
+import io.systole.node.config.NodeConfiguration;
+import io.systole.xml.Element;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * The store for applications, as the replica of this node sees it.
+ *
+ * @param waiting why this replica answers no requests; empty while it serves
+ * @param replicas one for each node of the cluster
+ * @param warnings faults that do not stop the store, each with its remedy
+ */
+public record StoreStatus(
+    Optional<Waiting> waiting,
+    Optional<String> leader,
+    Contents contents,
+    ImmutableList<Replica> replicas,
+    ImmutableList<String> warnings) {
+  /** From this part of the limit on, the status warns. */
+  private static final double NEARLY_FULL = 0.9;
+
+  /**
+   * The reason for a wait.
+   *
+   * @param reason {@code starting}, {@code catching-up}, {@code no-quorum}, {@code needs-consent}
+   *     or {@code out}
+   * @param text sentences with the remedy
+   */
+  public record Waiting(String reason, String text) {}
+
+  /**
+   * This replica's copy.
+   *
+   * @param bytes of keys and leases
+   * @param maxBytes their limit
+   */
+  public record Contents(
+      long revision, long keys, long leases, long bytes, long maxBytes, long historyBytes) {}
+
+  /** The part that a replica has in the store. */
+  public enum Standing {
+    /** It takes every write. */
+    IN,
+    /** It waits, or catches up. */
+    OUT,
+    /** Its process does not answer. */
+    SILENT,
+    /** Its node is up, but its process takes no part. */
+    ABSENT,
+    /** Its node is down or out of reach. */
+    OFFLINE
+  }
+
+  /**
+   * One replica. The numbers are the last that it has reported, or 0.
+   *
+   * @param index of its last entry
+   * @param lag how many entries it is behind the newest copy
+   */
+  public record Replica(
+      String node, Standing standing, long term, long index, long revision, long lag, long bytes) {
+    /** Whether its numbers are known. */
+    public boolean hasReported() {
+      return revision > 0;
+    }
+  }
+
+  /** Asks this node's replica, which needs no quorum for that. */
+  public static StoreStatus of(ClusterClient client, NodeConfiguration node) throws AdminException {
+    return read(
+        client.storeStatus(),
+        node.engine().members().stream().map(one -> one.node().value()).toList(),
+        StoreAdministration.settings(node).maxBytes());
+  }
+
+  /**
+   * Reads the answer of a replica.
+   *
+   * @param configuredBytes the limit of a store that has not got one yet
+   */
+  public static StoreStatus read(Element store, List<String> members, long configuredBytes) {
+    Map<String, Replica> replicas = new TreeMap<>();
+    members.forEach(node -> replicas.put(node, new Replica(node, Standing.OFFLINE, 0, 0, 0, 0, 0)));
+    store.children("replica").stream()
+        .map(StoreStatus::replica)
+        .forEach(one -> replicas.put(one.node, one));
+    long limit = number(store, "max-bytes");
+    Contents contents =
+        new Contents(
+            number(store, "revision"),
+            number(store, "keys"),
+            number(store, "leases"),
+            number(store, "bytes"),
+            limit > 0 ? limit : configuredBytes,
+            number(store, "history-bytes"));
+    ImmutableList.Builder<String> warnings = ImmutableList.builder();
+    store.children("warning").forEach(one -> warnings.add(one.attribute("text", "")));
+    if ((double) contents.bytes >= NEARLY_FULL * (double) contents.maxBytes) {
+      warnings.add(
+          "The store has used "
+              + 100 * contents.bytes / contents.maxBytes
+              + " % of its room. Delete keys, or raise mebibytes in systole.xml.");
+    }
+    return new StoreStatus(
+        store
+            .child("waiting")
+            .map(why -> new Waiting(why.attribute("reason", ""), why.attribute("text", ""))),
+        store.attribute("leader"),
+        contents,
+        ImmutableList.copyOf(replicas.values()),
+        warnings.build());
+  }
+
+  /** Whether the replica waits for that reason. */
+  public boolean waitsFor(String reason) {
+    return waiting.filter(why -> why.reason.equals(reason)).isPresent();
+  }
+
+  static long number(Element element, String name) {
+    return element.attribute(name).map(Longs::tryParse).orElse(0L);
+  }
+
+  private static Replica replica(Element one) {
+    return new Replica(
+        one.attribute("node", ""),
+        Enums.getIfPresent(Standing.class, Ascii.toUpperCase(one.attribute("standing", "")))
+            .or(Standing.OUT),
+        number(one, "term"),
+        number(one, "index"),
+        number(one, "revision"),
+        number(one, "lag"),
+        number(one, "bytes"));
+  }
+}

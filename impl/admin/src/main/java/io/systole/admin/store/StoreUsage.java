@@ -1,0 +1,58 @@
+package io.systole.admin.store;
+
+import com.google.common.collect.ImmutableList;
+import io.systole.admin.AdminException;
+import io.systole.admin.access.ClusterClient;
+import io.systole.xml.Element;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.Optional;
+
+/**
+ * The users of the store. It names keys, so access control lists hide it.
+ *
+ * @param applications the 64 largest
+ * @param leases the 64 shortest that hold keys, one for each time and folder
+ */
+public record StoreUsage(ImmutableList<Application> applications, ImmutableList<Held> leases) {
+  /**
+   * The keys with a prefix.
+   *
+   * @param prefix empty for the keys without a folder
+   * @param maxBytes its own room, or 0 if it shares the rest
+   */
+  public record Application(String prefix, long bytes, long maxBytes, long historyBytes) {}
+
+  /** A lease with its first key. */
+  public record Held(String key, long seconds) {}
+
+  public static StoreUsage of(ClusterClient client) throws AdminException {
+    Element usage = client.store(Element.of("store-usage"));
+    return new StoreUsage(
+        usage.children("application").stream()
+            .map(one ->
+                new Application(
+                    text(one, "prefix"),
+                    StoreStatus.number(one, "bytes"),
+                    StoreStatus.number(one, "max-bytes"),
+                    StoreStatus.number(one, "history-bytes")))
+            .collect(ImmutableList.toImmutableList()),
+        usage.children("held").stream()
+            .map(one -> new Held(text(one, "key"), StoreStatus.number(one, "seconds")))
+            .collect(ImmutableList.toImmutableList()));
+  }
+
+  /** The value of a key, as text. */
+  public static Optional<String> value(ClusterClient client, String key) throws AdminException {
+    String encoded = Base64.getEncoder().encodeToString(key.getBytes(StandardCharsets.UTF_8));
+    return client
+        .store(Element.of("get", "key", encoded))
+        .child("entry")
+        .map(entry -> text(entry, "value"));
+  }
+
+  private static String text(Element element, String name) {
+    return new String(
+        Base64.getDecoder().decode(element.attribute(name, "")), StandardCharsets.UTF_8);
+  }
+}

@@ -1,0 +1,123 @@
+package io.systole.daemons.coordination;
+
+import com.google.common.base.Throwables;
+import io.systole.coordination.ConsentException;
+import io.systole.coordination.StoreCalls;
+import io.systole.coordination.StoreServer;
+import io.systole.coordination.store.Store;
+import io.systole.daemons.runtime.Platform;
+import io.systole.daemons.runtime.RoleContext;
+import io.systole.ipc.IpcError;
+import io.systole.ipc.IpcRequest;
+import io.systole.ipc.Peer;
+import io.systole.xml.Element;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+/**
+ * The administrator's requests on the store's local socket: status, consent, snapshot and restore.
+ * For the event loop.
+ */
+final class AdministrationRequests implements AutoCloseable {
+  private final RoleContext context;
+  private final StoreServer server;
+  private final StoreTransfers transfers;
+  private final Platform.Worker worker;
+
+  AdministrationRequests(RoleContext context, StoreServer server, long maxBytes) {
+    this.context = context;
+    this.server = server;
+    this.transfers = new StoreTransfers(maxBytes);
+    this.worker = context.platform().worker("store-transfers");
+    var _ =
+        context
+            .loop()
+            .every(
+                StoreTransfers.PATIENCE,
+                "transfers",
+                () -> {
+                  Duration now = server.now();
+                  worker.execute(() -> transfers.dropAbandoned(now));
+                });
+  }
+
+  /** Answers a request if it is one of these, and returns whether it is. */
+  boolean handles(IpcRequest request) {
+    Optional<CompletableFuture<Element>> answer = answer(request.body(), request.peer());
+    answer.ifPresent(pending -> {
+      var _ =
+          pending.whenComplete((done, failure) -> {
+            if (failure == null) {
+              request.reply(done);
+            } else {
+              request.fail(refusal(failure));
+            }
+          });
+    });
+    return answer.isPresent();
+  }
+
+  @Override
+  public void close() {
+    worker.close();
+  }
+
+  private Optional<CompletableFuture<Element>> answer(Element body, Peer peer) {
+    Duration now = server.now();
+    Store committed = server.committed();
+    return switch (body.name()) {
+      case "store-status" ->
+          Optional.of(
+              CompletableFuture.completedFuture(
+                  StoreReports.status(server.condition(), committed)));
+      case "store-usage" -> Optional.of(aside(() -> StoreReports.usage(committed)));
+      case "accept" -> Optional.of(jumped(server.accept(), "accepted the newest copy", peer));
+      case "snapshot" ->
+          Optional.of(
+              server
+                  .read(body.attribute("local", "").strip().equals("true"))
+                  .thenApplyAsync(
+                      read -> transfers.beginSnapshot(peer, read.store(), now), worker));
+      case "next-piece" -> Optional.of(aside(() -> transfers.nextPiece(peer, now)));
+      case "restore-part" ->
+          Optional.of(
+              aside(() -> {
+                transfers.receive(peer, LocalRequests.bytes(body, "data"), now);
+                return Element.of("ok");
+              }));
+      case "restore" ->
+          Optional.of(
+              jumped(
+                  aside(() -> transfers.received(peer))
+                      .thenComposeAsync(server::restore, context.loop()),
+                  "restored a snapshot",
+                  peer));
+      default -> Optional.empty();
+    };
+  }
+
+  private <T> CompletableFuture<T> aside(Supplier<T> work) {
+    return CompletableFuture.supplyAsync(work, worker);
+  }
+
+  private CompletableFuture<Element> jumped(CompletableFuture<Long> done, String deed, Peer peer) {
+    return done.thenApply(revision -> {
+      context
+          .log()
+          .warning(
+              peer.credentials().user() + " has " + deed + "; the revision is now " + revision);
+      return Element.of("jumped", "revision", Long.toString(revision));
+    });
+  }
+
+  private static IpcError refusal(Throwable failure) {
+    return switch (Throwables.getRootCause(failure)) {
+      case StoreTransfers.Refused refused -> refused.error();
+      case ConsentException refused ->
+          new IpcError("refused", String.valueOf(refused.getMessage()), "");
+      default -> LocalRequests.refusal(StoreCalls.error(failure));
+    };
+  }
+}

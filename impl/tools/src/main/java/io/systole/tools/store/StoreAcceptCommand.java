@@ -1,0 +1,59 @@
+package io.systole.tools.store;
+
+import io.systole.admin.AdminException;
+import io.systole.admin.store.StoreAdministration;
+import io.systole.admin.store.StoreStatus;
+import io.systole.tools.Command;
+import io.systole.tools.Command.Usage;
+import io.systole.tools.Confirmation;
+import io.systole.tools.Context;
+import io.systole.tools.ExitCode;
+import io.systole.tools.Terminal;
+import io.systole.tools.UsageBuilder;
+import org.apache.commons.cli.CommandLine;
+import org.apache.commons.cli.Option;
+
+/** {@code systole store accept}. */
+public final class StoreAcceptCommand implements Command {
+  @Override
+  public Usage usage() {
+    Usage usage =
+        new UsageBuilder("store accept", "", "Let the store go on with a copy that may be old")
+            .description(
+                "For a store that waits for consent. Make sure that the missing nodes are off."
+                    + " Writes that only they have are lost for good. The revision jumps ahead, so"
+                    + " fencing tokens still grow and all clients list again. On a terminal the"
+                    + " command asks first.")
+            .example("--dry-run", "shows the copies in reach")
+            .example("--yes", "accepts the newest of them")
+            .flag("dry-run", "Show the replicas, and change nothing.")
+            .build();
+    usage.options().addOption(Option.builder("y").longOpt("yes").desc("Do not ask.").get());
+    return usage;
+  }
+
+  @Override
+  public ExitCode run(Context context, CommandLine line) throws AdminException {
+    context.noArguments(line);
+    StoreAdministration store = new StoreAdministration(context);
+    Terminal terminal = context.terminal();
+    StoreStatus status = store.status();
+    new StoreText(terminal).lines(status).forEach(terminal::line);
+    if (status.waiting().isEmpty()) {
+      terminal.line("The store needs no consent. Nothing was changed.");
+    } else if (line.hasOption("dry-run")) {
+      terminal.line("Nothing was changed.");
+    } else {
+      // In a script the command itself is the consent.
+      if (Confirmation.canAsk() && status.waitsFor("needs-consent")) {
+        Confirmation.require(
+            line,
+            "accept the copy",
+            "Give up the writes that only the missing nodes have?",
+            "nothing was changed");
+      }
+      terminal.line("The store serves. Its revision is now " + store.accept() + ".");
+    }
+    return ExitCode.OK;
+  }
+}

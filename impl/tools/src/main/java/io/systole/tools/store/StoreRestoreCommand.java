@@ -1,0 +1,69 @@
+package io.systole.tools.store;
+
+import io.systole.admin.AdminException;
+import io.systole.admin.backup.BackupArchive;
+import io.systole.admin.store.SavedStore;
+import io.systole.admin.store.StoreAdministration;
+import io.systole.admin.store.StoreStatus;
+import io.systole.tools.Command;
+import io.systole.tools.Command.Usage;
+import io.systole.tools.Confirmation;
+import io.systole.tools.Context;
+import io.systole.tools.ExitCode;
+import io.systole.tools.UsageBuilder;
+import java.nio.file.Path;
+import java.util.Locale;
+import org.apache.commons.cli.CommandLine;
+import org.apache.commons.cli.Option;
+
+/** {@code systole store restore}. */
+public final class StoreRestoreCommand implements Command {
+  @Override
+  public Usage usage() {
+    Usage usage =
+        new UsageBuilder("store restore", "FILE", "Replace the contents of the store by a snapshot")
+            .description(
+                "Takes a file of systole store snapshot, of etcdctl snapshot save against Systole,"
+                    + " or of systole backup. The whole file is checked first. All replicas get"
+                    + " its keys and leases, also if the store waits for consent. The revision"
+                    + " jumps ahead, so fencing tokens still grow and all clients list again.")
+            .example("store.snapshot --dry-run", "checks the file")
+            .example("store.snapshot --yes", "restores it")
+            .flag("dry-run", "Check the file, and change nothing.")
+            .build();
+    usage.options().addOption(Option.builder("y").longOpt("yes").desc("Do not ask.").get());
+    return usage;
+  }
+
+  @Override
+  public ExitCode run(Context context, CommandLine line) throws AdminException {
+    Path file = Path.of(context.oneArgument(line, "FILE"));
+    SavedStore saved = BackupArchive.storeIn(file);
+    context.terminal().line(file + " has " + saved.text());
+    if (line.hasOption("dry-run")) {
+      context.terminal().line("Nothing was changed.");
+      return ExitCode.OK;
+    }
+    context.terminal().line(effect(context, saved));
+    Confirmation.require(line, "restore the store", "Restore this?", "nothing was changed");
+    restore(context, saved);
+    return ExitCode.OK;
+  }
+
+  /** The line that announces a restore. */
+  public static String effect(Context context, SavedStore saved) throws AdminException {
+    StoreStatus.Contents now = new StoreAdministration(context).status().contents();
+    return String.format(
+        Locale.ROOT,
+        "store: replace %d keys at revision %d by the %d saved ones",
+        now.keys(),
+        now.revision(),
+        saved.summary().keys());
+  }
+
+  /** Restores, and prints the result. */
+  public static void restore(Context context, SavedStore saved) throws AdminException {
+    long revision = new StoreAdministration(context).restore(saved);
+    context.terminal().line("The store is restored. Its revision is now " + revision + ".");
+  }
+}

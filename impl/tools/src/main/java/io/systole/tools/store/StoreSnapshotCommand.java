@@ -1,0 +1,38 @@
+package io.systole.tools.store;
+
+import io.systole.admin.AdminException;
+import io.systole.admin.backup.BackupArchive;
+import io.systole.admin.store.SavedStore;
+import io.systole.admin.store.StoreAdministration;
+import io.systole.tools.Command;
+import io.systole.tools.Command.Usage;
+import io.systole.tools.Context;
+import io.systole.tools.ExitCode;
+import io.systole.tools.UsageBuilder;
+import java.nio.file.Path;
+import org.apache.commons.cli.CommandLine;
+
+/** {@code systole store snapshot}. */
+public final class StoreSnapshotCommand implements Command {
+  @Override
+  public Usage usage() {
+    return new UsageBuilder("store snapshot", "FILE", "Save the keys and leases of the store")
+        .description(
+            "Writes the same file as etcdctl snapshot save, with every write that was acknowledged"
+                + " before. Writes go on meanwhile. The file has mode 0600, and is not encrypted.")
+        .example("store.snapshot", "saves the store")
+        .example("before.snapshot --local", "saves this node's copy while the store waits")
+        .flag("force", "Replace the file if it is there.")
+        .flag("local", "Save this node's copy, which may be old. That needs no quorum.")
+        .build();
+  }
+
+  @Override
+  public ExitCode run(Context context, CommandLine line) throws AdminException {
+    Path file = Path.of(context.oneArgument(line, "FILE"));
+    BackupArchive.checkTarget(file, line.hasOption("force"));
+    SavedStore saved = new StoreAdministration(context).save(file, line.hasOption("local"));
+    context.terminal().line(file + " has " + saved.text());
+    return ExitCode.OK;
+  }
+}
