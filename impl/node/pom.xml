@@ -61,5 +61,10 @@
       <artifactId>systole-remote</artifactId>
       <version>${project.version}</version>
     </dependency>
+    <dependency>
+      <!-- Encodes self-signed certificates. -->
+      <groupId>org.bouncycastle</groupId>
+      <artifactId>bctls-jdk18on</artifactId>
+    </dependency>
   </dependencies>
 </project>

@@ -4,6 +4,7 @@
 # It lies in a copy of the image in /tmp/lab, beside the folder `systole`, with these variables in the file `stack.env`:
 #   JAVA_HOME   the JDK       SYSTOLE_MODE   node, supervisor or compact
 #   SYSTOLE_ELEMENTS   more elements for systole.xml
+#   SYSTOLE_BEFORE_UPGRADE   an image that a node runs until it has the file /var/lib/pacemaker/upgraded
 #   SYSTOLE_TRACE   where daemons write what they do; without it they don't
 #   SYSTOLE_CLOCK   a library (libfaketime) that adds what the node's file /run/systole/clock says to its daemons' clock
 here=$(dirname "$(readlink -f "$0")")
@@ -11,6 +12,7 @@ here=$(dirname "$(readlink -f "$0")")
 . "$here/stack.env"
 export JAVA_HOME
 home=$here/systole
+[ -e /var/lib/pacemaker/upgraded ] || home=${SYSTOLE_BEFORE_UPGRADE:-$home}
 conf=/var/lib/pacemaker/systole.xml # the lab gives a node this folder for itself
 
 configure() {

@@ -1,17 +1,25 @@
 ------------------------------- MODULE Store -------------------------------
-(* Replicas of the store, their disks, and what was sent in each view. Any *)
-(* message may be lost or late, and a node that is left out of a view goes *)
-(* on in its old one. A read is a command like any other. So if each log   *)
-(* begins with all that earlier terms have acknowledged, the store is      *)
-(* linearizable in the order of the logs. Leases end by commands, too.     *)
+(* Replicas of the store, their disks, and what was sent in each view. A   *)
+(* view is any set of replicas that one of them has called together; the   *)
+(* code calls it a round. Any message may be lost or late, and a node that *)
+(* is left out goes on in its old view. If each log begins with all that   *)
+(* earlier terms have acknowledged, and reads are fresh, the store is      *)
+(* linearizable in the order of the logs. Only an administrator breaks     *)
+(* that order, by beginning an era.                                        *)
 EXTENDS Integers, Sequences, FiniteSets
 
 CONSTANTS Size, Views, Writes, Crashes,
-          SecondOut  \* of three nodes, the one that the second view lacks
+          Losses,  \* journals that are lost, damaged or put back
+          Eras,    \* consents and restores
+          Restores, \* 1 if an era may begin by a restore, else 0
+          Outs,    \* one digit per view: the node that it lacks; 8 for none, 9 for any choice,
+                   \* 7 for all but node 1
+          Silent   \* the node that never answers in the second view, or 0
 
-VARIABLES replica, disk, views, writes, crashes
+VARIABLES replica, disk, views, writes, crashes, losses, eras
 
-vars == <<replica, disk, views, writes, crashes>>
+faults == <<crashes, losses, eras>>
+vars == <<replica, disk, views, writes, faults>>
 
 N == INSTANCE StoreNode
 
@@ -23,89 +31,137 @@ Init ==
   /\ views = <<>>
   /\ writes = 0
   /\ crashes = 0
+  /\ losses = 0
+  /\ eras = 0
 
 Members(view) == DOMAIN view.hellos
 Present(n) == views[replica[n].view]
-In(n, phase) == replica[n].view > 0 /\ replica[n].phase = phase
+Answers(n) == IF n = Silent THEN Len(views) # 2 ELSE TRUE
+In(n, phase) == Answers(n) /\ replica[n].view > 0 /\ replica[n].phase = phase
+Open(view) == \A m \in Members(view) : view.stored[m] >= 0
+MayLead(n) == N!MayLead(Present(n).hellos, replica[n].peerOut, Size) = TRUE
 
 (* The index up to which a quorum has the term on its disks, or -1. *)
 Committed(view) ==
-  N!Greatest({i \in -1..Writes :
+  IF ~Open(view) THEN -1
+  ELSE N!Greatest({i \in 0..Writes :
     Cardinality({m \in Members(view) : view.stored[m] >= i}) >= N!Needed(Members(view), Size)})
+
+(* Only the model without writes interrupts the first term. That keeps the others small. *)
+Settled == IF views = <<>> THEN FALSE ELSE Open(views[1]) \/ Writes = 0
 
 Begin(members, left) ==
   /\ Len(views) < Views
-  /\ views' = Append(views, [hellos |-> [m \in members |-> N!Hello(replica[m])], promised |-> {},
-                             base |-> -1, log |-> <<>>, stored |-> [m \in members |-> -1]])
+  /\ LET hellos == [m \in members |-> N!Hello(replica[m])]
+     IN views' = Append(views, [hellos |-> hellos, promised |-> {}, log |-> N!Newest(hellos).log,
+                                stored |-> [m \in members |-> -1]])
   /\ replica' = [n \in Nodes |-> IF n \in members
                                  THEN N!BeginView(replica[n], Len(views) + 1, members, left)
                                  ELSE replica[n]]
-  /\ UNCHANGED <<disk, writes, crashes>>
+  /\ UNCHANGED <<disk, writes, faults>>
 
-(* A view without the node `out`. Three nodes go through their majorities; two begin together. *)
-BeginView(out) ==
-  /\ IF Size = 3 THEN out = <<3, SecondOut, 3 - SecondOut>>[(Len(views) % 3) + 1]
-                 ELSE (views = <<>> => out = 0)
-  /\ Begin(Nodes \ {out}, FALSE)
+Planned(digit) ==
+  CASE digit = 9 -> {Nodes \ {out} : out \in 0..Size}
+    [] digit = 7 -> {{1}}
+    [] OTHER -> {Nodes \ {digit}}
+
+BeginView(members) ==
+  /\ Len(views) < Views
+  /\ views = <<>> \/ Settled
+  /\ members \in Planned((Outs \div 10 ^ (Views - Len(views) - 1)) % 10)
+  /\ Begin(members, FALSE)
 
 (* The other process of two has ended, and its node is still there. *)
 PeerLeaves(n) ==
   /\ Size = 2
   /\ replica[n].view > 0
   /\ Members(Present(n)) = Nodes
-  /\ replica[3 - n].view = 0
+  /\ replica[3 - n].view = 0 /\ ~replica[3 - n].inStep
   /\ Begin({n}, TRUE)
+
+(* A member takes the newest copy of its view. A node that is left out takes any newer copy while *)
+(* the others go on. The code gets there by the entries that it lacks, or by an image.            *)
+CatchUp(n, m, aside) ==
+  LET out == n \notin Members(views[Len(views)])
+      next == N!CatchUp(IF out THEN N!StandAside(replica[n]) ELSE replica[n], replica[m].copy)
+  IN /\ views # <<>>
+     /\ Answers(n) /\ Answers(m)
+     /\ ~N!AsNew(replica[n].copy, replica[m].copy)
+     /\ IF out THEN m = N!Least(Members(views[Len(views)]))
+        ELSE /\ In(n, "GREETING")
+             /\ m = N!Source(Present(n).hellos)
+             /\ N!Level(replica[m].copy, N!Newest(Present(n).hellos))
+     /\ aside = N!Displaces(replica[n].copy, replica[m].copy)
+     /\ replica' = [replica EXCEPT ![n] = next]
+     /\ disk' = [disk EXCEPT ![n] = next.copy]
+     /\ UNCHANGED <<views, writes, faults>>
 
 Promise(n) ==
   /\ In(n, "GREETING")
-  /\ N!MayLead(replica[n], Members(Present(n)), Size) = TRUE
-  /\ replica' = [replica EXCEPT ![n] = N!Promise(@, Present(n).hellos)]
+  /\ MayLead(n)
+  /\ N!Level(replica[n].copy, N!Newest(Present(n).hellos)) = TRUE
+  /\ N!HasTurn(n, Present(n).hellos, Present(n).promised) = TRUE
+  /\ replica' = [replica EXCEPT ![n] = N!Promise(@, Present(n).hellos, Size)]
   /\ disk' = [disk EXCEPT ![n] = replica'[n].copy]
   /\ views' = [views EXCEPT ![replica[n].view].promised = @ \cup {n}]
-  /\ UNCHANGED <<writes, crashes>>
+  /\ UNCHANGED <<writes, faults>>
 
-Install(n) ==
-  /\ In(n, "PROMISED")
-  /\ Present(n).base = -1
-  /\ Present(n).promised = Members(Present(n))
-  /\ n = N!Source(Present(n).hellos)
-  /\ views' = [views EXCEPT ![replica[n].view].log = replica[n].copy.log,
-                            ![replica[n].view].base = Len(replica[n].copy.log)]
-  /\ UNCHANGED <<replica, disk, writes, crashes>>
-
+(* The write to the disk is part of this step. A crash before it is a crash before the step. *)
 Adopt(n) ==
   /\ In(n, "PROMISED")
-  /\ Present(n).base >= 0
-  /\ replica' = [replica EXCEPT ![n] = N!Adopt(@, SubSeq(Present(n).log, 1, Present(n).base))]
-  /\ UNCHANGED <<disk, views, writes, crashes>>
+  /\ Present(n).promised = Members(Present(n))
+  /\ replica' = [replica EXCEPT ![n] = N!Adopt(@, Members(Present(n)), Size)]
+  /\ disk' = [disk EXCEPT ![n] = replica'[n].copy]
+  /\ views' = [views EXCEPT ![replica[n].view].stored[n] = Len(replica[n].copy.log)]
+  /\ UNCHANGED <<writes, faults>>
 
 (* A command is known by the number of its view. *)
 Propose(n) ==
   /\ In(n, "SERVING")
+  /\ Open(Present(n))
   /\ n = N!Least(Members(Present(n)))
   /\ writes < Writes
   /\ writes' = writes + 1
   /\ replica' = [replica EXCEPT ![n] = N!Accept(@, replica[n].view)]
   /\ views' = [views EXCEPT ![replica[n].view].log = Append(@, replica[n].view)]
-  /\ UNCHANGED <<disk, crashes>>
+  /\ UNCHANGED <<disk, faults>>
 
 Accept(n) ==
   /\ In(n, "SERVING")
   /\ Len(replica[n].copy.log) < Len(Present(n).log)
   /\ replica' = [replica EXCEPT ![n] = N!Accept(@, Present(n).log[Len(replica[n].copy.log) + 1])]
-  /\ UNCHANGED <<disk, views, writes, crashes>>
+  /\ UNCHANGED <<disk, views, writes, faults>>
 
 Flush(n) ==
   /\ In(n, "SERVING")
   /\ disk[n] # replica[n].copy
   /\ disk' = [disk EXCEPT ![n] = replica[n].copy]
   /\ views' = [views EXCEPT ![replica[n].view].stored[n] = Len(replica[n].copy.log)]
-  /\ UNCHANGED <<replica, writes, crashes>>
+  /\ UNCHANGED <<replica, writes, faults>>
 
 (* Clients of the node may be answered up to the index. *)
 Acknowledge(n, index) ==
   /\ In(n, "SERVING")
+  /\ Open(Present(n))
   /\ index = N!Least({Committed(Present(n)), Len(replica[n].copy.log)})
+  /\ UNCHANGED vars
+
+(* A read takes no entry. The node asks a quorum of its view, itself included, for the last      *)
+(* entries that they have accepted, and answers once the greatest is committed. The replies come *)
+(* after the read has begun. Logs only grow and no node returns to a view, so it is enough that  *)
+(* ReadsAreFresh holds for the moment of the beginning.                                          *)
+Asked(n) ==
+  {quorum \in SUBSET Members(Present(n)) :
+     /\ n \in quorum
+     /\ Cardinality(quorum) = N!Needed(Members(Present(n)), Size)
+     /\ \A m \in quorum : In(m, "SERVING") /\ replica[m].view = replica[n].view}
+
+ReadIndex(quorum) == N!Greatest({Len(replica[m].copy.log) : m \in quorum})
+
+Read(n, index) ==
+  /\ In(n, "SERVING")
+  /\ Open(Present(n))
+  /\ index \in {ReadIndex(quorum) : quorum \in Asked(n)}
   /\ UNCHANGED vars
 
 Crash(n) ==
@@ -113,38 +169,118 @@ Crash(n) ==
   /\ crashes < Crashes
   /\ crashes' = crashes + 1
   /\ replica' = [replica EXCEPT ![n] = N!Started(disk[n])]
-  /\ UNCHANGED <<disk, views, writes>>
+  /\ UNCHANGED <<disk, views, writes, losses, eras>>
+
+Restart(n, copy) ==
+  /\ losses < Losses
+  /\ losses' = losses + 1
+  /\ disk' = [disk EXCEPT ![n] = copy]
+  /\ replica' = [replica EXCEPT ![n] = N!Started(copy)]
+  /\ UNCHANGED <<views, writes, crashes, eras>>
+
+(* A new disk: the node looks as if it had never run. *)
+LoseJournal(n) ==
+  /\ Settled
+  /\ Restart(n, N!Empty)
+
+(* The journal is as it was when the node's view began, or damaged if that is the first view. A *)
+(* mark beside the journal shows that.                                                          *)
+PutBack(n) ==
+  /\ Settled
+  /\ replica[n].view > 0
+  /\ Restart(n, [Present(n).hellos[n].copy EXCEPT !.doubtful = TRUE])
 
 Fence(n) ==
+  /\ Size = 2
   /\ In(n, "GREETING")
   /\ Members(Present(n)) = {n}
   /\ ~replica[n].peerOut
   /\ replica' = [replica EXCEPT ![n].peerOut = TRUE, ![3 - n] = N!Started(disk[3 - n])]
-  /\ UNCHANGED <<disk, views, writes, crashes>>
+  /\ UNCHANGED <<disk, views, writes, faults>>
+
+BeginEra(n, next) ==
+  /\ eras < Eras
+  /\ Len(views) < Views
+  /\ eras' = eras + 1
+  /\ replica' = [replica EXCEPT ![n] = next]
+  /\ disk' = [disk EXCEPT ![n] = next.copy]
+  /\ UNCHANGED <<views, writes, crashes, losses>>
+
+(* `systole store accept`, on a node that waits with the newest copy in reach. *)
+Consent(n) ==
+  /\ In(n, "GREETING")
+  /\ ~MayLead(n)
+  /\ N!Level(replica[n].copy, N!Newest(Present(n).hellos)) = TRUE
+  /\ BeginEra(n, N!Consent(replica[n], n, eras + 1))
+
+(* `systole store restore` in a store that serves. No property depends on the contents. *)
+Restore(n) ==
+  /\ In(n, "SERVING")
+  /\ Open(Present(n))
+  /\ Restores > 0
+  /\ BeginEra(n, N!Restore(replica[n], eras + 1))
 
 Next ==
-  \/ \E out \in 0..Size : BeginView(out)
+  \/ \E members \in SUBSET Nodes : BeginView(members)
   \/ \E n \in Nodes : PeerLeaves(n)
+  \/ \E n, m \in Nodes, aside \in BOOLEAN : CatchUp(n, m, aside)
   \/ \E n \in Nodes : Promise(n)
-  \/ \E n \in Nodes : Install(n)
   \/ \E n \in Nodes : Adopt(n)
   \/ \E n \in Nodes : Propose(n)
   \/ \E n \in Nodes : Accept(n)
   \/ \E n \in Nodes : Flush(n)
   \/ \E n \in Nodes, index \in 0..Writes : Acknowledge(n, index)
+  \/ \E n \in Nodes, index \in 0..Writes : Read(n, index)
   \/ \E n \in Nodes : Crash(n)
+  \/ \E n \in Nodes : LoseJournal(n)
+  \/ \E n \in Nodes : PutBack(n)
   \/ \E n \in Nodes : Fence(n)
+  \/ \E n \in Nodes : Consent(n)
+  \/ \E n \in Nodes : Restore(n)
 
 Spec == Init /\ [][Next]_vars
 
 -----------------------------------------------------------------------------
 
-Terms == {v \in DOMAIN views : views[v].base >= 0}
+Terms == {v \in DOMAIN views : \E m \in Members(views[v]) : views[v].stored[m] >= 0}
+Base(v) == N!Newest(views[v].hellos)
+Later(v) == {w \in Terms : v < w /\ Base(v).era = Base(w).era}
 
-TermsGrow == \A v, w \in Terms : v < w => N!Term(views[v].hellos) < N!Term(views[w].hellos)
+HasAcknowledged(log, v) ==
+  \A i \in 1..Committed(views[v]) : i <= Len(log) /\ log[i] = views[v].log[i]
 
-AcknowledgedIsKept ==
-  \A v, w \in Terms : v < w =>
-    \A i \in 1..Committed(views[v]) : i <= views[w].base /\ views[w].log[i] = views[v].log[i]
+TermsGrow == \A v \in Terms : \A w \in Later(v) : N!Term(views[v].hellos) < N!Term(views[w].hellos)
+
+AcknowledgedIsKept == \A v \in Terms : \A w \in Later(v) : HasAcknowledged(Base(w).log, v)
+
+ReadsAreFresh ==
+  \A n \in {m \in Nodes : In(m, "SERVING")} : \A quorum \in Asked(n) :
+    Later(replica[n].view) = {} /\ ReadIndex(quorum) >= Committed(Present(n))
+
+(* A newer copy takes an acknowledged write away only by a restore, or if the old copy is kept. *)
+LossIsReported ==
+  \A n, m \in Nodes, v \in Terms :
+    LET own == replica[n].copy
+        other == replica[m].copy
+    IN (~N!AsNew(own, other) /\ own.era = Base(v).era /\ own.term = N!Term(views[v].hellos)
+        /\ HasAcknowledged(own.log, v) /\ ~HasAcknowledged(other.log, v))
+       => N!Displaces(own, other) \/ (other.restored /\ own.term <= other.term)
+
+(* All nodes together need no consent while no journal is lost, however a term was interrupted. *)
+NoNeedlessConsent ==
+  \A v \in DOMAIN views :
+    (losses = 0 /\ Members(views[v]) = Nodes) => N!MayLead(views[v].hellos, FALSE, Size)
+
+Works(n) ==
+  \/ Promise(n) \/ Adopt(n) \/ Accept(n) \/ Flush(n)
+  \/ \E m \in Members(Present(n)), aside \in BOOLEAN : CatchUp(n, m, aside)
+
+(* The members of a view commit all their entries, even if no other node ever answers. *)
+MembersSuffice ==
+  LET last == views[Len(views)]
+  IN (/\ views # <<>>
+      /\ \A n \in Members(last) : Answers(n) /\ replica[n].view = Len(views) /\ MayLead(n)
+      /\ Committed(last) < Len(last.log))
+     => \E n \in Members(last) : ENABLED Works(n)
 
 =============================================================================

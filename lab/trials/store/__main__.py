@@ -5,7 +5,7 @@ import time
 from collections.abc import Callable
 
 from campaign.lab import Failure
-from store import answers, commands, database, history, speed
+from store import answers, commands, database, history, replicas, speed
 from store.servers import Servers
 
 
@@ -13,6 +13,9 @@ def main() -> int:
     trials: dict[str, Callable[[Servers], None]] = {
         "answers": answers.trial, "commands": commands.trial, "patroni": database.on_systole,
         "patroni-etcd": database.on_etcd, "speed": speed.trial,
+        "cold-start": replicas.cold_start, "replaced-node": replicas.replaced_node,
+        "hung-disk": replicas.hung_disk, "paused-leader": replicas.paused_leader,
+        "rejoin": replicas.rejoin, "upgrade": replicas.upgrade,
         "faults": lambda servers: history.trial(servers, options.count)}
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("nodes", type=int)

@@ -77,6 +77,8 @@ class WaitsPageTest {
       RemoteDialer.FIRST_PAUSE RemoteDialer.LONGEST_PAUSE RoleLink.FIRST_RETRY RoleLink.LAST_RETRY
       StoreServer.TICK SupervisionReader.URGENT_PINGS WatchStream.PROGRESS
       ControllerGroups.REJOIN
+      ConditionLog.QUIET PeerLinks.INTERVAL Replication.NEAR Replication.ROUND_INTERVAL
+      SelfSigned.VALIDITY
       EngineQuorum.DETECTION EngineTimes.FEED_DELAY WatchdogPermits.REREAD
       ControllerEffect.StartTimer FencingEffect.StartTimer JoinEffect.StartTimer
       """;

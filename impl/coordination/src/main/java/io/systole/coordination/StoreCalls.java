@@ -57,8 +57,7 @@ public record StoreCalls(
 
   public CompletableFuture<RangeResponse> range(RangeRequest request) throws StoreException {
     TransactionCheck.check(only(RequestOp.newBuilder().setRequestRange(request)), prefix);
-    return server
-        .read(request.getSerializable())
+    return (request.getSerializable() ? server.readOwnCopy() : server.read(false))
         .thenApply(read -> {
           try {
             return RangeQuery.run(read.store(), request).setHeader(header(read.store())).build();

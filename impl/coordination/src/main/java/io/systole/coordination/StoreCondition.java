@@ -25,6 +25,8 @@ public record StoreCondition(
     CATCHING_UP,
     /** The node has no quorum. */
     NO_QUORUM,
+    /** A replica that the store needs is in the group and does not answer. */
+    NEEDS_PEER,
     /** The newest copy in reach may be old. The store waits for more replicas, or for consent. */
     NEEDS_CONSENT,
     /** The replica has left the group, usually because of its disk. */
@@ -36,7 +38,12 @@ public record StoreCondition(
    *
    * @param text sentences for the administrator, with the remedy
    */
-  public record Waiting(Reason reason, String text) {}
+  public record Waiting(Reason reason, String text) {
+    /** Whether the replica needs more than time. */
+    public boolean isLasting() {
+      return reason != Reason.STARTING && reason != Reason.CATCHING_UP;
+    }
+  }
 
   /** The part that a replica has in the store. */
   public enum Standing {

@@ -2,22 +2,25 @@ package io.systole.coordination;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedSet;
+import com.google.common.collect.Lists;
 import com.google.common.collect.Sets;
 import io.systole.coordination.replica.Copy;
 import io.systole.coordination.replica.ReplicaState;
 import io.systole.coordination.replica.StoreEffect;
 import io.systole.coordination.replica.StoreEvent;
 import io.systole.coordination.replica.StoreReplica;
+import io.systole.coordination.replica.ViewRound;
 import io.systole.coordination.store.Applied;
 import io.systole.coordination.store.Store;
 import io.systole.coordination.store.StoreError;
 import io.systole.coordination.store.StoreException;
-import io.systole.coordination.wire.ReplicaWire.Position;
+import io.systole.coordination.wire.EtcdWire.TxnRequest;
+import io.systole.coordination.wire.ReplicaWire.Probe;
 import io.systole.coordination.wire.ReplicaWire.ReplicaMessage;
 import io.systole.coordination.wire.StoreWire.LeaseRecord;
+import io.systole.coordination.wire.StoreWire.LogEntry;
 import io.systole.coordination.wire.StoreWire.StoreCommand;
 import io.systole.kernel.NodeName;
-import io.systole.kernel.Step;
 import io.systole.kernel.View;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -27,9 +30,11 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** The shell of a replica, the same in production and in simulation. For one thread. */
 public final class StoreServer {
@@ -37,66 +42,102 @@ public final class StoreServer {
   public static final Duration TICK = Duration.ofMillis(200);
 
   private static final Duration PATIENCE = Duration.ofSeconds(3);
-  private static final int MAX_REQUESTS = 8192;
-  private static final long MAX_WAITING_BYTES = 16 << 20;
-
-  private static final int MAX_BATCH_BYTES = 1 << 20;
+  private static final int MAX_EXPIRIES_PER_ENTRY = 4096;
 
   private final StoreReplica machine;
   private final World world;
+  private final Replication replication;
+  private final Eras eras;
   private final LeaseClock leases = new LeaseClock();
-  private final Deque<Waiting> unsent = new ArrayDeque<>();
-  private final TreeMap<Long, Waiting> sent = new TreeMap<>();
+  private final WriteQueue writes = new WriteQueue();
+  private final ReadQueue reads = new ReadQueue();
   private final Map<NodeName, Duration> joinedAt = new HashMap<>();
   private final Set<Runnable> observers = new LinkedHashSet<>();
-  private ReplicaState state = ReplicaState.of(Copy.EMPTY);
+
+  /** Commits wait here until the machine's step is over, because clients call back. */
+  private final Deque<StoreEffect.Commit> commits = new ArrayDeque<>();
+
   private Store committed = Store.EMPTY;
+  private long committedIndex;
+  private long expiringIndex;
+  private Optional<String> outBecause = Optional.empty();
+
+  /** Whether the present term has committed its beginning. */
   private boolean current;
 
-  /** Whether a batch of this node is under way. Requests that come meanwhile share the next one. */
-  private boolean sending;
+  private boolean hasServed;
+  private boolean replaced;
+  private boolean settling;
 
-  private long numbers;
-  private long unsentBytes;
+  /** Whether requests fail at once, since no term is in sight. */
+  private boolean hopeless = true;
 
   /** The server's environment. No call blocks or calls back. */
   public interface World {
     /** A clock that never jumps. */
     Duration now();
 
-    void multicast(ReplicaMessage message);
+    /** The time of day. */
+    long epochMillis();
 
+    /** A random number. */
+    long draw();
+
+    /** Sends to another replica. Messages may be lost or overtaken, at the cost of a new round. */
+    void send(NodeName to, ReplicaMessage message);
+
+    /** Writes in the order of the calls, and reports the last of each write to {@link #saved}. */
     void save(StoreEffect.Save save);
-  }
 
-  private record Waiting(StoreCommand command, Duration since, CompletableFuture<Applied> result) {
-    void fail(StoreError why) {
-      result.completeExceptionally(new StoreException(why));
-    }
+    /** Keeps a displaced store in a file, before any later save is written. */
+    void setAside(Store store);
+
+    /** Sentences about faults of the disk or the network that do not stop the store. */
+    ImmutableList<String> warnings();
   }
 
   public StoreServer(StoreReplica machine, World world) {
     this.machine = machine;
     this.world = world;
+    this.replication = new Replication(machine, world, new Progress());
+    this.eras = new Eras(replication, world);
   }
 
-  /** Begins as a new process would. To be called whenever the node has left the group. */
+  /** Begins as a new process would. To be called before the node joins the group. */
   public void reset(Copy copy) {
-    state = ReplicaState.of(copy);
-    interrupt();
+    outBecause = Optional.empty();
+    forget(copy);
+  }
+
+  /** The node has left the group. The reason continues a sentence. */
+  public void left(String reason) {
+    outBecause = Optional.of("This replica has left the store: " + reason + ".");
+    forget(state().copy());
   }
 
   public void viewChanged(View view) {
-    Set<NodeName> before =
-        state.round().map(round -> round.view().members()).orElse(ImmutableSortedSet.of());
+    if (state().view().isEmpty()) {
+      writes.numberFrom(world.draw());
+    }
+    Set<NodeName> before = state().view().map(View::members).orElse(ImmutableSortedSet.of());
     Sets.difference(view.members(), before).forEach(node -> joinedAt.put(node, world.now()));
-    step(new StoreEvent.ViewChanged(view));
-    interrupt();
+    replication.viewChanged(view);
+    judge();
   }
 
   public void delivered(NodeName sender, ReplicaMessage message) {
-    step(new StoreEvent.Delivered(sender, message));
-    flush();
+    replication.delivered(sender, message);
+    if (message.hasHeartbeat() && !current) {
+      judge();
+    } else {
+      settle();
+    }
+  }
+
+  /** This record and all before it are on the disk. */
+  public void saved(StoreEffect.Save save) {
+    replication.saved(save);
+    settle();
   }
 
   /**
@@ -109,31 +150,29 @@ public final class StoreServer {
     if (joined != null
         && joined.plus(age).compareTo(world.now()) < 0
         && !node.equals(machine.self())) {
-      leases.fenced(node, state.copy().store());
-      step(new StoreEvent.PeerFenced());
+      leases.fenced(node, state().copy().store());
+      replication.step(new StoreEvent.PeerFenced());
       tick();
     }
   }
 
   /**
-   * Has a command done. The result comes on this thread, or fails with a {@link StoreException}.
+   * Has a command done. The result comes on this thread, or fails with a {@link StoreException}. A
+   * transaction that only reads takes no entry of the log. Nor does a renewal, unless it moves the
+   * lease to another node.
    */
   public CompletableFuture<Applied> submit(StoreCommand.Builder command) {
-    Waiting request =
-        new Waiting(
-            command.setOrigin(machine.self().value()).setNumber(++numbers).build(),
-            world.now(),
-            new CompletableFuture<>());
-    if (!machine.mayLead(state)) {
-      request.fail(StoreError.UNAVAILABLE);
-    } else if (unsent.size() >= MAX_REQUESTS || unsentBytes >= MAX_WAITING_BYTES) {
-      request.fail(StoreError.BUSY);
-    } else {
-      unsent.add(request);
-      unsentBytes += request.command().getSerializedSize();
-      flush();
+    if (command.hasTxn() && onlyReads(command.getTxn())) {
+      return read(false).thenCompose(read -> evaluate(read.store(), command.build()));
     }
-    return request.result();
+    if (command.hasRenew() && staysOnItsNode(committed, command)) {
+      return probe(OptionalLong.of(command.getRenew()))
+          .thenCompose(read ->
+              staysOnItsNode(read.store(), command)
+                  ? CompletableFuture.completedFuture(read)
+                  : write(command));
+    }
+    return write(command);
   }
 
   /**
@@ -142,21 +181,31 @@ public final class StoreServer {
    * @param stale whether this node's newest committed store will do
    */
   public CompletableFuture<Applied> read(boolean stale) {
-    return stale && current
+    return stale && current && !hopeless
         ? CompletableFuture.completedFuture(Applied.to(committed))
-        : submit(StoreCommand.newBuilder());
+        : probe(OptionalLong.empty());
+  }
+
+  /**
+   * This node's own copy, also while the store waits. Before its first term a process has only its
+   * journal, whose last writes may not have been acknowledged.
+   */
+  public CompletableFuture<Applied> readOwnCopy() {
+    Copy copy = state().copy();
+    return hasServed || copy.position().getTerm() > 0
+        ? CompletableFuture.completedFuture(Applied.to(hasServed ? committed : copy.store()))
+        : read(true);
   }
 
   public void tick() {
+    replication.tick();
+    judge();
     failBefore(world.now().minus(PATIENCE));
     if (current) {
-      boolean leading = state.round().orElseThrow().leader().equals(machine.self());
-      leases.due(committed, world.now(), leading).stream()
-          .limit(Math.max(0, MAX_REQUESTS / 2 - unsent.size()))
-          .forEach(lease -> {
-            // If the command fails, the next tick submits it again.
-            var _ = submit(StoreCommand.newBuilder().setExpire(lease));
-          });
+      // The member that was asked may be sick.
+      reads.underWay().ifPresent(probe -> replication.step(new StoreEvent.Probed(probe)));
+      expireLeases();
+      settle();
     }
     notifyObservers();
   }
@@ -174,29 +223,23 @@ public final class StoreServer {
 
   /** Cheap enough for each tick. */
   public StoreCondition condition() {
-    Position at = state.copy().position();
-    StoreCondition.Reason reason =
-        machine.mayLead(state) ? StoreCondition.Reason.STARTING : StoreCondition.Reason.NO_QUORUM;
+    Outlook outlook = replication.outlook();
+    Optional<StoreCondition.Waiting> waiting = waiting(outlook);
     return new StoreCondition(
-        current
-            ? Optional.empty()
-            : Optional.of(new StoreCondition.Waiting(reason, "The store has no term.")),
-        state.round().filter(_ -> current).map(round -> round.leader()),
-        ImmutableList.of(
-            new StoreCondition.Replica(
-                self(),
-                current ? StoreCondition.Standing.IN : StoreCondition.Standing.OUT,
-                at.getTerm(),
-                at.getIndex(),
-                committed.revision(),
-                0,
-                committed.bytes())),
-        ImmutableList.of());
+        waiting,
+        state().round().filter(_ -> waiting.isEmpty()).map(ViewRound::leader),
+        outlook.replicas(),
+        world.warnings());
   }
 
   /** The term of this replica's copy. */
   public long term() {
-    return state.copy().position().getTerm();
+    return state().copy().position().getTerm();
+  }
+
+  /** Whether the other members of the round could serve if this replica left the group. */
+  public boolean isDispensable() {
+    return replication.outlook().isDispensable();
   }
 
   /**
@@ -205,7 +248,7 @@ public final class StoreServer {
    * @return the revision after the jump, once the store serves; or a {@link ConsentException}
    */
   public CompletableFuture<Long> accept() {
-    return CompletableFuture.failedFuture(new ConsentException("The store takes no consent."));
+    return beginEra(Optional.empty());
   }
 
   /**
@@ -215,11 +258,11 @@ public final class StoreServer {
    * @return the revision after the jump, once the store serves; or a {@link ConsentException}
    */
   public CompletableFuture<Long> restore(Store contents) {
-    return accept();
+    return beginEra(Optional.of(contents));
   }
 
   public ReplicaState state() {
-    return state;
+    return replication.state();
   }
 
   public NodeName self() {
@@ -234,74 +277,160 @@ public final class StoreServer {
     return leases.left(lease, world.now());
   }
 
-  /** Fails the commands sent in the last view. They may or may not have been applied. */
-  private void interrupt() {
-    current = false;
-    sending = false;
-    leases.restart();
-    while (!sent.isEmpty()) {
-      sent.pollFirstEntry().getValue().fail(StoreError.UNAVAILABLE);
+  private void forget(Copy copy) {
+    commits.clear();
+    replication.reset(copy);
+    judge();
+  }
+
+  private CompletableFuture<Long> beginEra(Optional<Store> contents) {
+    CompletableFuture<Long> revision = eras.begin(contents);
+    judge();
+    return revision;
+  }
+
+  private CompletableFuture<Applied> write(StoreCommand.Builder command) {
+    return enqueue(() -> writes.add(command.setOrigin(machine.self().value()), world.now()));
+  }
+
+  private CompletableFuture<Applied> probe(OptionalLong lease) {
+    return enqueue(() -> reads.add(lease, world.now()));
+  }
+
+  private CompletableFuture<Applied> enqueue(Supplier<CompletableFuture<Applied>> request) {
+    if (hopeless) {
+      return CompletableFuture.failedFuture(new StoreException(StoreError.UNAVAILABLE));
     }
-    if (!machine.mayLead(state)) {
+    replication.noticePause();
+    CompletableFuture<Applied> result = request.get();
+    settle();
+    return result;
+  }
+
+  private static boolean onlyReads(TxnRequest txn) {
+    return Stream.concat(txn.getSuccessList().stream(), txn.getFailureList().stream())
+        .allMatch(
+            op -> op.hasRequestRange() || (op.hasRequestTxn() && onlyReads(op.getRequestTxn())));
+  }
+
+  private static CompletableFuture<Applied> evaluate(Store store, StoreCommand command) {
+    Applied applied = Applied.of(store, command, LogEntry.getDefaultInstance());
+    return applied.error().isPresent()
+        ? CompletableFuture.failedFuture(new StoreException(applied.error().get()))
+        : CompletableFuture.completedFuture(applied);
+  }
+
+  private static boolean staysOnItsNode(Store store, StoreCommand.Builder renewal) {
+    return store
+        .lease(renewal.getRenew(), renewal.getUser())
+        .filter(lease -> lease.getNode().equals(renewal.getNode()))
+        .isPresent();
+  }
+
+  /**
+   * The leader puts an expiry into the log at once. So its reply to a later renewal has that index,
+   * and the holder finds the lease ended.
+   */
+  private void expireLeases() {
+    boolean leading = state().round().orElseThrow().leader().equals(machine.self());
+    if (expiringIndex > committedIndex) {
+      return;
+    }
+    for (List<LeaseRecord> due :
+        Lists.partition(leases.due(committed, world.now(), leading), MAX_EXPIRIES_PER_ENTRY)) {
+      replication.step(
+          new StoreEvent.Requested(
+              due.stream()
+                  .map(lease -> StoreCommand.newBuilder().setExpire(lease).build())
+                  .collect(ImmutableList.toImmutableList())));
+      expiringIndex = state().copy().position().getIndex();
+    }
+  }
+
+  private Optional<StoreCondition.Waiting> waiting(Outlook outlook) {
+    return outlook
+        .reason()
+        .map(reason ->
+            new StoreCondition.Waiting(reason, outBecause.orElseGet(() -> outlook.text(reason))));
+  }
+
+  /** Decides whether requests may wait. */
+  private void judge() {
+    Optional<StoreCondition.Waiting> lasting =
+        waiting(replication.outlook()).filter(StoreCondition.Waiting::isLasting);
+    hopeless = lasting.isPresent();
+    settle();
+    eras.check(lasting);
+    if (hopeless) {
       failBefore(world.now());
     }
   }
 
   private void failBefore(Duration time) {
-    while (!sent.isEmpty() && sent.firstEntry().getValue().since().compareTo(time) <= 0) {
-      sent.pollFirstEntry().getValue().fail(StoreError.UNAVAILABLE);
+    writes.failBefore(time);
+    reads.failBefore(time);
+  }
+
+  /** Answers clients and sends their next requests, until nothing is left to do. */
+  private void settle() {
+    if (settling) {
+      return;
     }
-    while (!unsent.isEmpty() && unsent.getFirst().since().compareTo(time) <= 0) {
-      next().fail(StoreError.UNAVAILABLE);
+    settling = true;
+    try {
+      do {
+        if (replaced) {
+          replaced = false;
+          writes.failSent();
+        }
+        while (!commits.isEmpty()) {
+          commit(commits.remove());
+        }
+        if (current) {
+          reads.answer(committedIndex, committed);
+        }
+      } while (flush());
+    } finally {
+      settling = false;
     }
   }
 
-  private Waiting next() {
-    unsentBytes -= unsent.getFirst().command().getSerializedSize();
-    return unsent.removeFirst();
-  }
-
-  private void flush() {
-    if (state.isServing() && !sending && !unsent.isEmpty()) {
-      ImmutableList.Builder<StoreCommand> batch = ImmutableList.builder();
-      long rest = Math.max(0, unsentBytes - MAX_BATCH_BYTES);
-      while (unsentBytes > rest) {
-        Waiting request = next();
-        sent.put(request.command().getNumber(), request);
-        batch.add(request.command());
-      }
-      sending = true;
-      step(new StoreEvent.Requested(batch.build()));
+  private boolean flush() {
+    if (!current) {
+      return false;
     }
+    Optional<ImmutableList<StoreCommand>> batch = writes.nextBatch();
+    batch.ifPresent(commands -> replication.step(new StoreEvent.Requested(commands)));
+    Optional<Probe> probe = reads.nextProbe();
+    probe.ifPresent(next -> {
+      renew(next);
+      replication.step(new StoreEvent.Probed(next));
+    });
+    return batch.isPresent() || probe.isPresent();
   }
 
-  private void step(StoreEvent event) {
-    Step<ReplicaState, StoreEffect> step = machine.step(state, event);
-    state = step.state();
-    for (StoreEffect effect : step.effects()) {
-      switch (effect) {
-        case StoreEffect.Multicast(ReplicaMessage message) -> world.multicast(message);
-        case StoreEffect.Save save -> world.save(save);
-        case StoreEffect.Commit commit -> commit(commit);
-      }
+  private void renew(Probe probe) {
+    for (long id : probe.getLeasesList()) {
+      // A lease that the clock refuses has its expiry in the log.
+      state().copy().store().lease(id, "").ifPresent(lease -> leases.renewed(lease, world.now()));
     }
   }
 
   private void commit(StoreEffect.Commit commit) {
     boolean changed = commit.store().revision() != committed.revision();
+    boolean first = !current && state().round().filter(ViewRound::isOpen).isPresent();
     committed = commit.store();
-    current = true;
-    sending &= commit.results().isEmpty();
-    commit
-        .results()
-        .forEach((number, applied) -> {
-          Waiting request = sent.remove(number);
-          if (request != null) {
-            applied
-                .error()
-                .ifPresentOrElse(request::fail, () -> request.result().complete(applied));
-          }
-        });
+    committedIndex = commit.index();
+    hasServed = true;
+    if (first) {
+      current = true;
+      hopeless = false;
+    }
+    writes.answer(commit.results());
+    if (first) {
+      writes.sendAgain();
+      eras.served(committed);
+    }
     if (changed) {
       notifyObservers();
     }
@@ -309,5 +438,35 @@ public final class StoreServer {
 
   private void notifyObservers() {
     List.copyOf(observers).forEach(Runnable::run);
+  }
+
+  private final class Progress implements Replication.Listener {
+    @Override
+    public void roundEnded() {
+      current = false;
+      expiringIndex = 0;
+      leases.restart();
+      reads.askAgain();
+    }
+
+    @Override
+    public void replaced() {
+      replaced = true;
+    }
+
+    @Override
+    public void committed(StoreEffect.Commit commit) {
+      commits.add(commit);
+    }
+
+    @Override
+    public void confirmed(StoreEffect.Confirm confirm) {
+      reads.confirm(confirm);
+    }
+
+    @Override
+    public void probed(Probe probe) {
+      renew(probe);
+    }
   }
 }

@@ -3,46 +3,36 @@ package io.systole.refinement.store;
 import static io.systole.refinement.graph.Composition.arguments;
 
 import com.google.common.collect.ImmutableList;
-import com.google.common.collect.ImmutableSortedSet;
+import com.google.common.collect.Iterables;
 import com.google.common.collect.Maps;
-import com.google.protobuf.ByteString;
 import io.systole.conformance.tla.Tla;
 import io.systole.coordination.replica.Copy;
+import io.systole.coordination.replica.Positions;
 import io.systole.coordination.replica.ReplicaState;
+import io.systole.coordination.replica.StoreEffect;
 import io.systole.coordination.replica.StoreEvent;
 import io.systole.coordination.replica.StoreReplica;
 import io.systole.coordination.replica.ViewRound;
-import io.systole.coordination.wire.EtcdWire.PutRequest;
-import io.systole.coordination.wire.EtcdWire.RequestOp;
-import io.systole.coordination.wire.EtcdWire.TxnRequest;
+import io.systole.coordination.wire.ReplicaWire.Jump;
 import io.systole.coordination.wire.ReplicaWire.ReplicaMessage;
-import io.systole.coordination.wire.StoreWire.StoreCommand;
-import io.systole.kernel.NodeName;
-import io.systole.kernel.View;
-import io.systole.kernel.ViewId;
+import io.systole.kernel.Step;
 import io.systole.refinement.graph.Bounds;
 import io.systole.refinement.graph.Composition;
 import io.systole.refinement.graph.Composition.Moves;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.BiConsumer;
-import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.pcollections.TreePMap;
 
-/**
- * {@code spec/store/Store.tla}, made of {@link StoreReplica}. Whether a step is possible, the
- * machine decides.
- */
+/** {@code spec/store/Store.tla}, made of {@link StoreReplica}. */
 public final class StoreComposition implements Composition<ImmutableList<Tla>> {
   private final Bounds bounds;
   private final int size;
-
+  private final StoreMoves machines;
   private final StoreVariables variables = new StoreVariables();
 
   /** One world for all that differ only in the order of their messages, by its variables. */
@@ -51,6 +41,7 @@ public final class StoreComposition implements Composition<ImmutableList<Tla>> {
   public StoreComposition(Bounds bounds) {
     this.bounds = bounds;
     this.size = bounds.number("Size");
+    this.machines = new StoreMoves(size);
   }
 
   @Override
@@ -61,7 +52,7 @@ public final class StoreComposition implements Composition<ImmutableList<Tla>> {
             TreePMap.from(Maps.toMap(without(0), _ -> Copy.EMPTY)),
             TreePMap.empty(),
             ImmutableList.of(),
-            0));
+            new StoreWorld.Faults(0, 0, 0)));
   }
 
   @Override
@@ -72,113 +63,156 @@ public final class StoreComposition implements Composition<ImmutableList<Tla>> {
   @Override
   public void moves(ImmutableList<Tla> from, Moves<ImmutableList<Tla>> moves) {
     StoreWorld world = Objects.requireNonNull(worlds.get(from));
-    for (int out = 0; out <= size && world.views() < bounds.number("Views"); out++) {
-      if (size == 3 ? out == 3 - world.views() : (world.views() > 0 || out == 0)) {
+    if (hasViewsLeft(world) && (world.views() == 0 || isSettled(world))) {
+      for (List<Integer> members : planned(world.views())) {
         moves.may(
             "BeginView",
-            arguments("out", Tla.of(out)),
-            known(begin(world, without(out), without(out))));
+            arguments("members", Tla.set(members.stream().map(Tla::of).toList())),
+            known(machines.begin(world, members, false)));
       }
     }
     for (int node : without(0)) {
+      BiConsumer<String, StoreWorld> may =
+          (action, next) -> moves.may(action, arguments("n", Tla.of(node)), known(next));
+      BiConsumer<String, Long> answers =
+          (action, index) ->
+              moves.may(action, arguments("n", Tla.of(node), "index", Tla.of(index)), from);
+      ofFaults(world, node, may);
+      if (world.views() > 0) {
+        catchUp(world, node, moves);
+      }
       if (world.viewOf(node) > 0) {
-        BiConsumer<String, StoreWorld> may =
-            (action, next) -> moves.may(action, arguments("n", Tla.of(node)), known(next));
         ofReplica(world, node, may);
-        ofFaults(world, node, may);
-        acknowledged(world, node)
-            .ifPresent(index ->
-                moves.may(
-                    "Acknowledge", arguments("n", Tla.of(node), "index", Tla.of(index)), from));
+        ofTwoNodes(world, node, may);
+        ofAdministrator(world, node, may);
+        machines.acknowledged(world, node).ifPresent(index -> answers.accept("Acknowledge", index));
+        machines.readIndexes(world, node).forEach(index -> answers.accept("Read", index));
       }
     }
   }
 
   private void ofReplica(StoreWorld world, int node, BiConsumer<String, StoreWorld> may) {
     int view = world.viewOf(node);
-    Predicate<StoreWorld> changed =
-        next -> !next.replica(node).copy().position().equals(world.replica(node).copy().position());
-    Optional.of(deliver(world, node, world.in(view, ReplicaMessage.KindCase.HELLO)))
-        .filter(changed)
-        .ifPresent(next -> may.accept("Promise", next.flushed(node)));
-    List<StoreWorld.Sent> installed = world.in(view, ReplicaMessage.KindCase.INSTALL);
-    StoreWorld promised = deliver(world, node, world.in(view, ReplicaMessage.KindCase.PROMISED));
-    if (installed.isEmpty() && promised.sent().size() > world.sent().size()) {
-      may.accept("Install", promised);
-    }
-    Optional.of(deliver(world, node, installed))
-        .filter(changed)
-        .ifPresent(next -> may.accept("Adopt", next));
+    Iterable<StoreWorld.Sent> greetings =
+        Iterables.concat(
+            world.in(view, ReplicaMessage.KindCase.PROMISED),
+            world.in(view, ReplicaMessage.KindCase.HELLO));
+    machines
+        .changedBy(world, node, greetings)
+        .ifPresent(next ->
+            may.accept(next.replica(node).isServing() ? "Adopt" : "Promise", next.flushed(node)));
     for (StoreWorld.Sent entry : world.in(view, ReplicaMessage.KindCase.ENTRY)) {
-      Optional.of(deliver(world, node, List.of(entry)))
-          .filter(changed)
-          .ifPresent(next -> may.accept("Accept", next));
+      machines.changedBy(world, node, List.of(entry)).ifPresent(next -> may.accept("Accept", next));
     }
     if (world.writes() < bounds.number("Writes")) {
-      PutRequest.Builder put =
-          PutRequest.newBuilder().setKey(ByteString.copyFromUtf8(Integer.toString(view)));
-      StoreCommand command =
-          StoreCommand.newBuilder()
-              .setTxn(TxnRequest.newBuilder().addSuccess(RequestOp.newBuilder().setRequestPut(put)))
-              .build();
-      Optional.of(step(world, node, new StoreEvent.Requested(ImmutableList.of(command))))
-          .filter(changed)
-          .ifPresent(next -> may.accept("Propose", next));
+      machines.propose(world, node).ifPresent(next -> may.accept("Propose", next));
     }
     if (world.replica(node).isServing() && world.unsaved().containsKey(node)) {
       may.accept("Flush", world.flushed(node));
     }
   }
 
+  private void catchUp(StoreWorld world, int node, Moves<ImmutableList<Tla>> moves) {
+    List<Integer> last = world.members(world.views());
+    boolean out = !last.contains(node);
+    if (!out && world.viewOf(node) == 0) {
+      return;
+    }
+    int from = out ? last.getFirst() : StoreMoves.number(machines.hellos(world, node).source());
+    if (!out && !isLevel(world, from, node)) {
+      return;
+    }
+    Step<ReplicaState, StoreEffect> step = machines.fetch(world, node, from, out);
+    if (step.refusal().isEmpty()) {
+      boolean aside = step.effects().getFirst() instanceof StoreEffect.SetAside;
+      moves.may(
+          "CatchUp",
+          arguments("n", Tla.of(node), "m", Tla.of(from), "aside", Tla.of(aside)),
+          known(world.after(node, step).flushed(node)));
+    }
+  }
+
   private void ofFaults(StoreWorld world, int node, BiConsumer<String, StoreWorld> may) {
-    ViewRound round = world.replica(node).round().orElseThrow();
-    boolean alone = round.view().members().size() == 1;
-    if (world.crashes() < bounds.number("Crashes")) {
-      may.accept("Crash", world.restarted(node, 1));
+    int view = world.viewOf(node);
+    if (view > 0 && world.faults().crashes() < bounds.number("Crashes")) {
+      may.accept("Crash", world.restarted(node, world.disk(node)).counting(1, 0, 0));
     }
-    if (size == 2
-        && !alone
-        && world.viewOf(3 - node) == 0
-        && world.views() < bounds.number("Views")) {
-      may.accept("PeerLeaves", begin(world, without(0), List.of(node)));
-    }
-    if (alone && round.phase() == ViewRound.Phase.GREETING && !world.replica(node).peerOut()) {
-      may.accept("Fence", step(world.restarted(3 - node, 0), node, new StoreEvent.PeerFenced()));
+    if (isSettled(world) && world.faults().losses() < bounds.number("Losses")) {
+      may.accept("LoseJournal", world.restarted(node, Copy.EMPTY).counting(0, 1, 0));
+      for (StoreWorld.Sent hello : world.in(view, ReplicaMessage.KindCase.HELLO)) {
+        if (hello.by() == node) {
+          may.accept("PutBack", world.restarted(node, hello.copy().inDoubt()).counting(0, 1, 0));
+        }
+      }
     }
   }
 
-  /** The messages of all views are delivered: the machine has to distinguish them. */
-  private Optional<Long> acknowledged(StoreWorld world, int node) {
-    StoreWorld after =
-        deliver(
-            world, node, world.sent().stream().filter(one -> one.message().hasStored()).toList());
-    Set<Long> open = after.replica(node).round().orElseThrow().uncommitted().keySet();
-    return world.replica(node).round().orElseThrow().uncommitted().keySet().stream()
-        .filter(index -> !open.contains(index))
-        .max(Comparator.naturalOrder());
-  }
-
-  private StoreWorld begin(StoreWorld world, List<Integer> nodes, List<Integer> members) {
-    View view =
-        new View(new ViewId(world.views() + 1, name(1)), names(nodes), names(members), 1, true);
-    StoreWorld next = world;
-    for (int member : members) {
-      next = step(next, member, new StoreEvent.ViewChanged(view));
+  private void ofTwoNodes(StoreWorld world, int node, BiConsumer<String, StoreWorld> may) {
+    if (size != 2) {
+      return;
     }
-    return next;
-  }
-
-  private StoreWorld deliver(StoreWorld world, int node, List<StoreWorld.Sent> messages) {
-    StoreWorld next = world;
-    for (StoreWorld.Sent one : messages) {
-      next = step(next, node, new StoreEvent.Delivered(name(one.by()), one.message()));
+    ReplicaState own = world.replica(node);
+    ViewRound round = own.round().orElseThrow();
+    int peer = 3 - node;
+    boolean ended = world.viewOf(peer) == 0 && !world.replica(peer).inStep();
+    if (round.members().size() == 2 && ended && hasViewsLeft(world)) {
+      may.accept("PeerLeaves", machines.begin(world, List.of(node), true));
     }
-    return next;
+    if (round.members().size() == 1
+        && round.phase() == ViewRound.Phase.GREETING
+        && !own.peerOut()) {
+      may.accept(
+          "Fence",
+          machines.step(
+              world.restarted(peer, world.disk(peer)), node, new StoreEvent.PeerFenced()));
+    }
   }
 
-  private StoreWorld step(StoreWorld world, int node, StoreEvent event) {
-    return world.after(
-        node, new StoreReplica(name(node), size, Long.MAX_VALUE).step(world.replica(node), event));
+  private void ofAdministrator(StoreWorld world, int node, BiConsumer<String, StoreWorld> may) {
+    if (world.faults().eras() == bounds.number("Eras") || !hasViewsLeft(world)) {
+      return;
+    }
+    ReplicaState own = world.replica(node);
+    boolean waits =
+        own.round().orElseThrow().phase() == ViewRound.Phase.GREETING
+            && !machines.hellos(world, node).mayLead(size, own.peerOut())
+            && isLevel(world, node, node);
+    boolean restores =
+        own.isServing() && world.isOpen(world.viewOf(node)) && bounds.number("Restores") > 0;
+    if (waits || restores) {
+      StoreEvent begun =
+          new StoreEvent.EraBegun(
+              world.faults().eras() + 1L,
+              Jump.getDefaultInstance(),
+              waits,
+              Optional.of(own.copy().store()).filter(_ -> restores));
+      may.accept(
+          waits ? "Consent" : "Restore",
+          machines.step(world, node, begun).flushed(node).counting(0, 0, 1));
+    }
+  }
+
+  /** Whether a node has the newest copy of the view of a member. */
+  private boolean isLevel(StoreWorld world, int node, int member) {
+    return Positions.areLevel(
+        world.replica(node).copy().position(), machines.hellos(world, member).newest());
+  }
+
+  private boolean hasViewsLeft(StoreWorld world) {
+    return world.views() < bounds.number("Views");
+  }
+
+  private boolean isSettled(StoreWorld world) {
+    return world.views() > 0 && (world.isOpen(1) || bounds.number("Writes") == 0);
+  }
+
+  private List<List<Integer>> planned(int views) {
+    int digit = bounds.text("Outs").charAt(views) - '0';
+    return switch (digit) {
+      case 9 -> IntStream.rangeClosed(0, size).mapToObj(this::without).toList();
+      case 7 -> List.of(List.of(1));
+      default -> List.of(without(digit));
+    };
   }
 
   private ImmutableList<Tla> known(StoreWorld world) {
@@ -189,13 +223,5 @@ public final class StoreComposition implements Composition<ImmutableList<Tla>> {
 
   private List<Integer> without(int out) {
     return IntStream.rangeClosed(1, size).filter(node -> node != out).boxed().toList();
-  }
-
-  private static ImmutableSortedSet<NodeName> names(List<Integer> nodes) {
-    return ImmutableSortedSet.copyOf(nodes.stream().map(StoreComposition::name).toList());
-  }
-
-  private static NodeName name(int node) {
-    return new NodeName("n" + node);
   }
 }

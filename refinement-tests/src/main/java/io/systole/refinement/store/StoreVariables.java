@@ -1,32 +1,38 @@
 package io.systole.refinement.store;
 
+import com.google.common.base.Preconditions;
 import com.google.common.collect.ImmutableMap;
 import io.systole.conformance.tla.Tla;
 import io.systole.coordination.replica.Copy;
+import io.systole.coordination.replica.Positions;
 import io.systole.coordination.replica.ReplicaState;
-import io.systole.coordination.store.Store;
+import io.systole.coordination.wire.EtcdWire.KeyValue;
+import io.systole.coordination.wire.ReplicaWire.Hello;
 import io.systole.coordination.wire.ReplicaWire.Position;
+import io.systole.kernel.NodeName;
 import io.systole.refinement.graph.Memo;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
 
 /** Makes the variables of {@code spec/store/Store.tla}. Each different part is made once. */
 final class StoreVariables {
-
-  private record StoredCopy(long promised, boolean alone, long term, List<Long> log) {}
+  private record StoredCopy(Position position, List<Long> log) {}
 
   private record Replica(
       StoredCopy copy, boolean inStep, boolean peerOut, int view, String phase) {}
 
+  private record Greeting(StoredCopy copy, boolean inStep) {}
+
   /** The messages of one view, without their order. */
   private record Round(
-      Map<Integer, List<Long>> hellos,
+      Map<Integer, Greeting> hellos,
       Map<Integer, Long> stored,
-      List<Integer> promised,
-      long base,
+      Set<Integer> promised,
       List<Long> log) {}
 
   private final Function<StoredCopy, Tla> copies = Memo.of(StoreVariables::tla);
@@ -48,7 +54,9 @@ final class StoreVariables {
         "disk", tuples.apply(disks),
         "views", tuples.apply(views),
         "writes", Tla.of(world.writes()),
-        "crashes", Tla.of(world.crashes()));
+        "crashes", Tla.of(world.faults().crashes()),
+        "losses", Tla.of(world.faults().losses()),
+        "eras", Tla.of(world.faults().eras()));
   }
 
   private static Replica replica(StoreWorld world, int node) {
@@ -62,44 +70,41 @@ final class StoreVariables {
   }
 
   private static Round round(StoreWorld world, int view) {
-    Map<Integer, List<Long>> hellos = new HashMap<>();
+    Map<Integer, Greeting> hellos = new HashMap<>();
     Map<Integer, Long> stored = new HashMap<>();
-    List<Integer> promised = new ArrayList<>();
-    long base = -1;
-    Store newest = Store.EMPTY;
+    Set<Integer> promised = new TreeSet<>();
+    Copy newest = Copy.EMPTY;
     for (StoreWorld.Sent one : world.sent()) {
       if (one.view() != view) {
         continue;
       }
       if (one.message().hasHello()) {
-        Position at = one.message().getHello();
-        hellos.put(one.by(), List.of(at.getPromised(), at.getTerm(), at.getIndex()));
+        Hello hello = one.message().getHello();
+        hellos.put(
+            one.by(),
+            new Greeting(
+                copy(new Copy(hello.getPosition(), one.copy().store())), hello.getInStep()));
         stored.putIfAbsent(one.by(), -1L);
+        newest = Positions.isNewer(hello.getPosition(), newest.position()) ? one.copy() : newest;
       } else if (one.message().hasStored()) {
         stored.put(one.by(), one.message().getStored());
       } else if (one.message().hasPromised()) {
         promised.add(one.by());
-      } else if (one.message().hasInstall()) {
-        base = base < 0 ? one.message().getInstall().getPosition().getIndex() : base;
-        newest = one.store();
       } else if (one.message().hasEntry()) {
-        newest = one.store();
+        newest = one.copy();
       }
     }
-    return new Round(hellos, stored, promised, base, log(newest));
+    return new Round(hellos, stored, promised, copy(newest).log());
   }
 
+  /** Each command has put its view under a key of its own. */
   private static StoredCopy copy(Copy copy) {
-    Position at = copy.position();
-    return new StoredCopy(at.getPromised(), at.getAlone(), at.getTerm(), log(copy.store()));
-  }
-
-  private static List<Long> log(Store store) {
     List<Long> log = new ArrayList<>();
-    for (var revision : store.history().kept().values()) {
-      log.add(Long.parseLong(revision.getEvents(0).getKv().getKey().toStringUtf8()));
+    for (KeyValue pair : copy.store().keys().values()) {
+      log.add(Long.parseLong(pair.getValue().toStringUtf8()));
     }
-    return log;
+    Preconditions.checkState(log.size() == copy.position().getIndex(), "the index of %s", log);
+    return new StoredCopy(copy.position().toBuilder().clearMark().build(), log);
   }
 
   private static Tla tla(Replica replica) {
@@ -114,21 +119,31 @@ final class StoreVariables {
   private static Tla tla(Round round) {
     Map<Tla, Tla> hellos = new HashMap<>();
     Map<Tla, Tla> stored = new HashMap<>();
-    round.hellos().forEach((node, position) -> hellos.put(Tla.of(node), numbers(position)));
+    round
+        .hellos()
+        .forEach((node, hello) ->
+            hellos.put(
+                Tla.of(node),
+                Tla.record("copy", tla(hello.copy()), "inStep", Tla.of(hello.inStep()))));
     round.stored().forEach((node, index) -> stored.put(Tla.of(node), Tla.of(index)));
     return Tla.record(
         "hellos", Tla.function(hellos),
         "stored", Tla.function(stored),
         "promised", Tla.set(round.promised().stream().map(Tla::of).toList()),
-        "base", Tla.of(round.base()),
         "log", numbers(round.log()));
   }
 
   private static Tla tla(StoredCopy copy) {
+    Position at = copy.position();
     return Tla.record(
-        "promised", Tla.of(copy.promised()),
-        "alone", Tla.of(copy.alone()),
-        "term", Tla.of(copy.term()),
+        "promised", Tla.of(at.getPromised()),
+        "alone", Tla.of(at.getAlone()),
+        "doubtful", Tla.of(at.getDoubtful()),
+        "era", Tla.of(at.getEra()),
+        "restored", Tla.of(at.getRestored()),
+        "holder",
+            Tla.of(at.getHolder().isEmpty() ? 0 : StoreMoves.number(new NodeName(at.getHolder()))),
+        "term", Tla.of(at.getTerm()),
         "log", numbers(copy.log()));
   }
 

@@ -4,7 +4,6 @@ import com.google.common.collect.ImmutableList;
 import io.systole.coordination.replica.Copy;
 import io.systole.coordination.replica.ReplicaState;
 import io.systole.coordination.replica.StoreEffect;
-import io.systole.coordination.store.Store;
 import io.systole.coordination.wire.ReplicaWire.ReplicaMessage;
 import io.systole.kernel.Step;
 import java.util.List;
@@ -12,7 +11,8 @@ import java.util.Objects;
 import org.pcollections.TreePMap;
 
 /**
- * One state of {@code spec/store/Store.tla}. Nodes and views are numbered from 1.
+ * One state of {@code spec/store/Store.tla}. Nodes and views are numbered from 1, and the number of
+ * a view is the mark of its round.
  *
  * @param unsaved the last record of each node that is not on its disk
  * @param sent all messages, oldest first
@@ -22,16 +22,27 @@ record StoreWorld(
     TreePMap<Integer, Copy> disks,
     TreePMap<Integer, StoreEffect.Save> unsaved,
     ImmutableList<Sent> sent,
-    int crashes) {
-  /** A message, with the store of its sender at that time. */
-  record Sent(int by, int view, ReplicaMessage message, Store store) {}
+    Faults faults) {
+  /** A message, with the copy of its sender at that time. */
+  record Sent(int by, ReplicaMessage message, Copy copy) {
+    int view() {
+      return (int) message.getRound();
+    }
+  }
+
+  /** The counts of the faults so far. */
+  record Faults(int crashes, int losses, int eras) {}
 
   ReplicaState replica(int node) {
     return Objects.requireNonNull(replicas.get(node));
   }
 
+  Copy disk(int node) {
+    return Objects.requireNonNull(disks.get(node));
+  }
+
   int viewOf(int node) {
-    return replica(node).round().map(round -> (int) round.view().id().number()).orElse(0);
+    return replica(node).round().map(round -> (int) round.call().mark()).orElse(0);
   }
 
   int views() {
@@ -48,17 +59,33 @@ record StoreWorld(
         .toList();
   }
 
+  List<Integer> members(int view) {
+    return in(view, ReplicaMessage.KindCase.HELLO).stream().map(Sent::by).toList();
+  }
+
+  boolean isOpen(int view) {
+    return in(view, ReplicaMessage.KindCase.STORED).stream().map(Sent::by).distinct().count()
+        == members(view).size();
+  }
+
+  StoreWorld counting(int crashes, int losses, int eras) {
+    return new StoreWorld(
+        replicas,
+        disks,
+        unsaved,
+        sent,
+        new Faults(faults.crashes + crashes, faults.losses + losses, faults.eras + eras));
+  }
+
   StoreWorld after(int node, Step<ReplicaState, StoreEffect> step) {
     StoreWorld next =
-        new StoreWorld(replicas.plus(node, step.state()), disks, unsaved, sent, crashes);
+        new StoreWorld(replicas.plus(node, step.state()), disks, unsaved, sent, faults);
     for (StoreEffect effect : step.effects()) {
-      next =
-          switch (effect) {
-            case StoreEffect.Multicast(ReplicaMessage message) -> next.sending(node, message);
-            case StoreEffect.Save save ->
-                new StoreWorld(next.replicas, disks, unsaved.plus(node, save), next.sent, crashes);
-            case StoreEffect.Commit _ -> next;
-          };
+      if (effect instanceof StoreEffect.Send send) {
+        next = next.sending(node, send.message());
+      } else if (effect instanceof StoreEffect.Save save) {
+        next = new StoreWorld(next.replicas, disks, unsaved.plus(node, save), next.sent, faults);
+      }
     }
     return next;
   }
@@ -66,17 +93,17 @@ record StoreWorld(
   StoreWorld flushed(int node) {
     StoreEffect.Save save = Objects.requireNonNull(unsaved.get(node));
     return new StoreWorld(
-            replicas, disks.plus(node, save.copy()), unsaved.minus(node), sent, crashes)
+            replicas, disks.plus(node, save.copy()), unsaved.minus(node), sent, faults)
         .sending(node, save.afterwards());
   }
 
-  StoreWorld restarted(int node, int counted) {
+  StoreWorld restarted(int node, Copy disk) {
     return new StoreWorld(
-        replicas.plus(node, ReplicaState.of(Objects.requireNonNull(disks.get(node)))),
-        disks,
+        replicas.plus(node, ReplicaState.of(disk)),
+        disks.plus(node, disk),
         unsaved.minus(node),
         sent,
-        crashes + counted);
+        faults);
   }
 
   private StoreWorld sending(int node, ReplicaMessage message) {
@@ -86,8 +113,8 @@ record StoreWorld(
         unsaved,
         ImmutableList.<Sent>builder()
             .addAll(sent)
-            .add(new Sent(node, viewOf(node), message, replica(node).copy().store()))
+            .add(new Sent(node, message, replica(node).copy()))
             .build(),
-        crashes);
+        faults);
   }
 }

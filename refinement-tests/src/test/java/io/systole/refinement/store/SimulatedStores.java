@@ -2,42 +2,62 @@ package io.systole.refinement.store;
 
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
+import com.google.common.collect.Comparators;
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Multiset;
+import com.google.common.collect.Sets;
+import com.google.common.collect.TreeMultiset;
 import com.google.protobuf.ByteString;
-import io.systole.cluster.ClusterEngine;
 import io.systole.cluster.EngineListener;
 import io.systole.cluster.group.QuorumPolicy;
 import io.systole.cluster.inprocess.InProcessEngine;
 import io.systole.cluster.inprocess.InProcessNetwork;
 import io.systole.cluster.inprocess.InProcessOptions;
 import io.systole.coordination.StoreCalls;
-import io.systole.coordination.StoreJournal;
 import io.systole.coordination.StoreServer;
 import io.systole.coordination.replica.Copy;
 import io.systole.coordination.replica.StoreEffect;
 import io.systole.coordination.replica.StoreReplica;
+import io.systole.coordination.store.Store;
 import io.systole.coordination.wire.ReplicaWire.ReplicaMessage;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.View;
 import io.systole.xml.Element;
 import java.time.Duration;
 import java.util.ArrayDeque;
-import java.util.Base64;
 import java.util.Deque;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.IntStream;
 
 /**
- * The shells of production on the engine in memory, with disks that are slow and lose what was not
- * forced.
+ * The shells of production, with the engine in memory for their views. Their connections delay,
+ * lose and reorder messages. Their disks are slow, lose what was not forced, and may hang.
  */
 final class SimulatedStores {
+  /** As in {@code StoreGroup}. */
+  private static final Duration WRITE_LIMIT = Duration.ofSeconds(2);
+
   final InProcessNetwork network;
   final Map<NodeName, Replica> running = new TreeMap<>();
-  private final Map<NodeName, Copy> disks = new TreeMap<>();
+  final Map<NodeName, Copy> disks = new TreeMap<>();
+  final Map<NodeName, Store> setAside = new TreeMap<>();
+  final Multiset<ReplicaMessage.KindCase> sent = TreeMultiset.create();
+
+  /** How many messages of 10,000 are lost, and how many overtaken. */
+  int unreliability;
+
+  int imageParts;
+  int largestMessage;
+  private final Set<NodeName> hungDisks = new TreeSet<>();
   private final Random random;
+  private Optional<NodeName> cutOff = Optional.empty();
 
   SimulatedStores(long seed, int size) {
     random = new Random(seed);
@@ -49,8 +69,12 @@ final class SimulatedStores {
     heal();
   }
 
+  /**
+   * Ends the faults of the network and of whole nodes, and starts the processes that have ended.
+   */
   void heal() {
     network.heal();
+    cutOff = Optional.empty();
     for (NodeName node : network.names()) {
       if (!network.isUp(node)) {
         network.start(node);
@@ -58,8 +82,27 @@ final class SimulatedStores {
       if (network.isPaused(node)) {
         network.resume(node);
       }
-      running.computeIfAbsent(node, Replica::new);
+      start(node);
     }
+  }
+
+  /** Ends the lasting faults: paused processes and hung disks. */
+  void cure() {
+    hungDisks.clear();
+    List.copyOf(running.values()).forEach(Replica::resume);
+  }
+
+  void start(NodeName node) {
+    running.computeIfAbsent(node, Replica::new);
+  }
+
+  void cut(NodeName node) {
+    cutOff = Optional.of(node);
+    network.partition(List.of(Set.of(node), Sets.difference(network.names(), Set.of(node))));
+  }
+
+  void hangDisk(NodeName node) {
+    hungDisks.add(node);
   }
 
   void powerOff(NodeName node) {
@@ -89,27 +132,64 @@ final class SimulatedStores {
     network.time().runFor(time);
   }
 
+  Replica replica(NodeName node) {
+    return Objects.requireNonNull(running.get(node));
+  }
+
   final class Replica implements StoreServer.World, EngineListener {
     final StoreServer server;
     final StoreCalls calls;
+    private final NodeName node;
     private final InProcessEngine engine;
-    private final ClusterEngine.Group group;
     private final Deque<StoreEffect.Save> unsaved = new ArrayDeque<>();
+    private final Deque<Runnable> held = new ArrayDeque<>();
+    private final Map<NodeName, Duration> lastArrival = new TreeMap<>();
+    private Duration writingFor = Duration.ZERO;
+    private boolean paused;
 
     Replica(NodeName node) {
-      server = new StoreServer(new StoreReplica(node, network.names().size(), 1 << 20), this);
+      this.node = node;
+      server = new StoreServer(new StoreReplica(node, network.names().size(), 1 << 30), this);
       calls = new StoreCalls(server, "test", "", ByteString.EMPTY, true);
       server.reset(disks.getOrDefault(node, Copy.EMPTY));
       engine = network.engine(node, "store");
-      group = assertDoesNotThrow(() -> engine.join("store", this));
+      var _ = assertDoesNotThrow(() -> engine.join("store", this));
       tick();
     }
 
+    /** Stops this process alone. Its node and its engine go on. */
+    void pause() {
+      paused = true;
+    }
+
+    boolean isPaused() {
+      return paused || network.isPaused(node);
+    }
+
     void after(Duration delay, Runnable action) {
-      var _ = engine.after(delay, action);
+      var _ = engine.after(delay, () -> handle(action));
+    }
+
+    private void resume() {
+      paused = false;
+      after(Duration.ZERO, () -> {});
+    }
+
+    private void handle(Runnable action) {
+      held.add(action);
+      while (!paused && !held.isEmpty() && equals(running.get(node))) {
+        held.remove().run();
+      }
     }
 
     private void tick() {
+      boolean hangs = hungDisks.contains(node) && !unsaved.isEmpty();
+      writingFor = hangs ? writingFor.plus(StoreServer.TICK) : Duration.ZERO;
+      if (writingFor.compareTo(WRITE_LIMIT) >= 0 && server.isDispensable()) {
+        server.left("its disk hangs");
+        kill(node);
+        return;
+      }
       server.tick();
       after(StoreServer.TICK, this::tick);
     }
@@ -120,50 +200,82 @@ final class SimulatedStores {
     }
 
     @Override
-    public void multicast(ReplicaMessage message) {
-      group.multicast(
-          Element.of("store", "bytes", Base64.getEncoder().encodeToString(message.toByteArray())));
+    public long epochMillis() {
+      return Duration.ofDays(20_000).plus(now()).toMillis();
+    }
+
+    @Override
+    public long draw() {
+      return random.nextLong();
+    }
+
+    @Override
+    public void send(NodeName to, ReplicaMessage message) {
+      sent.add(message.getKindCase());
+      if (message.getSupply().hasPart()) {
+        imageParts++;
+        largestMessage = Math.max(largestMessage, message.getSerializedSize());
+      }
+      Replica receiver = running.get(to);
+      if (receiver == null
+          || cutOff.filter(one -> one.equals(to) || one.equals(node)).isPresent()
+          || random.nextInt(10_000) < unreliability) {
+        return;
+      }
+      Duration arrival =
+          Comparators.max(
+              now().plusMillis(1 + random.nextInt(10)),
+              lastArrival.getOrDefault(to, Duration.ZERO).plusNanos(1000));
+      lastArrival.put(to, arrival);
+      int overtaken = random.nextInt(10_000) < unreliability ? random.nextInt(3000) : 0;
+      receiver.after(
+          arrival.minus(now()).plusMillis(overtaken),
+          () -> receiver.server.delivered(node, message));
     }
 
     @Override
     public void save(StoreEffect.Save save) {
       unsaved.add(save);
-      after(
-          Duration.ofMillis(random.nextInt(80)),
-          () -> {
-            StoreEffect.Save first = unsaved.remove();
-            if (StoreJournal.changes(first.record())) {
-              disks.put(
-                  server.self(),
-                  disks
-                      .getOrDefault(server.self(), Copy.EMPTY)
-                      .after(first.record(), (_, _) -> {}));
-            }
-            multicast(first.afterwards());
-          });
+      after(Duration.ofMillis(random.nextInt(80)), this::write);
+    }
+
+    private void write() {
+      if (hungDisks.contains(node)) {
+        after(StoreServer.TICK, this::write);
+        return;
+      }
+      StoreEffect.Save first = unsaved.remove();
+      disks.put(
+          node,
+          first.isWhole()
+              ? first.copy()
+              : disks.getOrDefault(node, Copy.EMPTY).after(first.record(), (_, _) -> {}));
+      server.saved(first);
+    }
+
+    @Override
+    public void setAside(Store store) {
+      setAside.put(node, store);
+    }
+
+    @Override
+    public ImmutableList<String> warnings() {
+      return ImmutableList.of();
     }
 
     @Override
     public void viewChanged(View view) {
-      server.viewChanged(view);
+      handle(() -> server.viewChanged(view));
     }
 
     @Override
     public void delivered(NodeName sender, Element message) {
-      server.delivered(
-          sender,
-          assertDoesNotThrow(() ->
-              ReplicaMessage.parseFrom(
-                  Base64.getDecoder().decode(message.attribute("bytes", "")))));
+      throw new AssertionError("the engine carries no messages here");
     }
 
     @Override
     public void disconnected(String reason) {
-      kill(server.self());
+      kill(node);
     }
-  }
-
-  Replica replica(NodeName node) {
-    return Objects.requireNonNull(running.get(node));
   }
 }

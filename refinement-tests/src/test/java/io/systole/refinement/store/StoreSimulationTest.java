@@ -3,9 +3,10 @@ package io.systole.refinement.store;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.google.common.collect.Sets;
 import com.google.protobuf.ByteString;
 import io.systole.coordination.StoreCalls;
+import io.systole.coordination.replica.Copy;
+import io.systole.coordination.store.Applied;
 import io.systole.coordination.store.Store;
 import io.systole.coordination.store.StoreException;
 import io.systole.coordination.wire.EtcdWire.GrantRequest;
@@ -23,6 +24,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import org.junit.jupiter.api.Test;
 
 /** Clients of the store under faults. {@code -Dsystole.store.seeds=N} runs more seeds. */
@@ -86,43 +88,45 @@ class StoreSimulationTest {
   private static Observations run(int seed) throws StoreException {
     Random random = new Random(seed * 7919L);
     SimulatedStores stores = new SimulatedStores(seed, List.of(2, 3, 5).get(seed % 3));
+    stores.unreliability = seed % 2 == 0 ? 0 : 30;
+    Faults faults = new Faults(stores, random, seed % 4 < 2 ? 0 : 2);
     Observations seen = new Observations();
     for (int step = 0; step < 400; step++) {
       NodeName node =
           stores.network.names().asList().get(random.nextInt(stores.network.names().size()));
       SimulatedStores.Replica replica = stores.running.get(node);
-      if (replica != null && !stores.network.isPaused(node)) {
+      for (int call = random.nextInt(2);
+          call < 2 && replica != null && !replica.isPaused();
+          call++) {
         seen.call(replica.calls, random.nextBoolean());
       }
-      stores.run(Duration.ofMillis(random.nextInt(random.nextBoolean() ? 40 : 900)));
-      switch (random.nextInt(100)) {
-        case 0 -> stores.powerOff(node);
-        case 1 -> stores.kill(node);
-        case 2, 3 -> stores.fence(node, Duration.ofMillis(random.nextInt(8000)));
-        case 4, 5 ->
-            stores.network.partition(
-                List.of(Set.of(node), Sets.difference(stores.network.names(), Set.of(node))));
-        case 6 ->
-            Optional.of(node)
-                .filter(stores.network::isUp)
-                .filter(up -> !stores.network.isPaused(up))
-                .ifPresent(stores.network::pause);
-        case 7, 8, 9, 10, 11 -> stores.heal();
-        default -> {}
-      }
+      stores.run(Duration.ofMillis(random.nextInt(random.nextBoolean() ? 40 : 600)));
+      faults.draw(node);
     }
+    stores.unreliability = 0;
     for (int round = 0; round < 2; round++) {
+      stores.cure();
       stores.heal();
-      stores.run(Duration.ofSeconds(15));
+      stores.run(Duration.ofSeconds(10));
+    }
+    if (!stores.replica(FIRST).server.condition().serving()) {
+      assertTrue(faults.losses > 0, "consent is needed without a lost journal, seed " + seed);
+      assertTrue(answer(stores, stores.replica(FIRST).server.accept()) > seen.newest);
+      stores.run(Duration.ofSeconds(5));
     }
     for (SimulatedStores.Replica replica : stores.running.values()) {
-      Store last = answer(stores, replica.server.read(false)).store();
+      CompletableFuture<Applied> read = replica.server.read(false);
+      stores.run(Duration.ofMillis(300));
+      assertEquals(Future.State.SUCCESS, read.state(), "seed " + seed);
+      Store last = read.resultNow().store();
       assertTrue(last.revision() >= seen.newest, "seed " + seed);
+      assertEquals(stores.replica(FIRST).server.committed().keys(), last.keys(), "seed " + seed);
       last.history()
           .kept()
           .forEach(
               (revision, change) -> seen.saw(revision, change.getEvents(0).getKv().getValue(), 0));
     }
+    assertEquals(Map.of(), faults.losses == 0 ? stores.setAside : Map.of(), "seed " + seed);
     assertEquals(
         seen.values.size(),
         Set.copyOf(seen.values.values()).size(),
@@ -130,10 +134,57 @@ class StoreSimulationTest {
     return seen;
   }
 
+  /** Paused processes and hung disks last several times as long as the other faults. */
+  private static final class Faults {
+    private final SimulatedStores stores;
+    private final Random random;
+    private final int maxLosses;
+    private final Map<NodeName, Copy> backups = new TreeMap<>();
+    int losses;
+
+    Faults(SimulatedStores stores, Random random, int maxLosses) {
+      this.stores = stores;
+      this.random = random;
+      this.maxLosses = maxLosses;
+    }
+
+    void draw(NodeName node) {
+      switch (random.nextInt(200)) {
+        case 0, 1 -> stores.powerOff(node);
+        case 2, 3 -> stores.kill(node);
+        case 4, 5, 6 -> stores.fence(node, Duration.ofMillis(random.nextInt(8000)));
+        case 7, 8, 9 -> stores.cut(node);
+        case 10 ->
+            Optional.of(node)
+                .filter(stores.network::isUp)
+                .filter(up -> !stores.network.isPaused(up))
+                .ifPresent(stores.network::pause);
+        case 11, 12 ->
+            Optional.ofNullable(stores.running.get(node)).ifPresent(SimulatedStores.Replica::pause);
+        case 13 -> stores.hangDisk(node);
+        case 14 -> loseJournal(node);
+        case 15, 16, 17 -> backups.put(node, stores.disks.getOrDefault(node, Copy.EMPTY));
+        case 18, 19, 20, 21 -> stores.cure();
+        case 22, 23, 24, 25, 26, 27, 28, 29, 30, 31, 32, 33 -> stores.heal();
+        default -> {}
+      }
+    }
+
+    /** A store that has lost all disks looks new, so only the first loss takes the mark too. */
+    private void loseJournal(NodeName node) {
+      if (losses < maxLosses) {
+        stores.kill(node);
+        boolean wholeDisk = losses++ == 0 && random.nextBoolean();
+        stores.disks.put(
+            node, wholeDisk ? Copy.EMPTY : backups.getOrDefault(node, Copy.EMPTY).inDoubt());
+      }
+    }
+  }
+
   @Test
   void ofTwoNodesOneWritesOnlyAfterFencingTheOther() {
     SimulatedStores stores = settled(2);
-    stores.network.partition(List.of(Set.of(FIRST), Set.of(SECOND)));
+    stores.cut(FIRST);
     stores.run(Duration.ofSeconds(15));
     stores
         .running
@@ -174,19 +225,19 @@ class StoreSimulationTest {
     assertEquals(Set.of(lease), stores.replica(SECOND).server.committed().leases().keySet());
   }
 
-  private static SimulatedStores settled(int size) {
+  static SimulatedStores settled(int size) {
     SimulatedStores stores = new SimulatedStores(1, size);
     stores.run(Duration.ofSeconds(15));
     return stores;
   }
 
-  private static CompletableFuture<LeaseResponse> grant(
-      SimulatedStores.Replica replica, int seconds) {
+  static CompletableFuture<LeaseResponse> grant(SimulatedStores.Replica replica, int seconds) {
     return replica.calls.grant(GrantRequest.newBuilder().setTTL(seconds).build());
   }
 
-  private static <T> T answer(SimulatedStores stores, CompletableFuture<T> call) {
+  static <T> T answer(SimulatedStores stores, CompletableFuture<T> call) {
     stores.run(Duration.ofSeconds(1));
-    return call.resultNow();
+    assertTrue(call.isDone(), "no answer within a second");
+    return call.join();
   }
 }

@@ -32,8 +32,8 @@ public record StoreStatus(
   /**
    * The reason for a wait.
    *
-   * @param reason {@code starting}, {@code catching-up}, {@code no-quorum}, {@code needs-consent}
-   *     or {@code out}
+   * @param reason {@code starting}, {@code catching-up}, {@code no-quorum}, {@code needs-peer},
+   *     {@code needs-consent} or {@code out}
    * @param text sentences with the remedy
    */
   public record Waiting(String reason, String text) {}

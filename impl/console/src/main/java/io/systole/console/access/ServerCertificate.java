@@ -4,6 +4,7 @@ import com.google.common.hash.Hashing;
 import com.google.common.net.InetAddresses;
 import io.systole.admin.AdminException;
 import io.systole.node.access.RemoteTls;
+import io.systole.node.access.SelfSigned;
 import io.systole.node.config.NodeConfiguration;
 import io.systole.posix.PrivateFiles;
 import java.io.IOException;
@@ -13,11 +14,8 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
-import java.security.KeyPairGenerator;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
-import java.security.spec.ECGenParameterSpec;
-import java.time.Instant;
 import java.util.Base64;
 import java.util.Collection;
 import java.util.HexFormat;
@@ -58,10 +56,8 @@ public record ServerCertificate(Path folder) {
       }
     }
     try {
-      KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
-      generator.initialize(new ECGenParameterSpec("secp256r1"));
-      KeyPair pair = generator.generateKeyPair();
-      byte[] signed = SelfSigned.certificate(pair, names, Instant.now());
+      KeyPair pair = SelfSigned.keyPair();
+      byte[] signed = SelfSigned.certificate(pair, "Systole console", names).getEncoded();
       PrivateFiles.replace(key(), pem("PRIVATE KEY", pair.getPrivate().getEncoded()));
       PrivateFiles.replace(certificate(), pem("CERTIFICATE", signed));
       return HexFormat.ofDelimiter(":")

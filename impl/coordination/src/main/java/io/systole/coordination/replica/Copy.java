@@ -4,7 +4,9 @@ import io.systole.coordination.store.Applied;
 import io.systole.coordination.store.Store;
 import io.systole.coordination.wire.ReplicaWire.Checkpoint;
 import io.systole.coordination.wire.ReplicaWire.JournalRecord;
+import io.systole.coordination.wire.ReplicaWire.Jump;
 import io.systole.coordination.wire.ReplicaWire.Position;
+import io.systole.coordination.wire.ReplicaWire.ReplicaMessage;
 import io.systole.coordination.wire.StoreWire.StoreCommand;
 import java.util.function.BiConsumer;
 
@@ -16,9 +18,11 @@ public record Copy(Position position, Store store) {
   public Copy after(JournalRecord record, BiConsumer<StoreCommand, Applied> results) {
     if (record.hasCheckpoint()) {
       Checkpoint checkpoint = record.getCheckpoint();
+      Store base = checkpoint.hasImage() ? Store.of(checkpoint.getImage()) : store;
+      Jump jump = checkpoint.getJump();
       return new Copy(
           checkpoint.getPosition(),
-          checkpoint.hasImage() ? Store.of(checkpoint.getImage()) : store);
+          checkpoint.hasJump() ? base.jumped(jump.getKnown(), jump.getEpochMillis()) : base);
     }
     Store next = store;
     for (StoreCommand command : record.getEntry().getCommandsList()) {
@@ -29,7 +33,25 @@ public record Copy(Position position, Store store) {
     return new Copy(position.toBuilder().setIndex(record.getEntry().getIndex()).build(), next);
   }
 
-  public Checkpoint whole() {
-    return Checkpoint.newBuilder().setPosition(position).setImage(store.image()).build();
+  /** This copy, where the replica may have had a newer one. Spec: {@code Store!PutBack}. */
+  public Copy inDoubt() {
+    return new Copy(position.toBuilder().setDoubtful(true).build(), store);
+  }
+
+  /** Saves the position alone, and sends nothing. */
+  public StoreEffect.Save savePosition() {
+    return save(Checkpoint.newBuilder(), ReplicaMessage.getDefaultInstance());
+  }
+
+  StoreEffect.Save saveWhole() {
+    return new StoreEffect.Save(
+        JournalRecord.getDefaultInstance(), this, ReplicaMessage.getDefaultInstance());
+  }
+
+  StoreEffect.Save save(Checkpoint.Builder checkpoint, ReplicaMessage afterwards) {
+    return new StoreEffect.Save(
+        JournalRecord.newBuilder().setCheckpoint(checkpoint.setPosition(position)).build(),
+        this,
+        afterwards);
   }
 }

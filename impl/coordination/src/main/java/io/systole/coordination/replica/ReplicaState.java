@@ -1,29 +1,63 @@
 package io.systole.coordination.replica;
 
+import com.google.common.collect.ImmutableList;
+import io.systole.coordination.store.Applied;
+import io.systole.coordination.wire.ReplicaWire.Hello;
+import io.systole.coordination.wire.ReplicaWire.Round;
+import io.systole.kernel.View;
 import java.util.Optional;
+import org.pcollections.TreePMap;
 
 /**
  * All that a replica knows.
  *
  * @param inStep whether this process has been in a term
  * @param peerOut whether the other replica of two has lost its memory since it was last a member
- * @param round what has happened in the present view
+ * @param view of the engine
+ * @param round what has happened in the present round
+ * @param carried the results of this node's commands that are in the copy and wait for a term
  */
-public record ReplicaState(Copy copy, boolean inStep, boolean peerOut, Optional<ViewRound> round) {
+public record ReplicaState(
+    Copy copy,
+    boolean inStep,
+    boolean peerOut,
+    Optional<View> view,
+    Optional<ViewRound> round,
+    TreePMap<Long, Applied> carried) {
   public static ReplicaState of(Copy copy) {
-    return new ReplicaState(copy, false, false, Optional.empty());
+    return new ReplicaState(
+        copy, false, false, Optional.empty(), Optional.empty(), TreePMap.empty());
   }
 
   public boolean isServing() {
-    return round.filter(present -> present.phase() == ViewRound.Phase.SERVING).isPresent();
+    return round.isPresent() && round.get().phase() == ViewRound.Phase.SERVING;
   }
 
-  ReplicaState with(Copy next, ViewRound now) {
-    return new ReplicaState(
-        next, inStep || now.phase() == ViewRound.Phase.SERVING, peerOut, Optional.of(now));
+  /** Spec: {@code StoreNode!Hello}. */
+  public Hello hello(Round of) {
+    return Hello.newBuilder().setRound(of).setPosition(copy.position()).setInStep(inStep).build();
+  }
+
+  /** Spec: {@code StoreNode!StandAside}. */
+  ReplicaState withoutRound() {
+    TreePMap<Long, Applied> results = carried;
+    for (StoreEffect.Commit open :
+        round.map(present -> present.uncommitted().values()).orElse(ImmutableList.of())) {
+      results = results.plusAll(open.results());
+    }
+    return new ReplicaState(copy, inStep, peerOut, view, Optional.empty(), results);
   }
 
   ReplicaState with(ViewRound now) {
-    return with(copy, now);
+    boolean serving = now.phase() == ViewRound.Phase.SERVING;
+    return new ReplicaState(copy, inStep || serving, peerOut, view, Optional.of(now), carried);
+  }
+
+  ReplicaState with(Copy next, TreePMap<Long, Applied> results) {
+    return new ReplicaState(next, inStep, peerOut, view, round, results);
+  }
+
+  ReplicaState with(Optional<View> next, boolean out) {
+    return new ReplicaState(copy, inStep, out, next, round, carried);
   }
 }

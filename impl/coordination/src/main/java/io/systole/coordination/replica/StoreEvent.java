@@ -1,20 +1,51 @@
 package io.systole.coordination.replica;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.coordination.store.Store;
+import io.systole.coordination.wire.ReplicaWire.JournalRecord;
+import io.systole.coordination.wire.ReplicaWire.Jump;
+import io.systole.coordination.wire.ReplicaWire.Probe;
 import io.systole.coordination.wire.ReplicaWire.ReplicaMessage;
+import io.systole.coordination.wire.ReplicaWire.Round;
 import io.systole.coordination.wire.StoreWire.StoreCommand;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.View;
+import java.util.Optional;
 
 /** The inputs of a replica. */
 public sealed interface StoreEvent {
+  /** The engine has a new view. That ends the round. */
   record ViewChanged(View view) implements StoreEvent {}
+
+  /** A round with this replica begins. No round may begin twice, or after a later one. */
+  record RoundBegun(Round round) implements StoreEvent {}
+
+  /** The others go on without this replica. */
+  record LeftOut() implements StoreEvent {}
 
   record Delivered(NodeName sender, ReplicaMessage message) implements StoreEvent {}
 
   /** Clients of this node want these commands done. */
   record Requested(ImmutableList<StoreCommand> commands) implements StoreEvent {}
 
+  /** Clients of this node want to read, or to renew leases. A repeated probe asks all members. */
+  record Probed(Probe probe) implements StoreEvent {}
+
   /** The other node of two was fenced since its replica has last joined. */
   record PeerFenced() implements StoreEvent {}
+
+  /** Another replica has sent the records that followed this one's position. */
+  record RecordsFetched(ImmutableList<JournalRecord> records) implements StoreEvent {}
+
+  /** Another replica has sent its whole copy. */
+  record ImageFetched(Copy copy) implements StoreEvent {}
+
+  /**
+   * An administrator begins an era.
+   *
+   * @param consent whether the store waits, and this copy is to serve although it may be old
+   * @param contents replace those of the copy
+   */
+  record EraBegun(long era, Jump jump, boolean consent, Optional<Store> contents)
+      implements StoreEvent {}
 }

@@ -4,8 +4,10 @@ import io.systole.kernel.Refusal;
 
 /** Why a replica ignores an event. */
 public enum StoreRefusal implements Refusal {
-  /** The message belongs to another view. */
+  /** The event belongs to another view or round. */
   OTHER_VIEW,
-  /** Something before it was lost, so the view is about to end. */
-  OUT_OF_TURN
+  /** Something before it was lost, so the round is about to end. */
+  OUT_OF_TURN,
+  /** The fetched copy is not newer, or the round begins with another one. */
+  NOT_WANTED
 }

@@ -1,26 +1,30 @@
 package io.systole.coordination.replica;
 
 import com.google.common.collect.ImmutableList;
-import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Iterables;
-import io.systole.coordination.store.Applied;
+import com.google.common.primitives.Longs;
 import io.systole.coordination.wire.EtcdWire.NoFields;
 import io.systole.coordination.wire.ReplicaWire.Checkpoint;
 import io.systole.coordination.wire.ReplicaWire.JournalRecord;
 import io.systole.coordination.wire.ReplicaWire.Position;
+import io.systole.coordination.wire.ReplicaWire.Probe;
 import io.systole.coordination.wire.ReplicaWire.ReplicaMessage;
+import io.systole.coordination.wire.ReplicaWire.Round;
 import io.systole.coordination.wire.StoreWire.LogEntry;
 import io.systole.kernel.Machine;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.Step;
 import io.systole.kernel.View;
-import java.util.Comparator;
+import java.util.Arrays;
 import java.util.Optional;
+import java.util.function.Function;
+import org.pcollections.TreePMap;
 
 /**
- * Keeps the store the same on all nodes. Each view with a quorum is one term: all members report
- * their position, promise the term, and take the newest copy. Then the first member numbers the
- * commands. An entry counts when a quorum has it on its disks.
+ * Keeps the store the same on all nodes. Each round whose members may lead is one term: they report
+ * their positions, take the newest copy, and promise the term. Then the first member numbers the
+ * commands. An entry counts when a quorum has it on its disks. Any choice of rounds is safe.
  *
  * @param nodes how many the cluster has
  * @param maxBytes the limit of the store while this node leads
@@ -30,132 +34,174 @@ public record StoreReplica(NodeName self, int nodes, long maxBytes)
   @Override
   public Step<ReplicaState, StoreEffect> step(ReplicaState state, StoreEvent event) {
     return switch (event) {
-      case StoreEvent.ViewChanged(View view) -> beginView(state, view);
-      case StoreEvent.PeerFenced() ->
-          promise(new ReplicaState(state.copy(), state.inStep(), true, state.round()));
+      case StoreEvent.ViewChanged(View view) -> changeView(state, view);
+      case StoreEvent.RoundBegun(Round round) -> beginRound(state, round);
+      case StoreEvent.LeftOut() -> Step.to(state.withoutRound());
+      case StoreEvent.PeerFenced() -> advance(state.with(state.view(), true));
       case StoreEvent.Requested(var commands) ->
-          requested(state, LogEntry.newBuilder().addAllCommands(commands).build());
+          whenOpen(
+              state,
+              round ->
+                  propose(state, round, LogEntry.newBuilder().addAllCommands(commands).build()));
+      case StoreEvent.Probed(Probe probe) ->
+          whenOpen(state, round -> new ReadProbes(self, nodes).begin(state, round, probe));
+      case StoreEvent.RecordsFetched(var records) ->
+          andAdvance(CopyChanges.records(self, state, records));
+      case StoreEvent.ImageFetched(Copy copy) -> andAdvance(CopyChanges.image(state, copy));
+      case StoreEvent.EraBegun begun -> CopyChanges.era(self, state, begun);
       case StoreEvent.Delivered(NodeName sender, ReplicaMessage message) ->
           state
-                  .round()
-                  .filter(round -> round.message().getView().equals(message.getView()))
-                  .isPresent()
-              ? delivered(state, sender, message)
-              : Step.refuse(state, StoreRefusal.OTHER_VIEW);
+              .round()
+              .filter(round ->
+                  round.call().mark() == message.getRound() && round.members().contains(sender))
+              .map(round -> delivered(state, round, sender, message))
+              .orElseGet(() -> Step.refuse(state, StoreRefusal.OTHER_VIEW));
     };
-  }
-
-  /** Whether the present view has a term, or is about to. Spec: {@code StoreNode!MayLead}. */
-  public boolean mayLead(ReplicaState state) {
-    boolean standsIn =
-        nodes == 2 && (state.copy().position().getAlone() || (state.inStep() && state.peerOut()));
-    return state
-        .round()
-        .map(ViewRound::view)
-        .filter(view -> view.quorate() && (2 * view.members().size() > nodes || standsIn))
-        .isPresent();
   }
 
   /** A process that leaves the group while its node stays has ended, and with it its memory. */
-  private static Step<ReplicaState, StoreEffect> beginView(ReplicaState state, View view) {
+  private static Step<ReplicaState, StoreEffect> changeView(ReplicaState state, View view) {
     boolean left =
         state
-            .round()
-            .filter(
-                old -> old.view().members().size() == 2 && old.view().nodes().equals(view.nodes()))
+            .view()
+            .filter(old -> old.members().size() == 2 && old.nodes().equals(view.nodes()))
             .isPresent();
     boolean peerOut = view.members().size() == 1 && (state.peerOut() || left);
-    ViewRound round = ViewRound.of(view);
+    return Step.to(state.withoutRound().with(Optional.of(view), peerOut));
+  }
+
+  /** Spec: {@code Store!BeginView}. */
+  private static Step<ReplicaState, StoreEffect> beginRound(ReplicaState state, Round called) {
+    if (state
+        .view()
+        .filter(view -> view.quorate() && view.id().toString().equals(called.getView()))
+        .isEmpty()) {
+      return Step.refuse(state, StoreRefusal.OTHER_VIEW);
+    }
+    ViewRound round = ViewRound.of(called);
     return Step.to(
-        new ReplicaState(state.copy(), state.inStep(), peerOut, Optional.of(round)),
-        send(round.message().setHello(state.copy().position())));
+        state.withoutRound().with(round),
+        new StoreEffect.Send(
+            round.members(), round.message().setHello(state.hello(called)).build()));
   }
 
   private Step<ReplicaState, StoreEffect> delivered(
-      ReplicaState state, NodeName sender, ReplicaMessage message) {
-    ViewRound round = state.round().orElseThrow();
+      ReplicaState state, ViewRound round, NodeName sender, ReplicaMessage message) {
     return switch (message.getKindCase()) {
-      case HELLO -> promise(state.with(round.greeted(sender, message.getHello())));
-      case PROMISED -> install(state, round.promisedBy(sender));
-      case INSTALL -> adopt(state, round, message.getInstall());
+      case HELLO -> advance(state.with(round.greeted(sender, message.getHello())));
+      case PROMISED -> advance(state.with(round.promisedBy(sender)));
+      // The sender has seen the term open.
       case FORWARD ->
-          round.leader().equals(self) ? requested(state, message.getForward()) : Step.to(state);
-      case ENTRY -> sender.equals(self) ? Step.to(state) : accept(state, round, message.getEntry());
+          state.isServing() && round.leader().equals(self)
+              ? propose(state, round, message.getForward())
+              : Step.refuse(state, StoreRefusal.OUT_OF_TURN);
+      case ENTRY -> accept(state, round, message.getEntry());
       case STORED -> commit(state, round.storedBy(sender, message.getStored()));
-      case KIND_NOT_SET -> Step.refuse(state, StoreRefusal.OUT_OF_TURN);
+      case PROBE ->
+          state.isServing()
+              ? Step.to(
+                  state,
+                  send(
+                      sender,
+                      round.message().setReply(ReadProbes.reply(state, message.getProbe()))))
+              : Step.refuse(state, StoreRefusal.OUT_OF_TURN);
+      case REPLY -> new ReadProbes(self, nodes).replied(state, round, sender, message.getReply());
+      case HEARTBEAT, FETCH, SUPPLY, KIND_NOT_SET -> Step.refuse(state, StoreRefusal.OUT_OF_TURN);
     };
   }
 
-  /** Spec: {@code Store!Promise}. */
-  private Step<ReplicaState, StoreEffect> promise(ReplicaState state) {
-    Optional<ViewRound> greeted =
-        state
-            .round()
-            .filter(round ->
-                round.phase() == ViewRound.Phase.GREETING
-                    && round.hellos().keySet().containsAll(round.view().members()));
-    if (greeted.isEmpty() || !mayLead(state)) {
-      return Step.to(state);
+  private Step<ReplicaState, StoreEffect> andAdvance(Step<ReplicaState, StoreEffect> first) {
+    if (first.refusal().isPresent()) {
+      return first;
     }
-    ViewRound round = greeted.get().in(ViewRound.Phase.PROMISED);
-    Position position =
-        state.copy().position().toBuilder()
-            .setPromised(round.term())
-            .setAlone(round.view().members().size() == 1)
-            .build();
-    Copy copy = new Copy(position, state.copy().store());
-    JournalRecord record =
-        JournalRecord.newBuilder()
-            .setCheckpoint(Checkpoint.newBuilder().setPosition(position))
-            .build();
-    return Step.to(
-        state.with(copy, round),
-        new StoreEffect.Save(
-            record, copy, round.message().setPromised(NoFields.getDefaultInstance()).build()));
+    Step<ReplicaState, StoreEffect> second = advance(first.state());
+    return Step.to(second.state(), Iterables.concat(first.effects(), second.effects()));
   }
 
-  /** Spec: {@code Store!Install}. */
-  private Step<ReplicaState, StoreEffect> install(ReplicaState state, ViewRound round) {
-    if (!round.promised().containsAll(round.view().members()) || !round.source().equals(self)) {
-      return Step.to(state.with(round));
+  /** Takes the next step towards a term, if its conditions are met. */
+  private Step<ReplicaState, StoreEffect> advance(ReplicaState state) {
+    if (state.round().filter(ViewRound::isGreeted).isEmpty()) {
+      return Step.to(state);
     }
+    ViewRound round = state.round().orElseThrow();
+    return switch (round.phase()) {
+      case GREETING -> mayPromise(state, round) ? promise(state, round) : Step.to(state);
+      case PROMISED ->
+          round.promised().containsAll(round.members()) ? adopt(state, round) : Step.to(state);
+      case SERVING -> Step.to(state);
+    };
+  }
+
+  /** A node that may go on alone promises last. Spec: {@code StoreNode!HasTurn}. */
+  private boolean mayPromise(ReplicaState state, ViewRound round) {
+    Hellos hellos = round.hellos();
+    boolean last = hellos.source().equals(self) && hellos.newest().getAlone();
+    return hellos.mayLead(nodes, state.peerOut())
+        && Positions.areLevel(state.copy().position(), hellos.newest())
+        && (!last || round.promised().size() == round.members().size() - 1);
+  }
+
+  /** Spec: {@code Store!Promise}. */
+  private Step<ReplicaState, StoreEffect> promise(ReplicaState state, ViewRound round) {
     Position own = state.copy().position();
-    Checkpoint.Builder copy =
-        round.allAreAt(own) ? Checkpoint.newBuilder() : state.copy().whole().toBuilder();
+    int count = round.members().size();
+    Position position =
+        own.toBuilder()
+            .setPromised(round.hellos().term())
+            .setDoubtful(false)
+            .setAlone(count == 1 || (own.getAlone() && 2 * count <= nodes))
+            .build();
+    Copy copy = new Copy(position, state.copy().store());
     return Step.to(
-        state.with(round),
-        send(round.message().setInstall(copy.setPosition(own.toBuilder().setTerm(round.term())))));
+        state.with(copy, state.carried()).with(round.in(ViewRound.Phase.PROMISED)),
+        copy.save(
+            Checkpoint.newBuilder(),
+            round.message().setPromised(NoFields.getDefaultInstance()).build()));
   }
 
   /** Spec: {@code Store!Adopt}. */
-  private Step<ReplicaState, StoreEffect> adopt(
-      ReplicaState state, ViewRound round, Checkpoint copy) {
-    return round.phase() == ViewRound.Phase.PROMISED
-        ? save(
-            state,
-            round.in(ViewRound.Phase.SERVING),
-            JournalRecord.newBuilder().setCheckpoint(copy).build())
-        : Step.refuse(state, StoreRefusal.OUT_OF_TURN);
+  private Step<ReplicaState, StoreEffect> adopt(ReplicaState state, ViewRound round) {
+    Position own = state.copy().position();
+    Position.Builder position =
+        own.toBuilder().setTerm(own.getPromised()).setMark(round.call().mark());
+    if (round.members().size() == 1) {
+      position.setHolder(self.value());
+    } else if (2 * round.members().size() > nodes) {
+      position.clearHolder();
+    }
+    return save(
+        state,
+        round.in(ViewRound.Phase.SERVING),
+        JournalRecord.newBuilder()
+            .setCheckpoint(Checkpoint.newBuilder().setPosition(position))
+            .build());
+  }
+
+  private static Step<ReplicaState, StoreEffect> whenOpen(
+      ReplicaState state, Function<ViewRound, Step<ReplicaState, StoreEffect>> step) {
+    return state
+        .round()
+        .filter(ViewRound::isOpen)
+        .map(step)
+        .orElseGet(() -> Step.refuse(state, StoreRefusal.OUT_OF_TURN));
   }
 
   /** Spec: {@code Store!Propose}. */
-  private Step<ReplicaState, StoreEffect> requested(ReplicaState state, LogEntry commands) {
-    if (!state.isServing()) {
-      return Step.refuse(state, StoreRefusal.OUT_OF_TURN);
-    }
-    ViewRound round = state.round().orElseThrow();
+  private Step<ReplicaState, StoreEffect> propose(
+      ReplicaState state, ViewRound round, LogEntry commands) {
     if (!round.leader().equals(self)) {
-      return Step.to(state, send(round.message().setForward(commands)));
+      return Step.to(state, send(round.leader(), round.message().setForward(commands)));
     }
     LogEntry entry =
         commands.toBuilder()
             .setIndex(state.copy().position().getIndex() + 1)
             .setMaxBytes(maxBytes)
             .build();
+    StoreEffect send =
+        new StoreEffect.Send(
+            round.members().tailSet(self, false), round.message().setEntry(entry).build());
     Step<ReplicaState, StoreEffect> own = accept(state, round, entry);
-    return Step.to(
-        own.state(),
-        Iterables.concat(ImmutableList.of(send(round.message().setEntry(entry))), own.effects()));
+    return Step.to(own.state(), Iterables.concat(ImmutableList.of(send), own.effects()));
   }
 
   /** Spec: {@code Store!Accept}. */
@@ -168,39 +214,30 @@ public record StoreReplica(NodeName self, int nodes, long maxBytes)
 
   private Step<ReplicaState, StoreEffect> save(
       ReplicaState state, ViewRound round, JournalRecord record) {
-    ImmutableMap.Builder<Long, Applied> own = ImmutableMap.builder();
-    Copy copy =
-        state
-            .copy()
-            .after(
-                record,
-                (command, applied) -> {
-                  if (command.getOrigin().equals(self.value())) {
-                    own.put(command.getNumber(), applied);
-                  }
-                });
+    ReplicaState next = CopyChanges.applied(self, state, record);
+    Copy copy = next.copy();
     long index = copy.position().getIndex();
-    StoreEffect.Commit commit = new StoreEffect.Commit(copy.store(), own.buildOrThrow());
+    StoreEffect.Commit commit = new StoreEffect.Commit(index, copy.store(), next.carried());
     return Step.to(
-        state.with(copy, round.awaiting(round.uncommitted().plus(index, commit))),
+        next.with(copy, TreePMap.empty())
+            .with(round.awaiting(round.uncommitted().plus(index, commit))),
         new StoreEffect.Save(record, copy, round.message().setStored(index).build()));
   }
 
   /** Spec: {@code Store!Acknowledge}. */
   private Step<ReplicaState, StoreEffect> commit(ReplicaState state, ViewRound round) {
-    int needed = Math.min(nodes / 2 + 1, round.view().members().size());
-    long index =
-        round.stored().values().stream()
-            .sorted(Comparator.reverseOrder())
-            .skip(needed - 1L)
-            .findFirst()
-            .orElse(-1L);
+    if (!round.isOpen()) {
+      return Step.to(state.with(round));
+    }
+    long[] stored = Longs.toArray(round.stored().values());
+    Arrays.sort(stored);
+    long index = stored[stored.length - round.needed(nodes)];
     return Step.to(
         state.with(round.awaiting(round.uncommitted().tailMap(index, false))),
         round.uncommitted().headMap(index, true).values());
   }
 
-  private static StoreEffect send(ReplicaMessage.Builder message) {
-    return new StoreEffect.Multicast(message.build());
+  private static StoreEffect send(NodeName to, ReplicaMessage.Builder message) {
+    return new StoreEffect.Send(ImmutableSet.of(to), message.build());
   }
 }

@@ -1,32 +1,31 @@
 package io.systole.coordination.replica;
 
-import io.systole.coordination.wire.ReplicaWire.Position;
+import com.google.common.collect.ImmutableSortedSet;
+import com.google.common.collect.Lists;
+import io.systole.coordination.wire.ReplicaWire.Hello;
+import io.systole.coordination.wire.ReplicaWire.Probe;
 import io.systole.coordination.wire.ReplicaWire.ReplicaMessage;
+import io.systole.coordination.wire.ReplicaWire.Round;
 import io.systole.kernel.NodeName;
-import io.systole.kernel.View;
-import java.util.Collections;
-import java.util.Comparator;
-import java.util.Map;
+import java.util.Optional;
 import org.pcollections.TreePMap;
 import org.pcollections.TreePSet;
 
 /**
- * One view, as a member has seen it so far.
+ * One round, as a member has seen it so far. The specification calls it a view.
  *
- * @param hellos where each member stood when the view began
- * @param stored the index up to which each member has the view's term on its disk
+ * @param hellos where each member stood when the round began
+ * @param stored the index up to which each member has the round's term on its disk
  * @param uncommitted by index
  */
 public record ViewRound(
-    View view,
+    Call call,
     Phase phase,
-    TreePMap<NodeName, Position> hellos,
+    Hellos hellos,
     TreePSet<NodeName> promised,
     TreePMap<NodeName, Long> stored,
-    TreePMap<Long, StoreEffect.Commit> uncommitted) {
-  private static final Comparator<Position> NEWER =
-      Comparator.comparingLong(Position::getTerm).thenComparingLong(Position::getIndex);
-
+    TreePMap<Long, StoreEffect.Commit> uncommitted,
+    Optional<Reading> reading) {
   /** How far this member is. */
   public enum Phase {
     GREETING,
@@ -34,55 +33,77 @@ public record ViewRound(
     SERVING
   }
 
-  static ViewRound of(View view) {
+  /** The members of a round, and the mark of its messages. */
+  public record Call(long mark, ImmutableSortedSet<NodeName> members) {}
+
+  /** The probe that is under way, and the last accepted entry of each member that has replied. */
+  public record Reading(Probe probe, TreePMap<NodeName, Long> replies) {}
+
+  static ViewRound of(Round round) {
     return new ViewRound(
-        view,
+        new Call(
+            round.getMark(),
+            ImmutableSortedSet.copyOf(Lists.transform(round.getMembersList(), NodeName::new))),
         Phase.GREETING,
-        TreePMap.empty(),
+        Hellos.NONE,
         TreePSet.empty(),
         TreePMap.empty(),
-        TreePMap.empty());
+        TreePMap.empty(),
+        Optional.empty());
+  }
+
+  public ImmutableSortedSet<NodeName> members() {
+    return call.members();
   }
 
   /** Returns the node that numbers the entries. */
   public NodeName leader() {
-    return view.members().first();
+    return members().first();
+  }
+
+  /** Whether all hellos have arrived. */
+  public boolean isGreeted() {
+    return hellos.byNode().size() == members().size();
+  }
+
+  /** Whether all members have the term on their disks. Spec: {@code Store!Open}. */
+  public boolean isOpen() {
+    return stored.size() == members().size();
+  }
+
+  /** The size of a quorum. Spec: {@code StoreNode!Needed}. */
+  int needed(int nodes) {
+    return Math.min(nodes / 2 + 1, members().size());
   }
 
   ReplicaMessage.Builder message() {
-    return ReplicaMessage.newBuilder().setView(view.id().toString());
-  }
-
-  long term() {
-    return 1 + hellos.values().stream().mapToLong(Position::getPromised).max().orElseThrow();
-  }
-
-  /** The first member with the newest copy. */
-  NodeName source() {
-    return Collections.max(hellos.entrySet(), Map.Entry.comparingByValue(NEWER)).getKey();
-  }
-
-  boolean allAreAt(Position position) {
-    return hellos.values().stream().allMatch(other -> NEWER.compare(other, position) == 0);
+    return ReplicaMessage.newBuilder().setRound(call.mark());
   }
 
   ViewRound in(Phase next) {
-    return new ViewRound(view, next, hellos, promised, stored, uncommitted);
+    return new ViewRound(call, next, hellos, promised, stored, uncommitted, reading);
   }
 
-  ViewRound greeted(NodeName by, Position at) {
-    return new ViewRound(view, phase, hellos.plus(by, at), promised, stored, uncommitted);
+  ViewRound greeted(NodeName by, Hello hello) {
+    return new ViewRound(
+        call, phase, hellos.plus(by, hello), promised, stored, uncommitted, reading);
   }
 
   ViewRound promisedBy(NodeName member) {
-    return new ViewRound(view, phase, hellos, promised.plus(member), stored, uncommitted);
+    return new ViewRound(call, phase, hellos, promised.plus(member), stored, uncommitted, reading);
   }
 
   ViewRound storedBy(NodeName member, long index) {
-    return new ViewRound(view, phase, hellos, promised, stored.plus(member, index), uncommitted);
+    TreePMap<NodeName, Long> next =
+        stored.plus(member, Math.max(index, stored.getOrDefault(member, index)));
+    return new ViewRound(call, phase, hellos, promised, next, uncommitted, reading);
   }
 
   ViewRound awaiting(TreePMap<Long, StoreEffect.Commit> commits) {
-    return new ViewRound(view, phase, hellos, promised, stored, commits);
+    return new ViewRound(call, phase, hellos, promised, stored, commits, reading);
+  }
+
+  ViewRound reading(Optional<Reading> next) {
+    return new ViewRound(call, phase, hellos, promised, stored, uncommitted, next);
   }
 }

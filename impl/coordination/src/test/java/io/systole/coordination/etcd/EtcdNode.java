@@ -1,5 +1,6 @@
 package io.systole.coordination.etcd;
 
+import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSortedSet;
 import com.google.protobuf.ByteString;
@@ -23,6 +24,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
@@ -43,7 +45,7 @@ final class EtcdNode implements StoreServer.World, AutoCloseable {
           new LinkedBlockingQueue<>(),
           new ThreadPoolExecutor.DiscardPolicy());
 
-  private final Deque<ReplicaMessage> messages = new ArrayDeque<>();
+  private final Deque<StoreEffect.Save> unsaved = new ArrayDeque<>();
   private final StoreServer store = new StoreServer(new StoreReplica(NODE, 1, 2 << 20), this);
   private final InetSocketAddress address;
   private final EtcdServer server;
@@ -96,13 +98,33 @@ final class EtcdNode implements StoreServer.World, AutoCloseable {
   }
 
   @Override
-  public void multicast(ReplicaMessage message) {
-    messages.add(message);
+  public long epochMillis() {
+    return now.toMillis();
+  }
+
+  @Override
+  public long draw() {
+    return ThreadLocalRandom.current().nextLong();
+  }
+
+  @Override
+  public void send(NodeName to, ReplicaMessage message) {
+    throw new AssertionError("a single replica has no peer");
+  }
+
+  @Override
+  public void setAside(Store displaced) {
+    throw new AssertionError("a single replica has no other copy");
+  }
+
+  @Override
+  public ImmutableList<String> warnings() {
+    return ImmutableList.of();
   }
 
   @Override
   public void save(StoreEffect.Save save) {
-    messages.add(save.afterwards());
+    unsaved.add(save);
   }
 
   @Override
@@ -117,8 +139,8 @@ final class EtcdNode implements StoreServer.World, AutoCloseable {
 
   private void turn(Runnable task) {
     task.run();
-    while (!messages.isEmpty()) {
-      store.delivered(NODE, messages.remove());
+    while (!unsaved.isEmpty()) {
+      store.saved(unsaved.remove());
     }
   }
 }

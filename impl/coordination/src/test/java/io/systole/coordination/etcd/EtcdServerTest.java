@@ -231,13 +231,13 @@ class EtcdServerTest extends WithGrpc {
   }
 
   @Test
-  void withoutQuorumEveryReadAndWriteFailsAtOnce() throws Exception {
+  void withoutQuorumAllButSerializableReadsFailAtOnce() throws Exception {
     put("k", "v");
     node.setQuorum(false);
     String unavailable = "14 etcdserver: request timed out";
     assertEquals(unavailable, call("KV/Put", putting("k", "w")).status());
     assertEquals(unavailable, call("KV/Range", range("k", "")).status());
-    assertEquals(unavailable, call("KV/Range", range("k", "").setSerializable(true)).status());
+    assertEquals(List.of("k=v"), get(range("k", "").setSerializable(true)));
     assertEquals(unavailable, watch(watching("k", "")).status());
     node.setQuorum(true);
     assertEquals(List.of("k=v"), get(range("k", "")));

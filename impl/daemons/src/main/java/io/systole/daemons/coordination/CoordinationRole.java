@@ -57,7 +57,7 @@ public final class CoordinationRole implements Role {
                 port));
     group.join();
     port.ifPresent(EtcdPort::open);
-    var _ = context.loop().every(StoreServer.TICK, "leases", server::tick);
+    var _ = context.loop().every(StoreServer.TICK, "tick", group::tick);
     StoreSize size = settings.size();
     StoreUpkeep upkeep = new StoreUpkeep(size.maxBytes(), size.applications(), size.history());
     var _ = context.loop().every(StoreServer.TICK, "upkeep", () -> upkeep.tick(server));

@@ -1,16 +1,13 @@
 package io.systole.daemons.coordination;
 
-import com.google.common.base.Preconditions;
-import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableList;
 import io.systole.cluster.EngineListener;
-import io.systole.coordination.StoreJournal;
 import io.systole.coordination.StoreServer;
 import io.systole.coordination.replica.Copy;
 import io.systole.coordination.replica.StoreEffect;
 import io.systole.coordination.replica.StoreReplica;
+import io.systole.coordination.store.Store;
 import io.systole.coordination.wire.ReplicaWire.ReplicaMessage;
-import io.systole.daemons.runtime.EngineLink;
-import io.systole.daemons.runtime.EventLoop;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.View;
@@ -19,37 +16,42 @@ import io.systole.xml.Element;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Base64;
-import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * The engine and the disk of a replica. One whose disk fails or hangs leaves the group until it
- * works again. For the event loop.
+ * Joins a replica to its network and its disk. One whose disk fails or hangs leaves the group until
+ * it works again. The others then know that it has given up, so even one of two may go on. For the
+ * event loop.
  */
-final class StoreGroup implements StoreServer.World, EngineListener {
+final class StoreGroup implements StoreServer.World, EngineListener, ReplicaDisk.Listener {
   static final Duration RETRY = Duration.ofSeconds(10);
 
   /** A new term waits for the disk of each member, and a commit of two nodes for both. */
-  private static final Duration WRITE_LIMIT = Duration.ofSeconds(10);
+  private static final Duration WRITE_LIMIT = Duration.ofSeconds(2);
 
-  private static final String GROUP = "store";
+  /** A write of a whole store may take a second more for so many bytes. */
+  private static final long BYTES_PER_SECOND = 4 << 20;
 
-  /** Replicas of another version might apply a command differently. */
-  private static final String VERSION = "1";
-
-  /** A disk that falls further behind counts as failed. */
-  private static final int MAX_UNSAVED = 16_384;
+  /** A replica that has left for a slow disk tries a write after this time. */
+  private static final Duration SLOW_DISK_PAUSE = Duration.ofSeconds(2);
 
   private final RoleContext context;
   private final StoreServer server;
-  private final BlockingQueue<StoreEffect.Save> unsaved = new LinkedBlockingQueue<>(MAX_UNSAVED);
-  private Optional<EngineLink> engine = Optional.empty();
-  private Optional<Thread> writer = Optional.empty();
-  private boolean alone;
+  private final ReplicaNetwork network;
+  private final ConditionLog log;
+  private Optional<ReplicaDisk> disk = Optional.empty();
+  private Optional<ReplicaDisk.Write> watched = Optional.empty();
+
+  /** Counted in ticks, so that a pause of the whole process is not blamed on the disk. */
+  private Duration writingFor = Duration.ZERO;
+
+  /** The write that shows whether the disk is quick again. */
+  private Optional<StoreEffect.Save> trial = Optional.empty();
+
+  private ImmutableList<Path> displaced = ImmutableList.of();
+  private boolean listing;
+  private boolean stopped;
 
   StoreGroup(RoleContext context, CoordinationSettings settings) {
     this.context = context;
@@ -60,24 +62,36 @@ final class StoreGroup implements StoreServer.World, EngineListener {
                 context.configuration().engine().expectedVotes(),
                 settings.maxBytes()),
             this);
+    this.network = new ReplicaNetwork(context, settings.peerPort(), server::delivered);
+    this.log = new ConditionLog(context.log());
   }
 
   StoreServer server() {
     return server;
   }
 
+  /** Reads the journal, and then joins the group. */
   void join() {
-    unsaved.clear();
-    writer = Optional.of(Thread.ofPlatform().daemon().name("store-journal").start(this::write));
+    if (!stopped) {
+      disk = Optional.of(new ReplicaDisk(context, this));
+      disk.get().start();
+    }
   }
 
   void leave() {
-    engine.ifPresent(EngineLink::close);
-    engine = Optional.empty();
-    // An interrupt closes the journal, and that waits for a write that hangs.
-    writer.ifPresent(thread -> context.platform().aside("end of the journal", thread::interrupt));
-    writer = Optional.empty();
-    server.reset(Copy.EMPTY);
+    stopped = true;
+    network.close();
+    disk.ifPresent(ReplicaDisk::close);
+    server.left("its process ends");
+  }
+
+  void tick() {
+    watchDisk();
+    server.tick();
+    log.report(server.condition(), now());
+    if (!displaced.isEmpty()) {
+      listDisplaced();
+    }
   }
 
   @Override
@@ -86,101 +100,178 @@ final class StoreGroup implements StoreServer.World, EngineListener {
   }
 
   @Override
-  public void multicast(ReplicaMessage message) {
-    if (alone) {
-      context.loop().post("own message", () -> server.delivered(context.node(), message));
-    } else {
-      engine.ifPresent(link ->
-          link.multicast(
-              GROUP,
-              Element.builder(GROUP)
-                  .attribute("version", VERSION)
-                  .text(Base64.getEncoder().encodeToString(message.toByteArray()))
-                  .build()));
-    }
+  public long epochMillis() {
+    return System.currentTimeMillis();
+  }
+
+  @Override
+  public long draw() {
+    return ThreadLocalRandom.current().nextLong();
+  }
+
+  @Override
+  public void send(NodeName to, ReplicaMessage message) {
+    network.send(to, message);
   }
 
   @Override
   public void save(StoreEffect.Save save) {
-    if (engine.isPresent() && !unsaved.offer(save)) {
-      // Nothing after the gap may be written or confirmed.
-      engine.get().close();
-      engine = Optional.empty();
-      context.loop().post("slow disk", () -> disconnected("the disk is too slow"));
+    write(save);
+  }
+
+  @Override
+  public void setAside(Store store) {
+    write(new StoreEffect.SetAside(store));
+  }
+
+  @Override
+  public ImmutableList<String> warnings() {
+    ImmutableList.Builder<String> all = ImmutableList.<String>builder().addAll(network.warnings());
+    if (network.hasJoined() && isOverdue()) {
+      all.add("A write of this replica's journal hangs, and the store needs it. Check the disk.");
     }
+    for (Path file : displaced) {
+      all.add(
+          "Another copy has replaced this replica's, which may have had other acknowledged writes."
+              + " It is kept as "
+              + file
+              + ". Restore that snapshot, or remove it.");
+    }
+    return all.build();
   }
 
   @Override
   public void viewChanged(View view) {
     context.log().info("the store has the members " + view.members());
-    alone = view.members().size() == 1;
+    network.viewChanged(view);
     server.viewChanged(view);
   }
 
   @Override
   public void delivered(NodeName sender, Element message) {
-    ReplicaMessage parsed;
-    try {
-      Preconditions.checkArgument(
-          message.attribute("version", "").equals(VERSION), "it is of another version");
-      parsed = ReplicaMessage.parseFrom(Base64.getDecoder().decode(message.text()));
-    } catch (IllegalArgumentException | IOException e) {
-      disconnected("a message of " + sender + " can't be read: " + e.getMessage());
-      return;
-    }
-    server.delivered(sender, parsed);
+    network.delivered(sender, message);
   }
 
   @Override
   public void disconnected(String reason) {
-    context.log().warning("this node leaves the store: " + reason);
-    leave();
+    standAside(reason, RETRY);
   }
 
-  private void write() {
-    Path file = context.configuration().state().resolve(CoordinationRole.NAME).resolve("journal");
-    try {
-      Copy copy = StoreJournal.read(file);
-      EventLoop.Timer limit = limitWrite();
-      try (StoreJournal journal = new StoreJournal(file, copy)) {
-        limit.cancel();
-        context.loop().post("journal", () -> enter(copy));
-        while (true) {
-          List<StoreEffect.Save> saves = new ArrayList<>(List.of(unsaved.take()));
-          unsaved.drainTo(saves);
-          limit = limitWrite();
-          journal.append(saves);
-          limit.cancel();
-          // The last message supersedes the earlier ones, or their view has ended.
-          context.loop().post("saved", () -> multicast(saves.getLast().afterwards()));
-        }
-      } finally {
-        limit.cancel();
+  @Override
+  public void opened(Copy copy) {
+    server.reset(copy);
+    network.join(this);
+    listDisplaced();
+  }
+
+  @Override
+  public void saved(StoreEffect.Save save) {
+    if (save.isWhole()) {
+      listDisplaced();
+    }
+    if (network.hasJoined()) {
+      server.saved(save);
+    } else if (trial.equals(Optional.of(save))) {
+      trial = Optional.empty();
+      if (writingFor.compareTo(WRITE_LIMIT) < 0) {
+        opened(save.copy());
+      } else {
+        tryLater(SLOW_DISK_PAUSE);
       }
-    } catch (IOException e) {
-      boolean _ = Thread.interrupted(); // or the loop would not take the event
-      context.loop().post("disk", () -> disconnected("its journal can't be used: " + e));
-    } catch (InterruptedException e) {
-      context.log().fine("the journal is closed");
-    } finally {
+    }
+  }
+
+  @Override
+  public void failed(String reason) {
+    disk = Optional.empty();
+    trial = Optional.empty();
+    if (!stopped) {
+      network.leave();
+      // The copy in memory may be ahead of the journal, which is read again.
+      server.reset(Copy.EMPTY);
+      server.left(reason);
       var _ = context.loop().after(RETRY, "join", this::join);
     }
   }
 
-  private EventLoop.Timer limitWrite() {
-    return context
-        .loop()
-        .after(
-            WRITE_LIMIT,
-            "time limit",
-            () -> disconnected("its journal was not written in time; check the disk"));
+  private void write(StoreEffect effect) {
+    if (disk.isPresent() && !disk.get().offer(effect)) {
+      // Nothing after the gap may be written or confirmed.
+      disk.get().close();
+      disk = Optional.empty();
+      network.leave();
+      context.loop().post("slow disk", () -> server.left("its disk is too slow"));
+    }
   }
 
-  /** The node may have left while the journal was opened. */
-  private void enter(Copy copy) {
-    if (writer.isPresent()) {
-      server.reset(copy);
-      engine = Optional.of(EngineLink.open(context, ImmutableMap.of(GROUP, this)));
+  private void watchDisk() {
+    Optional<ReplicaDisk.Write> write = disk.flatMap(ReplicaDisk::writing);
+    writingFor =
+        write.isPresent() && write.equals(watched)
+            ? writingFor.plus(StoreServer.TICK)
+            : Duration.ZERO;
+    watched = write;
+    if (isOverdue() && server.isDispensable()) {
+      standAside("its journal was not written in time; check the disk", SLOW_DISK_PAUSE);
     }
+  }
+
+  private boolean isOverdue() {
+    return watched
+        .map(write -> WRITE_LIMIT.plusSeconds(write.wholeBytes() / BYTES_PER_SECOND))
+        .filter(limit -> writingFor.compareTo(limit) >= 0)
+        .isPresent();
+  }
+
+  private void standAside(String reason, Duration pause) {
+    network.leave();
+    server.left(reason);
+    tryLater(pause);
+  }
+
+  /** The trial follows all earlier writes, so the journal has the whole copy when it is done. */
+  private void tryLater(Duration pause) {
+    Optional<ReplicaDisk> present = disk;
+    var _ =
+        context
+            .loop()
+            .after(
+                pause,
+                "trial write",
+                () -> {
+                  if (disk.isPresent() && disk.equals(present)) {
+                    trial = Optional.of(server.state().copy().savePosition());
+                    write(trial.get());
+                  }
+                });
+  }
+
+  private void listDisplaced() {
+    if (listing) {
+      return;
+    }
+    listing = true;
+    ImmutableList<Path> known = displaced;
+    context
+        .platform()
+        .aside(
+            "displaced copies",
+            () -> {
+              ImmutableList<Path> found = known;
+              try {
+                found = ReplicaDisk.displaced(context);
+              } catch (IOException e) {
+                context.log().fine("the displaced copies can't be listed: " + e);
+              }
+              ImmutableList<Path> result = found;
+              context
+                  .loop()
+                  .post(
+                      "displaced copies",
+                      () -> {
+                        listing = false;
+                        displaced = result;
+                      });
+            });
   }
 }

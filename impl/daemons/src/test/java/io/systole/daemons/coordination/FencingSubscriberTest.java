@@ -7,6 +7,7 @@ import com.google.common.collect.ImmutableSortedSet;
 import io.systole.coordination.StoreServer;
 import io.systole.coordination.replica.StoreEffect;
 import io.systole.coordination.replica.StoreReplica;
+import io.systole.coordination.store.Store;
 import io.systole.coordination.wire.EtcdWire.GrantRequest;
 import io.systole.coordination.wire.ReplicaWire.ReplicaMessage;
 import io.systole.coordination.wire.StoreWire.StoreCommand;
@@ -24,6 +25,7 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -129,21 +131,41 @@ class FencingSubscriberTest implements StoreServer.World {
   }
 
   @Override
-  public void multicast(ReplicaMessage message) {
+  public long epochMillis() {
+    return now.toMillis();
+  }
+
+  @Override
+  public long draw() {
+    return ThreadLocalRandom.current().nextLong();
+  }
+
+  @Override
+  public void send(NodeName to, ReplicaMessage message) {
+    // The other replicas are gone.
+  }
+
+  @Override
+  public void setAside(Store displaced) {
+    throw new AssertionError("a single replica has no other copy");
+  }
+
+  @Override
+  public ImmutableList<String> warnings() {
+    return ImmutableList.of();
+  }
+
+  @Override
+  public void save(StoreEffect.Save save) {
     context
         .loop()
         .execute(() -> {
-          server.delivered(SELF, message);
+          server.saved(save);
           Set<Long> leases = server.committed().leases().keySet();
           if (!leases.isEmpty() && !leases.contains(3L)) {
             leasesAtTheEnd.complete(leases);
           }
         });
-  }
-
-  @Override
-  public void save(StoreEffect.Save save) {
-    multicast(save.afterwards());
   }
 
   private void subscribe(Element... history) throws InterruptedException {

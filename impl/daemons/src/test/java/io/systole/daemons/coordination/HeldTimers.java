@@ -7,6 +7,7 @@ import io.systole.daemons.runtime.LoopThread;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
@@ -17,8 +18,17 @@ final class HeldTimers implements EventLoop.Driver {
   private final LoopThread thread = new LoopThread("store");
   private final Map<String, Runnable> held = new ConcurrentHashMap<>();
 
+  private volatile CompletableFuture<Boolean> disk = CompletableFuture.completedFuture(true);
+
   HeldTimers() {
     thread.start();
+  }
+
+  /** The journal's thread hangs before it reports its next write, until the result is run. */
+  Runnable hangDisk() {
+    CompletableFuture<Boolean> repaired = new CompletableFuture<>();
+    disk = repaired;
+    return () -> repaired.complete(true);
   }
 
   /** Waits until a long timer of that name runs. */
@@ -48,6 +58,9 @@ final class HeldTimers implements EventLoop.Driver {
 
   @Override
   public void submit(String what, Runnable turn) {
+    if (what.equals("journal")) {
+      disk.join();
+    }
     thread.submit(what, turn);
   }
 

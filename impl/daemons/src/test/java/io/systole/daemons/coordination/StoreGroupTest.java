@@ -3,29 +3,40 @@ package io.systole.daemons.coordination;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.systole.coordination.SnapshotFile;
+import io.systole.coordination.StoreCondition;
 import io.systole.daemons.local.LocalBus;
 import java.io.InputStream;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.OptionalInt;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Promise 7 for the store: one node goes on when the disk of the other fails or hangs. */
+/** Two real replicas with their files and connections. One goes on when the other's disk fails. */
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class StoreGroupTest {
+  private static final String SETTINGS = "<coordination/>";
+
   private final LocalBus bus = new LocalBus();
+  private Path folder;
   private StoreNode n1;
   private StoreNode n2;
 
   @BeforeEach
-  void startReplicas(@TempDir Path folder) throws Exception {
-    n1 = new StoreNode(bus, "n1", folder, "<coordination/>");
-    n2 = new StoreNode(bus, "n2", folder, "<coordination/>");
-    n1.join();
-    n2.join();
+  void startReplicas(@TempDir Path temporary) throws Exception {
+    folder = temporary;
+    n1 = started("n1");
+    n2 = started("n2");
     n1.awaitMembers(2);
     n2.awaitMembers(2);
   }
@@ -38,15 +49,19 @@ class StoreGroupTest {
 
   @Test
   void aReplicaThatCannotWriteStaysOutUntilItsDiskIsRepaired() throws Exception {
-    fillJournals();
-    Path obstacle = Files.createDirectory(nextJournal(n2));
+    n1.put("k", "saved");
+    Path obstacle = Files.createDirectories(nextJournal(n2).resolve("obstacle"));
+    restoreOn(n1);
     n1.put("k", "without n2");
     n2.awaitMembers(0);
+    assertTrue(n2.awaitReason(StoreCondition.Reason.OUT).contains("journal can't be used"));
+
     n2.timers.end("join");
     n1.put("k", "still without n2");
     // The second attempt is planned when the first has failed.
     n2.timers.await("join");
     n1.awaitMembers(1);
+
     Files.delete(obstacle);
     n2.timers.end("join");
     n2.awaitMembers(2);
@@ -55,36 +70,120 @@ class StoreGroupTest {
 
   @Test
   void aLeaderWhoseDiskHangsLeavesAndComesBackOnlyWithAWorkingDisk() throws Exception {
-    fillJournals();
-    Path pipe = nextJournal(n1);
-    assertEquals(0, new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor());
-    var _ = n2.onLoop(() -> n2.calls.put(StoreNode.putting("k", "hangs")));
-    hangUntilTheLimit(pipe);
+    Runnable repair = n1.timers.hangDisk();
     n2.put("k", "without n1");
-    n1.timers.end("join");
-    hangUntilTheLimit(pipe);
+    assertTrue(n1.awaitReason(StoreCondition.Reason.OUT).contains("not written in time"));
     n2.awaitMembers(1);
-    Files.delete(pipe);
-    n1.timers.end("join");
+
+    repair.run();
     n1.awaitMembers(2);
     assertEquals("without n1", n1.get("k"));
   }
 
-  /** The journal is larger than the pipe, so its write hangs while nobody reads on. */
-  private void hangUntilTheLimit(Path pipe) throws Exception {
-    try (InputStream disk = Files.newInputStream(pipe)) {
-      assertTrue(disk.read() >= 0);
-      n1.timers.end("time limit");
-      n1.timers.await("join");
-      n1.awaitMembers(0);
+  @ParameterizedTest
+  @ValueSource(strings = {"removed", "damaged", "put back"})
+  void theNodeThatWentOnAloneNeedsConsentWithoutItsJournal(String fault) throws Exception {
+    n1.put("k", "old");
+    n2.close();
+    n1.awaitMembers(1);
+    byte[] backup = Files.readAllBytes(n1.journal());
+    n1.put("k", "new");
+    n1.close();
+    switch (fault) {
+      case "removed" -> Files.delete(n1.journal());
+      case "damaged" -> {
+        backup[30] ^= 1;
+        Files.write(n1.journal(), backup);
+      }
+      default -> Files.write(n1.journal(), backup);
+    }
+    n1 = started("n1");
+    n2 = started("n2");
+    for (StoreNode node : List.of(n1, n2)) {
+      node.await(() -> waitsWithAllReplicasLevel(node.server().condition()));
+    }
+    String text = n2.awaitReason(StoreCondition.Reason.NEEDS_CONSENT);
+    assertTrue(text.contains("n1 is lost") && text.contains("systole store accept"), text);
+    assertEquals(
+        fault.equals("damaged"), Files.exists(n1.journal().resolveSibling("journal.damaged")));
+
+    assertTrue(n2.onLoop(n2.server()::accept).get(60, TimeUnit.SECONDS) > 1_000_000_000);
+    assertEquals("old", n1.get("k"));
+  }
+
+  @Test
+  void aDivergedCopyIsKeptAsASnapshotAndReported() throws Exception {
+    n1.put("k", "common");
+    n1.close();
+    n2.put("k", "on n2 alone");
+    n2.close();
+    n1 = new StoreNode(bus, "n1", folder, SETTINGS);
+    n1.peerIsUp = false;
+    n1.join();
+    String _ = n1.awaitReason(StoreCondition.Reason.NEEDS_CONSENT);
+    long _ = n1.onLoop(n1.server()::accept).get(60, TimeUnit.SECONDS);
+
+    n1.peerIsUp = true;
+    n2 = started("n2");
+    n2.awaitMembers(2);
+    assertEquals("common", n2.get("k"));
+    Path kept = n2.journal().resolveSibling("displaced-3.snapshot");
+    n2.await(() -> n2.server().condition().warnings().toString().contains(kept.toString()));
+    try (InputStream in = Files.newInputStream(kept)) {
+      assertEquals(
+          "on n2 alone",
+          SnapshotFile.read(in).keys().firstEntry().getValue().getValue().toStringUtf8());
+    }
+    Files.delete(kept);
+    n2.await(() -> !n2.server().condition().warnings().toString().contains(kept.toString()));
+  }
+
+  @Test
+  void theEngineCarriesNoMessagesOnceTheReplicasAreConnected() throws Exception {
+    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
+    for (int before = -1; before != n1.multicasts.get(); ) {
+      assertTrue(System.nanoTime() < end, "no direct connection");
+      before = n1.multicasts.get();
+      n2.put("k", "v");
+      assertEquals("v", n1.get("k"));
     }
   }
 
-  /** After this both replicas make their next write into a new file. */
-  private void fillJournals() throws Exception {
-    while (Files.size(n1.journal()) < 8 << 20) {
-      n1.put("large", "x".repeat(1_200_000));
+  @Test
+  void withABlockedPortTheReplicasServeThroughTheEngineAndReportIt() throws Exception {
+    n2.close();
+    try (ServerSocket deaf = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      n1.peerPort = OptionalInt.of(deaf.getLocalPort());
+      n2 = started("n2");
+      n2.awaitMembers(2);
+      n2.put("k", "v");
+      assertEquals("v", n1.get("k"));
+      String remedy = "Open TCP port " + deaf.getLocalPort();
+      n1.await(() -> n1.server().condition().warnings().toString().contains(remedy));
     }
+  }
+
+  private static boolean waitsWithAllReplicasLevel(StoreCondition condition) {
+    return condition.waiting().filter(StoreCondition.Waiting::isLasting).isPresent()
+        && condition.replicas().stream().allMatch(one -> one.term() > 0)
+        && condition.replicas().stream()
+                .map(one -> List.of(one.term(), one.index()))
+                .distinct()
+                .count()
+            == 1;
+  }
+
+  private StoreNode started(String name) throws Exception {
+    StoreNode node = new StoreNode(bus, name, folder, SETTINGS);
+    node.join();
+    return node;
+  }
+
+  /** Both replicas write a new file for a restore. */
+  private static void restoreOn(StoreNode node) throws Exception {
+    long _ =
+        node.onLoop(() -> node.server().restore(node.server().committed()))
+            .get(60, TimeUnit.SECONDS);
   }
 
   private static Path nextJournal(StoreNode node) {

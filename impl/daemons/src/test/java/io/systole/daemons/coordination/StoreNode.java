@@ -9,6 +9,7 @@ import io.systole.cluster.ClusterEngine;
 import io.systole.cluster.EngineException;
 import io.systole.cluster.EngineListener;
 import io.systole.coordination.StoreCalls;
+import io.systole.coordination.StoreCondition;
 import io.systole.coordination.StoreServer;
 import io.systole.coordination.replica.ReplicaState;
 import io.systole.coordination.store.StoreError;
@@ -27,11 +28,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.logging.Logger;
 
@@ -43,11 +46,21 @@ final class StoreNode implements RoleContext, AutoCloseable {
 
   final HeldTimers timers = new HeldTimers();
   final StoreCalls calls;
+
+  /** How many messages the engine has delivered to this replica. */
+  final AtomicInteger multicasts = new AtomicInteger();
+
+  volatile boolean peerIsUp = true;
+
+  /** Replaces the port that the peer announces. */
+  volatile OptionalInt peerPort = OptionalInt.empty();
+
   private final List<Throwable> failures = new CopyOnWriteArrayList<>();
   private final EventLoop loop = new EventLoop("store", timers, failures::add);
   private final LocalBus bus;
   private final NodeConfiguration configuration;
   private final StoreGroup group;
+  private volatile CompletableFuture<Boolean> left = CompletableFuture.completedFuture(true);
 
   /** Prepares a replica with that element {@code <coordination>}. It has not joined yet. */
   StoreNode(LocalBus bus, String name, Path folder, String coordination)
@@ -72,7 +85,17 @@ final class StoreNode implements RoleContext, AutoCloseable {
 
   void join() {
     loop.execute(group::join);
-    var _ = loop.every(StoreServer.TICK, "leases", group.server()::tick);
+    var _ = loop.every(StoreServer.TICK, "tick", group::tick);
+  }
+
+  StoreServer server() {
+    return group.server();
+  }
+
+  /** Waits until the replica waits for that reason, and returns its text. */
+  String awaitReason(StoreCondition.Reason reason) throws Exception {
+    await(() -> server().condition().waiting().filter(w -> w.reason() == reason).isPresent());
+    return onLoop(() -> server().condition().waiting().orElseThrow().text());
   }
 
   Path journal() {
@@ -118,8 +141,8 @@ final class StoreNode implements RoleContext, AutoCloseable {
   void awaitMembers(int count) throws Exception {
     await(() -> {
       ReplicaState state = group.server().state();
-      return state.round().map(round -> round.view().members().size()).orElse(0) == count
-          && (count == 0 || state.isServing());
+      return state.round().map(round -> round.members().size()).orElse(0) == count
+          && (count == 0 ? state.view().isEmpty() : group.server().condition().serving());
     });
   }
 
@@ -140,10 +163,11 @@ final class StoreNode implements RoleContext, AutoCloseable {
 
   @Override
   public void close() {
-    loop.execute(() -> {
-      group.leave();
+    if (!loop.isStopping()) {
+      CompletableFuture.runAsync(group::leave, loop).join();
       loop.stop();
-    });
+      left.orTimeout(PATIENCE_SECONDS, TimeUnit.SECONDS).join();
+    }
     assertEquals(List.of(), failures);
   }
 
@@ -184,6 +208,7 @@ final class StoreNode implements RoleContext, AutoCloseable {
 
   @Override
   public ClusterEngine openEngine() {
+    left = new CompletableFuture<>();
     return new BothNodesUp(bus.engine(node()));
   }
 
@@ -193,7 +218,13 @@ final class StoreNode implements RoleContext, AutoCloseable {
   }
 
   /** The bus knows only members. This adds the node whose replica is away to each view. */
-  private record BothNodesUp(ClusterEngine engine) implements ClusterEngine {
+  private final class BothNodesUp implements ClusterEngine {
+    private final ClusterEngine engine;
+
+    BothNodesUp(ClusterEngine engine) {
+      this.engine = engine;
+    }
+
     @Override
     public NodeName self() {
       return engine.self();
@@ -206,12 +237,18 @@ final class StoreNode implements RoleContext, AutoCloseable {
           new EngineListener() {
             @Override
             public void viewChanged(View view) {
-              listener.viewChanged(new View(view.id(), NODES, view.members(), 1, true));
+              listener.viewChanged(
+                  new View(view.id(), peerIsUp ? NODES : view.members(), view.members(), 1, true));
             }
 
             @Override
             public void delivered(NodeName sender, Element message) {
-              listener.delivered(sender, message);
+              multicasts.incrementAndGet();
+              listener.delivered(
+                  sender,
+                  peerPort.isPresent()
+                      ? message.with("port", Integer.toString(peerPort.getAsInt()))
+                      : message);
             }
 
             @Override
@@ -224,6 +261,7 @@ final class StoreNode implements RoleContext, AutoCloseable {
     @Override
     public void close() {
       engine.close();
+      left.complete(true);
     }
   }
 }

@@ -277,7 +277,7 @@ final class ConfigurationSchemaTest {
         defaults++;
       }
     }
-    assertEquals(20, defaults, full::toString);
+    assertEquals(21, defaults, full::toString);
     assertEquals(read(bare), read(full));
   }
 

@@ -11,16 +11,21 @@ import java.util.TreeMap;
  * The element {@code <coordination>} of {@code systole.xml}.
  *
  * @param port of the etcd interface; 0 if there is none
+ * @param peerPort at which the other replicas reach this one
  * @param accounts the file of passwords; with it every client has to log in
  * @param users of the etcd interface, by name
  */
 public record CoordinationSettings(
     String address,
     int port,
+    int peerPort,
     StoreSize size,
     Optional<NodeConfiguration.Certificates> certificates,
     Optional<Path> accounts,
     ImmutableSortedMap<String, User> users) {
+  private static final int DEFAULT_PEER_PORT = 7632;
+  private static final int MAX_PORT = 65_535;
+
   /**
    * The element {@code <user>}.
    *
@@ -43,7 +48,15 @@ public record CoordinationSettings(
     }
     ConfigurationElement given = found.get();
     given.allowAttributes(
-        "address", "port", "mebibytes", "history", "accounts", "certificate", "key", "ca");
+        "address",
+        "port",
+        "peer-port",
+        "mebibytes",
+        "history",
+        "accounts",
+        "certificate",
+        "key",
+        "ca");
     given.allowChildren("user", "application");
     Map<String, User> users = new TreeMap<>();
     for (ConfigurationElement user : given.children("user")) {
@@ -60,10 +73,19 @@ public record CoordinationSettings(
         new CoordinationSettings(
             given.element().attribute("address", "127.0.0.1"),
             given.has("port") ? ConfigurationReader.port(given, 0) : 0,
+            peerPort(given),
             StoreSize.read(given, Collections2.transform(users.values(), User::prefix)),
             ConfigurationReader.certificates(given),
             given.path("accounts"),
             ImmutableSortedMap.copyOf(users)));
+  }
+
+  private static int peerPort(ConfigurationElement given) throws ConfigurationException {
+    int port = given.number("peer-port", DEFAULT_PEER_PORT);
+    if (port < 1 || port > MAX_PORT) {
+      throw given.wrong("peer-port", "1 to " + MAX_PORT);
+    }
+    return port;
   }
 
   /** Whether an attribute with two values has the other one than its default. */

@@ -1,12 +1,17 @@
-package io.systole.console.access;
+package io.systole.node.access;
 
 import com.google.common.net.InetAddresses;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
+import java.security.KeyPairGenerator;
 import java.security.SecureRandom;
 import java.security.Signature;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
+import java.security.spec.ECGenParameterSpec;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Date;
@@ -31,19 +36,35 @@ import org.bouncycastle.asn1.x509.V3TBSCertificateGenerator;
 import org.bouncycastle.asn1.x9.X9ObjectIdentifiers;
 
 /** Encodes a self-signed server certificate. The JDK has no public interface for that. */
-final class SelfSigned {
+public final class SelfSigned {
 
   /** Apple's systems accept no longer one. */
   private static final Duration VALIDITY = Duration.ofDays(824);
 
   private SelfSigned() {}
 
-  static byte[] certificate(KeyPair pair, List<String> names, Instant now)
+  /** Makes a key on the curve P-256. */
+  public static KeyPair keyPair() throws GeneralSecurityException {
+    KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
+    generator.initialize(new ECGenParameterSpec("secp256r1"));
+    return generator.generateKeyPair();
+  }
+
+  /** A certificate that is valid from now, for these host names and addresses. */
+  public static X509Certificate certificate(KeyPair pair, String owner, List<String> names)
+      throws IOException, GeneralSecurityException {
+    return (X509Certificate)
+        CertificateFactory.getInstance("X.509")
+            .generateCertificate(
+                new ByteArrayInputStream(encoded(pair, owner, names, Instant.now())));
+  }
+
+  private static byte[] encoded(KeyPair pair, String owner, List<String> names, Instant now)
       throws IOException, GeneralSecurityException {
     AlgorithmIdentifier algorithm = new AlgorithmIdentifier(X9ObjectIdentifiers.ecdsa_with_SHA256);
     // Clients find a trusted certificate by its subject, so each has its own.
     BigInteger serial = new BigInteger(120, new SecureRandom()).add(BigInteger.ONE);
-    X500Name subject = new X500Name("CN=Systole console " + serial.toString(16));
+    X500Name subject = new X500Name("CN=" + owner + " " + serial.toString(16));
     ExtensionsGenerator extensions = new ExtensionsGenerator();
     extensions.addExtension(Extension.basicConstraints, true, new BasicConstraints(false));
     extensions.addExtension(

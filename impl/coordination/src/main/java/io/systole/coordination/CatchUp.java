@@ -1,0 +1,92 @@
+package io.systole.coordination;
+
+import com.google.common.collect.ImmutableList;
+import io.systole.coordination.replica.Copy;
+import io.systole.coordination.replica.Positions;
+import io.systole.coordination.replica.StoreEvent;
+import io.systole.coordination.store.ImageReader;
+import io.systole.coordination.wire.ReplicaWire.Fetch;
+import io.systole.coordination.wire.ReplicaWire.Position;
+import io.systole.coordination.wire.ReplicaWire.Supply;
+import io.systole.kernel.NodeName;
+import java.time.Duration;
+import java.util.Optional;
+
+/** Fetches a newer copy from another replica, with one request under way. */
+final class CatchUp {
+  /** A request without a reply is repeated after this time. */
+  static final Duration PATIENCE = Duration.ofSeconds(2);
+
+  private Optional<Asked> asked = Optional.empty();
+  private Optional<Image> image = Optional.empty();
+  private long numbers;
+
+  private record Asked(NodeName source, Fetch fetch, Duration at) {}
+
+  private record Image(NodeName source, Position position, ImageReader reader) {}
+
+  /** Drops the request and the image that are under way. */
+  void stop() {
+    asked = Optional.empty();
+    image = Optional.empty();
+  }
+
+  /** The replica whose image is partly here. */
+  Optional<NodeName> imageSource() {
+    return image.map(Image::source);
+  }
+
+  /** The next request to {@code source}; none while its reply may still come. */
+  Optional<Fetch> next(NodeName source, Position own, Duration now) {
+    if (asked
+        .filter(
+            open -> open.source().equals(source) && now.minus(open.at()).compareTo(PATIENCE) < 0)
+        .isPresent()) {
+      return Optional.empty();
+    }
+    image = image.filter(begun -> begun.source().equals(source));
+    Fetch.Builder fetch = Fetch.newBuilder().setPosition(own);
+    image.ifPresent(begun -> fetch.setImage(begun.position()).setPart(begun.reader().parts()));
+    // On a slow network the late reply to the same request has to count.
+    boolean repeated = asked.filter(open -> open.source().equals(source)).isPresent();
+    fetch.setNumber(repeated ? numbers : ++numbers);
+    asked = Optional.of(new Asked(source, fetch.build(), now));
+    return Optional.of(fetch.build());
+  }
+
+  /** Whether this is the reply to the open request. */
+  boolean expects(NodeName sender, Supply supply, Position own) {
+    return asked
+        .filter(open ->
+            open.source().equals(sender)
+                && open.fetch().getNumber() == supply.getNumber()
+                && Positions.areLevel(supply.getFrom(), own))
+        .isPresent();
+  }
+
+  /**
+   * Takes a reply that it {@link #expects}, and returns the change of the copy, if there is one.
+   */
+  Optional<StoreEvent> take(NodeName sender, Supply supply) {
+    ImageReader reader =
+        image
+            .filter(begun -> begun.position().equals(supply.getImage()))
+            .filter(begun -> begun.reader().expects(supply.getPart()))
+            .map(Image::reader)
+            .orElse(ImageReader.START);
+    stop();
+    if (supply.getRecordsCount() > 0) {
+      return Optional.of(
+          new StoreEvent.RecordsFetched(ImmutableList.copyOf(supply.getRecordsList())));
+    }
+    if (!supply.hasPart() || !reader.expects(supply.getPart())) {
+      return Optional.empty();
+    }
+    ImageReader next = reader.plus(supply.getPart());
+    if (next.store().isEmpty()) {
+      image = Optional.of(new Image(sender, supply.getImage(), next));
+    }
+    return next.store()
+        .map(store -> new StoreEvent.ImageFetched(new Copy(supply.getImage(), store)));
+  }
+}

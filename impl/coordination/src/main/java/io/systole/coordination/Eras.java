@@ -1,0 +1,89 @@
+package io.systole.coordination;
+
+import io.systole.coordination.replica.StoreEvent;
+import io.systole.coordination.store.Store;
+import io.systole.coordination.wire.ReplicaWire.Heartbeat;
+import io.systole.coordination.wire.ReplicaWire.Jump;
+import io.systole.kernel.NodeName;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/** Carries out an administrator's consent or restore, and reports when the store serves. */
+final class Eras {
+  /** The other replicas have to fetch and write a restored store within this time. */
+  static final Duration LIMIT = Duration.ofMinutes(10);
+
+  private static final String UNFINISHED =
+      " The change is on this node, and takes effect when its replica serves again.";
+
+  private final Replication replication;
+  private final StoreServer.World world;
+  private Optional<Begun> begun = Optional.empty();
+
+  private record Begun(Duration at, CompletableFuture<Long> revision) {}
+
+  Eras(Replication replication, StoreServer.World world) {
+    this.replication = replication;
+    this.world = world;
+  }
+
+  /** Begins an era with these contents, or with those of the present copy. */
+  CompletableFuture<Long> begin(Optional<Store> contents) {
+    Outlook outlook = replication.outlook();
+    Optional<String> obstacle = obstacle(outlook, contents.isPresent());
+    if (obstacle.isPresent()) {
+      return CompletableFuture.failedFuture(new ConsentException(obstacle.get()));
+    }
+    Map<NodeName, Heartbeat> beats = outlook.reachable();
+    long millis = world.epochMillis();
+    Jump jump =
+        Jump.newBuilder()
+            .setKnown(beats.values().stream().mapToLong(Heartbeat::getRevision).max().orElseThrow())
+            .setEpochMillis(millis)
+            .build();
+    // Of two eras that begin without knowledge of each other the later one wins.
+    long era = Math.max(Roster.hellos(beats).newest().getEra() + 1, millis);
+    CompletableFuture<Long> revision = new CompletableFuture<>();
+    begun = Optional.of(new Begun(world.now(), revision));
+    replication.step(new StoreEvent.EraBegun(era, jump, outlook.reason().isPresent(), contents));
+    replication.review();
+    return revision;
+  }
+
+  /** The first commit of a term. */
+  void served(Store store) {
+    Optional<Begun> done = begun;
+    begun = Optional.empty();
+    done.ifPresent(one -> one.revision().complete(store.epoch()));
+  }
+
+  /** Ends the wait if the store cannot serve, or takes too long. */
+  void check(Optional<StoreCondition.Waiting> hopeless) {
+    if (begun.isPresent()
+        && (hopeless.isPresent() || world.now().minus(begun.get().at()).compareTo(LIMIT) > 0)) {
+      CompletableFuture<Long> revision = begun.get().revision();
+      begun = Optional.empty();
+      String why =
+          hopeless.map(StoreCondition.Waiting::text).orElse("The store does not serve yet.");
+      revision.completeExceptionally(new ConsentException(why + UNFINISHED));
+    }
+  }
+
+  private Optional<String> obstacle(Outlook outlook, boolean restore) {
+    if (begun.isPresent()) {
+      return Optional.of("Another consent or restore is under way. Wait for its end.");
+    }
+    Optional<StoreCondition.Reason> reason = outlook.reason();
+    if (reason.isEmpty()) {
+      return restore ? Optional.empty() : Optional.of("The store serves, and needs no consent.");
+    }
+    return switch (reason.get()) {
+      case NEEDS_CONSENT, NEEDS_PEER -> outlook.obstacleToConsent();
+      case NO_QUORUM -> Optional.of(outlook.text(reason.get()));
+      case OUT -> Optional.of("This replica is not in the store. See 'systole store status'.");
+      case STARTING, CATCHING_UP -> Optional.of(outlook.text(reason.get()) + " Try again.");
+    };
+  }
+}

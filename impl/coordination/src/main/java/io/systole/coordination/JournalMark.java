@@ -1,0 +1,83 @@
+package io.systole.coordination;
+
+import com.google.common.hash.Hashing;
+import io.systole.coordination.replica.Positions;
+import io.systole.coordination.wire.ReplicaWire.Position;
+import io.systole.posix.PrivateFiles;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+
+/**
+ * The position that the journal has reached, in a file outside of its folder. It shows that a
+ * journal was removed or put back from a backup. The mark is never ahead of an intact journal, and
+ * one that can't be read proves nothing.
+ */
+public final class JournalMark implements AutoCloseable {
+  private static final int NUMBERS_BYTES = 4 * Long.BYTES;
+  private static final int BYTES = NUMBERS_BYTES + Long.BYTES;
+
+  private final FileChannel channel;
+  private Position written;
+
+  public JournalMark(Path file) throws IOException {
+    channel =
+        PrivateFiles.open(
+            file, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
+    try {
+      written = read(channel);
+    } catch (IOException e) {
+      channel.close();
+      throw e;
+    }
+  }
+
+  /** Whether the journal has been further than this. */
+  public boolean isAheadOf(Position journal) {
+    return written.getPromised() > journal.getPromised()
+        || Positions.isNewer(written, journal.toBuilder().clearMark().build());
+  }
+
+  /** To be called when the journal has the position on its disk. Only a new term is forced. */
+  public void write(Position position) throws IOException {
+    ByteBuffer bytes =
+        ByteBuffer.allocate(BYTES)
+            .putLong(position.getPromised())
+            .putLong(position.getEra())
+            .putLong(position.getTerm())
+            .putLong(position.getIndex());
+    bytes.putLong(checksum(bytes)).flip();
+    while (bytes.hasRemaining()) {
+      int _ = channel.write(bytes, bytes.position());
+    }
+    if (position.getPromised() != written.getPromised()) {
+      channel.force(false);
+    }
+    written = position.toBuilder().clearMark().build();
+  }
+
+  @Override
+  public void close() throws IOException {
+    channel.close();
+  }
+
+  private static Position read(FileChannel channel) throws IOException {
+    ByteBuffer bytes = ByteBuffer.allocate(BYTES);
+    if (channel.read(bytes, 0) < BYTES || bytes.getLong(NUMBERS_BYTES) != checksum(bytes)) {
+      return Position.getDefaultInstance();
+    }
+    bytes.flip();
+    return Position.newBuilder()
+        .setPromised(bytes.getLong())
+        .setEra(bytes.getLong())
+        .setTerm(bytes.getLong())
+        .setIndex(bytes.getLong())
+        .build();
+  }
+
+  private static long checksum(ByteBuffer bytes) {
+    return Hashing.crc32c().hashBytes(bytes.slice(0, NUMBERS_BYTES)).padToLong();
+  }
+}

@@ -1,0 +1,206 @@
+package io.systole.coordination;
+
+import com.google.common.base.Joiner;
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSortedSet;
+import com.google.common.collect.Maps;
+import io.systole.coordination.replica.Hellos;
+import io.systole.coordination.replica.Positions;
+import io.systole.coordination.replica.ReplicaState;
+import io.systole.coordination.replica.StoreReplica;
+import io.systole.coordination.replica.ViewRound;
+import io.systole.coordination.wire.ReplicaWire.Heartbeat;
+import io.systole.coordination.wire.ReplicaWire.Position;
+import io.systole.kernel.NodeName;
+import io.systole.kernel.View;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * The conclusions of a replica from the heartbeats of one moment: whether it calls a round, why it
+ * waits, and whether it takes an administrator's consent.
+ *
+ * @param own the heartbeat that it would send now
+ */
+record Outlook(
+    StoreReplica machine, ReplicaState state, Roster roster, Heartbeat own, Duration now) {
+  private static final String CONSENT =
+      "run 'systole store accept' on one node; writes that only another copy has are lost then";
+
+  /** The members of the round that this replica has to call now, if any. */
+  Optional<Set<NodeName>> membersToCall() {
+    Map<NodeName, Heartbeat> ready = roster.ready(own, now);
+    // A replica that has served does not wait for a newcomer. Any other may be the outdated one.
+    boolean waits =
+        roster.awaited(now).stream().anyMatch(peer -> !state.inStep() || roster.isInLatest(peer));
+    return isQuorate()
+            && !waits
+            && ready.keySet().stream().findFirst().equals(Optional.of(machine.self()))
+            && !roster.isSettled(ready)
+            && mayLead(ready)
+        ? Optional.of(ready.keySet())
+        : Optional.empty();
+  }
+
+  /** Why the replica does not serve. */
+  Optional<StoreCondition.Reason> reason() {
+    if (state.view().isEmpty()) {
+      return Optional.of(StoreCondition.Reason.OUT);
+    }
+    if (!isQuorate()) {
+      return Optional.of(StoreCondition.Reason.NO_QUORUM);
+    }
+    boolean possible = mayLead(reachable()) || !roster.awaited(now).isEmpty() || isForming();
+    if (own.getServing() && (possible || silent().isEmpty())) {
+      return Optional.empty();
+    }
+    if (possible) {
+      return Optional.of(
+          own.getReady() ? StoreCondition.Reason.STARTING : StoreCondition.Reason.CATCHING_UP);
+    }
+    return Optional.of(
+        silent().isEmpty()
+            ? StoreCondition.Reason.NEEDS_CONSENT
+            : StoreCondition.Reason.NEEDS_PEER);
+  }
+
+  /** The reason in sentences, with the remedy. */
+  String text(StoreCondition.Reason reason) {
+    return switch (reason) {
+      case OUT -> "This replica has not joined the others yet.";
+      case STARTING -> "The replicas are forming a term.";
+      case CATCHING_UP -> "This replica fetches the changes that it has missed.";
+      case NO_QUORUM ->
+          "This node has no quorum. Start more nodes. If they cannot return, give this node quorum"
+              + " and run 'systole store accept'.";
+      case NEEDS_PEER ->
+          "The store's process on "
+              + names(silent())
+              + " does not answer. The store goes on when that process answers or has ended.";
+      case NEEDS_CONSENT ->
+          machine.nodes() == 2 && state.inStep() && roster.peers().isEmpty()
+              ? "The other node is lost, and the store goes on when it is fenced. If that fails,"
+                  + " switch it off and run 'stonith_admin --confirm'. Without fencing, "
+                  + CONSENT
+                  + "."
+              : doubts();
+    };
+  }
+
+  /** Why a copy that may be old cannot be accepted now, although the store waits for that. */
+  Optional<String> obstacleToConsent() {
+    Set<NodeName> unknown = new TreeSet<>(state.view().orElseThrow().nodes());
+    unknown.removeAll(reachable().keySet());
+    if (!unknown.isEmpty()) {
+      return Optional.of(
+          names(unknown)
+              + " is up, but its replica does not answer and may have a newer copy. Wait for it,"
+              + " finish its upgrade, or stop that node.");
+    }
+    return roster
+        .ahead(state.copy().position(), now)
+        .map(node -> "This replica is fetching the newer copy of " + node + ". Try again.");
+  }
+
+  boolean isDispensable() {
+    int others = roster.answering(now).size();
+    return state.round().filter(round -> round.members().size() > 1).isPresent()
+        && (machine.nodes() == 2 ? others == 1 : 2 * others > machine.nodes());
+  }
+
+  /** The heartbeats of all replicas that answer, with this one. */
+  Map<NodeName, Heartbeat> reachable() {
+    Map<NodeName, Heartbeat> beats = roster.answering(now);
+    beats.put(machine.self(), own);
+    return beats;
+  }
+
+  ImmutableList<StoreCondition.Replica> replicas() {
+    Position newest = Roster.hellos(reachable()).newest();
+    return state.view().map(View::nodes).orElse(ImmutableSortedSet.of(machine.self())).stream()
+        .map(node -> replica(node, newest))
+        .collect(ImmutableList.toImmutableList());
+  }
+
+  private StoreCondition.Replica replica(NodeName node, Position newest) {
+    Roster.Peer peer = roster.peers().get(node);
+    if (peer == null && !node.equals(machine.self())) {
+      return new StoreCondition.Replica(node, StoreCondition.Standing.ABSENT, 0, 0, 0, 0, 0);
+    }
+    Heartbeat beat = peer == null ? own : peer.beat();
+    Position at = beat.getHello().getPosition();
+    long index = at.getIndex();
+    // Within a term the confirmations are more recent than the heartbeats.
+    Optional<Long> stored =
+        state.round().filter(ViewRound::isOpen).map(round -> round.stored().get(node));
+    StoreCondition.Standing standing =
+        stored.isPresent() || (beat.getServing() && !own.getServing())
+            ? StoreCondition.Standing.IN
+            : StoreCondition.Standing.OUT;
+    return new StoreCondition.Replica(
+        node,
+        peer != null && peer.isSilent(now) ? StoreCondition.Standing.SILENT : standing,
+        stored.isPresent() ? state.copy().position().getTerm() : at.getTerm(),
+        stored.orElse(index),
+        beat.getRevision(),
+        Math.max(0, newest.getIndex() - stored.orElse(index)),
+        beat.getBytes());
+  }
+
+  private String doubts() {
+    Hellos hellos = Roster.hellos(reachable());
+    int missing = machine.nodes() - hellos.byNode().size();
+    if (hellos.areBlank()) {
+      return "No replica in reach has a copy, and a missing one may have. A new store begins when"
+          + " all "
+          + machine.nodes()
+          + " nodes run it. To begin with an empty store now, "
+          + CONSENT
+          + ".";
+    }
+    Set<NodeName> lost =
+        Maps.filterValues(hellos.byNode(), hello -> !Positions.isIntact(hello.getPosition()))
+            .keySet();
+    return "The newest copy in reach, on "
+        + hellos.source()
+        + ", may be old."
+        + (lost.isEmpty()
+            ? ""
+            : " The journal of " + names(lost) + " is lost, damaged or outdated.")
+        + (missing <= 0
+            ? " To go on, restore a snapshot, or "
+            : " A replica that is missing may have gone on. Start it, or finish the upgrade of its"
+                + " node. If it cannot return, ")
+        + CONSENT
+        + ".";
+  }
+
+  /** The heartbeats may be older than the promises of the round. */
+  private boolean isForming() {
+    return state
+        .round()
+        .filter(round -> round.phase() != ViewRound.Phase.GREETING)
+        .filter(round -> Collections.disjoint(round.members(), silent()))
+        .isPresent();
+  }
+
+  private boolean isQuorate() {
+    return state.view().filter(View::quorate).isPresent();
+  }
+
+  private boolean mayLead(Map<NodeName, Heartbeat> beats) {
+    return Roster.hellos(beats).mayLead(machine.nodes(), state.peerOut());
+  }
+
+  private Set<NodeName> silent() {
+    return Maps.filterValues(roster.peers(), peer -> peer.isSilent(now)).keySet();
+  }
+
+  private static String names(Set<NodeName> nodes) {
+    return Joiner.on(", ").join(nodes);
+  }
+}

@@ -1,0 +1,115 @@
+package io.systole.coordination;
+
+import com.google.common.collect.ImmutableList;
+import io.systole.coordination.store.Applied;
+import io.systole.coordination.store.StoreError;
+import io.systole.coordination.store.StoreException;
+import io.systole.coordination.wire.StoreWire.StoreCommand;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+
+/** The commands of this node's clients, from their arrival until their result. */
+final class WriteQueue {
+  private static final int MAX_REQUESTS = 8192;
+  private static final long MAX_WAITING_BYTES = 16 << 20;
+  private static final int MAX_BATCH_BYTES = 1 << 20;
+
+  /** Commands that come while so many batches are under way share the next one. */
+  private static final int MAX_BATCHES = 3;
+
+  private final Deque<Waiting> unsent = new ArrayDeque<>();
+  private final TreeMap<Long, Waiting> sent = new TreeMap<>();
+
+  /** The number of the last command of each batch that is under way. */
+  private final NavigableSet<Long> batches = new TreeSet<>();
+
+  private long numbers;
+  private long unsentBytes;
+
+  private record Waiting(StoreCommand command, Duration since, CompletableFuture<Applied> result) {
+    void fail(StoreError why) {
+      result.completeExceptionally(new StoreException(why));
+    }
+  }
+
+  /** The log may still have commands of an earlier process, so each begins at another number. */
+  void numberFrom(long random) {
+    numbers = random >>> 2;
+  }
+
+  CompletableFuture<Applied> add(StoreCommand.Builder command, Duration now) {
+    Waiting request =
+        new Waiting(command.setNumber(++numbers).build(), now, new CompletableFuture<>());
+    if (unsent.size() >= MAX_REQUESTS || unsentBytes >= MAX_WAITING_BYTES) {
+      request.fail(StoreError.BUSY);
+    } else {
+      unsent.add(request);
+      unsentBytes += request.command().getSerializedSize();
+    }
+    return request.result();
+  }
+
+  /** The commands to send now. */
+  Optional<ImmutableList<StoreCommand>> nextBatch() {
+    if (unsent.isEmpty() || batches.size() >= MAX_BATCHES) {
+      return Optional.empty();
+    }
+    ImmutableList.Builder<StoreCommand> batch = ImmutableList.builder();
+    long rest = Math.max(0, unsentBytes - MAX_BATCH_BYTES);
+    while (unsentBytes > rest) {
+      Waiting request = next();
+      sent.put(request.command().getNumber(), request);
+      batch.add(request.command());
+    }
+    batches.add(sent.lastKey());
+    return Optional.of(batch.build());
+  }
+
+  void answer(Map<Long, Applied> results) {
+    results.forEach((number, applied) -> {
+      batches.remove(number);
+      Waiting request = sent.remove(number);
+      if (request != null) {
+        applied.error().ifPresentOrElse(request::fail, () -> request.result().complete(applied));
+      }
+    });
+  }
+
+  /** A new term has committed its beginning. The sent commands that it lacks will never be done. */
+  void sendAgain() {
+    batches.clear();
+    while (!sent.isEmpty()) {
+      Waiting request = sent.pollLastEntry().getValue();
+      unsent.addFirst(request);
+      unsentBytes += request.command().getSerializedSize();
+    }
+  }
+
+  /** Fails the sent commands. They may or may not have been applied. */
+  void failSent() {
+    while (!sent.isEmpty()) {
+      sent.pollFirstEntry().getValue().fail(StoreError.UNAVAILABLE);
+    }
+  }
+
+  void failBefore(Duration time) {
+    while (!sent.isEmpty() && sent.firstEntry().getValue().since().compareTo(time) <= 0) {
+      sent.pollFirstEntry().getValue().fail(StoreError.UNAVAILABLE);
+    }
+    while (!unsent.isEmpty() && unsent.getFirst().since().compareTo(time) <= 0) {
+      next().fail(StoreError.UNAVAILABLE);
+    }
+  }
+
+  private Waiting next() {
+    unsentBytes -= unsent.getFirst().command().getSerializedSize();
+    return unsent.removeFirst();
+  }
+}

@@ -1,0 +1,5 @@
+/** Direct connections between replicas, with TLS. */
+@NullMarked
+package io.systole.coordination.link;
+
+import org.jspecify.annotations.NullMarked;

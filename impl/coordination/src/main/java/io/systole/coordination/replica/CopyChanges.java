@@ -1,0 +1,105 @@
+package io.systole.coordination.replica;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
+import io.systole.coordination.store.Applied;
+import io.systole.coordination.store.Store;
+import io.systole.coordination.wire.ReplicaWire.Checkpoint;
+import io.systole.coordination.wire.ReplicaWire.JournalRecord;
+import io.systole.coordination.wire.ReplicaWire.Jump;
+import io.systole.coordination.wire.ReplicaWire.Position;
+import io.systole.coordination.wire.ReplicaWire.ReplicaMessage;
+import io.systole.kernel.NodeName;
+import io.systole.kernel.Step;
+import org.pcollections.TreePMap;
+
+/** The steps that change a copy outside of a term. */
+final class CopyChanges {
+  private CopyChanges() {}
+
+  /** Spec: {@code Store!CatchUp}. */
+  static Step<ReplicaState, StoreEffect> records(
+      NodeName self, ReplicaState state, ImmutableList<JournalRecord> records) {
+    ReplicaState next = state;
+    ImmutableList.Builder<StoreEffect> saves = ImmutableList.builder();
+    for (JournalRecord sent : records) {
+      Position own = next.copy().position();
+      JournalRecord.Builder record = sent.toBuilder();
+      if (sent.hasCheckpoint()) {
+        record
+            .getCheckpointBuilder()
+            .setPosition(Positions.taken(own, sent.getCheckpoint().getPosition()));
+      } else if (sent.getEntry().getIndex() != own.getIndex() + 1) {
+        return Step.refuse(state, StoreRefusal.OUT_OF_TURN);
+      }
+      next = applied(self, next, record.build());
+      saves.add(
+          new StoreEffect.Save(record.build(), next.copy(), ReplicaMessage.getDefaultInstance()));
+    }
+    return wants(state, next.copy().position())
+        ? Step.to(next, saves.build())
+        : Step.refuse(state, StoreRefusal.NOT_WANTED);
+  }
+
+  /** The image does not show which commands it has, so their results are unknown. */
+  static Step<ReplicaState, StoreEffect> image(ReplicaState state, Copy other) {
+    if (!wants(state, other.position())) {
+      return Step.refuse(state, StoreRefusal.NOT_WANTED);
+    }
+    Position own = state.copy().position();
+    Copy copy = new Copy(Positions.taken(own, other.position()), other.store());
+    ReplicaState next = state.with(copy, TreePMap.empty());
+    return Positions.displaces(own, other.position())
+        ? Step.to(next, new StoreEffect.SetAside(state.copy().store()), copy.saveWhole())
+        : Step.to(next, copy.saveWhole());
+  }
+
+  /** Spec: {@code Store!Consent}, {@code Store!Restore}. */
+  static Step<ReplicaState, StoreEffect> era(
+      NodeName self, ReplicaState state, StoreEvent.EraBegun begun) {
+    Position own = state.copy().position();
+    Position.Builder at = own.toBuilder().setEra(begun.era()).setRestored(!begun.consent());
+    if (begun.consent()) {
+      at.setHolder(self.value())
+          .setAlone(true)
+          .setDoubtful(false)
+          .setPromised(Math.max(own.getPromised(), 1));
+    }
+    Jump jump = begun.jump();
+    Store store = begun.contents().orElse(state.copy().store());
+    Copy copy = new Copy(at.build(), store.jumped(jump.getKnown(), jump.getEpochMillis()));
+    return Step.to(
+        state.withoutRound().with(copy, TreePMap.empty()),
+        begun.contents().isPresent()
+            ? copy.saveWhole()
+            : copy.save(
+                Checkpoint.newBuilder().setJump(jump), ReplicaMessage.getDefaultInstance()));
+  }
+
+  /** Applies a record, and adds the results of this node's commands to the carried ones. */
+  static ReplicaState applied(NodeName self, ReplicaState state, JournalRecord record) {
+    ImmutableMap.Builder<Long, Applied> own = ImmutableMap.builder();
+    Copy copy =
+        state
+            .copy()
+            .after(
+                record,
+                (command, applied) -> {
+                  if (command.getOrigin().equals(self.value())) {
+                    own.put(command.getNumber(), applied);
+                  }
+                });
+    return state.with(copy, state.carried().plusAll(own.buildKeepingLast()));
+  }
+
+  private static boolean wants(ReplicaState state, Position other) {
+    return Positions.isNewer(other, state.copy().position())
+        && state
+            .round()
+            .map(round ->
+                round.phase() == ViewRound.Phase.GREETING
+                    && round.isGreeted()
+                    && !Positions.isNewer(other, round.hellos().newest()))
+            .orElse(true);
+  }
+}

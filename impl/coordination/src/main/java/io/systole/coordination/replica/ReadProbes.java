@@ -1,0 +1,61 @@
+package io.systole.coordination.replica;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Iterables;
+import io.systole.coordination.wire.ReplicaWire.Probe;
+import io.systole.coordination.wire.ReplicaWire.ProbeReply;
+import io.systole.kernel.NodeName;
+import io.systole.kernel.Step;
+import java.util.Collections;
+import java.util.Optional;
+import org.pcollections.TreePMap;
+
+/** Finds the index that a read has to wait for. Spec: {@code Store!Read}. */
+record ReadProbes(NodeName self, int nodes) {
+  /** A new probe goes to a quorum only. All members take a renewal, and the leader has to reply. */
+  Step<ReplicaState, StoreEffect> begin(ReplicaState state, ViewRound round, Probe probe) {
+    Optional<ViewRound.Reading> repeated =
+        round.reading().filter(open -> open.probe().getNumber() == probe.getNumber());
+    boolean all = repeated.isPresent() || probe.getLeasesCount() > 0;
+    ImmutableSet<NodeName> asked =
+        round.members().stream()
+            .filter(member -> !member.equals(self))
+            .limit(all ? round.members().size() : round.needed(nodes) - 1)
+            .collect(ImmutableSet.toImmutableSet());
+    Step<ReplicaState, StoreEffect> own =
+        replied(
+            state,
+            round.reading(
+                repeated.or(() -> Optional.of(new ViewRound.Reading(probe, TreePMap.empty())))),
+            self,
+            reply(state, probe));
+    StoreEffect send = new StoreEffect.Send(asked, round.message().setProbe(probe).build());
+    return Step.to(own.state(), Iterables.concat(ImmutableList.of(send), own.effects()));
+  }
+
+  static ProbeReply reply(ReplicaState state, Probe probe) {
+    return ProbeReply.newBuilder()
+        .setNumber(probe.getNumber())
+        .setIndex(state.copy().position().getIndex())
+        .build();
+  }
+
+  Step<ReplicaState, StoreEffect> replied(
+      ReplicaState state, ViewRound round, NodeName sender, ProbeReply reply) {
+    Optional<ViewRound.Reading> open =
+        round.reading().filter(one -> one.probe().getNumber() == reply.getNumber());
+    if (open.isEmpty()) {
+      return Step.to(state);
+    }
+    Probe probe = open.get().probe();
+    TreePMap<NodeName, Long> replies = open.get().replies().plus(sender, reply.getIndex());
+    if (replies.size() < round.needed(nodes)
+        || (probe.getLeasesCount() > 0 && !replies.containsKey(round.leader()))) {
+      return Step.to(state.with(round.reading(Optional.of(new ViewRound.Reading(probe, replies)))));
+    }
+    return Step.to(
+        state.with(round.reading(Optional.empty())),
+        new StoreEffect.Confirm(probe.getNumber(), Collections.max(replies.values())));
+  }
+}

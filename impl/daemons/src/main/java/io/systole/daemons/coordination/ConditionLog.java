@@ -1,0 +1,54 @@
+package io.systole.daemons.coordination;
+
+import com.google.common.collect.ImmutableList;
+import io.systole.coordination.StoreCondition;
+import io.systole.kernel.NodeName;
+import java.time.Duration;
+import java.util.List;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+
+/** Logs each change in the condition of the store once. */
+final class ConditionLog {
+  /** A wait that usually ends by itself is logged after this time. */
+  private static final Duration QUIET = Duration.ofSeconds(1);
+
+  private final Logger log;
+  private ImmutableList<String> warnings = ImmutableList.of();
+  private String logged = "";
+  private String present = "";
+  private Duration since = Duration.ZERO;
+
+  ConditionLog(Logger log) {
+    this.log = log;
+  }
+
+  void report(StoreCondition condition, Duration now) {
+    condition.warnings().stream().filter(one -> !warnings.contains(one)).forEach(log::warning);
+    warnings = condition.warnings();
+    String line =
+        condition
+            .waiting()
+            .map(waiting -> "the store waits. " + waiting.text())
+            .orElseGet(() -> "the store serves with the replicas " + members(condition));
+    if (!line.equals(present)) {
+      present = line;
+      since = now;
+    }
+    if (!line.equals(logged) && (condition.serving() || now.minus(since).compareTo(QUIET) >= 0)) {
+      logged = line;
+      log.log(
+          condition.waiting().filter(StoreCondition.Waiting::isLasting).isPresent()
+              ? Level.WARNING
+              : Level.INFO,
+          line);
+    }
+  }
+
+  private static List<NodeName> members(StoreCondition condition) {
+    return condition.replicas().stream()
+        .filter(replica -> replica.standing() == StoreCondition.Standing.IN)
+        .map(StoreCondition.Replica::node)
+        .toList();
+  }
+}

@@ -1,0 +1,107 @@
+package io.systole.daemons.coordination;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import com.google.common.collect.ImmutableMap;
+import io.systole.coordination.link.LinkAddress;
+import io.systole.coordination.link.LinkKey;
+import io.systole.coordination.link.PeerLinks;
+import io.systole.coordination.wire.ReplicaWire.ReplicaMessage;
+import io.systole.kernel.NodeName;
+import io.systole.node.access.SelfSigned;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.security.KeyPair;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** The port for other replicas admits only the keys that were announced. */
+@Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+class PeerLinksTest {
+  private static final NodeName FIRST = new NodeName("n1");
+  private static final NodeName SECOND = new NodeName("n2");
+  private static final ReplicaMessage MESSAGE = ReplicaMessage.newBuilder().setStored(7).build();
+
+  private final BlockingQueue<Map.Entry<NodeName, ReplicaMessage>> received =
+      new LinkedBlockingQueue<>();
+  private final List<AutoCloseable> open = new ArrayList<>();
+
+  private record End(PeerLinks links, LinkAddress address) {}
+
+  @AfterEach
+  void closeAll() throws Exception {
+    for (AutoCloseable one : open) {
+      one.close();
+    }
+  }
+
+  @Test
+  void silentConnectionsAreDisplacedAndKeepNoReplicaOut() throws Exception {
+    End first = end(FIRST);
+    End second = end(SECOND);
+    List<Socket> silent = new ArrayList<>();
+    for (int i = 0; i < 100; i++) {
+      silent.add(new Socket(InetAddress.getLoopbackAddress(), second.address.socket().getPort()));
+    }
+    open.addAll(silent);
+    byte[] _ = silent.getFirst().getInputStream().readAllBytes();
+
+    second.links.connect(ImmutableMap.of(FIRST, first.address));
+    first.links.connect(ImmutableMap.of(SECOND, second.address));
+    assertEquals(Map.entry(FIRST, MESSAGE), exchange(first, SECOND));
+  }
+
+  @Test
+  void neitherEndTalksToAnotherKey() throws Exception {
+    End first = end(FIRST);
+    End second = end(SECOND);
+    End falseFirst = end(FIRST);
+    End falseSecond = end(SECOND);
+    End misled = end(FIRST);
+    second.links.connect(ImmutableMap.of(FIRST, first.address));
+    falseFirst.links.connect(ImmutableMap.of(SECOND, second.address));
+    falseSecond.links.connect(ImmutableMap.of(FIRST, misled.address));
+    misled.links.connect(
+        ImmutableMap.of(
+            SECOND, new LinkAddress(falseSecond.address.socket(), second.address.fingerprint())));
+    first.links.connect(ImmutableMap.of(SECOND, second.address));
+
+    // The others have begun earlier, and have tried again meanwhile.
+    assertEquals(Map.entry(SECOND, MESSAGE), exchange(second, FIRST));
+    for (int attempt = 0; attempt < 10; attempt++) {
+      assertFalse(falseFirst.links.send(SECOND, MESSAGE));
+      assertFalse(misled.links.send(SECOND, MESSAGE));
+      assertFalse(falseSecond.links.send(FIRST, MESSAGE));
+      var _ = received.poll(100, TimeUnit.MILLISECONDS);
+    }
+  }
+
+  private Map.Entry<NodeName, ReplicaMessage> exchange(End from, NodeName to)
+      throws InterruptedException {
+    while (true) {
+      boolean _ = from.links.send(to, MESSAGE);
+      Map.Entry<NodeName, ReplicaMessage> arrived = received.poll(100, TimeUnit.MILLISECONDS);
+      if (arrived != null) {
+        return arrived;
+      }
+    }
+  }
+
+  private End end(NodeName name) throws Exception {
+    KeyPair pair = SelfSigned.keyPair();
+    LinkKey key = new LinkKey(pair, SelfSigned.certificate(pair, "test", List.of("localhost")));
+    PeerLinks links =
+        new PeerLinks(name, key, (sender, message) -> received.add(Map.entry(sender, message)));
+    open.add(links);
+    return new End(links, links.listen(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)));
+  }
+}
