@@ -5,7 +5,7 @@ import time
 from collections.abc import Callable
 
 from campaign.lab import Failure
-from store import answers, commands, database, history, replicas, speed
+from store import answers, commands, database, fencing, history, replicas, speed
 from store.servers import Servers
 
 
@@ -16,6 +16,7 @@ def main() -> int:
         "cold-start": replicas.cold_start, "replaced-node": replicas.replaced_node,
         "hung-disk": replicas.hung_disk, "paused-leader": replicas.paused_leader,
         "rejoin": replicas.rejoin, "upgrade": replicas.upgrade,
+        "slow-fencing": fencing.trial,
         "faults": lambda servers: history.trial(servers, options.count)}
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("nodes", type=int)

@@ -71,12 +71,19 @@ class Database:
         since = time.time()
         wait(lambda: any(at > since and by == node for at, by, _ in self.written), "a write")
 
-    def trial(self) -> None:
+    def start(self) -> None:
         for node in self.servers.names:
             self.servers.script(node, f"install -d -o postgres {self.home}\n"
                                       f"echo '{json.dumps(self.settings(node))}' >{self.home}/yml")
             self.servers.spawn(node, "patroni", "setpriv --reuid postgres --regid postgres"
                                f" --init-groups env HOME={self.home} patroni {self.home}/yml")
+
+    def stop(self, node: str) -> None:
+        self.servers.signal(node, "patroni", "TERM")
+        self.servers.script(node, "tail --pid=$(cat /run/patroni.pid) -s 0.1 -f /dev/null")
+
+    def trial(self) -> None:
+        self.start()
         first, second = self.pair()
         self.sql(first, "CREATE TABLE writes (number int)")
         writer = threading.Thread(target=self.write, daemon=True)
@@ -100,8 +107,7 @@ class Database:
         expect({number for _, _, number in self.written} - kept, set(), "lost transactions")
         print(f"  all {len(places)} acknowledged transactions are kept")
         for node in set(self.servers.names) - {second}:
-            self.servers.signal(node, "patroni", "TERM")
-            self.servers.script(node, "tail --pid=$(cat /run/patroni.pid) -s 0.1 -f /dev/null")
+            self.stop(node)
 
 
 def on_systole(servers: Servers) -> None:
