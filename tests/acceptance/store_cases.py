@@ -10,6 +10,7 @@ import sys
 import tempfile
 import threading
 from collections.abc import Callable
+from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 from small_cluster import Difference
@@ -42,15 +43,15 @@ def idle_watch(nodes: StoreNodes) -> None:
         while not done.is_set():
             own.put("/heartbeat", "x")
 
-    writer = threading.Thread(target=write)
-    writer.start()
-    try:
-        for _ in range(5):
-            store.fill("/cache/", 50, 100_000)
-            store.call("kv/deleterange", **below("/cache/"))
-    finally:
-        done.set()
-        writer.join()
+    with ThreadPoolExecutor(1) as thread:
+        writer = thread.submit(write)
+        try:
+            for _ in range(5):
+                store.fill("/cache/", 50, 100_000)
+                store.call("kv/deleterange", **below("/cache/"))
+        finally:
+            done.set()
+        writer.result()
     store.put("/quiet/key", "now")
     nodes.wait("an answer of the watch", 60, lambda: bool(seen))
     expect("events" in seen[0].get("result", {}), seen)
@@ -132,7 +133,8 @@ def condition(nodes: StoreNodes) -> None:
     """The status and the metrics show the replica."""
     revision = nodes.client("n1").put("/app/key", "x")
     nodes.must("systole status", f"Store: serves, revision {revision}", "in, leads, lag 0")
-    nodes.must("systole metrics", "systole_store_serving 1", 'systole_store_replica_in{node="n1"} 1',
+    nodes.must("systole metrics", "systole_store_serving 1",
+               'systole_store_replica_in{node="n1"} 1',
                'systole_store_replica_lag_entries{node="n1"} 0', "systole_store_replica_bytes")
     status = json.loads(nodes.must("systole store status --output-as=json"))["result"]["status"]
     expect(status["contents"]["maxBytes"] == 8 << 20, status)

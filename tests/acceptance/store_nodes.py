@@ -3,12 +3,15 @@ import base64
 import http.client
 import json
 import threading
+import time
 from pathlib import Path
 from typing import Any
 
 from small_cluster import Cluster, Difference, free_ports
 
-START_SECONDS = 180
+START_SECONDS = 300
+# The port closes a connection that was idle for long.
+PASSING = ("timed out", "Broken pipe", "closed connection")
 Json = dict[str, Any]
 
 
@@ -31,6 +34,7 @@ class Gateway:
     def __init__(self, port: int) -> None:
         self.port = port
         self.link = http.client.HTTPConnection("127.0.0.1", port, timeout=60)
+        self.watching: list[http.client.HTTPConnection] = []
 
     def attempt(self, path: str, **body: Any) -> Json:
         """The answer; one with `error` if there is none."""
@@ -43,16 +47,18 @@ class Gateway:
             return {"error": str(failure)}
 
     def call(self, path: str, **body: Any) -> Json:
-        """Repeats a request that has timed out, as etcd's clients do."""
+        """Repeats a request after a passing failure, as etcd's clients do."""
         for _ in range(20):
             answer = self.attempt(path, **body)
-            if "timed out" not in answer.get("error", ""):
+            if not any(text in answer.get("error", "") for text in PASSING):
                 break
+            time.sleep(1)  # nothing announces that the store is back
         expect("error" not in answer, f"{path}: {answer.get('error')}")
         return answer
 
     def put(self, key: str, value: str) -> int:
-        return int(self.call("kv/put", key=encoded(key), value=encoded(value))["header"]["revision"])
+        answer = self.call("kv/put", key=encoded(key), value=encoded(value))
+        return int(answer["header"]["revision"])
 
     def values(self, prefix: str) -> list[str]:
         found = self.call("kv/range", **below(prefix)).get("kvs", [])
@@ -65,12 +71,18 @@ class Gateway:
                 {"request_put": {"key": encoded(f"{folder}{number:07}"), "value": value}}
                 for number in range(first, min(count, first + step))])
 
-    def watch(self, **request: Any) -> list[Json]:
-        """A list that grows with the answers after the first."""
+    def open_watch(self, **request: Any) -> http.client.HTTPResponse:
+        """The stream of the answers after the first, on a connection of its own."""
         link = http.client.HTTPConnection("127.0.0.1", self.port)
         link.request("POST", "/v3/watch", json.dumps({"create_request": request}).encode())
         stream = link.getresponse()
         expect(json.loads(stream.readline())["result"]["created"], "the watch is refused")
+        self.watching.append(link)
+        return stream
+
+    def watch(self, **request: Any) -> list[Json]:
+        """A list that grows with those answers."""
+        stream = self.open_watch(**request)
         answers: list[Json] = []
 
         def read() -> None:

@@ -7,18 +7,21 @@
 """
 import argparse
 import os
+import resource
 import signal
 import sys
 import tempfile
 import threading
 import time
 from collections.abc import Callable
+from concurrent.futures import ThreadPoolExecutor
 from functools import partial
 from pathlib import Path
 
 from store_nodes import Gateway, StoreNodes, below, encoded
 
-NOISE_MILLIS = 0.3  # of a request; an idle second has ten times as much
+WARMING_ROUNDS = 10_000  # until the code is compiled
+NOISE_MILLIS = 0.1  # of a request; an idle second has twenty times as much
 
 
 def processor_millis(pid: int) -> float:
@@ -44,7 +47,7 @@ class Requests:
         self.costs: dict[str, list[float]] = {}
 
     def cost(self, name: str, count: int, action: Callable[[], object]) -> None:
-        """The best of three rounds: the first warms up, and any may meet a collection."""
+        """The best of three rounds, since any may meet a collection."""
         rounds = []
         for _ in range(3):
             before = processor_millis(self.pid)
@@ -66,6 +69,9 @@ class Requests:
         self.cost("get 900 revisions back", 300, lambda: read(key=encoded("/h/one"), revision=then))
         self.cost("page of ten, 900 revisions back", 300,
                   lambda: read(**below("/k/"), limit=10, revision=then))
+        for number in range(len(store.watching), 300 * scale):
+            store.open_watch(key=encoded(f"/idle/{number}"))
+        self.cost("put, 300 idle watches", 300, lambda: store.put("/h/one", "x" * 256))
         for _ in range(2000 * scale - len(store.call("lease/leases").get("leases", []))):
             store.call("lease/grant", TTL=3600)
         self.cost("idle second, 2,000 leases", 3, lambda: time.sleep(1))
@@ -73,11 +79,14 @@ class Requests:
 
 def requests(nodes: StoreNodes) -> bool:
     run = Requests(nodes)
+    for _ in range(WARMING_ROUNDS):
+        revision = run.store.put("/warm/key", "x" * 256)
+        run.store.call("kv/range", **below("/warm/"), limit=10, revision=revision - 1)
     run.measure(1)
     run.measure(10)
     good = True
     for name, (small, large) in run.costs.items():
-        flat = large <= 2 * small + NOISE_MILLIS * (10 if "idle" in name else 1)
+        flat = large <= 2 * small + NOISE_MILLIS * (20 if "idle second" in name else 1)
         good &= flat
         print(f"{'ok   ' if flat else 'FAILS'} {name}: {small:.2f} ms, at ten times {large:.2f} ms")
     return good
@@ -98,13 +107,13 @@ def beside_writes(store: Gateway, what: str, action: Callable[[], object]) -> No
             store.put("/other/key", "x")
             waits.append(time.monotonic() - begun)
 
-    writer = threading.Thread(target=write)
-    writer.start()
-    try:
-        timed(what, action)
-    finally:
-        done.set()
-        writer.join()
+    with ThreadPoolExecutor(1) as thread:
+        writer = thread.submit(write)
+        try:
+            timed(what, action)
+        finally:
+            done.set()
+        writer.result()
     print(f"  the slowest put beside it: {max(waits):.2f} s", flush=True)
 
 
@@ -120,11 +129,13 @@ def size(nodes: StoreNodes, mebibytes: int, value_bytes: int) -> bool:
     print(f"at most: {memory(pid, 'VmHWM')}; journal: {journal.stat().st_size >> 20} MiB")
     os.kill(pid, signal.SIGKILL)
     timed("start after a kill", lambda: nodes.await_store("n1"))
-    print(f"after the start: {memory(nodes.store_pid('n1'), 'VmRSS')}")
+    pid, other = nodes.store_pid("n1"), nodes.client("n1")
+    print(f"  {processor_millis(pid) / 1000:.1f} s of processor time, {memory(pid, 'VmRSS')}")
     beside_writes(other, "snapshot", lambda: nodes.must("systole store snapshot saved"))
     timed("restore", lambda: nodes.must("systole store restore saved --yes"))
-    print(f"at most: {memory(nodes.store_pid('n1'), 'VmHWM')}")
-    return int(store.call("kv/range", **below("/k/"), count_only=True)["count"]) == count
+    print(f"at most: {memory(pid, 'VmHWM')}")
+    restored = nodes.client("n1").call("kv/range", **below("/k/"), count_only=True)
+    return int(restored["count"]) == count
 
 
 def main() -> int:
@@ -134,6 +145,8 @@ def main() -> int:
     parser.add_argument("mebibytes", type=int, nargs="?", default=256)
     parser.add_argument("bytes", type=int, nargs="?", default=4000)
     options = parser.parse_args()
+    files = resource.getrlimit(resource.RLIMIT_NOFILE)[1]
+    resource.setrlimit(resource.RLIMIT_NOFILE, (files, files))
     with tempfile.TemporaryDirectory(prefix="store") as folder:
         nodes = StoreNodes(options.image.resolve(), Path(folder), ["n1"],
                            f'mebibytes="{options.mebibytes}"')

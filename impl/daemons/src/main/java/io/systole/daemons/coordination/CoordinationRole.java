@@ -61,6 +61,7 @@ public final class CoordinationRole implements Role {
     StoreSize size = settings.size();
     StoreUpkeep upkeep = new StoreUpkeep(size.maxBytes(), size.applications(), size.history());
     var _ = context.loop().every(StoreServer.TICK, "upkeep", () -> upkeep.tick(server));
+    HeapRelease.start(context, server);
   }
 
   @Override

@@ -1,0 +1,38 @@
+package io.systole.daemons.coordination;
+
+import io.systole.coordination.StoreServer;
+import io.systole.coordination.store.Store;
+import io.systole.daemons.runtime.RoleContext;
+import java.time.Duration;
+
+/**
+ * Gives the memory of a store that has shrunk back to the system. An idle process would not collect
+ * that garbage by itself.
+ */
+final class HeapRelease {
+  /** Less is not worth a pause. */
+  private static final long LEAST_BYTES = 32 << 20;
+
+  private long peak;
+
+  /** Whether a store of this size needs much less than since the last collection. */
+  boolean isDue(long bytes) {
+    peak = Math.max(peak, bytes);
+    boolean due = bytes < peak / 4 && peak - bytes > LEAST_BYTES;
+    peak = due ? bytes : peak;
+    return due;
+  }
+
+  /** Looks at the store from now on. */
+  static void start(RoleContext context, StoreServer server) {
+    HeapRelease release = new HeapRelease();
+    Runnable look =
+        () -> {
+          Store store = server.committed();
+          if (release.isDue(store.bytes() + store.history().bytes())) {
+            context.platform().aside("collection", Runtime.getRuntime()::gc);
+          }
+        };
+    var _ = context.loop().every(Duration.ofSeconds(30), "heap", look);
+  }
+}
