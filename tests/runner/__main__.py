@@ -23,8 +23,8 @@ def fast(catalogue: Catalogue) -> Plan:
 
 
 def whole(catalogue: Catalogue) -> Plan:
-    in_lab = sorted([*catalogue.in_every_lab_run(), *catalogue.trials()],
-                    key=lambda stage: -stage.seconds)
+    in_lab = sorted([*catalogue.in_every_lab_run(), *catalogue.trials(),
+                     *catalogue.on_request()], key=lambda stage: -stage.seconds)
     return [*fast(catalogue)[0], *in_lab], {}
 
 
@@ -39,7 +39,7 @@ def lab(catalogue: Catalogue) -> Plan:
 def named(catalogue: Catalogue, names: Sequence[str]) -> Plan:
     known = {stage.name: stage for stage in [
         *catalogue.comparisons(), catalogue.java_in_lab(), *catalogue.in_every_lab_run(),
-        *catalogue.trials()]}
+        *catalogue.trials(), *catalogue.on_request()]}
     if unknown := set(names) - set(known):
         sys.exit(f"there is no stage {min(unknown)}; there are {', '.join(known)}")
     stages = [catalogue.image(), *(known[name] for name in dict.fromkeys(names))]

@@ -109,6 +109,11 @@ class Catalogue:
                 on_image("callers", "tests/pacemaker/compare callers", 20),
                 self.one_of(on_image("front-ends", "lab/front-ends/run", 150), lists)]
 
+    def on_request(self) -> list[Stage]:
+        """Only `all` and a call by name run these."""
+        return [on_image("store-clients", "lab/trials/coordination 3 clients", 200, LAB),
+                on_image("kubernetes", "lab/trials/kubernetes", 600, LAB)]
+
     def trials(self) -> list[Stage]:
         lasting = subprocess.check_output(["lab/trials/lasting-faults", "--list"], text=True)
         neighbours = subprocess.check_output(["lab/trials/neighbours", "--list"], text=True)

@@ -47,7 +47,8 @@ class Cluster(Nodes):
             return ""
 
     def listens(self, node: str, port: int) -> bool:
-        return f":{port:04X} 00000000:0000 0A" in self.kernel_table(node, "net/tcp")
+        return (f":{port:04X} {'0' * 8}:0000 0A" in self.kernel_table(node, "net/tcp")
+                or f":{port:04X} {'0' * 32}:0000 0A" in self.kernel_table(node, "net/tcp6"))
 
     def wait_until_online(self) -> None:
         def online() -> bool:

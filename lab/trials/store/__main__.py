@@ -5,13 +5,14 @@ import time
 from collections.abc import Callable
 
 from campaign.lab import Failure
-from store import answers, commands, database, fencing, history, replicas, speed
+from store import answers, clients, commands, database, fencing, history, replicas, speed
 from store.servers import Servers
 
 
 def main() -> int:
     trials: dict[str, Callable[[Servers], None]] = {
         "answers": answers.trial, "commands": commands.trial, "patroni": database.on_systole,
+        "clients": clients.trial, "jetcd": clients.jetcd,
         "patroni-etcd": database.on_etcd, "speed": speed.trial,
         "cold-start": replicas.cold_start, "replaced-node": replicas.replaced_node,
         "hung-disk": replicas.hung_disk, "paused-leader": replicas.paused_leader,

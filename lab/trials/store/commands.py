@@ -1,7 +1,7 @@
-"""Systole's own commands on the store, and the etcd interface with TLS and users."""
+"""Systole's own commands on the store."""
 from concurrent.futures import ThreadPoolExecutor
 
-from campaign.lab import LAB, lab
+from campaign.lab import LAB
 from services.cluster import expect
 from store.servers import Servers, wait
 
@@ -64,34 +64,29 @@ def ready(servers: Servers) -> None:
     wait(lambda: "delete\t" in servers.output("node2", "watch"), "its withdrawal")
 
 
-def users(servers: Servers) -> None:
-    def restart(element: str) -> None:
-        with open(f"{FOLDER}/stack.env", "a") as settings:
-            settings.write(f'SYSTOLE_ELEMENTS="{element}"\n')
-        lab("stop", "node2")
-        wait(lambda: servers.serves("node1"), "the store without a stopped node")
-        lab("start", "node2")
+def shell(servers: Servers) -> None:
+    def status(line: str) -> int:
+        return servers.exec("node1", "sh", "-c", line).returncode
 
-    def works(line: str) -> bool:
-        return servers.exec("node1", "etcdctl", "--endpoints=https://node2:2379",
-                            f"--cacert={FOLDER}/crt", f"--cert={FOLDER}/crt",
-                            f"--key={FOLDER}/key", *line.split()).returncode == 0
+    def queue() -> int:
+        return len(servers.script("node1", "systole watch queue/ --once").splitlines())
 
-    servers.script("node2", f"""cd {FOLDER}; umask 077
-        openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -keyout key \
-          -out crt -subj /CN=node2 -addext subjectAltName=DNS:node2
-        echo a-long-secret | systole remote account app >accounts""")
-    restart(f"<coordination port='2379' address='node2' certificate='{FOLDER}/crt'"
-            f" key='{FOLDER}/key' ca='{FOLDER}/crt' accounts='{FOLDER}/accounts'>"
-            "<user name='app' prefix='/app/'/></coordination>")
-    user = "--user=app:a-long-secret"
-    wait(lambda: works(f"{user} put /app/x 1"), "a write with TLS")
-    for line in ("get /app/x", "--user=app:wrong get /app/x", f"{user} put /other 1",
-                 f"{user} get /app/ --from-key", f"{user} watch /other", f"{user} compaction 2"):
-        expect(works(line), False, line)
-    restart("<coordination port='2379'/>")
+    servers.spawn("node1", "holder", "systole lock queue -- sleep infinity")
+    wait(lambda: queue() == 1, "the holder")
+    expect(status("systole lock queue --timeout 0 -- true"), 124, "a try of a taken lock")
+    servers.spawn("node2", "waiter", "systole lock queue --ttl 600 -- true")
+    wait(lambda: queue() == 2, "the waiter")
+    servers.signal("node2", "waiter", "TERM")
+    wait(lambda: queue() == 1, "a terminated waiter to leave")
+    servers.signal("node1", "holder", "TERM")
+    wait(lambda: queue() == 0, "a terminated holder to leave")
+    expect(status("systole lock queue --timeout 0 -- true"), 0, "a try of a free lock")
+    asking = "systole lock queue -- sh -c 'stty -echo </dev/tty; exit 42'"
+    expect(status(f'script -qec "{asking}" /dev/null'), 42, "a command that sets its terminal")
+    expect(status("systole commit one --among node1,other"), 64, "other participants")
+    expect(status("systole ready --name slow --timeout 1 -- sleep 600"), 1, "a start that hangs")
 
 
 def trial(servers: Servers) -> None:
-    for part in (lock, elect, commit, ready, users):
+    for part in (lock, elect, commit, ready, shell):
         part(servers)

@@ -48,7 +48,8 @@ final class WatchStream implements Conversation {
     this.calls = calls;
     this.hub = hub;
     this.out = out;
-    this.handled = calls.server().read(true);
+    // A replica that has not served yet does not know at which revision a new watch begins.
+    this.handled = calls.server().read(false);
   }
 
   @Override
