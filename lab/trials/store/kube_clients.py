@@ -34,7 +34,8 @@ class Api(http.client.HTTPConnection):
         try:
             self.request(method, f"/api/v1/namespaces/default/{path}",
                          json.dumps(body) if body else None, HEADERS)
-            yield from map(json.loads, self.getresponse())
+            with self.getresponse() as response:
+                yield from map(json.loads, response)
         except LOST:
             self.close()
 

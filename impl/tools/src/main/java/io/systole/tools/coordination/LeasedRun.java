@@ -32,6 +32,22 @@ record LeasedRun(Lease lease, long token, Terminal terminal) {
             .redirectError(ProcessBuilder.Redirect.INHERIT)
             .start();
     CompletableFuture<Boolean> released = new CompletableFuture<>();
+    try {
+      int status = runGuarded(command, guard, termination, released);
+      // After a pause of this process the guard may have killed before the lease counts as lost.
+      boolean killed = guard.onExit().join().exitValue() != 0;
+      return killed || lease.lost().isDone() ? OptionalInt.empty() : OptionalInt.of(status);
+    } finally {
+      Process _ = guard.onExit().join();
+      release(lease, terminal);
+      released.complete(true);
+    }
+  }
+
+  /** The end of its input makes the guard kill what the command has left. */
+  private int runGuarded(
+      List<String> command, Process guard, Termination termination, CompletableFuture<?> released)
+      throws IOException {
     try (PrintStream orders =
         new PrintStream(guard.getOutputStream(), true, StandardCharsets.UTF_8)) {
       if (guard.getInputStream().read() < 0) {
@@ -44,13 +60,7 @@ record LeasedRun(Lease lease, long token, Terminal terminal) {
       order(orders, "");
       lease.onRenewal(() -> order(orders, ""));
       var _ = lease.lost().thenRun(() -> order(orders, "TERM"));
-      int status = start(command, guard).onExit().join().exitValue();
-      return lease.lost().isDone() ? OptionalInt.empty() : OptionalInt.of(status);
-    } finally {
-      // The end of its input makes the guard kill what the command has left.
-      Process _ = guard.onExit().join();
-      release(lease, terminal);
-      released.complete(true);
+      return start(command, guard).onExit().join().exitValue();
     }
   }
 
