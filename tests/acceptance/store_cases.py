@@ -14,7 +14,7 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 from small_cluster import Difference
-from store_nodes import StoreNodes, below, encoded, expect
+from store_nodes import START_SECONDS, StoreNodes, below, encoded, expect
 
 ETCD_FILE = bytes.fromhex("00000000000000000400000000000000edda0ced02000000") + bytes(4096)
 
@@ -91,7 +91,8 @@ def snapshots(nodes: StoreNodes) -> None:
         nodes.must(f"systole store restore {file} --dry-run", "Nothing was changed")
         expect(store.values("/later/") == ["x"], "a restore without consent")
         nodes.must(f"systole store restore {file} --yes", "The store is restored")
-        expect((len(store.values("/saved/")), store.values("/later/")) == (30, []), "other keys")
+        for client in map(nodes.client, nodes.nodes):
+            expect((len(client.values("/saved/")), client.values("/later/")) == (30, []), file)
         expect(int(nodes.must(token)) > before, "the token has not grown")
     store.call("kv/deleterange", **below("/saved/"))
 
@@ -130,19 +131,37 @@ def backups(nodes: StoreNodes) -> None:
 
 
 def condition(nodes: StoreNodes) -> None:
-    """The status and the metrics show the replica."""
+    """The status and the metrics show each replica."""
     revision = nodes.client("n1").put("/app/key", "x")
-    nodes.must("systole status", f"Store: serves, revision {revision}", "in, leads, lag 0")
+    nodes.must("systole status", f"Store: serves, revision {revision}", "in, leads, lag ", "in, lag ")
     nodes.must("systole metrics", "systole_store_serving 1",
                'systole_store_replica_in{node="n1"} 1',
-               'systole_store_replica_lag_entries{node="n1"} 0', "systole_store_replica_bytes")
+               'systole_store_replica_lag_entries{node="n2"}', "systole_store_replica_bytes")
     status = json.loads(nodes.must("systole store status --output-as=json"))["result"]["status"]
     expect(status["contents"]["maxBytes"] == 8 << 20, status)
     nodes.must("systole store accept", "needs no consent")
 
 
+def replica_out(nodes: StoreNodes) -> None:
+    """A replica that is out is shown, and a store that waits gives its reason and can be saved."""
+    nodes.client("n1").put("/app/key", "x")
+    nodes.must("systole node stop", node="n2")
+    nodes.await_store("n1")
+    nodes.must("systole status", "Store: serves", "OUT")
+    nodes.must("systole metrics", 'systole_store_replica_in{node="n2"} 0')
+    nodes.must("systole node stop")
+    nodes.wait("the end of both nodes", 120, lambda: all(map(nodes.has_ended, nodes.nodes)))
+    nodes.start("n2")
+    nodes.wait("the reason", START_SECONDS, lambda: 'systole_store_waiting{reason="no-quorum"} 1'
+               in nodes.run("systole metrics", "n2")[1])
+    nodes.must("systole store status", "Store: WAITS", "quorum", node="n2", status=69)
+    nodes.must("systole store snapshot refused", "does not serve", node="n2", status=69)
+    nodes.must("systole store snapshot own --local", "of the store", node="n2")
+    nodes.must("systole backup old.tar.gz", "may be old", "of the store", node="n2")
+
+
 CASES: list[Callable[[StoreNodes], None]] = [
-    paged_list, idle_watch, full_store, condition, bad_files, snapshots, backups]
+    paged_list, idle_watch, full_store, condition, bad_files, snapshots, backups, replica_out]
 
 
 def main() -> int:
@@ -152,7 +171,7 @@ def main() -> int:
     options = parser.parse_args()
     failed = False
     with tempfile.TemporaryDirectory(prefix="store") as folder:
-        nodes = StoreNodes(options.image.resolve(), Path(folder), ["n1"], 'mebibytes="8"')
+        nodes = StoreNodes(options.image.resolve(), Path(folder), ["n1", "n2"], 'mebibytes="8"')
         try:
             nodes.start_all()
             for case in CASES:
