@@ -154,7 +154,7 @@ def replica_out(nodes: StoreNodes) -> None:
     nodes.start("n2")
     nodes.wait("the reason", START_SECONDS, lambda: 'systole_store_waiting{reason="no-quorum"} 1'
                in nodes.run("systole metrics", "n2")[1])
-    nodes.must("systole store status", "Store: WAITS", "quorum", node="n2", status=69)
+    nodes.must("systole store status", "Store: WAITS", "/app/", node="n2", status=69)
     nodes.must("systole store snapshot refused", "does not serve", node="n2", status=69)
     nodes.must("systole store snapshot own --local", "of the store", node="n2")
     nodes.must("systole backup old.tar.gz", "may be old", "of the store", node="n2")

@@ -123,8 +123,7 @@ def size(nodes: StoreNodes, mebibytes: int, value_bytes: int) -> bool:
     print(f"empty: {memory(pid, 'VmRSS')}")
     beside_writes(other, f"write {count} keys", lambda: store.fill("/k/", count, value_bytes))
     print(f"full: {memory(pid, 'VmRSS')}")
-    for _ in range(2):
-        beside_writes(other, "replace them", lambda: store.fill("/k/", count, value_bytes))
+    beside_writes(other, "replace them", lambda: store.fill("/k/", count, value_bytes))
     journal = nodes.folder / "n1/state/coordination/journal"
     print(f"at most: {memory(pid, 'VmHWM')}; journal: {journal.stat().st_size >> 20} MiB")
     os.kill(pid, signal.SIGKILL)

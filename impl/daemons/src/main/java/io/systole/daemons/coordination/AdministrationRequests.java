@@ -4,6 +4,7 @@ import com.google.common.base.Throwables;
 import io.systole.coordination.ConsentException;
 import io.systole.coordination.StoreCalls;
 import io.systole.coordination.StoreServer;
+import io.systole.coordination.store.Applied;
 import io.systole.coordination.store.Store;
 import io.systole.daemons.runtime.Platform;
 import io.systole.daemons.runtime.RoleContext;
@@ -14,6 +15,7 @@ import io.systole.xml.Element;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.function.Supplier;
 
 /**
@@ -66,18 +68,21 @@ final class AdministrationRequests implements AutoCloseable {
 
   private Optional<CompletableFuture<Element>> answer(Element body, Peer peer) {
     Duration now = server.now();
-    Store committed = server.committed();
     return switch (body.name()) {
       case "store-status" ->
           Optional.of(
               CompletableFuture.completedFuture(
-                  StoreReports.status(server.condition(), committed)));
-      case "store-usage" -> Optional.of(aside(() -> StoreReports.usage(committed)));
+                  StoreReports.status(server.condition(), ownCopy())));
+      case "store-usage" ->
+          Optional.of(
+              CompletableFuture.completedFuture(ownCopy())
+                  .thenApplyAsync(StoreReports::usage, worker));
       case "accept" -> Optional.of(jumped(server.accept(), "accepted the newest copy", peer));
       case "snapshot" ->
           Optional.of(
-              server
-                  .read(body.attribute("local", "").strip().equals("true"))
+              (body.attribute("local", "").strip().equals("true")
+                      ? server.readOwnCopy()
+                      : server.read(false))
                   .thenApplyAsync(
                       read -> transfers.beginSnapshot(peer, read.store(), now), worker));
       case "next-piece" -> Optional.of(aside(() -> transfers.nextPiece(peer, now)));
@@ -96,6 +101,12 @@ final class AdministrationRequests implements AutoCloseable {
                   peer));
       default -> Optional.empty();
     };
+  }
+
+  /** A replica that has never been in a term has no copy to read. */
+  private Store ownCopy() {
+    CompletableFuture<Applied> own = server.readOwnCopy();
+    return own.state() == Future.State.SUCCESS ? own.resultNow().store() : server.committed();
   }
 
   private <T> CompletableFuture<T> aside(Supplier<T> work) {
