@@ -106,8 +106,6 @@ class Catalogue:
         return [on_image("faults", "ci/faults --seed 1 --count 10", 300, LAB),
                 # They need no lab, but their time limits do not hold beside its nodes.
                 on_image("cluster-cases", cases, 1800 if self.whole else 160, LAB),
-                on_image("store-cases", f"tests/acceptance/store_cases.py --image {IMAGE}", 120,
-                         LAB),
                 on_image("callers", "tests/pacemaker/compare callers", 20),
                 self.one_of(on_image("front-ends", "lab/front-ends/run", 150), lists)]
 

@@ -10,7 +10,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
 
 /**
@@ -49,7 +48,7 @@ public final class StoreBackup implements AutoCloseable {
     try {
       return Optional.of(new StoreAdministration(session).save(file, local));
     } catch (AdminException e) {
-      if (!Set.of(Kind.UNAVAILABLE, Kind.TIMEOUT, Kind.DISCONNECTED).contains(e.kind())) {
+      if (e.kind() == Kind.CANNOT_CREATE || e.kind() == Kind.NOT_ALLOWED) {
         throw e;
       }
       session.caller().notices().accept("warning: " + e.getMessage() + "; " + otherwise);
