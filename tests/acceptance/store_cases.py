@@ -133,7 +133,7 @@ def backups(nodes: StoreNodes) -> None:
 def condition(nodes: StoreNodes) -> None:
     """The status and the metrics show each replica."""
     revision = nodes.client("n1").put("/app/key", "x")
-    nodes.must("systole status", f"Store: serves, revision {revision}", "in, leads, lag ", "in, lag ")
+    nodes.must("systole status", f"Store: serves, revision {revision}", "in, leads, lag", "in, lag")
     nodes.must("systole metrics", "systole_store_serving 1",
                'systole_store_replica_in{node="n1"} 1',
                'systole_store_replica_lag_entries{node="n2"}', "systole_store_replica_bytes")

@@ -75,7 +75,8 @@ class WaitsPageTest {
       LoopWatchdog.LIMIT Membership.RETRY Memberships.KEPT MessagingClient.RETRY
       NodeConfiguration.DEFAULT_TIMEOUT NodeHealth.INTERVAL NodeListReader.INTERVAL
       RemoteDialer.FIRST_PAUSE RemoteDialer.LONGEST_PAUSE RoleLink.FIRST_RETRY RoleLink.LAST_RETRY
-      StoreServer.TICK SupervisionReader.URGENT_PINGS WatchStream.PROGRESS
+      StoreServer.TICK SupervisionReader.URGENT_PINGS WatchHub.PROGRESS
+      Connections.LOG_PAUSE Connections.SWEEP Logins.SECRET_LIFE StoreSize.DEFAULT_HISTORY
       ControllerGroups.REJOIN
       ConditionLog.QUIET PeerLinks.INTERVAL Replication.NEAR Replication.ROUND_INTERVAL
       SelfSigned.VALIDITY
