@@ -9,9 +9,12 @@ import time
 
 from campaign.lab import lab
 from services.cluster import expect
+from store import replicas
 from store.servers import Client, Servers, text, wait
 
 KEY = {"key": text("register")}
+# Seconds. After a long pause the others have gone on without the process.
+PAUSES = {"pause": 1, "long pause": 6}
 
 
 class History:
@@ -52,19 +55,26 @@ def inject(servers: Servers, kind: str, node: str) -> None:
         wait(lambda: servers.pid(node) not in (None, machine), f"the fencing of {node}")
         lab("heal", node)
         return
+    if kind == "disk":
+        replicas.hang_disk(servers, node)
+        replicas.wait_for_log(servers, node, "check the disk")
+        wait(lambda: any(map(servers.serves, servers.names)), "the store beside a hung disk")
+        replicas.repair_disk(servers, node)
+        return
     for victim in servers.names if kind == "all" else [node]:
         pong = servers.ask(victim, "coordination", "<ping/>")
         assert pong is not None
         pid = pong.get("pid")
-        servers.script(victim, f"kill -STOP {pid}; sleep 1; kill -CONT {pid}" if kind == "pause"
-                       else f"kill -KILL {pid}")
+        servers.script(victim, f"kill -STOP {pid}; sleep {PAUSES[kind]}; kill -CONT {pid}"
+                       if kind in PAUSES else f"kill -KILL {pid}")
 
 
 def trial(servers: Servers, count: int) -> None:
     history, draw = History(), random.Random(count)
     for node in servers.names:
         threading.Thread(target=history.use, args=(node,), daemon=True).start()
-    kinds = draw.choices(["kill", "cut", "all", "process", "pause"], [2, 2, 1, 8, 7], k=count)
+    kinds = draw.choices(["kill", "cut", "all", "process", "pause", "long pause", "disk"],
+                         [2, 2, 1, 5, 3, 4, 3], k=count)
     for kind in kinds:
         inject(servers, kind, draw.choice(servers.names))
         wait(lambda: all(map(servers.serves, servers.names)), f"the store after {kind}")

@@ -193,7 +193,7 @@ record Outlook(
   }
 
   private boolean mayLead(Map<NodeName, Heartbeat> beats) {
-    return Roster.hellos(beats).mayLead(machine.nodes(), state.peerOut());
+    return Roster.hellos(beats).mayLead(machine.nodes(), state.outlivesPeer());
   }
 
   private Set<NodeName> silent() {

@@ -265,7 +265,7 @@ final class Replication {
         state
             .round()
             .filter(round -> round.phase() == ViewRound.Phase.GREETING && round.isGreeted())
-            .filter(round -> !round.hellos().mayLead(machine.nodes(), state.peerOut()))
+            .filter(round -> !round.hellos().mayLead(machine.nodes(), state.outlivesPeer()))
             .isPresent();
     return Heartbeat.newBuilder()
         .setView(roster.view())

@@ -33,6 +33,14 @@ public record ReplicaState(
     return round.isPresent() && round.get().phase() == ViewRound.Phase.SERVING;
   }
 
+  /**
+   * Whether the peer is out, and the engine has confirmed that this replica is still in the group.
+   * Otherwise the peer may have seen it leave, and gone on.
+   */
+  public boolean outlivesPeer() {
+    return peerOut && view.filter(present -> present.members().size() == 1).isPresent();
+  }
+
   /** Spec: {@code StoreNode!Hello}. */
   public Hello hello(Round of) {
     return Hello.newBuilder().setRound(of).setPosition(copy.position()).setInStep(inStep).build();

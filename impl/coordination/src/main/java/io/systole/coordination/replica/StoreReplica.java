@@ -136,7 +136,7 @@ public record StoreReplica(NodeName self, int nodes, long maxBytes)
   private boolean mayPromise(ReplicaState state, ViewRound round) {
     Hellos hellos = round.hellos();
     boolean last = hellos.source().equals(self) && hellos.newest().getAlone();
-    return hellos.mayLead(nodes, state.peerOut())
+    return hellos.mayLead(nodes, state.outlivesPeer())
         && Positions.areLevel(state.copy().position(), hellos.newest())
         && (!last || round.promised().size() == round.members().size() - 1);
   }

@@ -1,6 +1,7 @@
 package io.systole.daemons.coordination;
 
 import com.google.common.base.Preconditions;
+import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.net.InetAddresses;
@@ -22,6 +23,7 @@ import java.net.InetSocketAddress;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Collection;
 import java.util.List;
@@ -46,7 +48,8 @@ final class ReplicaNetwork {
   private static final String VERSION = "2";
 
   private static final String ADDRESS = "address";
-  private static final String MESSAGE = "message";
+  private static final String MESSAGES = "messages";
+  private static final int MAX_BUNDLE_BYTES = 256 << 10;
 
   private final RoleContext context;
   private final int port;
@@ -59,6 +62,8 @@ final class ReplicaNetwork {
   private final Map<NodeName, String> faults = new TreeMap<>();
   private Optional<EngineLink> engine = Optional.empty();
   private Optional<Port> open = Optional.empty();
+  private final List<Element> bundle = new ArrayList<>();
+  private long bundleBytes;
   private boolean opening;
   private boolean closed;
 
@@ -98,12 +103,22 @@ final class ReplicaNetwork {
     }
   }
 
+  /** The messages of one turn share a multicast, so that heartbeats cannot flood the engine. */
   void send(NodeName to, ReplicaMessage message) {
-    if (open.isEmpty() || !open.get().links().send(to, message)) {
-      multicast(
-          Element.builder(MESSAGE)
-              .attribute("to", to.value())
-              .text(Base64.getEncoder().encodeToString(message.toByteArray())));
+    if (open.isPresent() && open.get().links().send(to, message)) {
+      return;
+    }
+    if (bundle.isEmpty()) {
+      context.loop().post("messages for the engine", this::sendBundle);
+    }
+    bundle.add(
+        Element.builder("to")
+            .attribute("node", to.value())
+            .text(Base64.getEncoder().encodeToString(message.toByteArray()))
+            .build());
+    bundleBytes += message.getSerializedSize();
+    if (bundleBytes >= MAX_BUNDLE_BYTES) {
+      sendBundle();
     }
   }
 
@@ -118,15 +133,15 @@ final class ReplicaNetwork {
       if (message.name().equals(ADDRESS)) {
         addresses.put(sender, address(message));
         connect();
-      } else if (!message.attribute("to", "").equals(context.node().value())) {
-        return;
       }
     } catch (IllegalArgumentException e) {
       unreadable(sender, e);
       return;
     }
-    if (message.name().equals(MESSAGE)) {
-      parse(sender, message).ifPresent(parsed -> receiver.accept(sender, parsed));
+    for (Element one : message.children("to")) {
+      if (one.attribute("node", "").equals(context.node().value())) {
+        parse(sender, one).ifPresent(parsed -> receiver.accept(sender, parsed));
+      }
     }
   }
 
@@ -197,8 +212,16 @@ final class ReplicaNetwork {
     open.ifPresent(own -> own.links().connect(ImmutableMap.copyOf(addresses)));
   }
 
-  private void multicast(Element.Builder message) {
-    engine.ifPresent(link -> link.multicast(GROUP, message.attribute("version", VERSION).build()));
+  private void sendBundle() {
+    if (!bundle.isEmpty()) {
+      multicast(Element.of(MESSAGES).withChildren(ImmutableList.copyOf(bundle)));
+      bundle.clear();
+      bundleBytes = 0;
+    }
+  }
+
+  private void multicast(Element message) {
+    engine.ifPresent(link -> link.multicast(GROUP, message.with("version", VERSION)));
   }
 
   /** The port is opened when the replica first has a peer. After a failure the next view tries. */
@@ -209,7 +232,8 @@ final class ReplicaNetwork {
           Element.builder(ADDRESS)
               .attribute("host", InetAddresses.toAddrString(own.socket().getAddress()))
               .attribute("port", own.socket().getPort())
-              .attribute("fingerprint", own.fingerprint()));
+              .attribute("fingerprint", own.fingerprint())
+              .build());
     } else if (!opening) {
       opening = true;
       context.platform().aside("port of the replica", this::openPort);
