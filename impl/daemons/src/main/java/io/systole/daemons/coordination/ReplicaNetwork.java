@@ -42,7 +42,7 @@ final class ReplicaNetwork {
   static final String GROUP = "replicas";
 
   /** A peer that answers without a direct connection for so long is reported. */
-  private static final Duration DETOUR_LIMIT = Duration.ofSeconds(5);
+  private static final Duration DETOUR_LIMIT = Duration.ofSeconds(10);
 
   /** Replicas of another version might apply a command differently. */
   private static final String VERSION = "2";
