@@ -133,10 +133,10 @@ record Outlook(
     }
     Heartbeat beat = peer == null ? own : peer.beat();
     Position at = beat.getHello().getPosition();
-    long index = at.getIndex();
-    // Within a term the confirmations are more recent than the heartbeats.
+    // Within a term a confirmation may be more recent than the heartbeat.
     Optional<Long> stored =
         state.round().filter(ViewRound::isOpen).map(round -> round.stored().get(node));
+    long index = Math.max(at.getIndex(), stored.orElse(0L));
     StoreCondition.Standing standing =
         stored.isPresent() || (beat.getServing() && !own.getServing())
             ? StoreCondition.Standing.IN
@@ -145,9 +145,9 @@ record Outlook(
         node,
         peer != null && peer.isSilent(now) ? StoreCondition.Standing.SILENT : standing,
         stored.isPresent() ? state.copy().position().getTerm() : at.getTerm(),
-        stored.orElse(index),
+        index,
         beat.getRevision(),
-        Math.max(0, newest.getIndex() - stored.orElse(index)),
+        Math.max(0, newest.getIndex() - index),
         beat.getBytes());
   }
 

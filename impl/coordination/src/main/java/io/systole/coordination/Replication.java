@@ -141,7 +141,7 @@ final class Replication {
         .round()
         .filter(round -> round.call().mark() == message.getRound())
         .filter(_ -> message.getKindCase() != ReplicaMessage.KindCase.KIND_NOT_SET)
-        .ifPresent(round -> round.members().forEach(to -> send(to, message)));
+        .ifPresent(round -> receivers(round).forEach(to -> send(to, message)));
     if (unsaved.filter(last -> last.copy().position().equals(save.copy().position())).isPresent()) {
       unsaved = Optional.empty();
     }
@@ -200,6 +200,13 @@ final class Replication {
             learn(roster.next(members, world.draw()));
           });
     }
+  }
+
+  /** Where two disks are a quorum, a follower needs only its own and the leader's confirmation. */
+  private Set<NodeName> receivers(ViewRound round) {
+    return round.isOpen() && machine.nodes() == 3 && !round.leader().equals(machine.self())
+        ? ImmutableSet.of(round.leader(), machine.self())
+        : round.members();
   }
 
   private boolean apply(StoreEvent event) {
