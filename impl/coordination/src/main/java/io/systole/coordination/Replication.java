@@ -42,6 +42,7 @@ final class Replication {
   private final Deque<ReplicaMessage> ownMessages = new ArrayDeque<>();
   private ReplicaState state = ReplicaState.of(Copy.EMPTY);
   private Optional<StoreEffect.Save> unsaved = Optional.empty();
+  private Optional<ReplicaMessage> withheld = Optional.empty();
   private Optional<Duration> nearAt = Optional.empty();
   private Optional<Duration> calledAt = Optional.empty();
   private Duration awakeAt = Duration.ZERO;
@@ -136,12 +137,9 @@ final class Replication {
   }
 
   void saved(StoreEffect.Save save) {
-    ReplicaMessage message = save.afterwards();
-    state
-        .round()
-        .filter(round -> round.call().mark() == message.getRound())
-        .filter(_ -> message.getKindCase() != ReplicaMessage.KindCase.KIND_NOT_SET)
-        .ifPresent(round -> receivers(round).forEach(to -> send(to, message)));
+    if (save.afterwards().getKindCase() != ReplicaMessage.KindCase.KIND_NOT_SET) {
+      confirm(save.afterwards());
+    }
     if (unsaved.filter(last -> last.copy().position().equals(save.copy().position())).isPresent()) {
       unsaved = Optional.empty();
     }
@@ -155,6 +153,7 @@ final class Replication {
   void tick() {
     noticePause();
     source.tick(world.now());
+    sendWithheld();
     beat(roster.peers().keySet());
     review();
   }
@@ -202,11 +201,33 @@ final class Replication {
     }
   }
 
-  /** Where two disks are a quorum, a follower needs only its own and the leader's confirmation. */
-  private Set<NodeName> receivers(ViewRound round) {
-    return round.isOpen() && machine.nodes() == 3 && !round.leader().equals(machine.self())
-        ? ImmutableSet.of(round.leader(), machine.self())
-        : round.members();
+  /**
+   * Where two disks are a quorum, a follower usually needs only its own and the leader's. So it
+   * gets the other follower's confirmation with the next tick.
+   */
+  private void confirm(ReplicaMessage message) {
+    roundOf(message)
+        .ifPresent(round -> {
+          boolean few =
+              round.isOpen() && machine.nodes() == 3 && !round.leader().equals(machine.self());
+          withheld = Optional.of(message).filter(_ -> few);
+          (few ? ImmutableSet.of(round.leader(), machine.self()) : round.members())
+              .forEach(to -> send(to, message));
+        });
+  }
+
+  private void sendWithheld() {
+    withheld.ifPresent(message ->
+        roundOf(message)
+            .ifPresent(round ->
+                round.members().tailSet(round.leader(), false).stream()
+                    .filter(to -> !to.equals(machine.self()))
+                    .forEach(to -> send(to, message))));
+    withheld = Optional.empty();
+  }
+
+  private Optional<ViewRound> roundOf(ReplicaMessage message) {
+    return state.round().filter(round -> round.call().mark() == message.getRound());
   }
 
   private boolean apply(StoreEvent event) {
