@@ -165,9 +165,7 @@ record Outlook(
     Set<NodeName> lost =
         Maps.filterValues(hellos.byNode(), hello -> !Positions.isIntact(hello.getPosition()))
             .keySet();
-    return "The newest copy in reach, on "
-        + hellos.source()
-        + ", may be old."
+    return "The newest copy in reach may be old."
         + (lost.isEmpty()
             ? ""
             : " The journal of " + names(lost) + " is lost, damaged or outdated.")
