@@ -115,6 +115,10 @@ class Catalogue:
                 on_image("store-cases", f"tests/acceptance/store_cases.py --image {IMAGE}", 150,
                          LAB),
                 on_image("store-fencing", "lab/trials/coordination 2 slow-fencing", 150, LAB),
+                on_image("store-sick", "lab/trials/coordination 3 paused-leader hung-disk rejoin",
+                         150, LAB),
+                on_image("store-consent",
+                         "lab/trials/coordination 2 hung-disk replaced-node cold-start", 120, LAB),
                 on_image("kubernetes", "lab/trials/kubernetes", 600, LAB)]
 
     def trials(self) -> list[Stage]:
