@@ -20,7 +20,7 @@ from pathlib import Path
 
 from store_nodes import Gateway, StoreNodes, below, encoded
 
-WARMING_ROUNDS = 10_000  # until the code is compiled
+WARMING_ROUNDS = 5000  # until the code is compiled
 NOISE_MILLIS = 0.1  # of a request; an idle second has twenty times as much
 
 
