@@ -117,7 +117,9 @@ final class Replication {
       broken |= state.round().filter(round -> round.members().contains(sender)).isPresent();
     }
     if (message.hasHeartbeat()) {
-      learn(message.getHeartbeat().getHello().getRound());
+      Round known = message.getHeartbeat().getHello().getRound();
+      learn(known);
+      broken |= lacksHello(sender, known);
       if (!greeted && roster.hasGreeted(sender)) {
         beat(ImmutableSet.of(sender));
       }
@@ -224,6 +226,19 @@ final class Replication {
                     .filter(to -> !to.equals(machine.self()))
                     .forEach(to -> send(to, message))));
     withheld = Optional.empty();
+  }
+
+  /**
+   * A member sends its hello as soon as it knows a round. If that is lost, the gap in its sequence
+   * may show before this replica knows the round.
+   */
+  private boolean lacksHello(NodeName sender, Round knownToSender) {
+    return state
+        .round()
+        .filter(round -> round.call().mark() == knownToSender.getMark())
+        .filter(round -> round.members().contains(sender))
+        .filter(round -> !round.hellos().byNode().containsKey(sender))
+        .isPresent();
   }
 
   private Optional<ViewRound> roundOf(ReplicaMessage message) {

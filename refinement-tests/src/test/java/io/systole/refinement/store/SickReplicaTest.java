@@ -24,8 +24,10 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -70,6 +72,39 @@ class SickReplicaTest {
     assertEquals(StoreCondition.Standing.IN, standing(stores, healthy, sick));
     assertEquals("last", answer(stores, get(stores, sick)));
     assertEquals(0, stores.imageParts);
+  }
+
+  /** A process that wakes up writes into connections that its peers have closed. */
+  @ParameterizedTest
+  @CsvSource({"3, n1, pause", "3, n3, pause", "5, n1, pause", "3, n1, kill", "2, n2, kill"})
+  void noLostMessageStopsTheReturnOfAReplica(int size, String name, String fault)
+      throws StoreException {
+    NodeName sick = new NodeName(name);
+    for (int lost = 0; ; lost++) {
+      SimulatedStores stores = settled(size);
+      if (fault.equals("pause")) {
+        stores.replica(sick).pause();
+      } else {
+        stores.kill(sick);
+      }
+      stores.run(Duration.ofSeconds(4));
+      AtomicInteger before = new AtomicInteger(lost);
+      stores.loses = message -> !message.hasHeartbeat() && before.getAndDecrement() == 0;
+      stores.cure();
+      stores.heal();
+      stores.run(Duration.ofSeconds(5));
+      if (before.get() >= 0) {
+        assertTrue(lost > size, "the return needs messages");
+        return;
+      }
+      for (NodeName node : stores.network.names()) {
+        assertEquals(
+            Optional.empty(),
+            stores.replica(node).server.condition().waiting(),
+            node + " after the loss of message " + lost);
+      }
+      assertEachWriteSucceeds(stores, sick);
+    }
   }
 
   @Test

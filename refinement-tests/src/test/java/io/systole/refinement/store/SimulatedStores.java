@@ -34,6 +34,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
@@ -52,6 +53,9 @@ final class SimulatedStores {
 
   /** How many messages of 10,000 are lost, and how many overtaken. */
   int unreliability;
+
+  /** Is asked for each message, and chooses further ones that are lost. */
+  Predicate<ReplicaMessage> loses = _ -> false;
 
   int imageParts;
   int largestMessage;
@@ -218,6 +222,7 @@ final class SimulatedStores {
       }
       Replica receiver = running.get(to);
       if (receiver == null
+          || loses.test(message)
           || cutOff.filter(one -> one.equals(to) || one.equals(node)).isPresent()
           || random.nextInt(10_000) < unreliability) {
         return;
