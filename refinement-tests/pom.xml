@@ -130,6 +130,11 @@
       </exclusions>
     </dependency>
     <dependency>
+      <!-- It has to precede Alloy, whose jar contains an old Gson. -->
+      <groupId>com.google.code.gson</groupId>
+      <artifactId>gson</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.alloytools</groupId>
       <artifactId>org.alloytools.alloy.dist</artifactId>
       <scope>test</scope>
