@@ -24,6 +24,7 @@ import io.systole.admin.status.ClusterStatus;
 import io.systole.console.Console;
 import io.systole.console.Settings;
 import io.systole.demo.local.LocalLayout.LocalNode;
+import io.systole.demo.local.Placement;
 import io.systole.node.access.RemoteAccounts;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
@@ -334,8 +335,8 @@ class ConsoleBrowserTest {
       apply(page);
       assertTrue(lost.await(RealCluster.PATIENCE.toSeconds(), TimeUnit.SECONDS));
     }
-    cluster.awaitStatus(own, status -> status.online(third), "the fenced node again");
-    cluster.awaitAllRun(own);
+    int size = cluster.nodes().size();
+    cluster.awaitStatus(own, status -> Placement.formed(status, size), "the fenced node again");
   }
 
   @Test
