@@ -173,7 +173,8 @@ class ConsoleBrowserTest {
     assertFalse(first.content().contains(SECRET));
     apply(first);
     press(second, "Apply");
-    assertThat(second.locator("#outcome")).containsText("has changed the configuration meanwhile");
+    assertThat(second.locator("#outcome [role=alert]"))
+        .containsText("has changed the configuration meanwhile");
     assertFalse(configuration().contains("migration-threshold"));
     apply(second);
     for (String kept : List.of("name=\"priority\" value=\"5\"", "value=\"7\"", SECRET)) {
