@@ -1,36 +1,63 @@
-"""Calls per second and their latency, by the JSON gateway with values of 256 bytes."""
+"""Calls per second and their latency, by gRPC with values of 256 bytes. h2load is the client."""
 import statistics
-import time
-from concurrent.futures import ThreadPoolExecutor
+import subprocess
+import tempfile
+from collections import Counter
+from collections.abc import Mapping
+from pathlib import Path
 
 from services.cluster import expect
 from store.servers import ETCD, SYSTOLE, Client, Servers, text
 
+KEY = b"\x0a\x05speed"  # field 1 of both requests
+REQUESTS = {"Put": KEY + b"\x12\x80\x02" + 256 * b"x", "Range": KEY}
+SECONDS = 3
 
-def measure(servers: Servers, port: int, path: str, clients: int, seconds: int) -> str:
-    def work(number: int) -> list[float]:
-        client = Client(servers.names[number % len(servers.names)], port)
-        body = {"key": text(f"speed{number}")} | ({"value": text(256 * "x")} if "put" in path
-                                                  else {})
-        taken = []
-        while (begun := time.perf_counter()) < end:
-            expect(client.call(path, body).get("error"), None, "error")
-            taken.append(1000 * (time.perf_counter() - begun))
-        return taken
 
-    end = time.perf_counter() + seconds
-    with ThreadPoolExecutor(clients) as threads:
-        times = [one for part in threads.map(work, range(clients)) for one in part]
+def revision(node: str, port: int) -> int:
+    return int(Client(node, port).call("kv/range", {"key": text("speed")})["header"]["revision"])
+
+
+def load(clients: Mapping[str, int], port: int, method: str, seconds: int) -> list[float]:
+    """Runs so many clients on each node, and returns the milliseconds of all calls."""
+    first = next(iter(clients))
+    before = revision(first, port)
+    with tempfile.TemporaryDirectory() as folder:
+        body, request = Path(folder, "body"), REQUESTS[method]
+        body.write_bytes(b"\0" + len(request).to_bytes(4, "big") + request)
+        runs = [subprocess.Popen(
+            ["nsenter", f"--net=/run/netns/lab-{node}", "h2load", f"--clients={count}",
+             f"--duration={seconds}", f"--data={body}", f"--log-file={folder}/{node}.log",
+             "--header=content-type: application/grpc", "--header=te: trailers",
+             f"http://127.0.0.1:{port}/etcdserverpb.KV/{method}"], stdout=subprocess.DEVNULL)
+            for node, count in clients.items()]
+        expect({run.wait(seconds + 60) for run in runs}, {0}, "the status of h2load")
+        calls = [line.split() for log in Path(folder).glob("*.log")
+                 for line in log.read_text().splitlines()]
+    expect({status for _, status, _ in calls}, {"200"}, "the status of the calls")
+    # h2load does not read the status of gRPC, so the revision has to prove the writes.
+    if method == "Put":
+        expect(revision(first, port) - before >= len(calls), True, "a revision for each put")
+    return [int(microseconds) / 1000 for _, _, microseconds in calls]
+
+
+def measure(servers: Servers, port: int, method: str, clients: int) -> str:
+    """A single client visits each node in turn, since the leader's node is faster."""
+    names = servers.names
+    rounds = ([{node: 1} for node in names] if clients == 1
+              else [Counter(names[number % len(names)] for number in range(clients))])
+    times = [one for spread in rounds for one in load(spread, port, method, SECONDS)]
     centiles = statistics.quantiles(times, n=100)
-    return f"{len(times) / seconds:.0f}/s, {centiles[49]:.1f} ms, {centiles[98]:.0f} ms"
+    rate = len(times) / SECONDS / len(rounds)
+    return f"{rate:,.0f}, {centiles[49]:.1f} ms, {centiles[98]:.0f} ms"
 
 
 def trial(servers: Servers) -> None:
     servers.start_etcd()
-    for path in ("kv/put", "kv/range"):
-        measure(servers, SYSTOLE, path, 32, 8)  # the JVM compiles meanwhile
-    print("| nodes | call | clients | Systole | etcd |")
-    for path in ("kv/put", "kv/range"):
+    for method in REQUESTS:
+        load(dict.fromkeys(servers.names, 10), SYSTOLE, method, 8)  # the JVM compiles meanwhile
+    print("| Nodes | Request | Clients | Systole | etcd |")
+    for method in REQUESTS:
         for clients in (1, 32):
-            results = [measure(servers, port, path, clients, 3) for port in (SYSTOLE, ETCD)]
-            print(f"| {len(servers.names)} | {path} | {clients} | {' | '.join(results)} |")
+            results = [measure(servers, port, method, clients) for port in (SYSTOLE, ETCD)]
+            print(f"| {len(servers.names)} | {method} | {clients} | {' | '.join(results)} |")
