@@ -17,8 +17,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Sends other replicas the records that they have missed. If it no longer has them, or the copies
- * have diverged, it sends an image, one part per request.
+ * Sends other replicas the records that they have missed. If they are not in its memory, or the
+ * copies have diverged, it sends an image, one part per request.
  */
 final class CopySource {
   /** The records in memory: so many bytes, or a quarter of the store's size if that is more. */
