@@ -1,5 +1,6 @@
 package io.systole.protocol.controller;
 
+import io.systole.cib.Cib;
 import com.google.common.collect.ImmutableList;
 import io.systole.cib.CibEdit;
 import io.systole.cib.CibVersion;
@@ -59,6 +60,27 @@ final class CibProposer {
                 proposals(step).waiting().stream()
                     .filter(wanted)
                     .collect(ImmutableList.toImmutableList())));
+  }
+
+  /**
+   * A node's executor answers before the node has the cluster's CIB. So its waiting results may
+   * have an id that belongs to another node there.
+   */
+  static void cibChanged(StepContext step, Cib before, Cib after) {
+    if (step.state().daemons().synchronised() || proposals(step).waiting().isEmpty()) {
+      return;
+    }
+    String old = NodeIds.ofMember(before, step.constants(), step.self());
+    String id = NodeIds.ofMember(after, step.constants(), step.self());
+    if (!old.equals(id)) {
+      ImmutableList.Builder<Batch> waiting = ImmutableList.builder();
+      for (Batch batch : proposals(step).waiting()) {
+        ImmutableList<CibEdit> edits =
+            batch.purpose().isOfDc() ? batch.edits() : HistoryEdits.moved(batch.edits(), old, id);
+        waiting.add(new Batch(batch.purpose(), batch.round(), batch.subject(), edits));
+      }
+      put(step, proposals(step).waiting(waiting.build()));
+    }
   }
 
   /** Proposes what waits, if nothing is under way and the CIB manager takes changes. */

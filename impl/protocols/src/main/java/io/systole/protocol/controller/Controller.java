@@ -242,6 +242,8 @@ public final class Controller
     step.set(
         step.state()
             .withDaemons(step.state().daemons().holding(changed.cib(), changed.nowSeconds())));
+    CibProposer.cibChanged(step, before, changed.cib());
+    NodeListing.cibChanged(step, before, changed.cib());
     CleanedFailures.cibChanged(step, before, changed.cib());
     ActionResults.cibChanged(step, before, changed.cib());
   }

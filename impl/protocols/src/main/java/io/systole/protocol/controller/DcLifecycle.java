@@ -110,9 +110,7 @@ final class DcLifecycle {
       StepContext step, ImmutableSortedSet<NodeName> members) {
     Cib cib = step.state().daemons().cib();
     ImmutableList.Builder<CibEdit> edits = ImmutableList.builder();
-    for (NodeName node : members) {
-      edits.addAll(NodeIds.listing(cib, step.constants(), node));
-    }
+    edits.addAll(NodeListing.entries(cib, step.constants(), members));
     if (cib.root()
         .at("configuration", "crm_config")
         .filter(e -> !e.children().isEmpty())
@@ -143,6 +141,7 @@ final class DcLifecycle {
     for (NodeName node : view.members()) {
       String id = NodeIds.of(step, node);
       taken.add(id);
+      edits.addAll(NodeListing.withoutOtherStates(cib, node, id));
       if (confirmed.contains(node)) {
         edits.add(NodeStates.member(id, node));
       } else {

@@ -38,6 +38,23 @@ final class HistoryEdits {
     return new CibEdit.Delete(STATUS, Element.of("lrm", "id", id));
   }
 
+  /** The same edits for a node whose id has changed. */
+  static ImmutableList<CibEdit> moved(ImmutableList<CibEdit> edits, String old, String id) {
+    return edits.stream()
+        .map(edit -> moved(edit, old, id))
+        .collect(ImmutableList.toImmutableList());
+  }
+
+  private static CibEdit moved(CibEdit edit, String old, String id) {
+    if (edit instanceof CibEdit.Modify(_, Element state, _) && state.id().equals(old)) {
+      return state
+          .at("lrm", "lrm_resources")
+          .map(resources -> inHistory(id, NodeStates.name(state).orElseThrow(), resources))
+          .orElse(edit);
+    }
+    return edit.equals(dropAll(old)) ? dropAll(id) : edit;
+  }
+
   private static CibEdit inHistory(String id, NodeName node, Element resources) {
     return new CibEdit.Modify(
         STATUS,

@@ -1,34 +1,33 @@
 package io.systole.protocol.controller;
 
-import com.google.common.collect.ImmutableList;
 import io.systole.cib.Cib;
-import io.systole.cib.CibEdit;
-import io.systole.cib.NodeState;
-import io.systole.kernel.NodeName;
 import io.systole.xml.Element;
+import java.util.List;
+import io.systole.kernel.NodeName;
+import io.systole.cib.NodeState;
 import java.util.Optional;
-import java.util.stream.Stream;
-
-/** The ids by which the CIB knows nodes. */
+import java.util.function.Predicate;
+/**
+ * The ids by which the CIB knows nodes. A node keeps the id of its state, since an administrator
+ * can replace the nodes section at any time.
+ */
 final class NodeIds {
 
   private NodeIds() {}
 
-  /** As the CIB has it, else as the engine has it if that id is free, else the name itself. */
   static String of(StepContext step, NodeName node) {
-    return of(step.state().daemons().cib(), step.constants(), node);
+    return find(step.state().daemons().cib(), step.constants(), node, isMember(step, node));
   }
 
-  static String of(Cib cib, ControllerConstants constants, NodeName node) {
-    return Stream.concat(cib.nodes().stream(), cib.nodeState(node).stream())
-        .filter(element -> isOf(element, node))
-        .map(Element::id)
-        .filter(id -> !id.isEmpty())
-        .findFirst()
-        .or(() ->
-            Optional.ofNullable(constants.nodes().get(node))
-                .filter(id -> isFree(cib, constants, id)))
-        .orElse(node.value());
+  /** The id of a cluster node. Entries from its time as a remote node do not count. */
+  static String ofMember(Cib cib, ControllerConstants constants, NodeName node) {
+    return find(cib, constants, node, /* member= */ true);
+  }
+
+  /** Whether the node runs the engine now, and so is no remote node. */
+  static boolean isMember(StepContext step, NodeName node) {
+    return node.equals(step.self())
+        || step.state().join().view().filter(view -> view.members().contains(node)).isPresent();
   }
 
   /** Whether the nodes section has the node. */
@@ -36,38 +35,49 @@ final class NodeIds {
     return cib.nodes().stream().anyMatch(known -> isOf(known, node));
   }
 
-  /**
-   * The edits that list a member in the nodes section. An entry of a removed node with the same id
-   * goes first, so that the member does not inherit its attributes.
-   */
-  static ImmutableList<CibEdit> listing(Cib cib, ControllerConstants constants, NodeName node) {
-    if (cib.nodes().stream().anyMatch(known -> known.attribute("uname", "").equals(node.value()))) {
-      return ImmutableList.of();
-    }
-    String id = of(cib, constants, node);
-    ImmutableList.Builder<CibEdit> edits = ImmutableList.builder();
-    if (cib.nodes().stream().anyMatch(known -> known.id().equals(id) && !isOf(known, node))) {
-      edits.add(new CibEdit.Delete("nodes", Element.of("node", "id", id)));
-    }
-    Element entry = Element.of("node", "id", id, "type", "member", "uname", node.value());
-    return edits.add(new CibEdit.Modify("nodes", entry, true)).build();
-  }
-
-  /**
-   * Whether a new node may take an id. Another node keeps it while the engine still knows that
-   * node, or while it may run resources: without its state nobody would fence it.
-   */
-  private static boolean isFree(Cib cib, ControllerConstants constants, String id) {
-    return Stream.concat(cib.nodes().stream(), cib.status().children("node_state").stream())
-        .filter(holder -> holder.id().equals(id))
-        .noneMatch(holder ->
-            holder.attribute("type", "").equals("remote")
-                || constants.nodes().keySet().stream().anyMatch(node -> isOf(holder, node))
-                || new NodeState(holder).isExpectedUp()
-                || NodeStates.isOnline(holder));
-  }
-
-  private static boolean isOf(Element element, NodeName node) {
+  /** Whether a {@code <node>} or {@code <node_state>} is about a node. */
+  static boolean isOf(Element element, NodeName node) {
     return NodeName.same(element.attribute("uname", ""), node.value());
+  }
+
+  /** Whether a {@code <node>} or {@code <node_state>} is about a remote node. */
+  static boolean isRemote(Element element) {
+    return element.attribute("type", "").equals("remote") || new NodeState(element).isRemote();
+  }
+
+  /** As its state has it, else its entry, else the engine; the name itself if those are taken. */
+  private static String find(
+      Cib cib, ControllerConstants constants, NodeName node, boolean member) {
+    Predicate<Element> own =
+        element -> isOf(element, node) && !element.id().isEmpty() && !(member && isRemote(element));
+    List<Element> states = cib.status().children();
+    Predicate<Element> keeps = holder -> !isOf(holder, node) && keepsId(constants, holder);
+    return (member ? states.stream().filter(own).findFirst() : cib.nodeState(node).filter(own))
+        .map(Element::id)
+        .or(() ->
+            cib.nodes().stream()
+                .filter(own)
+                .map(Element::id)
+                .filter(id -> isFree(id, states, keeps))
+                .findFirst())
+        .or(() ->
+            Optional.ofNullable(constants.nodes().get(node))
+                .filter(id -> isFree(id, states, keeps) && isFree(id, cib.nodes(), keeps)))
+        .orElse(node.value());
+  }
+
+  private static boolean isFree(String id, List<Element> holders, Predicate<Element> keeps) {
+    return holders.stream().filter(holder -> holder.id().equals(id)).noneMatch(keeps);
+  }
+
+  /**
+   * A node keeps its id while the engine still knows it, or while it may run resources: without its
+   * state nobody would fence it.
+   */
+  private static boolean keepsId(ControllerConstants constants, Element holder) {
+    return isRemote(holder)
+        || constants.nodes().keySet().stream().anyMatch(node -> isOf(holder, node))
+        || new NodeState(holder).isExpectedUp()
+        || NodeStates.isOnline(holder);
   }
 }

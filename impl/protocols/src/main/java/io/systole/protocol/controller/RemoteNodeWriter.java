@@ -40,7 +40,7 @@ final class RemoteNodeWriter {
 
   /** The edits that go with a result, if it is that of a connection. */
   static ImmutableList<CibEdit> after(StepContext step, Element result) {
-    Optional<NodeName> node = nodeOf(result);
+    Optional<NodeName> node = nodeOf(result).filter(one -> !NodeIds.isMember(step, one));
     Optional<Element> done =
         last(result).filter(entry -> entry.attribute("rc-code", "").equals("0"));
     if (node.isEmpty() || done.isEmpty()) {
@@ -73,6 +73,8 @@ final class RemoteNodeWriter {
     ImmutableList.Builder<CibEdit> edits = ImmutableList.builder();
     for (Element connection : told.children("lrm_resource")) {
       nodeOf(connection)
+          // The executor may remember a connection to a node that has become a member since.
+          .filter(node -> !NodeIds.isMember(step, node))
           .ifPresent(node -> {
             Optional<Element> history = Optional.ofNullable(remote.get(connection.id()));
             boolean lost =

@@ -1,5 +1,6 @@
 package io.systole.protocol.controller;
 
+import java.util.Set;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.common.collect.ImmutableSortedMap;
@@ -31,7 +32,7 @@ final class NodeIdsTest {
         new ControllerConstants(node, ImmutableSortedMap.of(node, "3"), "uuid");
 
     Cib after =
-        ((EditResult.Applied) CibEdits.apply(cib, NodeIds.listing(cib, constants, node))).cib();
+        ((EditResult.Applied) CibEdits.apply(cib, NodeListing.entries(cib, constants, Set.of(node)))).cib();
 
     assertEquals(
         nodes,
