@@ -118,7 +118,8 @@ class Catalogue:
                 on_image("store-sick", "lab/trials/coordination 3 paused-leader hung-disk rejoin",
                          150, LAB),
                 on_image("store-consent",
-                         "lab/trials/coordination 2 hung-disk replaced-node cold-start", 120, LAB),
+                         "lab/trials/coordination 2 paused-peer hung-disk replaced-node cold-start",
+                         150, LAB),
                 on_image("kubernetes", "lab/trials/kubernetes", 600, LAB)]
 
     def trials(self) -> list[Stage]:

@@ -16,8 +16,8 @@ def main() -> int:
         "patroni-etcd": database.on_etcd, "speed": speed.trial,
         "cold-start": replicas.cold_start, "replaced-node": replicas.replaced_node,
         "hung-disk": replicas.hung_disk, "paused-leader": replicas.paused_leader,
-        "rejoin": replicas.rejoin, "upgrade": replicas.upgrade,
-        "slow-fencing": fencing.trial,
+        "paused-peer": replicas.paused_peer, "rejoin": replicas.rejoin,
+        "upgrade": replicas.upgrade, "slow-fencing": fencing.trial,
         "faults": lambda servers: history.trial(servers, options.count)}
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("nodes", type=int)

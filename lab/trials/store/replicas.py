@@ -165,6 +165,19 @@ def paused_leader(servers: Servers) -> None:
     writer.check(servers, "the leader is paused")
 
 
+def paused_peer(servers: Servers) -> None:
+    """Either process of two is stopped. Its supervisor ends it, and the other goes on."""
+    for paused, other in (servers.names, servers.names[::-1]):
+        pid = store_pid(servers, paused)
+        with Writer(other) as writer:
+            servers.must(paused, "kill", "-STOP", pid)
+            writer.proceed()
+            servers.wait_until_serving()
+            writer.proceed()
+        expect(store_pid(servers, paused) != pid, True, "a new process")
+        writer.check(servers, f"the process on {paused} is paused")
+
+
 def rejoin(servers: Servers) -> None:
     """A node returns after a few writes, and after more than the others keep in memory."""
     first, last = servers.names[0], servers.names[-1]

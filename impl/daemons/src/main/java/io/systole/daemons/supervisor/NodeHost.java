@@ -1,5 +1,6 @@
 package io.systole.daemons.supervisor;
 
+import java.time.Duration;
 import io.systole.daemons.runtime.RoleException;
 import java.io.IOException;
 import java.util.Optional;
@@ -53,6 +54,11 @@ public interface NodeHost {
     long pid();
 
     boolean isAlive();
+
+    /** The processor time that it has used, if the system reports that. */
+    default Optional<Duration> processorTime() {
+      return Optional.empty();
+    }
 
     /** Whether this supervisor has started it. */
     boolean isChild();

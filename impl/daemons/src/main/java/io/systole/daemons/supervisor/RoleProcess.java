@@ -1,5 +1,7 @@
 package io.systole.daemons.supervisor;
 
+import java.time.Duration;
+import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import io.systole.daemons.Exit;
@@ -29,6 +31,10 @@ final class RoleProcess implements NodeHost.Supervised {
 
   /** How the JVM ends with {@code -XX:+ExitOnOutOfMemoryError}. */
   private static final int OUT_OF_MEMORY = 3;
+
+  private static final int USER_TIME = 11;
+  private static final int KERNEL_TIME = 12;
+  private static final Duration CLOCK_TICK = Duration.ofMillis(10);
 
   private static final Path SETSID = Path.of("/usr/bin/setsid");
 
@@ -96,7 +102,15 @@ final class RoleProcess implements NodeHost.Supervised {
   /** Whether the process has not ended. A zombie has, although its parent does not know it yet. */
   @Override
   public boolean isAlive() {
-    return handle.isAlive() && !isZombie(handle.pid());
+    return handle.isAlive() && stat().filter(fields -> fields.getFirst().equals("Z")).isEmpty();
+  }
+
+  /** The JDK's own query also reads the command line, which can wait for the process's memory. */
+  @Override
+  public Optional<Duration> processorTime() {
+    return stat()
+        .map(fields -> Long.parseLong(fields.get(USER_TIME)) + Long.parseLong(fields.get(KERNEL_TIME)))
+        .map(CLOCK_TICK::multipliedBy);
   }
 
   @Override
@@ -132,17 +146,17 @@ final class RoleProcess implements NodeHost.Supervised {
     }
   }
 
-  private static boolean isZombie(long pid) {
+  /** The fields of {@code /proc/PID/stat}, from the state on. */
+  private Optional<List<String>> stat() {
     try {
       String stat =
-          Files.readString(Path.of("/proc", Long.toString(pid), "stat"), StandardCharsets.UTF_8);
+          Files.readString(Path.of("/proc", Long.toString(pid()), "stat"), StandardCharsets.UTF_8);
       // The name, in parentheses, may have anything in it; the state follows it.
-      int end = stat.lastIndexOf(')');
-      return end >= 0 && stat.startsWith(" Z", end + 1);
+      return Optional.of(Splitter.on(' ').splitToList(stat.substring(stat.lastIndexOf(')') + 2)));
     } catch (IOException e) {
       // The process has ended, or this system has no such file and reports the state in another
       // way.
-      return false;
+      return Optional.empty();
     }
   }
 

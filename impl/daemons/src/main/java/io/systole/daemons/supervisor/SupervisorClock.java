@@ -6,6 +6,9 @@ import io.systole.kernel.Step;
 /** The supervisor's reactions to the passing of time. */
 final class SupervisorClock {
 
+  /** How often in a row a process that stands still is killed before its time. */
+  static final int MAX_EARLY_KILLS = 5;
+
   private SupervisorClock() {}
 
   /**
@@ -65,6 +68,30 @@ final class SupervisorClock {
               : Step.to(state);
       case DOWN, SOUGHT, LAUNCHING -> Step.to(state);
     };
+  }
+
+  /**
+   * Kills at once, since the peer waits. A role that keeps failing has its whole {@code
+   * ping-timeout}, so that short hangs cannot add up to a node that gives up.
+   */
+  static Step<SupervisorState, SupervisorEffect> stoodStill(
+      SupervisorState state, SupervisedRole role, long pid) {
+    if (pid != role.pid()) {
+      return Step.refuse(state, SupervisorRefusal.OTHER_PROCESS);
+    }
+    SupervisedRole failing = role.forgiven();
+    int spare = Math.min(MAX_EARLY_KILLS, state.limits().restartsPerMinute() / 2);
+    if (role.phase() != RolePhase.RUNNING || failing.failures() >= spare) {
+      return Step.refuse(state, SupervisorRefusal.OUT_OF_PHASE);
+    }
+    return Step.to(
+        state.with(failing.in(RolePhase.KILLED, state.awake())),
+        SupervisorMachine.alarm(
+            role.name()
+                + " (process "
+                + pid
+                + ") neither answers nor computes; it is killed, so that the other node can go on"),
+        new SupervisorEffect.Kill(role.name(), pid));
   }
 
   /** The time in which a role was not asked does not count against it. */

@@ -56,6 +56,9 @@ public sealed interface SupervisorEvent {
    */
   record LeaveEnded(boolean left, String reason, long now) implements SupervisorEvent {}
 
+  /** A process has neither answered nor computed for a while, and its peer waits for it. */
+  record StoodStill(String role, long pid, long now) implements SupervisorEvent {}
+
   /** The executor runs no more operations, or does not answer. */
   record Finished(String role, long pid, long now) implements SupervisorEvent {}
 

@@ -56,6 +56,8 @@ public final class SupervisorMachine
               of(state, ponged.role(), (s, r) -> ponged(s, r, ponged));
           case SupervisorEvent.Exited exited ->
               of(state, exited.role(), (s, r) -> exited(s, r, exited));
+          case SupervisorEvent.StoodStill still ->
+              of(state, still.role(), (s, r) -> SupervisorClock.stoodStill(s, r, still.pid()));
           case SupervisorEvent.Ticked _ -> WatchdogRules.feed(SupervisorClock.ticked(state));
           case SupervisorEvent.StopAsked asked -> stopAsked(state, asked);
           case SupervisorEvent.LeaveEnded ended -> leaveEnded(state, ended);

@@ -1,5 +1,6 @@
 package io.systole.daemons.supervisor;
 
+import io.systole.daemons.runtime.EventLoop;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
 import io.systole.daemons.runtime.MachineShell;
@@ -35,6 +36,7 @@ public final class SupervisorRole implements Role {
   private final Map<String, RoleLink> links = new LinkedHashMap<>();
   private Optional<NodeHost.Watchdog> watchdog = Optional.empty();
   private Optional<LeaseLink> leases = Optional.empty();
+  private Optional<EventLoop.Timer> standstill = Optional.empty();
   private boolean ready;
   private String toldStatus = "";
   private volatile boolean stopAsked;
@@ -242,7 +244,14 @@ public final class SupervisorRole implements Role {
 
   private void watch(String role, Supervised process) {
     processes.put(role, process);
-    links.put(role, RoleLink.open(context(), role, new Link(role)));
+    RoleLink link = RoleLink.open(context(), role, new Link(role));
+    links.put(role, link);
+    if (role.equals(SupervisorMachine.COORDINATION)) {
+      Runnable report =
+          () -> step(new SupervisorEvent.StoodStill(role, process.pid(), now()), "standstill");
+      standstill.ifPresent(EventLoop.Timer::cancel);
+      standstill = StandstillWatch.start(context(), process, link, report);
+    }
   }
 
   private void exited(String role, Supervised process, RoleEnd end) {

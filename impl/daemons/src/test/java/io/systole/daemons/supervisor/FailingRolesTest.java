@@ -14,6 +14,25 @@ import org.junit.jupiter.params.provider.CsvSource;
 class FailingRolesTest extends SupervisorSteps {
 
   @Test
+  void standstillsAloneNeverMakeANodeGiveUp() {
+    startAllUnderSystemd();
+    long pid = 11;
+    for (int i = 0; i < 2 * SupervisorLimits.FAILURES_IN_A_ROW; i++) {
+      state =
+          new SupervisorMachine()
+              .step(state, new SupervisorEvent.StoodStill("controller", pid, now))
+              .state();
+      if (phase("controller") == RolePhase.KILLED) {
+        step(exited("controller", pid));
+        restartController(++pid);
+      }
+    }
+    assertTrue(pid > 11, "no process was killed");
+    assertEquals(NodePhase.UP, state.phase());
+    assertEquals(RolePhase.RUNNING, phase("controller"));
+  }
+
+  @Test
   void aNodeGivesUpWhenARoleIsStuckForMoreThanAMinuteInARow() {
     startAllUnderSystemd();
     long begun = now;

@@ -1,0 +1,83 @@
+package io.systole.daemons.supervisor;
+
+import java.util.function.Consumer;
+import java.time.Duration;
+import io.systole.xml.Element;
+import io.systole.daemons.runtime.EventLoop;
+import io.systole.ipc.IpcException;
+import java.util.Optional;
+import io.systole.daemons.runtime.RoleContext;
+import io.systole.daemons.runtime.RoleLink;
+import java.util.function.Supplier;
+/**
+ * Finds a store's process that neither answers nor computes. One replica of two may go on alone
+ * only when the other's process has ended, so that cannot wait for {@code ping-timeout}. A process
+ * that is merely busy keeps that whole time. For the event loop.
+ */
+final class StandstillWatch implements RoleLink.ReplyHandler {
+  static final Duration INTERVAL = Duration.ofMillis(500);
+
+  /** Counted in looks, so that a pause of the supervisor is not blamed on the store. */
+  private static final int MAX_STILL_LOOKS = 3;
+
+  /** The background threads of a blocked process may use this much. */
+  private static final Duration NOISE = Duration.ofMillis(10);
+
+  private final Supplier<Optional<Duration>> processorTime;
+  private final Consumer<RoleLink.ReplyHandler> ping;
+  private Optional<Duration> usedBefore = Optional.empty();
+  private int stillLooks;
+  private boolean awaited;
+
+  StandstillWatch(Supplier<Optional<Duration>> processorTime, Consumer<RoleLink.ReplyHandler> ping) {
+    this.processorTime = processorTime;
+    this.ping = ping;
+  }
+
+  /** Watches a process, if it is a replica of two, until the result is cancelled. */
+  static Optional<EventLoop.Timer> start(
+      RoleContext context, NodeHost.Supervised process, RoleLink link, Runnable stoodStill) {
+    if (context.configuration().engine().expectedVotes() != 2) {
+      return Optional.empty();
+    }
+    StandstillWatch watch =
+        new StandstillWatch(
+            process::processorTime, handler -> link.request(Element.of("ping"), handler));
+    Runnable look =
+        () -> {
+          if (link.isConnected() && watch.standsStill()) {
+            stoodStill.run();
+          }
+        };
+    return Optional.of(context.loop().every(INTERVAL, "standstill", look));
+  }
+
+  /** To be asked once per {@link #INTERVAL}. */
+  boolean standsStill() {
+    if (!awaited) {
+      awaited = true;
+      usedBefore = Optional.empty();
+      ping.accept(this);
+      return false;
+    }
+    Optional<Duration> used = processorTime.get();
+    if (used.isEmpty()
+        || usedBefore.isEmpty()
+        || used.get().minus(usedBefore.get()).compareTo(NOISE) > 0) {
+      usedBefore = used;
+      stillLooks = 0;
+      return false;
+    }
+    return ++stillLooks >= MAX_STILL_LOOKS;
+  }
+
+  @Override
+  public void replied(Element answer) {
+    awaited = false;
+  }
+
+  @Override
+  public void failed(IpcException reason) {
+    awaited = false;
+  }
+}
