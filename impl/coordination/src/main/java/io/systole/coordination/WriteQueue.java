@@ -22,7 +22,15 @@ final class WriteQueue {
   private static final int MAX_BATCH_BYTES = 1 << 20;
 
   /** Commands that come while so many batches are under way share the next one. */
-  private static final int MAX_BATCHES = 3;
+  private static final int MAX_BATCHES = 4;
+
+  /**
+   * Each batch costs every replica messages and a forced write. So a batch waits for those under way
+   * unless it has this many commands or bytes.
+   */
+  private static final int FULL_COMMANDS = 8;
+
+  private static final int FULL_BYTES = 64 << 10;
 
   private final Deque<Waiting> unsent = new ArrayDeque<>();
   private final TreeMap<Long, Waiting> sent = new TreeMap<>();
@@ -58,7 +66,8 @@ final class WriteQueue {
 
   /** The commands to send now. */
   Optional<ImmutableList<StoreCommand>> nextBatch() {
-    if (unsent.isEmpty() || batches.size() >= MAX_BATCHES) {
+    boolean full = unsent.size() >= FULL_COMMANDS || unsentBytes >= FULL_BYTES;
+    if (unsent.isEmpty() || batches.size() >= (full ? MAX_BATCHES : 1)) {
       return Optional.empty();
     }
     ImmutableList.Builder<StoreCommand> batch = ImmutableList.builder();

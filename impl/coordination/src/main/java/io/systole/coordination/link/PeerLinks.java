@@ -64,15 +64,13 @@ public final class PeerLinks implements AutoCloseable {
   private static final Duration INTERVAL = Duration.ofMillis(400);
 
   private static final int MAX_MESSAGE_BYTES = 16 << 20;
-  private static final int MAX_UNSENT_BYTES = 64 << 20;
-  private static final int MAX_WRITES_PER_FLUSH = 256;
   private static final Logger LOG = Logger.getLogger(PeerLinks.class.getName());
 
   private final NodeName self;
   private final BiConsumer<NodeName, ReplicaMessage> receiver;
   private final String fingerprint;
   private final SSLContext tls;
-  private final Map<NodeName, Channel> links = new ConcurrentHashMap<>();
+  private final Map<NodeName, LinkWriter> links = new ConcurrentHashMap<>();
   private final EventLoopGroup thread =
       new MultiThreadIoEventLoopGroup(
           1, Thread.ofPlatform().daemon().name("store-links").factory(), NioIoHandler.newFactory());
@@ -112,9 +110,9 @@ public final class PeerLinks implements AutoCloseable {
   /** Keeps connections to these replicas, and to no others. */
   public void connect(ImmutableMap<NodeName, LinkAddress> next) {
     thread.execute(() -> {
-      links.forEach((node, channel) -> {
+      links.forEach((node, link) -> {
         if (!Objects.equals(peers.get(node), next.get(node))) {
-          var _ = channel.close();
+          link.close();
         }
       });
       peers = next;
@@ -124,25 +122,18 @@ public final class PeerLinks implements AutoCloseable {
 
   /** Sends without waiting. Returns false if there is no connection. */
   public boolean send(NodeName to, ReplicaMessage message) {
-    Channel channel = links.get(to);
-    if (channel == null) {
-      return false;
-    }
-    if (!channel.isWritable()) {
-      var _ = channel.close();
-      return false;
-    }
-    var _ = channel.writeAndFlush(frame(message.toByteArray()));
-    return true;
+    LinkWriter link = links.get(to);
+    return link != null && link.send(message.toByteArray());
   }
 
   @Override
   public void close() {
+    links.clear();
     var _ = thread.shutdownGracefully(0, 1, TimeUnit.SECONDS);
   }
 
-  private static ByteBuf frame(byte[] content) {
-    return Unpooled.wrappedBuffer(Bytes.concat(Ints.toByteArray(content.length), content));
+  private static ByteBuf emptyMessage() {
+    return Unpooled.copyInt(0);
   }
 
   private Optional<NodeName> owner(String shown) {
@@ -185,12 +176,11 @@ public final class PeerLinks implements AutoCloseable {
         handler.setCloseNotifyFlushTimeoutMillis(1);
         channel
             .config()
-            .setWriteBufferWaterMark(new WriteBufferWaterMark(MAX_UNSENT_BYTES, MAX_UNSENT_BYTES));
+            .setWriteBufferWaterMark(new WriteBufferWaterMark(LinkWriter.MAX_UNSENT_BYTES, LinkWriter.MAX_UNSENT_BYTES));
         channel
             .pipeline()
             .addLast(
                 handler,
-                new FlushConsolidationHandler(MAX_WRITES_PER_FLUSH, true),
                 new LengthFieldBasedFrameDecoder(
                     MAX_MESSAGE_BYTES, 0, Integer.BYTES, 0, Integer.BYTES),
                 new Link(engine));
@@ -223,12 +213,12 @@ public final class PeerLinks implements AutoCloseable {
             .addFirst(
                 new IdleStateHandler(
                     SILENCE.toMillis(), INTERVAL.toMillis(), 0, TimeUnit.MILLISECONDS));
-        var _ = context.writeAndFlush(frame(new byte[0]));
+        var _ = context.writeAndFlush(emptyMessage());
       } else if (event instanceof IdleStateEvent idle) {
         var _ =
             idle.state() == IdleState.READER_IDLE
                 ? context.close()
-                : context.writeAndFlush(frame(new byte[0]));
+                : context.writeAndFlush(emptyMessage());
       }
     }
 
@@ -254,11 +244,12 @@ public final class PeerLinks implements AutoCloseable {
           owner(LinkKey.fingerprint(engine.getSession().getPeerCertificates()[0]))
               .orElseThrow(() -> new SSLPeerUnverifiedException("the replica has left"));
       handshakes.remove(channel);
-      Channel old = links.put(node, channel);
+      LinkWriter link = new LinkWriter(channel);
+      LinkWriter old = links.put(node, link);
       if (old != null) {
-        var _ = old.close();
+        old.close();
       }
-      var _ = channel.closeFuture().addListener(_ -> links.remove(node, channel));
+      var _ = channel.closeFuture().addListener(_ -> links.remove(node, link));
       return node;
     }
   }

@@ -42,7 +42,7 @@ final class EtcdPort {
               ? Optional.empty()
               : Optional.of(RemoteTls.context(settings.certificates().get()));
       EtcdApi.Site site = new EtcdApi.Site(urls(address), settings.maxBytes());
-      EtcdApi api = new EtcdApi(calls, context.loop(), site, logins());
+      EtcdApi api = new EtcdApi(calls, task -> context.loop().handle("call", task), site, logins());
       server =
           Optional.of(EtcdServer.listen(new InetSocketAddress(address, settings.port()), api, tls));
     } catch (IOException | GeneralSecurityException e) {

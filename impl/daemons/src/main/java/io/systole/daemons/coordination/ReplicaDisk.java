@@ -112,7 +112,7 @@ final class ReplicaDisk {
         Copy copy = checked(opened.copy(), mark);
         journal.append(List.of(copy.savePosition()));
         mark.write(copy.position());
-        post(() -> listener.opened(copy));
+        report(() -> listener.opened(copy));
         for (long number = 0; !closed; number++) {
           writeNext(journal, mark, number);
         }
@@ -176,12 +176,11 @@ final class ReplicaDisk {
     }
     journal.append(records);
     if (last.isPresent()) {
-      StoreEffect.Save save = last.get();
       // Before the confirmation, so that the mark covers each acknowledged write.
-      mark.write(save.copy().position());
-      post(() -> listener.saved(save));
+      mark.write(last.get().copy().position());
     }
     writing = Optional.empty();
+    last.ifPresent(save -> report(() -> listener.saved(save)));
   }
 
   private static long wholeBytes(StoreEffect effect) {
@@ -215,10 +214,10 @@ final class ReplicaDisk {
     }
   }
 
-  private void post(Runnable event) {
+  private void report(Runnable event) {
     context
         .loop()
-        .post(
+        .handle(
             "journal",
             () -> {
               if (!closed) {

@@ -286,7 +286,7 @@ final class ReplicaNetwork {
             context.node(),
             new LinkKey(
                 pair, SelfSigned.certificate(pair, "Systole replica", List.of("localhost"))),
-            (sender, message) -> context.loop().post("replica", () -> direct(sender, message)));
+            (sender, message) -> context.loop().handle("replica", () -> direct(sender, message)));
     try {
       return new Port(links, listen(links, address));
     } catch (IOException e) {

@@ -37,6 +37,11 @@ public final class EventLoop implements Executor {
     /** Has a turn run after those that were submitted before. May wait for room. */
     void submit(String what, Runnable turn);
 
+    /** As {@link #submit}, but the caller's thread may take the turn if no other is due. */
+    default void lend(String what, Runnable turn) {
+      submit(what, turn);
+    }
+
     /** Has a turn run when {@code delay} has passed. Cancelling may come too late. */
     Timer schedule(Duration delay, String what, Runnable turn);
 
@@ -85,6 +90,18 @@ public final class EventLoop implements Executor {
     } else {
       throw new IllegalStateException(
           name + " has posted " + MAX_OWN_WAITING + " events to itself, the last is " + what);
+    }
+  }
+
+  /**
+   * As {@link #post}, but an idle loop handles the event on the caller's thread, which saves waking
+   * its own. Events still run one at a time and in order. The caller must hold no lock.
+   */
+  public void handle(String what, Runnable handler) {
+    if (onLoop()) {
+      post(what, handler);
+    } else {
+      driver.lend(what, () -> turn(handler));
     }
   }
 

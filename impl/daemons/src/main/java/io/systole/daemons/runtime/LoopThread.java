@@ -44,7 +44,7 @@ public final class LoopThread implements EventLoop.Driver {
    *
    * @param sinceNanos when it began, on the clock of {@link System#nanoTime}
    */
-  record Busy(String what, long sinceNanos) {}
+  record Busy(String what, long sinceNanos, Thread thread) {}
 
   /** Makes the thread of the role {@code name}. It does not run yet. */
   public LoopThread(String name) {
@@ -72,12 +72,27 @@ public final class LoopThread implements EventLoop.Driver {
       }
       if (!stopped) {
         mailbox.add(new Turn(what, turn));
-        work.signal();
+        if (busy.isEmpty()) {
+          work.signal();
+        }
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } finally {
       lock.unlock();
+    }
+  }
+
+  @Override
+  public void lend(String what, Runnable turn) {
+    if (!begin(what)) {
+      submit(what, turn);
+      return;
+    }
+    try {
+      turn.run();
+    } finally {
+      giveBack();
     }
   }
 
@@ -97,7 +112,8 @@ public final class LoopThread implements EventLoop.Driver {
 
   @Override
   public boolean isInTurn() {
-    return Thread.currentThread().equals(thread);
+    Optional<Busy> now = busy;
+    return now.isPresent() && now.get().thread().equals(Thread.currentThread());
   }
 
   @Override
@@ -109,6 +125,32 @@ public final class LoopThread implements EventLoop.Driver {
       timers.clear();
       work.signal();
       room.signalAll();
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /** Gives the caller's thread a turn, if the loop is idle. */
+  private boolean begin(String what) {
+    lock.lock();
+    try {
+      boolean idle = !stopped && busy.isEmpty() && mailbox.isEmpty();
+      if (idle) {
+        busy = Optional.of(new Busy(what, System.nanoTime(), Thread.currentThread()));
+      }
+      return idle;
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  private void giveBack() {
+    lock.lock();
+    try {
+      busy = Optional.empty();
+      if (!mailbox.isEmpty()) {
+        work.signal();
+      }
     } finally {
       lock.unlock();
     }
@@ -126,7 +168,6 @@ public final class LoopThread implements EventLoop.Driver {
   private void run() {
     try {
       for (Optional<Turn> turn = next(); turn.isPresent(); turn = next()) {
-        busy = Optional.of(new Busy(turn.get().what(), System.nanoTime()));
         turn.get().action().run();
         busy = Optional.empty();
       }
@@ -144,8 +185,9 @@ public final class LoopThread implements EventLoop.Driver {
         while (!timers.isEmpty() && timers.firstKey().nanos() <= now) {
           mailbox.add(timers.pollFirstEntry().getValue());
         }
-        if (!mailbox.isEmpty()) {
+        if (!mailbox.isEmpty() && busy.isEmpty()) {
           room.signal();
+          busy = Optional.of(new Busy(mailbox.getFirst().what(), System.nanoTime(), thread));
           return Optional.of(mailbox.remove());
         }
         long _ =

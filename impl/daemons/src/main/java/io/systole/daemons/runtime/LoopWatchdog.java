@@ -66,7 +66,7 @@ public final class LoopWatchdog implements AutoCloseable {
         .append("' for ")
         .append(taken.toMillis())
         .append(" ms and answers nobody meanwhile; its stack:");
-    for (StackTraceElement frame : loop.thread().getStackTrace()) {
+    for (StackTraceElement frame : busy.thread().getStackTrace()) {
       text.append("\n    at ").append(frame);
     }
     log.log(Level.WARNING, "{0}", text);

@@ -1,5 +1,7 @@
 package io.systole.daemons.coordination;
 
+import java.util.function.BiConsumer;
+import java.util.concurrent.CompletableFuture;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
@@ -85,6 +87,26 @@ class PeerLinksTest {
     }
   }
 
+  @Test
+  void aMessageFromTheThreadOfTheLinksOvertakesNoEarlierOne() throws Exception {
+    CompletableFuture<PeerLinks> answering = new CompletableFuture<>();
+    ReplicaMessage later = ReplicaMessage.newBuilder().setStored(8).build();
+    End first = end(FIRST);
+    End second =
+        end(
+            SECOND,
+            (sender, message) -> {
+              var _ = answering.thenApplyAsync(links -> links.send(sender, message)).join();
+              var _ = answering.join().send(sender, later);
+            });
+    answering.complete(second.links);
+    second.links.connect(ImmutableMap.of(FIRST, first.address));
+    first.links.connect(ImmutableMap.of(SECOND, second.address));
+
+    assertEquals(Map.entry(SECOND, MESSAGE), exchange(first, SECOND));
+    assertEquals(Map.entry(SECOND, later), received.take());
+  }
+
   private Map.Entry<NodeName, ReplicaMessage> exchange(End from, NodeName to)
       throws InterruptedException {
     while (true) {
@@ -97,10 +119,14 @@ class PeerLinksTest {
   }
 
   private End end(NodeName name) throws Exception {
+    return end(name, (sender, message) -> received.add(Map.entry(sender, message)));
+  }
+
+  private End end(NodeName name, BiConsumer<NodeName, ReplicaMessage> receiver) throws Exception {
     KeyPair pair = SelfSigned.keyPair();
     LinkKey key = new LinkKey(pair, SelfSigned.certificate(pair, "test", List.of("localhost")));
     PeerLinks links =
-        new PeerLinks(name, key, (sender, message) -> received.add(Map.entry(sender, message)));
+        new PeerLinks(name, key, receiver);
     open.add(links);
     return new End(links, links.listen(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)));
   }

@@ -1,11 +1,14 @@
 package io.systole.daemons.runtime;
 
+import java.util.Comparator;
+import java.util.stream.IntStream;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.daemons.log.Logs;
 import java.time.Duration;
+import java.util.function.IntConsumer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
@@ -58,6 +61,36 @@ class EventLoopTest {
     for (int i = 0; i < 10_000; i++) {
       assertEquals(i, handled.get(i));
     }
+  }
+
+  @Test
+  void anIdleLoopHandlesAnEventOnTheCallersThread() {
+    List<Boolean> handled = new ArrayList<>();
+    loop.handle("at once", () -> handled.add(loop.onLoop()));
+    loop.post("waits", () -> {});
+    loop.handle("must not overtake", () -> handled.add(false));
+    assertEquals(List.of(true), handled);
+    assertFalse(loop.onLoop());
+  }
+
+  @Test
+  void eventsOnSeveralThreadsKeepTheirOrderAndNeverOverlap() throws Exception {
+    thread.start();
+    List<Integer> handled = new ArrayList<>();
+    CountDownLatch done = new CountDownLatch(30_000);
+    for (int first = 0; first < 30_000; first += 10_000) {
+      IntStream numbers = IntStream.range(first, first + 10_000);
+      IntConsumer note =
+          number -> {
+            handled.add(number);
+            done.countDown();
+          };
+      Thread.ofPlatform()
+          .start(() -> numbers.forEach(one -> loop.handle("number", () -> note.accept(one))));
+    }
+    done.await();
+    handled.sort(Comparator.comparingInt(number -> number / 10_000));
+    assertEquals(IntStream.range(0, 30_000).boxed().toList(), handled);
   }
 
   @Test

@@ -1,0 +1,56 @@
+package io.systole.coordination.link;
+
+import java.util.ArrayList;
+import io.netty.buffer.ByteBuf;
+import java.util.List;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+
+/**
+ * Writes the messages of one connection in the order of the calls, from whichever threads they
+ * come. Those of one pass of the connection's thread share a write.
+ */
+final class LinkWriter {
+  /** The limit of the bytes that wait here, and of those that wait for the socket. */
+  static final int MAX_UNSENT_BYTES = 64 << 20;
+
+  private final Channel channel;
+  private List<byte[]> waiting = new ArrayList<>();
+  private int waitingBytes;
+
+  LinkWriter(Channel channel) {
+    this.channel = channel;
+  }
+
+  /** Returns false, and closes the connection, if too much is unsent. */
+  synchronized boolean send(byte[] message) {
+    if (!channel.isWritable() || waitingBytes > MAX_UNSENT_BYTES) {
+      close();
+      return false;
+    }
+    waiting.add(message);
+    waitingBytes += Integer.BYTES + message.length;
+    if (waiting.size() == 1) {
+      channel.eventLoop().execute(this::flush);
+    }
+    return true;
+  }
+
+  void close() {
+    var _ = channel.close();
+  }
+
+  private void flush() {
+    var _ = channel.writeAndFlush(takeAll());
+  }
+
+  private synchronized ByteBuf takeAll() {
+    ByteBuf frames = Unpooled.buffer(waitingBytes);
+    for (byte[] message : waiting) {
+      frames.writeInt(message.length).writeBytes(message);
+    }
+    waiting = new ArrayList<>();
+    waitingBytes = 0;
+    return frames;
+  }
+}
