@@ -141,6 +141,15 @@ class MeasuredCluster(Cluster):
                 return moment + float(fraction)
         raise Failure(f"Corosync on {node} has logged no new ring")
 
+    def processor_seconds(self, nodes: Sequence[str] = ()) -> float:
+        """Of the cluster manager's processes on these nodes, by default all, with ended threads."""
+        ticks = 0
+        for pid in (pid for node in nodes or self.names for pid in self.usage(node)):
+            with suppress(OSError):  # an agent has just ended
+                fields = Path(f"/proc/{pid}/stat").read_text().rpartition(")")[2].split()
+                ticks += int(fields[11]) + int(fields[12])
+        return ticks / os.sysconf("SC_CLK_TCK")
+
     def usage(self, node: str) -> dict[int, Usage]:
         """For each process of the cluster manager on a node."""
         namespace, found = os.readlink(f"/proc/{self.pid(node)}/ns/pid"), {}
