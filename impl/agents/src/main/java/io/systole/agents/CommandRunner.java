@@ -6,13 +6,16 @@ import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Maps;
 import io.systole.agents.CommandResult.Ending;
+import io.systole.posix.Spawn;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -60,9 +63,20 @@ public final class CommandRunner {
       Executors.newCachedThreadPool(Thread.ofPlatform().daemon().name("command-", 1).factory());
 
   private final ProcessGroups groups;
+  private final boolean direct;
 
   public CommandRunner(ProcessGroups groups) {
+    this(groups, /* direct= */ false);
+  }
+
+  private CommandRunner(ProcessGroups groups, boolean direct) {
     this.groups = groups;
+    this.direct = direct;
+  }
+
+  /** A runner whose first start takes longer, and each further one much less. */
+  public static CommandRunner forManyStarts(ProcessGroups groups) {
+    return new CommandRunner(groups, /* direct= */ true);
   }
 
   /** A command that can be started any number of times. */
@@ -70,10 +84,12 @@ public final class CommandRunner {
 
     private final Command command;
     private final Supplier<ProcessBuilder> builder;
+    private final Supplier<Optional<Spawn>> spawn;
 
     Launch(Command command) {
       this.command = command;
       this.builder = Suppliers.memoize(() -> builder(command));
+      this.spawn = Suppliers.memoize(() -> spawn(command));
     }
   }
 
@@ -96,7 +112,10 @@ public final class CommandRunner {
   private CommandResult carryOut(Launch launch, CommandRun run) {
     long started = System.nanoTime();
     try {
-      Process process = launch.builder.get().start();
+      Optional<Process> spawned =
+          direct ? launch.spawn.get().flatMap(Spawn::start) : Optional.empty();
+      // The way through setsid also runs a script without #!, and names the cause of a failure.
+      Process process = spawned.isPresent() ? spawned.get() : launch.builder.get().start();
       run.started(process);
       return carryOut(launch.command, run, process, started);
     } catch (IOException | RuntimeException e) {
@@ -118,18 +137,29 @@ public final class CommandRunner {
     } finally {
       if (process.isAlive()) {
         groups.kill(process);
+        var _ = process.onExit(); // so that it is reaped, whenever it ends
       }
     }
+  }
+
+  private static Optional<Spawn> spawn(Command command) {
+    return command.input().isEmpty()
+        ? Spawn.of(command.argv(), environment(command))
+        : Optional.empty();
+  }
+
+  private static Map<String, String> environment(Command command) {
+    Map<String, String> environment = new LinkedHashMap<>(COMMON);
+    environment.putAll(command.environment());
+    return environment;
   }
 
   private static ProcessBuilder builder(Command command) {
     ImmutableList<String> argv =
         ImmutableList.<String>builder().add(SETSID).addAll(command.argv()).build();
     ProcessBuilder builder = new ProcessBuilder(argv).directory(new File("/"));
-    Map<String, String> environment = builder.environment();
-    environment.clear();
-    environment.putAll(COMMON);
-    environment.putAll(command.environment());
+    builder.environment().clear();
+    builder.environment().putAll(environment(command));
     return builder;
   }
 

@@ -40,8 +40,12 @@ public final class ProcessGroups {
   /** Kills the group that {@code leader} leads, and {@code leader} if it does not lead one yet. */
   void kill(Process leader) {
     boolean _ = Signals.killGroup(leader.pid());
-    // By its handle, since a Process that is destroyed loses what it has written.
-    leader.toHandle().destroyForcibly();
+    if (leader.supportsNormalTermination()) {
+      // By its handle, since a process of the JDK that is destroyed loses what it has written.
+      leader.toHandle().destroyForcibly();
+    } else {
+      leader.destroy();
+    }
   }
 
   /**

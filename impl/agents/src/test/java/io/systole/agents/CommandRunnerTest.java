@@ -19,20 +19,29 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Every test starts real processes. */
 @Timeout(30)
+@ParameterizedClass
+@ValueSource(booleans = {false, true})
 final class CommandRunnerTest {
 
   private static final Duration LONG = Duration.ofSeconds(20);
 
   private final ProcessGroups groups = new ProcessGroups();
-  private final CommandRunner runner = new CommandRunner(groups);
+  private final CommandRunner runner;
 
   @TempDir Path folder;
+
+  CommandRunnerTest(boolean manyStarts) {
+    runner = manyStarts ? CommandRunner.forManyStarts(groups) : new CommandRunner(groups);
+  }
 
   private static Command shell(String script, String input, Command.Limits limits) {
     return new Command(
@@ -44,6 +53,39 @@ final class CommandRunnerTest {
 
   private CommandResult run(String script) {
     return runner.run(shell(script, "", Command.Limits.of(LONG)));
+  }
+
+  @Test
+  void aProgramLeadsASessionInTheRootFolderWithNothingInherited() {
+    CommandResult result =
+        run("cat; pwd; ls /proc/$$/fd; [ $(cut -d' ' -f6 /proc/$$/stat) = $$ ] && kill -TERM $$");
+
+    assertEquals("/\n0\n1\n2\n", result.output().text());
+    assertEquals(143, result.exitCode());
+  }
+
+  @Test
+  void aScriptWithoutItsFirstLineRunsAndLeavesNoDescriptor() throws IOException {
+    Path script = Files.writeString(folder.resolve("script"), "exit 5\n");
+    assertTrue(script.toFile().setExecutable(true));
+    Command command =
+        new Command(
+            ImmutableList.of(script.toString()),
+            ImmutableSortedMap.of(),
+            "",
+            Command.Limits.of(LONG));
+    long before = descriptors();
+    for (int i = 0; i < 50; i++) {
+      assertEquals(5, runner.run(command).exitCode());
+      assertEquals(6, run("exit 6").exitCode());
+    }
+    assertTrue(descriptors() < before + 50);
+  }
+
+  private static long descriptors() throws IOException {
+    try (Stream<Path> open = Files.list(Path.of("/proc/self/fd"))) {
+      return open.count();
+    }
   }
 
   @Test

@@ -31,7 +31,8 @@ final class ProcessAgents implements Agents {
 
   ProcessAgents(RoleContext context) {
     CommandRunner commands = new CommandRunner(groups);
-    resources = Suppliers.memoize(() -> NodeAgents.resources(context, commands));
+    resources =
+        Suppliers.memoize(() -> NodeAgents.resources(context, CommandRunner.forManyStarts(groups)));
     devices = Suppliers.memoize(() -> new FenceAgents(NodeAgents.settings(context), commands));
     alerts =
         Suppliers.memoize(

@@ -1,0 +1,128 @@
+package io.systole.posix;
+
+import static java.lang.foreign.ValueLayout.JAVA_BYTE;
+import static java.lang.foreign.ValueLayout.JAVA_INT;
+import static java.lang.foreign.ValueLayout.JAVA_LONG;
+
+import java.io.ByteArrayOutputStream;
+import java.lang.foreign.Arena;
+import java.lang.foreign.MemorySegment;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Starts a program as the leader of a new session, in the root folder and with an empty input. The
+ * JDK needs two helper programs for that, which cost more than a small agent does.
+ */
+public final class Spawn {
+  private static final boolean POSSIBLE = SpawnCalls.exist();
+
+  private static final int O_CLOEXEC = 0x80000;
+
+  /** POSIX_SPAWN_SETSID, and POSIX_SPAWN_SETSIGMASK with the initial mask, which is empty. */
+  private static final int FLAGS = 0x80 | 0x08;
+
+  /** More than each of the two structures of {@code posix_spawn} has. */
+  private static final int STRUCTURE_BYTES = 512;
+
+  private static final int STREAMS = 3;
+
+  /** The arguments and then the variables, each with a zero byte at its end. */
+  private final byte[] texts;
+
+  /** Where each text begins; -1 ends the arguments, and the variables. */
+  private final int[] starts;
+
+  private final int arguments;
+
+  private Spawn(List<String> argv, List<String> variables) {
+    ByteArrayOutputStream all = new ByteArrayOutputStream();
+    starts = new int[argv.size() + variables.size() + 2];
+    int next = 0;
+    for (List<String> list : List.of(argv, variables)) {
+      for (String text : list) {
+        starts[next++] = all.size();
+        all.writeBytes(text.getBytes(StandardCharsets.UTF_8));
+        all.write(0);
+      }
+      starts[next++] = -1;
+    }
+    texts = all.toByteArray();
+    arguments = argv.size();
+  }
+
+  /** Empty if the system lacks the means, the path is relative, or C cannot hold a text. */
+  public static Optional<Spawn> of(List<String> argv, Map<String, String> environment) {
+    boolean fits = POSSIBLE && argv.getFirst().startsWith("/");
+    List<String> variables = new ArrayList<>(environment.size());
+    for (Map.Entry<String, String> variable : environment.entrySet()) {
+      variables.add(variable.getKey() + "=" + variable.getValue());
+      fits &= variable.getKey().indexOf('=') < 0 && variables.getLast().indexOf(0) < 0;
+    }
+    for (String argument : argv) {
+      fits &= argument.indexOf(0) < 0;
+    }
+    return fits ? Optional.of(new Spawn(argv, variables)) : Optional.empty();
+  }
+
+  /**
+   * Starts the program. The caller has to wait for the process, and close both of its outputs.
+   *
+   * @return empty if nothing has run, for whatever reason
+   */
+  public Optional<Process> start() {
+    try (Arena arena = Arena.ofConfined()) {
+      MemorySegment pipes = arena.allocate(JAVA_LONG, STREAMS);
+      int made = 0;
+      while (made < STREAMS
+          && SpawnCalls.PIPE2.call(pipes.address() + (long) made * Long.BYTES, O_CLOEXEC) == 0) {
+        made++;
+      }
+      // Each pipe has its end for reading first.
+      int[] ends = pipes.toArray(JAVA_INT);
+      int pid = made == STREAMS ? spawn(arena, ends[0], ends[3], ends[5]) : 0;
+      for (int end = 0; end < 2 * made; end++) {
+        if (pid == 0 || (end != 2 && end != 4)) {
+          int _ = SpawnCalls.CLOSE.call(ends[end]);
+        }
+      }
+      return pid == 0 ? Optional.empty() : Optional.of(new SpawnedProcess(pid, ends[2], ends[4]));
+    }
+  }
+
+  /** Returns the id of the process, or 0. */
+  private int spawn(Arena arena, int... streams) {
+    long attributes = arena.allocate(2L * STRUCTURE_BYTES, Long.BYTES).address();
+    long actions = attributes + STRUCTURE_BYTES;
+    int error = SpawnCalls.POSIX_SPAWNATTR_INIT.call(attributes);
+    error |= SpawnCalls.POSIX_SPAWNATTR_SETFLAGS.call(attributes, FLAGS);
+    error |= SpawnCalls.POSIX_SPAWN_FILE_ACTIONS_INIT.call(actions);
+    for (int stream = 0; stream < STREAMS; stream++) {
+      error |= SpawnCalls.POSIX_SPAWN_FILE_ACTIONS_ADDDUP2.call(actions, streams[stream], stream);
+    }
+    error |= SpawnCalls.POSIX_SPAWN_FILE_ACTIONS_ADDCLOSEFROM_NP.call(actions, STREAMS);
+    long root = arena.allocateFrom("/").address();
+    error |= SpawnCalls.POSIX_SPAWN_FILE_ACTIONS_ADDCHDIR_NP.call(actions, root);
+    MemorySegment pid = arena.allocate(JAVA_INT);
+    if (error == 0) {
+      long path = arena.allocateFrom(JAVA_BYTE, texts).address();
+      long argv = arena.allocateFrom(JAVA_LONG, pointers(path)).address();
+      long variables = argv + (arguments + 1L) * Long.BYTES;
+      error =
+          SpawnCalls.POSIX_SPAWN.call(pid.address(), path, actions, attributes, argv, variables);
+    }
+    int _ = SpawnCalls.POSIX_SPAWN_FILE_ACTIONS_DESTROY.call(actions);
+    return error == 0 ? pid.get(JAVA_INT, 0) : 0;
+  }
+
+  private long[] pointers(long base) {
+    long[] pointers = new long[starts.length];
+    for (int i = 0; i < starts.length; i++) {
+      pointers[i] = starts[i] < 0 ? 0 : base + starts[i];
+    }
+    return pointers;
+  }
+}

@@ -1,0 +1,83 @@
+package io.systole.posix;
+
+import static java.lang.foreign.ValueLayout.JAVA_INT;
+import static java.lang.foreign.ValueLayout.JAVA_LONG;
+
+import java.lang.foreign.Arena;
+import java.lang.foreign.FunctionDescriptor;
+import java.lang.foreign.Linker;
+import java.lang.foreign.MemorySegment;
+import java.lang.foreign.ValueLayout;
+import java.lang.invoke.MethodHandle;
+import java.util.Arrays;
+import java.util.Locale;
+
+/**
+ * The functions of the C library that start and watch a process. Each returns an {@code int} and
+ * takes up to six numbers or pointers, so on 64-bit machines they share one stub.
+ */
+@SuppressWarnings("restricted") // calling C is what it is for
+enum SpawnCalls {
+  PIPE2,
+  CLOSE,
+  READ,
+  POLL,
+  KILL,
+  WAITPID,
+  PIDFD_OPEN,
+  POSIX_SPAWN,
+  POSIX_SPAWNATTR_INIT,
+  POSIX_SPAWNATTR_SETFLAGS,
+  POSIX_SPAWN_FILE_ACTIONS_INIT,
+  POSIX_SPAWN_FILE_ACTIONS_ADDDUP2,
+  POSIX_SPAWN_FILE_ACTIONS_ADDCHDIR_NP,
+  POSIX_SPAWN_FILE_ACTIONS_ADDCLOSEFROM_NP,
+  POSIX_SPAWN_FILE_ACTIONS_DESTROY;
+
+  private static final int WORDS = 6;
+  private static final int POLLIN = 1;
+
+  private static final MethodHandle STUB =
+      Linker.nativeLinker()
+          .downcallHandle(
+              FunctionDescriptor.of(
+                  JAVA_INT, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG));
+
+  private final long address =
+      Linker.nativeLinker()
+          .defaultLookup()
+          .find(name().toLowerCase(Locale.ROOT))
+          .map(MemorySegment::address)
+          .orElse(0L);
+
+  /** Whether the system has all of them: glibc 2.36 and Linux 5.3 do. */
+  static boolean exist() {
+    if (Arrays.stream(values()).anyMatch(function -> function.address == 0)) {
+      return false;
+    }
+    int own = PIDFD_OPEN.call(ProcessHandle.current().pid());
+    return own >= 0 && CLOSE.call(own) == 0;
+  }
+
+  /** Whether a descriptor has become readable in time. A signal may end the wait early. */
+  static boolean isReadable(int descriptor, int timeoutMillis) {
+    try (Arena arena = Arena.ofConfined()) {
+      MemorySegment wanted = arena.allocate(JAVA_LONG);
+      wanted.set(JAVA_INT, 0, descriptor);
+      wanted.set(ValueLayout.JAVA_SHORT, Integer.BYTES, (short) POLLIN);
+      return POLL.call(wanted.address(), 1, timeoutMillis) > 0
+          && (wanted.get(ValueLayout.JAVA_SHORT, Integer.BYTES + Short.BYTES) & POLLIN) != 0;
+    }
+  }
+
+  /** Missing arguments are 0. The caller keeps the memory alive that the arguments point to. */
+  int call(long... arguments) {
+    long[] w = Arrays.copyOf(arguments, WORDS);
+    try {
+      return (int)
+          STUB.invokeExact(MemorySegment.ofAddress(address), w[0], w[1], w[2], w[3], w[4], w[5]);
+    } catch (Throwable e) {
+      throw Library.broken(name(), e);
+    }
+  }
+}
