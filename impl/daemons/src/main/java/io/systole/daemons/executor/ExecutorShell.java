@@ -2,6 +2,7 @@ package io.systole.daemons.executor;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedSet;
+import com.google.common.math.LongMath;
 import io.systole.agents.AgentResult;
 import io.systole.daemons.log.AgentLog;
 import io.systole.daemons.runtime.KeyedTimers;
@@ -40,6 +41,9 @@ import java.util.stream.Stream;
  * event loop alone.
  */
 final class ExecutorShell {
+  private static final int GRID_POINTS_PER_INTERVAL = 50;
+  private static final long MAX_GRID_MILLIS = 1000;
+
   private final RoleContext context;
   private final Listener listener;
   private final NodeName node;
@@ -353,7 +357,14 @@ final class ExecutorShell {
   private void setTimer(long callId, long delayMillis) {
     timers.start(
         callId,
-        Duration.ofMillis(delayMillis),
+        Duration.ofMillis(node.equals(context.node()) ? delayMillis : onGrid(delayMillis)),
         () -> step(new ExecutorEvent.TimerFired(callId), new Cause.Fired("call " + callId)));
+  }
+
+  /** Makes monitors of remote nodes due together. Alone, each would wake five threads. */
+  private long onGrid(long delayMillis) {
+    long grid = Math.clamp(delayMillis / GRID_POINTS_PER_INTERVAL, 1, MAX_GRID_MILLIS);
+    return LongMath.saturatedAdd(
+        delayMillis, Math.floorMod(-context.platform().nowMillis() - delayMillis, grid));
   }
 }

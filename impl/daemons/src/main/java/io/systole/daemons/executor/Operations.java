@@ -125,10 +125,9 @@ final class Operations {
       running.put(call.id(), run);
       result = run.result();
     }
-    AgentSecrets given = AgentSecrets.of(call.order().parameters(), agentCall.parameters());
     var _ =
         result
-            .thenApply(given::hiddenIn)
+            .thenApply(ended -> hidingSecrets(ended, call, agentCall))
             .thenAcceptBoth(
                 described,
                 (ended, known) ->
@@ -144,6 +143,13 @@ final class Operations {
     String action = known.flatMap(AgentMetadata::reloadAction).orElse(call.action());
     return new AgentCall(
         call.agent(), call.resource(), action, call.parameters(), call.limits(), call.mark());
+  }
+
+  /** Most runs print nothing, and then no parameter has to be examined. */
+  private static AgentResult hidingSecrets(AgentResult result, Call call, AgentCall given) {
+    return result.reason().isEmpty() && result.errors().text().isEmpty()
+        ? result
+        : AgentSecrets.of(call.order().parameters(), given.parameters()).hiddenIn(result);
   }
 
   private static AgentResult untracked(String why) {

@@ -3,7 +3,6 @@ package io.systole.protocol.executor;
 import static com.google.common.collect.Iterables.all;
 import static io.systole.kernel.Invariants.invariant;
 
-import com.google.common.collect.ImmutableSortedMap;
 import io.systole.kernel.Invariants;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -57,24 +56,20 @@ public final class ExecutorInvariants {
   }
 
   /** The conditions compare a resource with the epoch and the last call, and with nothing else. */
-  @SuppressWarnings("ReferenceEquality") // to compare values would cost what is to be saved
   private static ExecutorState changedResources(ExecutorState before, ExecutorState after) {
     if (!after.epoch().equals(before.epoch()) || after.lastCallId() < before.lastCallId()) {
       return after;
     }
-    ImmutableSortedMap.Builder<String, ManagedResource> changed = ImmutableSortedMap.naturalOrder();
-    for (ManagedResource now : after.resources().values()) {
-      if (before.resources().get(now.id()) != now) {
-        changed.put(now.id(), now);
-      }
+    ResourceTable changed = ResourceTable.EMPTY;
+    for (String id : after.resources().changed()) {
+      ManagedResource now = after.resources().get(id);
+      changed = now == null ? changed : changed.with(now);
     }
-    return new ExecutorState(
-        after.epoch(), after.lastCallId(), after.limit(), after.received(), changed.buildOrThrow());
+    return after.with(changed);
   }
 
   private static boolean nothingWaitsWithoutCause(ExecutorState state) {
-    return all(state.resources().values(), r -> r.waiting().isEmpty() || r.running().isPresent())
-        || state.running() == state.limit();
+    return !state.resources().hasReadyCall() || state.running() == state.limit();
   }
 
   private static boolean eachCallOnce(ManagedResource resource) {

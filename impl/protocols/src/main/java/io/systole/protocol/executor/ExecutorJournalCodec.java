@@ -19,6 +19,7 @@ import io.systole.protocol.executor.ExecutorEffect.RememberResource;
 import io.systole.xml.Element;
 import io.systole.xml.XmlException;
 import java.util.Optional;
+import org.pcollections.TreePSet;
 
 /**
  * Converts the executor's journal entries to and from XML. {@link #recall} undoes {@link
@@ -112,7 +113,9 @@ public final class ExecutorJournalCodec {
     return state
         .with(
             new ReceivedOrders(
-                element.attribute("uuid", ""), number(element, "transition"), actions.build()))
+                element.attribute("uuid", ""),
+                number(element, "transition"),
+                TreePSet.fromSortedSet(actions.build())))
         .withLastCall(number(element, "last-call"));
   }
 

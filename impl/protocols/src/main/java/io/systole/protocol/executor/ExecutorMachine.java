@@ -209,7 +209,7 @@ public final class ExecutorMachine
   }
 
   private static Step<ExecutorState, ExecutorEffect> timerFired(ExecutorState state, long callId) {
-    for (ManagedResource resource : state.resources().values()) {
+    for (ManagedResource resource : state.resources().ofCall(callId)) {
       for (Recurrence recurrence : resource.recurring().values()) {
         if (recurrence.call().id() == callId && !isActive(resource, callId)) {
           ExecutorStepBuilder draft = new ExecutorStepBuilder(state);

@@ -1,9 +1,7 @@
 package io.systole.protocol.executor;
 
-import com.google.common.collect.ImmutableSortedMap;
 import io.systole.cib.graph.TransitionKey;
 import io.systole.kernel.Epoch;
-import io.systole.kernel.SortedCollections;
 import java.util.Optional;
 
 /**
@@ -15,11 +13,7 @@ import java.util.Optional;
  * @param resources by id
  */
 public record ExecutorState(
-    Epoch epoch,
-    long lastCallId,
-    int limit,
-    ReceivedOrders received,
-    ImmutableSortedMap<String, ManagedResource> resources) {
+    Epoch epoch, long lastCallId, int limit, ReceivedOrders received, ResourceTable resources) {
 
   /** Orders of one resource that may wait; a coordinator has few under way for each. */
   public static final int MAX_WAITING = 64;
@@ -29,7 +23,7 @@ public record ExecutorState(
 
   /** An executor that knows nothing yet. */
   public static ExecutorState initial(Epoch epoch, int limit) {
-    return new ExecutorState(epoch, 0, limit, ReceivedOrders.NOTHING, ImmutableSortedMap.of());
+    return new ExecutorState(epoch, 0, limit, ReceivedOrders.NOTHING, ResourceTable.EMPTY);
   }
 
   public ExecutorState {
@@ -40,11 +34,7 @@ public record ExecutorState(
 
   /** How many calls run that count for the limit. */
   public long running() {
-    long count = 0;
-    for (ManagedResource resource : resources.values()) {
-      count += resource.running().isPresent() && resource.isLimited() ? 1 : 0;
-    }
-    return count;
+    return resources.running();
   }
 
   /** How many resources may be active on the node. */
@@ -68,7 +58,7 @@ public record ExecutorState(
 
   /** The resource of which {@code callId} runs. */
   public Optional<ManagedResource> running(long callId) {
-    for (ManagedResource resource : resources.values()) {
+    for (ManagedResource resource : resources.ofCall(callId)) {
       if (resource.running().isPresent() && resource.running().get().id() == callId) {
         return Optional.of(resource);
       }
@@ -81,10 +71,10 @@ public record ExecutorState(
   }
 
   ExecutorState with(ManagedResource resource) {
-    ImmutableSortedMap<String, ManagedResource> changed =
-        resource.isForgettable()
-            ? SortedCollections.without(resources, resource.id())
-            : SortedCollections.with(resources, resource.id(), resource);
+    return resource.isForgettable() ? without(resource.id()) : with(resources.with(resource));
+  }
+
+  ExecutorState with(ResourceTable changed) {
     return new ExecutorState(epoch, lastCallId, limit, received, changed);
   }
 
@@ -99,8 +89,7 @@ public record ExecutorState(
   }
 
   ExecutorState without(String resource) {
-    return new ExecutorState(
-        epoch, lastCallId, limit, received, SortedCollections.without(resources, resource));
+    return with(resources.without(resource));
   }
 
   ExecutorState with(ReceivedOrders newReceived) {

@@ -1,7 +1,6 @@
 package io.systole.protocol.executor;
 
 import com.google.common.collect.ImmutableList;
-import com.google.common.collect.ImmutableSortedSet;
 import io.systole.cib.graph.TransitionKey;
 import io.systole.kernel.AgentName;
 import io.systole.kernel.Epoch;
@@ -11,9 +10,6 @@ import io.systole.protocol.executor.ExecutorEffect.RememberOrder;
 import io.systole.protocol.executor.ExecutorEffect.RememberReceived;
 import io.systole.protocol.executor.ExecutorEffect.RememberResource;
 import io.systole.protocol.executor.ExecutorEffect.Run;
-import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -22,19 +18,15 @@ import java.util.Optional;
  */
 final class ExecutorStepBuilder {
 
-  private static final Comparator<ManagedResource> FIRST_ORDERED =
-      Comparator.comparingLong(resource -> resource.waiting().getFirst().id());
-
   private final ExecutorState before;
   private ExecutorState state;
   private boolean orderReleased;
-  private final ImmutableSortedSet.Builder<String> touched = ImmutableSortedSet.naturalOrder();
   private final ImmutableList.Builder<ExecutorEffect> remember = ImmutableList.builder();
   private final ImmutableList.Builder<ExecutorEffect> acts = ImmutableList.builder();
 
   ExecutorStepBuilder(ExecutorState before) {
     this.before = before;
-    this.state = before;
+    this.state = before.with(before.resources().unchanged());
   }
 
   ExecutorState state() {
@@ -69,7 +61,6 @@ final class ExecutorStepBuilder {
   }
 
   void put(ManagedResource resource) {
-    touched.add(resource.id());
     state = state.with(resource);
   }
 
@@ -82,7 +73,7 @@ final class ExecutorStepBuilder {
     if (orderReleased) {
       remember.add(new RememberReceived(state.received(), state.lastCallId()));
     }
-    for (String id : touched.build()) {
+    for (String id : state.resources().changed()) {
       Optional<ManagedResource> was = lasting(before, id);
       Optional<ManagedResource> is = lasting(state, id);
       if (!was.equals(is)) {
@@ -93,24 +84,12 @@ final class ExecutorStepBuilder {
   }
 
   private void runWhatMayRun() {
-    List<ManagedResource> ready = new ArrayList<>();
-    for (ManagedResource resource : state.resources().values()) {
-      if (resource.running().isEmpty() && !resource.waiting().isEmpty()) {
-        ready.add(resource);
-      }
-    }
-    if (ready.isEmpty()) {
-      return;
-    }
-    ready.sort(FIRST_ORDERED);
-    long room = state.limit() - state.running();
-    for (ManagedResource next : ready) {
-      if (room > 0 || !next.isLimited()) {
-        ManagedResource resource = next.run();
-        put(resource);
-        act(new Run(resource.running().orElseThrow(), resource.isStartedFenceDevice()));
-        room -= resource.isLimited() ? 1 : 0;
-      }
+    for (Optional<ManagedResource> next = state.resources().nextToRun(state.limit());
+        next.isPresent();
+        next = state.resources().nextToRun(state.limit())) {
+      ManagedResource resource = next.get().run();
+      put(resource);
+      act(new Run(resource.running().orElseThrow(), resource.isStartedFenceDevice()));
     }
   }
 

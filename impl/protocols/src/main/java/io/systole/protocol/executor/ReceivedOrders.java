@@ -1,8 +1,7 @@
 package io.systole.protocol.executor;
 
-import com.google.common.collect.ImmutableSortedSet;
-import com.google.common.collect.Sets;
 import io.systole.cib.graph.TransitionKey;
+import org.pcollections.TreePSet;
 
 /**
  * The orders that were taken of the newest transition. A coordinator carries out one transition
@@ -12,9 +11,9 @@ import io.systole.cib.graph.TransitionKey;
  * @param transition the number of its newest transition
  * @param actions of that transition that were ordered, by their ids in the graph
  */
-public record ReceivedOrders(String uuid, long transition, ImmutableSortedSet<Integer> actions) {
+public record ReceivedOrders(String uuid, long transition, TreePSet<Integer> actions) {
 
-  public static final ReceivedOrders NOTHING = new ReceivedOrders("", -1, ImmutableSortedSet.of());
+  public static final ReceivedOrders NOTHING = new ReceivedOrders("", -1, TreePSet.empty());
 
   boolean has(TransitionKey key) {
     return isNewest(key) && actions.contains(key.action());
@@ -26,20 +25,12 @@ public record ReceivedOrders(String uuid, long transition, ImmutableSortedSet<In
   }
 
   ReceivedOrders with(TransitionKey key) {
-    ImmutableSortedSet.Builder<Integer> all = ImmutableSortedSet.naturalOrder();
-    if (isNewest(key)) {
-      all.addAll(actions);
-    }
-    return new ReceivedOrders(key.uuid(), key.transition(), all.add(key.action()).build());
+    TreePSet<Integer> earlier = isNewest(key) ? actions : NOTHING.actions;
+    return new ReceivedOrders(key.uuid(), key.transition(), earlier.plus(key.action()));
   }
 
   ReceivedOrders without(TransitionKey key) {
-    return has(key)
-        ? new ReceivedOrders(
-            uuid,
-            transition,
-            ImmutableSortedSet.copyOf(Sets.filter(actions, action -> action != key.action())))
-        : this;
+    return has(key) ? new ReceivedOrders(uuid, transition, actions.minus(key.action())) : this;
   }
 
   private boolean isNewest(TransitionKey key) {

@@ -22,6 +22,7 @@ import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import io.systole.xml.XmlException;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -73,6 +74,12 @@ final class ExecutorPropertiesTest {
         }
       }
       assertEquals(lasting(runner.state()), lasting(remembered));
+      Collection<ManagedResource> all = runner.state().resources().values();
+      assertEquals(
+          all.stream().filter(one -> one.running().isPresent()).count(), runner.state().running());
+      assertEquals(
+          all.stream().anyMatch(one -> one.running().isEmpty() && !one.waiting().isEmpty()),
+          runner.state().resources().hasReadyCall());
     }
 
     /** Through text, as it is really kept. */
