@@ -1,5 +1,24 @@
 package io.systole.refinement;
 
+import io.systole.daemons.cib.CibRole;
+import io.systole.protocol.controller.ControllerEffect;
+import io.systole.cluster.corosync.CorosyncEngine;
+import io.systole.node.config.EngineQuorum;
+import io.systole.protocol.watchdog.EngineTimes;
+import io.systole.daemons.runtime.EpochGroup;
+import io.systole.protocol.fencing.FencingEffect;
+import io.systole.protocol.join.JoinEffect;
+import io.systole.node.access.LoginRules;
+import io.systole.console.access.Logins;
+import io.systole.cluster.group.Membership;
+import io.systole.posix.Memberships;
+import io.systole.daemons.health.NodeHealth;
+import io.systole.coordination.link.PeerLinks;
+import io.systole.daemons.executor.RemoteDialer;
+import io.systole.daemons.runtime.RoleLink;
+import io.systole.node.access.SelfSigned;
+import io.systole.coordination.StoreServer;
+import io.systole.node.config.StoreSize;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -77,7 +96,7 @@ class WaitsPageTest {
       RemoteDialer.FIRST_PAUSE RemoteDialer.LONGEST_PAUSE RoleLink.FIRST_RETRY RoleLink.LAST_RETRY
       StoreServer.TICK SupervisionReader.URGENT_PINGS WatchHub.PROGRESS
       Connections.LOG_PAUSE Connections.SWEEP Logins.SECRET_LIFE StoreSize.DEFAULT_HISTORY
-      ControllerGroups.REJOIN
+      ControllerGroups.REJOIN ResultGathering.PER_ORDER RoleProcess.CLOCK_TICK StandstillWatch.NOISE
       ConditionLog.QUIET PeerLinks.INTERVAL Replication.NEAR Replication.ROUND_INTERVAL
       SelfSigned.VALIDITY
       EngineQuorum.DETECTION EngineTimes.FEED_DELAY WatchdogPermits.REREAD

@@ -3,6 +3,7 @@ package io.systole.cib;
 import static com.google.common.base.Strings.lenientFormat;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
 import io.systole.xml.Element;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,6 +16,9 @@ final class CibTree {
 
   /** So few changed children are quicker summed up again than all of them. */
   private static final int FEW = 32;
+
+  private static final ImmutableSet<String> NOT_IN_HISTORY =
+      ImmutableSet.of("node_state", "lrm", "transient_attributes");
 
   private CibTree() {}
 
@@ -90,7 +94,11 @@ final class CibTree {
 
   /** {@code here} without the elements in it that have the pattern's name and attributes. */
   static Element without(Element here, Element pattern) {
-    List<Element> kept = new ArrayList<>();
+    // Each member replaces its history in each round, and would search those of all others.
+    if (here.children().isEmpty() || (here.is("lrm") && NOT_IN_HISTORY.contains(pattern.name()))) {
+      return here;
+    }
+    List<Element> kept = new ArrayList<>(here.children().size());
     boolean changed = false;
     for (Element child : here.children()) {
       if (fits(child, pattern)) {

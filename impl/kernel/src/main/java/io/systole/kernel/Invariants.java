@@ -1,8 +1,10 @@
 package io.systole.kernel;
 
 import com.google.common.collect.ImmutableList;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BinaryOperator;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -29,8 +31,9 @@ public final class Invariants<S> {
    * One condition.
    *
    * @param name as in the specification
+   * @param subject the part of a state that it reads
    */
-  public record Invariant<S>(String name, Predicate<S> holds) {}
+  public record Invariant<S>(String name, Function<S, ?> subject, Predicate<S> holds) {}
 
   @SafeVarargs
   @SuppressWarnings("varargs")
@@ -50,7 +53,13 @@ public final class Invariants<S> {
   }
 
   public static <S> Invariant<S> invariant(String name, Predicate<S> holds) {
-    return new Invariant<>(name, holds);
+    return new Invariant<>(name, Function.identity(), holds);
+  }
+
+  /** A condition on one part of a state. A step that keeps that very part cannot break it. */
+  public static <S, P> Invariant<S> invariant(
+      String name, Function<S, P> part, Predicate<P> holds) {
+    return new Invariant<>(name, part, state -> holds.test(part.apply(state)));
   }
 
   public ImmutableList<String> names() {
@@ -61,17 +70,24 @@ public final class Invariants<S> {
 
   /** The names of those that {@code state} breaks; empty for a good state. */
   public ImmutableList<String> broken(S state) {
-    return brokenIn(state, state);
+    return brokenIn(all, state, state);
   }
 
   /** The same for a state that a step has made of a good one. */
+  @SuppressWarnings("ReferenceEquality") // to compare values would cost what is to be saved
   public ImmutableList<String> brokenSince(S good, S state) {
-    return brokenIn(state, changedParts.apply(good, state));
+    List<Invariant<S>> concerned = new ArrayList<>(all.size());
+    for (Invariant<S> invariant : all) {
+      if (invariant.subject().apply(good) != invariant.subject().apply(state)) {
+        concerned.add(invariant);
+      }
+    }
+    return brokenIn(concerned, state, changedParts.apply(good, state));
   }
 
-  private ImmutableList<String> brokenIn(S whole, S parts) {
+  private ImmutableList<String> brokenIn(List<Invariant<S>> ofWhole, S whole, S parts) {
     ImmutableList.Builder<String> broken = ImmutableList.builder();
-    check(all, whole, broken);
+    check(ofWhole, whole, broken);
     check(ofParts, parts, broken);
     return broken.build();
   }

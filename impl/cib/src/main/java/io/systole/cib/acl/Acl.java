@@ -33,7 +33,7 @@ public final class Acl {
 
   /** The lists for a user, if any apply: not while they are off, and not to root and hacluster. */
   public static Optional<Acl> of(Cib cib, CibUser user) {
-    return ClusterOptions.withoutRules(cib.root()).flag(ClusterOption.ENABLE_ACL)
+    return !user.isFree() && ClusterOptions.withoutRules(cib.root()).flag(ClusterOption.ENABLE_ACL)
         ? asIfOn(cib, user)
         : Optional.empty();
   }

@@ -39,6 +39,7 @@ final class ControllerGroups implements AutoCloseable {
   private final RoleContext context;
   private final ControllerEventListener heard;
   private final Inquiries inquiries;
+  private final OrderBundles bundles;
   private Optional<EngineLink> engine = Optional.empty();
   private Optional<EventLoop.Timer> rejoin = Optional.empty();
 
@@ -48,6 +49,7 @@ final class ControllerGroups implements AutoCloseable {
   ControllerGroups(RoleContext context, ControllerEventListener heard) {
     this.context = context;
     this.heard = heard;
+    this.bundles = new OrderBundles(context.loop(), message -> send(GROUP, message));
     this.inquiries =
         new Inquiries(context, message -> send(GROUP, message), new LocalAnswers(context));
   }
@@ -81,11 +83,17 @@ final class ControllerGroups implements AutoCloseable {
   }
 
   void multicast(ControllerMessage message, MessageId id) {
-    send(GROUP, MessageLabels.put(id, ControllerMessageCodec.encode(message)));
+    Element encoded = MessageLabels.put(id, ControllerMessageCodec.encode(message));
+    if (message instanceof ControllerMessage.OperationOrdered) {
+      bundles.sendOrder(encoded);
+    } else {
+      bundles.send(encoded);
+    }
   }
 
   void announce(Epoch epoch, MessageId id) {
     opened = Optional.of(epoch);
+    bundles.flush();
     send(EpochMessage.GROUP, MessageLabels.put(id, EpochMessage.of(epoch)));
   }
 
@@ -95,6 +103,7 @@ final class ControllerGroups implements AutoCloseable {
 
   @Override
   public void close() {
+    bundles.flush();
     rejoin.ifPresent(EventLoop.Timer::cancel);
     engine.ifPresent(EngineLink::close);
     inquiries.membersChanged(ImmutableSet.of());
@@ -123,14 +132,18 @@ final class ControllerGroups implements AutoCloseable {
     public void viewChanged(View view) {
       context.log().info("view " + view.id() + ": " + view.members() + " of " + view.nodes());
       inquiries.membersChanged(view.members());
+      bundles.membersChanged(view.members());
       heard.handle(new ControllerEvent.ViewChanged(view), new Cause.Local("view"));
     }
 
     @Override
     public void delivered(NodeName sender, Element message) {
-      if (inquiries.delivered(sender, message)) {
-        return;
+      if (!inquiries.delivered(sender, message)) {
+        bundles.received(sender, message).forEach(one -> take(sender, one));
       }
+    }
+
+    private void take(NodeName sender, Element message) {
       try {
         heard.handle(
             new ControllerEvent.MessageDelivered(sender, ControllerMessageCodec.decode(message)),

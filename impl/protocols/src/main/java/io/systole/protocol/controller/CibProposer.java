@@ -1,7 +1,7 @@
 package io.systole.protocol.controller;
 
-import io.systole.cib.Cib;
 import com.google.common.collect.ImmutableList;
+import io.systole.cib.Cib;
 import io.systole.cib.CibEdit;
 import io.systole.cib.CibVersion;
 import io.systole.kernel.NodeName;
@@ -85,12 +85,14 @@ final class CibProposer {
 
   /** Proposes what waits, if nothing is under way and the CIB manager takes changes. */
   static void flush(StepContext step) {
+    ResultGathering.settle(step);
     ProposalQueue proposals = proposals(step);
     ImmutableList<Batch> waiting = proposals.waiting();
     LocalDaemons daemons = step.state().daemons();
     boolean canPropose = daemons.has(Service.CIB) && daemons.synchronised();
     if (proposals.underWay().isPresent()
         || waiting.isEmpty()
+        || ResultGathering.isGathered(waiting.getFirst())
         || proposals.resting()
         || !canPropose) {
       return;
@@ -101,9 +103,8 @@ final class CibProposer {
       merged++;
     }
     ImmutableList<CibEdit> edits =
-        waiting.subList(0, merged).stream()
-            .flatMap(batch -> batch.edits().stream())
-            .collect(ImmutableList.toImmutableList());
+        HistoryEdits.joined(
+            waiting.subList(0, merged).stream().flatMap(batch -> batch.edits().stream()).toList());
     Batch batch = new Batch(first.purpose(), first.round(), first.subject(), edits);
     put(step, proposals.propose(batch, waiting.subList(merged, waiting.size())));
     step.emit(new ControllerEffect.ProposeEdits(proposals.last() + 1, batch.epoch(), edits));
@@ -132,7 +133,7 @@ final class CibProposer {
       case HISTORY -> step.stepJoin(new JoinEvent.HistoryWritten(batch.round()));
       case STATES -> DcLifecycle.settled(step);
       case SHUTDOWN -> NodeShutdown.notifyNode(step, new NodeName(batch.subject()));
-      case RESULTS, CONFIGURATION, UPKEEP -> {}
+      case RESULTS, GATHERED, CONFIGURATION, UPKEEP -> {}
     }
   }
 

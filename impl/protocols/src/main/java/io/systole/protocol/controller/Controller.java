@@ -56,9 +56,20 @@ public final class Controller
     }
     StepContext step = new StepContext(constants, machines, state, parts);
     handle(step, event);
-    settle(step);
+    if (concernsOrdersOnly(event)) {
+      CibProposer.flush(step);
+    } else {
+      settle(step);
+    }
     SilentMembers.watch(step, state.election());
     return step.end();
+  }
+
+  /** These events are the most frequent, and change only the orders and the waiting results. */
+  private static boolean concernsOrdersOnly(ControllerEvent event) {
+    return event instanceof ControllerEvent.Executed
+        || event
+            instanceof ControllerEvent.MessageDelivered(_, ControllerMessage.OperationOrdered _);
   }
 
   private static void handle(StepContext step, ControllerEvent event) {
@@ -193,6 +204,7 @@ public final class Controller
       case SYNCHRONISATION -> SilentMembers.synchronisationOverdue(step);
       case SILENCE -> SilentMembers.overdue(step);
       case LAST_CALL -> SilentMembers.fence(step);
+      case GATHERING -> ResultGathering.release(step);
       case DISK_GRACE -> LeadershipRules.endTermWithoutDisks(step);
     }
   }

@@ -20,9 +20,13 @@ public final class ControllerInvariants {
   public static Invariants<ControllerState> of(NodeName self) {
     Invariants<JoinState> join = JoinInvariants.of(self);
     return Invariants.of(
-        invariant("Election", s -> ElectionInvariants.ALL.broken(s.election()).isEmpty()),
-        invariant("Join", s -> join.broken(s.join()).isEmpty()),
-        invariant("Transition", s -> TransitionInvariants.ALL.broken(s.transition()).isEmpty()),
+        invariant(
+            "Election", ControllerState::election, e -> ElectionInvariants.ALL.broken(e).isEmpty()),
+        invariant("Join", ControllerState::join, j -> join.broken(j).isEmpty()),
+        invariant(
+            "Transition",
+            ControllerState::transition,
+            t -> TransitionInvariants.ALL.broken(t).isEmpty()),
         invariant("OneEpoch", s -> s.election().seen().equals(s.join().seen())),
         invariant("CoordinatesItsCompleteRound", ofDc((s, dc) -> coordinatesRound(s, dc))),
         invariant("OnlyCoordinatorRuns", s -> s.transition().run().isEmpty() || s.dc().isPresent()),
@@ -35,7 +39,8 @@ public final class ControllerInvariants {
             ofDc((s, dc) -> dc.fencing().isEmpty() || dc.stage() == DcState.Stage.RUNNING)),
         invariant(
             "OrdersAreForThisNode",
-            s -> s.orders().outstanding().values().stream().allMatch(o -> o.to().equals(self))));
+            ControllerState::orders,
+            orders -> orders.outstanding().values().stream().allMatch(o -> o.to().equals(self))));
   }
 
   private interface OfDc {

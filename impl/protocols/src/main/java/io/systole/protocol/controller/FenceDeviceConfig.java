@@ -118,12 +118,15 @@ public final class FenceDeviceConfig {
     return element.build();
   }
 
-  /** The resources that were started on the node and not stopped since, by its history. */
+  /** The devices that were started on the node and not stopped since, by its history. */
   private static ImmutableSortedSet<String> running(Cib cib, NodeName self) {
     ImmutableSortedSet.Builder<String> running = ImmutableSortedSet.naturalOrder();
-    for (SeenResult result : SeenResult.of(self, cib.nodeState(self))) {
-      if (result.leftItStarted()) {
-        running.add(result.resource());
+    Optional<Element> history = cib.nodeState(self).flatMap(all -> all.at("lrm", "lrm_resources"));
+    for (Element resource : history.map(Element::children).orElse(ImmutableList.of())) {
+      if (resource.attribute("class", "stonith").equals("stonith")
+          && resource.children().stream()
+              .anyMatch(entry -> new SeenResult(self, resource.id(), entry).leftItStarted())) {
+        running.add(resource.id());
       }
     }
     return running.build();

@@ -1,14 +1,19 @@
 package io.systole.protocol.controller;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Iterators;
+import com.google.common.collect.PeekingIterator;
 import io.systole.cib.CibEdit;
 import io.systole.cib.graph.GraphAction;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.OcfResult;
 import io.systole.protocol.controller.ProposalQueue.Purpose;
 import io.systole.xml.Element;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /** Edits of a node's history of operations in the CIB. */
@@ -38,6 +43,32 @@ final class HistoryEdits {
     return new CibEdit.Delete(STATUS, Element.of("lrm", "id", id));
   }
 
+  /**
+   * Makes one edit of each run of results of one node. Each edit copies that node's list of
+   * resources, on all nodes.
+   */
+  static ImmutableList<CibEdit> joined(List<CibEdit> edits) {
+    ImmutableList.Builder<CibEdit> all = ImmutableList.builder();
+    PeekingIterator<CibEdit> rest = Iterators.peekingIterator(edits.iterator());
+    while (rest.hasNext()) {
+      CibEdit edit = rest.next();
+      Optional<Results> first = Results.of(edit);
+      if (first.isEmpty()) {
+        all.add(edit);
+        continue;
+      }
+      Map<String, Element> resources = new LinkedHashMap<>();
+      first.get().resources().children().forEach(one -> resources.put(one.id(), one));
+      while (rest.hasNext() && first.get().takes(rest.peek(), resources.keySet())) {
+        Element more = Results.of(rest.next()).orElseThrow().resources();
+        more.children().forEach(one -> resources.put(one.id(), one));
+      }
+      Element joined = first.get().resources().withChildren(resources.values());
+      all.add(inHistory(first.get().id(), first.get().node(), joined));
+    }
+    return all.build();
+  }
+
   /** The same edits for a node whose id has changed. */
   static ImmutableList<CibEdit> moved(ImmutableList<CibEdit> edits, String old, String id) {
     return edits.stream()
@@ -46,13 +77,29 @@ final class HistoryEdits {
   }
 
   private static CibEdit moved(CibEdit edit, String old, String id) {
-    if (edit instanceof CibEdit.Modify(_, Element state, _) && state.id().equals(old)) {
-      return state
-          .at("lrm", "lrm_resources")
-          .map(resources -> inHistory(id, NodeStates.name(state).orElseThrow(), resources))
-          .orElse(edit);
+    return Results.of(edit)
+        .filter(results -> results.id().equals(old))
+        .map(results -> inHistory(id, results.node(), results.resources()))
+        .orElse(edit.equals(dropAll(old)) ? dropAll(id) : edit);
+  }
+
+  /** The parts of an edit that {@link #inHistory} has made. */
+  private record Results(String id, NodeName node, Element resources) {
+    static Optional<Results> of(CibEdit edit) {
+      return edit instanceof CibEdit.Modify(_, Element state, _)
+          ? state
+              .at("lrm", "lrm_resources")
+              .map(all -> new Results(state.id(), NodeStates.name(state).orElseThrow(), all))
+          : Optional.empty();
     }
-    return edit.equals(dropAll(old)) ? dropAll(id) : edit;
+
+    /** An edit that creates the history would not merge two elements of one resource. */
+    boolean takes(CibEdit edit, Set<String> taken) {
+      return of(edit)
+          .filter(next -> next.id.equals(id))
+          .filter(next -> next.resources.children().stream().noneMatch(r -> taken.contains(r.id())))
+          .isPresent();
+    }
   }
 
   private static CibEdit inHistory(String id, NodeName node, Element resources) {
@@ -66,9 +113,8 @@ final class HistoryEdits {
   /** The removal of the entries of a resource on a node that {@code unwanted} is true of. */
   static ImmutableList<CibEdit> remove(
       StepContext step, NodeName node, String resource, Predicate<Element> unwanted) {
-    return SeenResult.of(node, step.state().daemons().cib().nodeState(node)).stream()
-        .filter(result -> result.resource().equals(resource))
-        .map(SeenResult::operation)
+    return SeenResult.resource(step.state().daemons().cib().nodeState(node), resource).stream()
+        .flatMap(history -> history.children("lrm_rsc_op").stream())
         .filter(unwanted)
         .map(HistoryEdits::remove)
         .collect(ImmutableList.toImmutableList());

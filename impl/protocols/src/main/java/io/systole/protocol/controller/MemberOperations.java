@@ -154,7 +154,8 @@ final class MemberOperations {
         .anyMatch(entry -> endsRecurring(entry, connection))) {
       edits.addAll(HistoryEdits.remove(step, node, result.id(), MemberOperations::recurs));
     }
-    results(step, edits.build());
+    boolean expected = order.isPresent() && executed.key().expects(executed.rc());
+    results(step, expected ? ResultGathering.admit(step) : Purpose.RESULTS, edits.build());
   }
 
   /** Whether the executor has ended the resource's recurring operations before this entry's. */
@@ -175,10 +176,14 @@ final class MemberOperations {
         .orElse(step.self());
   }
 
-  /** Proposes results. If too many edits wait, it proposes the whole history later instead. */
   private static void results(StepContext step, ImmutableList<CibEdit> edits) {
+    results(step, Purpose.RESULTS, edits);
+  }
+
+  /** Proposes results. If too many edits wait, it proposes the whole history later instead. */
+  private static void results(StepContext step, Purpose purpose, ImmutableList<CibEdit> edits) {
     if (step.state().proposals().waiting().size() < ProposalQueue.MAX_WAITING) {
-      CibProposer.want(step, Purpose.RESULTS, edits);
+      CibProposer.want(step, purpose, edits);
     } else {
       connected(step);
     }

@@ -1,12 +1,13 @@
 package io.systole.protocol.controller;
 
 import io.systole.cib.Cib;
+import io.systole.cib.NodeState;
+import io.systole.kernel.NodeName;
 import io.systole.xml.Element;
 import java.util.List;
-import io.systole.kernel.NodeName;
-import io.systole.cib.NodeState;
 import java.util.Optional;
 import java.util.function.Predicate;
+
 /**
  * The ids by which the CIB knows nodes. A node keeps the id of its state, since an administrator
  * can replace the nodes section at any time.

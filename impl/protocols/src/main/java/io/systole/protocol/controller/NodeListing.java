@@ -1,18 +1,19 @@
 package io.systole.protocol.controller;
 
+import com.google.common.collect.ImmutableList;
 import io.systole.cib.Cib;
 import io.systole.cib.CibEdit;
 import io.systole.cib.CibSection;
+import io.systole.cib.NodeState;
+import io.systole.kernel.NodeName;
 import io.systole.xml.Element;
-import com.google.common.collect.ImmutableList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import io.systole.kernel.NodeName;
-import io.systole.cib.NodeState;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+
 /**
  * Gives each member one entry in the nodes section and one state, both with the same id. The
  * scheduler would fence a node with two states, and overlook the resources of one without an entry.
@@ -85,7 +86,10 @@ final class NodeListing {
     members.forEach(node -> owners.put(NodeIds.ofMember(cib, constants, node), node));
     for (Element state : cib.status().children("node_state")) {
       if (!NodeIds.isRemote(state)) {
-        new NodeState(state).name().filter(node -> NodeIds.isListed(cib, node)).ifPresent(node -> owners.putIfAbsent(state.id(), node));
+        new NodeState(state)
+            .name()
+            .filter(node -> NodeIds.isListed(cib, node))
+            .ifPresent(node -> owners.putIfAbsent(state.id(), node));
       }
     }
     List<Element> stateless =

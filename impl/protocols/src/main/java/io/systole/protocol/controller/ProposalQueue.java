@@ -37,6 +37,8 @@ public record ProposalQueue(
   public enum Purpose {
     /** Results of this node's operations. */
     RESULTS(false),
+    /** Results that wait for further ones; see {@link ResultGathering}. */
+    GATHERED(false),
     /** The whole history of this node, before it confirms. */
     HISTORY(false),
     /** Nodes that are new in the configuration; refused without quorum. */

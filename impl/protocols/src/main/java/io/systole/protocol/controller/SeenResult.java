@@ -46,7 +46,10 @@ record SeenResult(NodeName node, String resource, Element operation) {
   static Optional<Element> resource(Optional<Element> state, String id) {
     return state
         .flatMap(element -> element.at("lrm", "lrm_resources"))
-        .flatMap(all -> all.children().stream().filter(one -> one.id().equals(id)).findFirst());
+        .flatMap(all -> {
+          int place = all.indexOf("lrm_resource", id);
+          return place < 0 ? Optional.empty() : Optional.of(all.children().get(place));
+        });
   }
 
   Optional<TransitionKey> key() {

@@ -51,7 +51,9 @@ public record Timer(Kind kind, String subject) implements Comparable<Timer> {
     /** How long votes may still come after that, before the silent member is fenced. */
     LAST_CALL,
     /** How long changes of the configuration wait for a disk that their term needs. */
-    DISK_GRACE
+    DISK_GRACE,
+    /** How long the results of a busy node wait for further ones. */
+    GATHERING
   }
 
   public static Timer of(Kind kind) {

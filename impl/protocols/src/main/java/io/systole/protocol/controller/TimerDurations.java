@@ -54,6 +54,7 @@ final class TimerDurations {
       case SILENCE -> forAnswer(options);
       case LAST_CALL -> LAST_CALL;
       case DISK_GRACE -> DISK_GRACE;
+      case GATHERING -> ResultGathering.LONGEST;
     };
   }
 

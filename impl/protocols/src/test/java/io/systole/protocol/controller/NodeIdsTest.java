@@ -1,6 +1,5 @@
 package io.systole.protocol.controller;
 
-import java.util.Set;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.common.collect.ImmutableSortedMap;
@@ -9,6 +8,7 @@ import io.systole.cib.CibEdits;
 import io.systole.cib.EditResult;
 import io.systole.kernel.NodeName;
 import io.systole.xml.Xml;
+import java.util.Set;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -32,7 +32,9 @@ final class NodeIdsTest {
         new ControllerConstants(node, ImmutableSortedMap.of(node, "3"), "uuid");
 
     Cib after =
-        ((EditResult.Applied) CibEdits.apply(cib, NodeListing.entries(cib, constants, Set.of(node)))).cib();
+        ((EditResult.Applied)
+                CibEdits.apply(cib, NodeListing.entries(cib, constants, Set.of(node))))
+            .cib();
 
     assertEquals(
         nodes,

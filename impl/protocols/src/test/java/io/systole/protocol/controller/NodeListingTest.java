@@ -1,21 +1,22 @@
 package io.systole.protocol.controller;
 
+import static io.systole.protocol.controller.TestCluster.node;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.common.collect.ImmutableList;
 import io.systole.cib.CibEdit;
 import io.systole.cib.CibEdits;
 import io.systole.cib.EditResult;
-import io.systole.xml.Element;
-import com.google.common.collect.ImmutableList;
-import java.util.List;
 import io.systole.cib.NodeState;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.util.Set;
-import org.junit.jupiter.api.Test;
-import java.util.TreeSet;
-import org.junit.jupiter.params.provider.ValueSource;
+import io.systole.xml.Element;
 import io.systole.xml.Xml;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import static io.systole.protocol.controller.TestCluster.node;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each node keeps one entry and one state with the same id, whatever the CIB had before. */
 class NodeListingTest {

@@ -1,0 +1,99 @@
+package io.systole.daemons.controller;
+
+import com.google.common.collect.ImmutableList;
+import io.systole.kernel.NodeName;
+import io.systole.xml.Element;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+
+/**
+ * Sends the many orders of one turn in few messages. Each message makes Corosync's token circle,
+ * which costs all nodes more than the order itself.
+ *
+ * <p>Earlier releases know no bundles. So each controller marks its other messages, and orders are
+ * bundled only if all members have sent that mark in the present view. For the event loop.
+ */
+final class OrderBundles {
+  /** The first orders of a turn do not wait for the others. */
+  static final int SENT_AT_ONCE = 8;
+
+  private static final int MAX_ORDERS = 64;
+
+  /** The notifications of a large clone make long orders. */
+  private static final int MAX_CHARACTERS = 256 << 10;
+
+  private static final String BUNDLE = "orders";
+  private static final String MARK = "takes-bundles";
+
+  private final Executor afterTurn;
+  private final Consumer<Element> group;
+  private final List<Element> waiting = new ArrayList<>();
+  private final Set<NodeName> unmarked = new TreeSet<>();
+  private long waitingCharacters;
+  private int ordersOfTurn;
+
+  OrderBundles(Executor afterTurn, Consumer<Element> group) {
+    this.afterTurn = afterTurn;
+    this.group = group;
+  }
+
+  void sendOrder(Element order) {
+    if (ordersOfTurn++ == 0) {
+      afterTurn.execute(() -> {
+        ordersOfTurn = 0;
+        flush();
+      });
+    }
+    waiting.add(order);
+    waitingCharacters += characters(order);
+    if (ordersOfTurn <= SENT_AT_ONCE
+        || !unmarked.isEmpty()
+        || waiting.size() == MAX_ORDERS
+        || waitingCharacters >= MAX_CHARACTERS) {
+      flush();
+    }
+  }
+
+  /** Sends any other message, behind the orders that wait. */
+  void send(Element message) {
+    flush();
+    group.accept(message.with(MARK, "true"));
+  }
+
+  void flush() {
+    if (!waiting.isEmpty()) {
+      group.accept(
+          waiting.size() == 1 ? waiting.getFirst() : Element.of(BUNDLE).withChildren(waiting));
+      waiting.clear();
+      waitingCharacters = 0;
+    }
+  }
+
+  void membersChanged(Set<NodeName> members) {
+    unmarked.clear();
+    unmarked.addAll(members);
+  }
+
+  /** Takes note of a message of the group, and returns the messages that it stands for. */
+  List<Element> received(NodeName sender, Element message) {
+    if (message.has(MARK)) {
+      unmarked.remove(sender);
+    }
+    return message.is(BUNDLE) ? message.children() : ImmutableList.of(message);
+  }
+
+  private static long characters(Element element) {
+    long sum = 0;
+    for (String value : element.attributes().values()) {
+      sum += value.length();
+    }
+    for (Element child : element.children()) {
+      sum += characters(child);
+    }
+    return sum;
+  }
+}
