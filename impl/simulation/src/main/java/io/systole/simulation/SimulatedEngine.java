@@ -88,6 +88,7 @@ final class SimulatedEngine implements ClusterEngine {
     @Override
     public void multicast(Element message) {
       if (!hangs()) {
+        node.cluster().wire().multicast(message);
         place.ifPresent(joined -> joined.multicast(message));
       }
     }

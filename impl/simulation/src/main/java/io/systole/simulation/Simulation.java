@@ -43,7 +43,7 @@ public final class Simulation {
             InProcessOptions.of(options.seed(), options.quorum())
                 .withLatency(Duration.ofNanos(100_000), options.faults().longestLatency()),
             names);
-    Story story = new Story(network.time(), LINES_KEPT, options.hashed());
+    Story story = new Story(network.time(), LINES_KEPT, options.hashed(), options.nodes());
     Promises promises = new Promises();
     this.cluster =
         new Cluster(

@@ -27,6 +27,7 @@ final class Story {
   private static final Formatter WORDING = new SimpleFormatter();
 
   private final VirtualTime time;
+  private final long maxPerSecond;
   private final int kept;
   private final boolean hashed;
   private final Deque<Line> lines = new ArrayDeque<>();
@@ -39,7 +40,9 @@ final class Story {
    * @param kept how many lines are kept for the reader
    * @param hashed whether every event is put into words, which costs as much as the run itself
    */
-  Story(VirtualTime time, int kept, boolean hashed) {
+  Story(VirtualTime time, int kept, boolean hashed, int nodes) {
+    // At a start each node makes a view, in which each receives a message of each.
+    this.maxPerSecond = (long) MAX_PER_SECOND * Math.max(1, nodes * nodes * nodes / 1000);
     this.time = time;
     this.kept = kept;
     this.hashed = hashed;
@@ -114,7 +117,7 @@ final class Story {
     if (line.at().toSeconds() != second) {
       second = line.at().toSeconds();
       countAtSecond = count;
-    } else if (count - countAtSecond == MAX_PER_SECOND) {
+    } else if (count - countAtSecond == maxPerSecond) {
       throw new BrokenPromise(Promise.NOTHING_CRASHES, "a daemon spins: " + line.text());
     }
   }

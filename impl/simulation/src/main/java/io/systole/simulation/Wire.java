@@ -13,9 +13,11 @@ import io.systole.protocol.controller.ControllerEffect;
 import io.systole.protocol.controller.ControllerEvent;
 import io.systole.protocol.fencing.FencingEffect;
 import io.systole.protocol.fencing.FencingEvent;
+import io.systole.xml.Element;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /** The messages that machines have sent. What a machine receives must be one of them, unchanged. */
 final class Wire {
@@ -24,6 +26,17 @@ final class Wire {
 
   /** Requests of controllers for their own fencing, which their fencers pass on to a peer. */
   private final Handovers ownFencings = new Handovers();
+
+  private Consumer<Element> tap = _ -> {};
+
+  /** Has each multicast of any group reported. */
+  void tap(Consumer<Element> listener) {
+    tap = listener;
+  }
+
+  void multicast(Element message) {
+    tap.accept(message);
+  }
 
   boolean isRelayed(Object event) {
     return event instanceof FencingEvent.FenceRequested && ownFencings.isOffered(event);
