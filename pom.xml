@@ -93,7 +93,9 @@
     <version.zstd-jni>1.5.7-28</version.zstd-jni>
 
     <!-- Given to every JVM that tests fork. -->
-    <test.jvm>--enable-native-access=ALL-UNNAMED -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:TieredStopAtLevel=${test.tier}</test.jvm>
+    <test.jvm>--enable-native-access=ALL-UNNAMED -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:TieredStopAtLevel=${test.tier} ${test.inlining}</test.jvm>
+    <!-- With little inlining the optimising compiler needs a quarter of its time. -->
+    <test.inlining>-XX:FreqInlineSize=60 -XX:InlineSmallCode=500 -XX:MaxInlineLevel=6 -XX:LoopOptsCount=5</test.inlining>
     <!-- 4 adds the JVM's optimising compiler. It pays only where a module's tests compute for a minute. -->
     <test.tier>1</test.tier>
     <!-- How many JVMs run a module's test classes at once. With several, one computes while another waits for processes. -->
