@@ -12,6 +12,7 @@ from store.servers import ETCD, SYSTOLE, Client, Servers, text
 KEY = b"\x0a\x05speed"  # field 1 of both requests
 REQUESTS = {"Put": KEY + b"\x12\x80\x02" + 256 * b"x", "Range": KEY}
 SECONDS = 3
+WARM_UP_ROUNDS = 8
 
 
 def revision(node: str, port: int) -> int:
@@ -52,10 +53,18 @@ def measure(servers: Servers, port: int, method: str, clients: int) -> str:
     return f"{rate:,.0f}, {centiles[49]:.1f} ms, {centiles[98]:.0f} ms"
 
 
+def warm_up(servers: Servers) -> None:
+    """The JVMs compile meanwhile. Each figure is the rate of SECONDS with 30 clients."""
+    rates: dict[str, list[int]] = {method: [] for method in REQUESTS}
+    for method in WARM_UP_ROUNDS * ["Put", "Put", "Range"]:
+        calls = load(dict.fromkeys(servers.names, 10), SYSTOLE, method, SECONDS)
+        rates[method].append(len(calls) // SECONDS)
+    print(f"calls per second of Systole from its start on: {rates}")
+
+
 def trial(servers: Servers) -> None:
+    warm_up(servers)
     servers.start_etcd()
-    for method in REQUESTS:
-        load(dict.fromkeys(servers.names, 10), SYSTOLE, method, 8)  # the JVM compiles meanwhile
     print("| Nodes | Request | Clients | Systole | etcd |")
     for method in REQUESTS:
         for clients in (1, 32):

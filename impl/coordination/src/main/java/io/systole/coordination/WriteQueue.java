@@ -25,8 +25,8 @@ final class WriteQueue {
   private static final int MAX_BATCHES = 4;
 
   /**
-   * Each batch costs every replica messages and a forced write. So a batch waits for those under way
-   * unless it has this many commands or bytes.
+   * Each batch costs every replica messages and a forced write. So a batch waits for those under
+   * way unless it has this many commands or bytes.
    */
   private static final int FULL_COMMANDS = 8;
 

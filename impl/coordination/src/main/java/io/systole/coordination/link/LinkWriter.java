@@ -1,10 +1,10 @@
 package io.systole.coordination.link;
 
-import java.util.ArrayList;
 import io.netty.buffer.ByteBuf;
-import java.util.List;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * Writes the messages of one connection in the order of the calls, from whichever threads they

@@ -1,8 +1,6 @@
 package io.systole.coordination.link;
 
 import com.google.common.collect.ImmutableMap;
-import com.google.common.primitives.Bytes;
-import com.google.common.primitives.Ints;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.ByteBuf;
@@ -20,7 +18,6 @@ import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.handler.codec.LengthFieldBasedFrameDecoder;
-import io.netty.handler.flush.FlushConsolidationHandler;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import io.netty.handler.timeout.IdleState;
@@ -176,7 +173,8 @@ public final class PeerLinks implements AutoCloseable {
         handler.setCloseNotifyFlushTimeoutMillis(1);
         channel
             .config()
-            .setWriteBufferWaterMark(new WriteBufferWaterMark(LinkWriter.MAX_UNSENT_BYTES, LinkWriter.MAX_UNSENT_BYTES));
+            .setWriteBufferWaterMark(
+                new WriteBufferWaterMark(LinkWriter.MAX_UNSENT_BYTES, LinkWriter.MAX_UNSENT_BYTES));
         channel
             .pipeline()
             .addLast(

@@ -176,11 +176,12 @@ final class ReplicaDisk {
     }
     journal.append(records);
     if (last.isPresent()) {
+      StoreEffect.Save save = last.get();
       // Before the confirmation, so that the mark covers each acknowledged write.
-      mark.write(last.get().copy().position());
+      mark.write(save.copy().position());
+      report(() -> listener.saved(save));
     }
     writing = Optional.empty();
-    last.ifPresent(save -> report(() -> listener.saved(save)));
   }
 
   private static long wholeBytes(StoreEffect effect) {

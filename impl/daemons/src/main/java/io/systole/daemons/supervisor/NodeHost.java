@@ -1,8 +1,8 @@
 package io.systole.daemons.supervisor;
 
-import java.time.Duration;
 import io.systole.daemons.runtime.RoleException;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
 

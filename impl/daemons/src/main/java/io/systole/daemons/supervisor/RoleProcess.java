@@ -1,6 +1,5 @@
 package io.systole.daemons.supervisor;
 
-import java.time.Duration;
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
@@ -12,6 +11,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -109,7 +109,8 @@ final class RoleProcess implements NodeHost.Supervised {
   @Override
   public Optional<Duration> processorTime() {
     return stat()
-        .map(fields -> Long.parseLong(fields.get(USER_TIME)) + Long.parseLong(fields.get(KERNEL_TIME)))
+        .map(fields ->
+            Long.parseLong(fields.get(USER_TIME)) + Long.parseLong(fields.get(KERNEL_TIME)))
         .map(CLOCK_TICK::multipliedBy);
   }
 

@@ -1,14 +1,15 @@
 package io.systole.daemons.supervisor;
 
-import java.util.function.Consumer;
-import java.time.Duration;
-import io.systole.xml.Element;
 import io.systole.daemons.runtime.EventLoop;
-import io.systole.ipc.IpcException;
-import java.util.Optional;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.daemons.runtime.RoleLink;
+import io.systole.ipc.IpcException;
+import io.systole.xml.Element;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
+
 /**
  * Finds a store's process that neither answers nor computes. One replica of two may go on alone
  * only when the other's process has ended, so that cannot wait for {@code ping-timeout}. A process
@@ -29,7 +30,8 @@ final class StandstillWatch implements RoleLink.ReplyHandler {
   private int stillLooks;
   private boolean awaited;
 
-  StandstillWatch(Supplier<Optional<Duration>> processorTime, Consumer<RoleLink.ReplyHandler> ping) {
+  StandstillWatch(
+      Supplier<Optional<Duration>> processorTime, Consumer<RoleLink.ReplyHandler> ping) {
     this.processorTime = processorTime;
     this.ping = ping;
   }

@@ -1,8 +1,8 @@
 package io.systole.daemons.supervisor;
 
-import io.systole.daemons.runtime.EventLoop;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
+import io.systole.daemons.runtime.EventLoop;
 import io.systole.daemons.runtime.MachineShell;
 import io.systole.daemons.runtime.Role;
 import io.systole.daemons.runtime.RoleContext;

@@ -1,7 +1,5 @@
 package io.systole.daemons.coordination;
 
-import java.util.function.BiConsumer;
-import java.util.concurrent.CompletableFuture;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
@@ -20,8 +18,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -125,8 +125,7 @@ class PeerLinksTest {
   private End end(NodeName name, BiConsumer<NodeName, ReplicaMessage> receiver) throws Exception {
     KeyPair pair = SelfSigned.keyPair();
     LinkKey key = new LinkKey(pair, SelfSigned.certificate(pair, "test", List.of("localhost")));
-    PeerLinks links =
-        new PeerLinks(name, key, receiver);
+    PeerLinks links = new PeerLinks(name, key, receiver);
     open.add(links);
     return new End(links, links.listen(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)));
   }

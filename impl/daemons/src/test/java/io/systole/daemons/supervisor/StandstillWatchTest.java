@@ -1,15 +1,17 @@
 package io.systole.daemons.supervisor;
 
-import java.util.ArrayList;
-import java.time.Duration;
-import io.systole.xml.Element;
-import java.util.List;
-import java.util.Optional;
-import io.systole.daemons.runtime.RoleLink;
-import org.junit.jupiter.api.Test;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.systole.daemons.runtime.RoleLink;
+import io.systole.xml.Element;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
 class StandstillWatchTest {
   private final List<RoleLink.ReplyHandler> pings = new ArrayList<>();
   private Optional<Duration> used = Optional.of(Duration.ZERO);
