@@ -65,7 +65,8 @@ def inject(servers: Servers, kind: str, node: str) -> None:
         pong = servers.ask(victim, "coordination", "<ping/>")
         assert pong is not None
         pid = pong.get("pid")
-        servers.script(victim, f"kill -STOP {pid}; sleep {PAUSES[kind]}; kill -CONT {pid}"
+        resume = f"[ ! -e /proc/{pid} ] || kill -CONT {pid}"  # one of two is killed meanwhile
+        servers.script(victim, f"kill -STOP {pid}; sleep {PAUSES[kind]}; {resume}"
                        if kind in PAUSES else f"kill -KILL {pid}")
 
 
