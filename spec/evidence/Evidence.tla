@@ -1,0 +1,124 @@
+------------------------------ MODULE Evidence ------------------------------
+(***************************************************************************)
+(* One fencer with its engine, its peers and their fence devices. There is *)
+(* no time: a healthy peer may be silent at any moment and for any length, *)
+(* and each answer may come late. Devices report the truth. The engine's   *)
+(* own timeouts are left out. A new view has all nodes again.              *)
+(***************************************************************************)
+EXTENDS Naturals, Sequences, Steps
+
+CONSTANTS Self, Peers
+
+VARIABLES
+  node,     \* the fencer's machine
+  gone,     \* the peers that have lost their power in this view; at most one
+  sawOff,   \* the running query has found its node off
+  fencing,  \* a success of an agent that is not reported yet
+  order,    \* the expulsion that the engine works on
+  joined,   \* the peers whose join messages have arrived in this gather
+  mistake   \* a healthy peer was dropped
+
+vars == <<node, gone, sawOff, fencing, order, joined, mistake>>
+
+N == INSTANCE EvidenceNode
+
+Outcomes == {"Taken", "NOT_ANSWERING", "STALE_VIEW", "STILL_ANSWERING",
+             "RING_CHANGED", "TARGET_ANSWERS", "JOIN_MISSING"}
+
+Init ==
+  /\ node = N!Initial /\ gone = {} /\ sawOff = FALSE /\ fencing = None
+  /\ order = None /\ joined = {} /\ mistake = FALSE
+
+Take(step) ==
+  /\ node' = step.to
+  /\ order' = IF step.does # <<>> /\ step.does[1].type = "Expel"
+              THEN Some([lost |-> step.does[1].lost, ofThisView |-> TRUE]) ELSE order
+  /\ UNCHANGED <<gone, joined, mistake>>
+
+Stale(option) == IF IsSome(option) THEN Some([The(option) EXCEPT !.ofThisView = FALSE]) ELSE None
+
+PowerLost(n, fenced) ==
+  /\ gone = {} /\ fencing = None
+  /\ gone' = {n}
+  /\ fencing' = IF fenced THEN Some([node |-> n, ofThisView |-> TRUE]) ELSE None
+  /\ UNCHANGED <<node, sawOff, order, joined, mistake>>
+
+DeviceSeesOff ==
+  /\ IsSome(node.query) /\ The(node.query).node \in gone /\ ~sawOff
+  /\ sawOff' = TRUE
+  /\ UNCHANGED <<node, gone, fencing, order, joined, mistake>>
+
+ViewChanged ==
+  /\ node' = N!ViewChanged(node).to
+  /\ gone' = {} /\ joined' = {} /\ order' = Stale(order) /\ fencing' = Stale(fencing)
+  /\ UNCHANGED <<sawOff, mistake>>
+
+HeartbeatArrived(n) ==
+  /\ n \notin gone
+  /\ Take(N!HeartbeatArrived(node, n))
+  /\ UNCHANGED <<sawOff, fencing>>
+
+SilenceNoticed(n, o) ==
+  /\ o = N!SilenceNoticed(node, n).outcome
+  /\ Take(N!SilenceNoticed(node, n))
+  /\ UNCHANGED <<sawOff, fencing>>
+
+PowerReported ==
+  /\ IsSome(node.query)
+  /\ Take(N!PowerReported(node, sawOff))
+  /\ sawOff' = FALSE
+  /\ UNCHANGED fencing
+
+PauseEnded(n) ==
+  /\ n \in node.resting
+  /\ Take(N!PauseEnded(node, n))
+  /\ UNCHANGED <<sawOff, fencing>>
+
+FencingSucceeded(o) ==
+  /\ IsSome(fencing)
+  /\ LET step == N!FencingSucceeded(node, The(fencing).node, The(fencing).ofThisView)
+     IN o = step.outcome /\ Take(step)
+  /\ fencing' = None
+  /\ UNCHANGED sawOff
+
+ExpulsionEnded ==
+  /\ node.expelling /\ order = None
+  /\ Take(N!ExpulsionEnded(node))
+  /\ UNCHANGED <<sawOff, fencing>>
+
+(* A peer that has lost its power may have booted again. *)
+JoinArrived(n) ==
+  /\ IsSome(order) /\ joined = {}
+  /\ joined' = {n}
+  /\ UNCHANGED <<node, gone, sawOff, fencing, order, mistake>>
+
+GatherEnded(o) ==
+  /\ IsSome(order)
+  /\ o = N!GatherEnded(The(order), joined).outcome
+  /\ mistake' = (mistake \/ (o = "Taken" /\ joined \cup gone # Peers))
+  /\ order' = None /\ joined' = {}
+  /\ UNCHANGED <<node, gone, sawOff, fencing>>
+
+Next ==
+  \/ \E n \in Peers, fenced \in BOOLEAN : PowerLost(n, fenced)
+  \/ \E n \in Peers : HeartbeatArrived(n) \/ PauseEnded(n) \/ JoinArrived(n)
+  \/ \E n \in Peers, o \in Outcomes : SilenceNoticed(n, o)
+  \/ \E o \in Outcomes : FencingSucceeded(o) \/ GatherEnded(o)
+  \/ DeviceSeesOff \/ ViewChanged \/ PowerReported \/ ExpulsionEnded
+
+Spec == Init /\ [][Next]_vars
+
+-----------------------------------------------------------------------------
+NoHealthyNodeIsDropped == ~mistake
+
+QueriesKeepTheirPause == IsSome(node.query) => The(node.query).node \notin node.resting
+
+Orders == order = None /\ IsSome(order')
+Staying == Peers \ The(order').lost
+
+OthersAnswer == [][Orders => \A n \in Staying : node'.peers[n] = "ANSWERING"]_vars
+
+(* A second node's attempt could end a gather that has only just begun. *)
+OnlyTheFirstExpels == [][Orders => \A n \in Staying : Self < n]_vars
+
+=============================================================================
