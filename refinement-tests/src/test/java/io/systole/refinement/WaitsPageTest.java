@@ -100,6 +100,7 @@ class WaitsPageTest {
       ConditionLog.QUIET PeerLinks.INTERVAL Replication.NEAR Replication.ROUND_INTERVAL
       SelfSigned.VALIDITY
       EngineQuorum.DETECTION EngineTimes.FEED_DELAY WatchdogPermits.REREAD
+      Heartbeats.INTERVAL ForcedGather.POLL EvidenceShell.FIRST_PAUSE EvidenceShell.LONGEST_PAUSE
       ControllerEffect.StartTimer FencingEffect.StartTimer JoinEffect.StartTimer
       """;
 

@@ -2,6 +2,7 @@ package io.systole.cluster;
 
 import com.google.common.collect.ImmutableSortedSet;
 import io.systole.kernel.NodeName;
+import io.systole.kernel.View;
 import io.systole.xml.Element;
 
 /**
@@ -33,6 +34,18 @@ public interface ClusterEngine extends AutoCloseable {
    */
   default ImmutableSortedSet<String> strangers() {
     return ImmutableSortedSet.of();
+  }
+
+  /**
+   * Stops waiting for nodes that have lost their power, so that the next view comes soon. It
+   * removes no other node, and none that answers the engine. Only one node of a view may call it.
+   * It may block for a second.
+   *
+   * @param view of any group; nothing happens if the engine has formed another membership since
+   * @throws EngineException if the engine goes on waiting, with the reason
+   */
+  default void expel(View view, ImmutableSortedSet<NodeName> lost) throws EngineException {
+    throw new EngineException("this engine removes nodes only after its timeouts");
   }
 
   /** Leaves all groups. */

@@ -4,11 +4,14 @@ import com.google.common.collect.ImmutableSortedMap;
 import io.systole.kernel.NodeName;
 import io.systole.posix.Library;
 import java.lang.foreign.Arena;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
-/** Corosync's configuration map, as far as it names the nodes. */
-final class Cmap {
+/** A connection to Corosync's map of settings, or to its map of statistics. */
+final class Cmap implements AutoCloseable {
+  private static final int CMAP_MAP_ICMAP = 0;
+  private static final int CMAP_MAP_STATS = 1;
 
   /** More than a key name has. */
   private static final int KEY_BYTES = 256;
@@ -20,7 +23,9 @@ final class Cmap {
   private static final Pattern NODE_ID = Pattern.compile("nodelist\\.node\\.\\d+\\.nodeid");
 
   private static final Library LIBRARY = Library.open("libcmap.so.4", Handles.install("libcmap4"));
-  private static final WordFunction INITIALIZE = new WordFunction(LIBRARY, "cmap_initialize");
+  private static final WordFunction INITIALIZE = new WordFunction(LIBRARY, "cmap_initialize_map");
+  private static final WordFunction GET_COUNTER = new WordFunction(LIBRARY, "cmap_get_uint64");
+  private static final WordFunction SET_TEXT = new WordFunction(LIBRARY, "cmap_set_string");
   private static final WordFunction FINALIZE = new WordFunction(LIBRARY, "cmap_finalize");
   private static final WordFunction GET_NUMBER = new WordFunction(LIBRARY, "cmap_get_uint32");
   private static final WordFunction GET = new WordFunction(LIBRARY, "cmap_get");
@@ -31,26 +36,59 @@ final class Cmap {
   private final Arena arena;
   private final long handle;
 
-  private Cmap(Arena arena) throws CorosyncException {
+  private Cmap(Arena arena, int map) throws CorosyncException {
     this.arena = arena;
     Memory pointer = Memory.of(arena, Long.BYTES);
-    INITIALIZE.check(pointer.address());
+    INITIALIZE.check(pointer.address(), map);
     this.handle = pointer.bytes().getLong(0);
   }
 
   /** The cluster's nodes by their ids. */
   static ImmutableSortedMap<Integer, NodeName> nodes() throws CorosyncException {
-    try (Arena arena = Arena.ofConfined()) {
-      Cmap map = new Cmap(arena);
-      try {
-        return map.readNodes();
-      } finally {
-        int _ = FINALIZE.call(map.handle);
-      }
+    try (Arena arena = Arena.ofConfined();
+        Cmap map = settings(arena)) {
+      return map.readNodes();
     }
   }
 
-  private ImmutableSortedMap<Integer, NodeName> readNodes() throws CorosyncException {
+  static Cmap settings(Arena arena) throws CorosyncException {
+    return new Cmap(arena, CMAP_MAP_ICMAP);
+  }
+
+  static Cmap statistics(Arena arena) throws CorosyncException {
+    return new Cmap(arena, CMAP_MAP_STATS);
+  }
+
+  @Override
+  public void close() {
+    int _ = FINALIZE.call(handle);
+  }
+
+  boolean has(String key) throws CorosyncException {
+    return found(key, GET.call(handle, text(key)));
+  }
+
+  /** Reads a number of 64 bits, if the key exists. */
+  OptionalLong counter(String key) throws CorosyncException {
+    Memory value = Memory.of(arena, Long.BYTES);
+    return found(key, GET_COUNTER.call(handle, text(key), value.address()))
+        ? OptionalLong.of(value.bytes().getLong(0))
+        : OptionalLong.empty();
+  }
+
+  void set(String key, String value) throws CorosyncException {
+    SET_TEXT.check(handle, text(key), text(value));
+  }
+
+  private static boolean found(String key, int code) throws CorosyncException {
+    if (CsError.of(code) == CsError.NOT_EXIST) {
+      return false;
+    }
+    CorosyncException.check("cmap_get of " + key, code);
+    return true;
+  }
+
+  ImmutableSortedMap<Integer, NodeName> readNodes() throws CorosyncException {
     TreeMap<Integer, NodeName> nodes = new TreeMap<>();
     Memory pointer = Memory.of(arena, Long.BYTES);
     ITERATE.check(handle, text(NODES), pointer.address());
@@ -67,7 +105,7 @@ final class Cmap {
     return ImmutableSortedMap.copyOfSorted(nodes);
   }
 
-  private int number(String key) throws CorosyncException {
+  int number(String key) throws CorosyncException {
     Memory value = Memory.of(arena, Integer.BYTES);
     GET_NUMBER.check(handle, text(key), value.address());
     return value.bytes().getInt(0);

@@ -2,6 +2,8 @@ package io.systole.cluster.corosync;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.ImmutableSortedSet;
+import com.google.common.collect.Sets;
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.systole.cluster.ClusterEngine;
 import io.systole.cluster.EngineException;
@@ -11,6 +13,7 @@ import io.systole.cluster.ring.QuorumState;
 import io.systole.cluster.ring.RingGroupEvent.QuorumHeard;
 import io.systole.cluster.ring.RingId;
 import io.systole.kernel.NodeName;
+import io.systole.kernel.View;
 import io.systole.posix.Library;
 import io.systole.xml.Element;
 import java.time.Duration;
@@ -29,8 +32,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A process's connection to Corosync.
  *
- * <p>One platform thread makes all calls into Corosync's libraries and calls the listeners; a
- * listener must return quickly and may call this engine. Each group is a closed process group of
+ * <p>One platform thread makes the groups' calls into Corosync's libraries and calls the listeners;
+ * a listener must return quickly and may call this engine. Each group is a closed process group of
  * its own, whose views {@code io.systole.cluster.ring} computes. Corosync that ends, or is
  * restarted, ends the memberships; whoever wants to go on opens a new engine.
  */
@@ -67,7 +70,7 @@ public final class CorosyncEngine implements ClusterEngine {
 
   private final TreeMap<String, Membership> memberships = new TreeMap<>();
   private @Nullable Connection connection;
-  private Optional<QuorumHeard> quorum = Optional.empty();
+  private volatile Optional<QuorumHeard> quorum = Optional.empty();
   private volatile @Nullable Poll poll;
   private volatile boolean running = true;
 
@@ -177,6 +180,18 @@ public final class CorosyncEngine implements ClusterEngine {
       }
     }
     return joining;
+  }
+
+  @Override
+  public void expel(View view, ImmutableSortedSet<NodeName> lost) throws EngineException {
+    try {
+      ForcedGather.run(
+          Sets.difference(view.nodes(), ImmutableSet.of(self)),
+          lost,
+          () -> quorum.filter(last -> last.ring().has(view.id())).isPresent());
+    } catch (CorosyncException e) {
+      throw new EngineException(String.valueOf(e.getMessage()), e);
+    }
   }
 
   @Override

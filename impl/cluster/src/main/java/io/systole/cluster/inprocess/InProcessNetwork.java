@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedSet;
 import io.systole.cluster.inprocess.Fault.Kind;
 import io.systole.kernel.NodeName;
+import io.systole.kernel.ViewId;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Set;
@@ -206,6 +207,24 @@ public final class InProcessNetwork {
    */
   public void lose(NodeName sender) {
     traffic.lose(node(sender));
+  }
+
+  /**
+   * Does the work of {@link io.systole.cluster.ClusterEngine#expel} for the node {@code by}.
+   *
+   * @return those of the lost nodes that have been running all through that view
+   */
+  public ImmutableList<NodeName> expel(NodeName by, ViewId groupView, Set<NodeName> lost) {
+    OrderedView view = node(by).view();
+    if (view == null || !view.view().has(groupView)) {
+      return ImmutableList.of();
+    }
+    traffic.expel(view, lost, by);
+    return view.members().stream()
+        .filter(InProcessNode::isUp)
+        .map(InProcessNode::name)
+        .filter(lost::contains)
+        .collect(ImmutableList.toImmutableList());
   }
 
   private InProcessNode node(NodeName name) {

@@ -40,6 +40,11 @@ public record InProcessOptions(
         seed, quorum, minLatency, maxLatency, detection, clientTimeout, perMille);
   }
 
+  public InProcessOptions withDetection(Duration longest) {
+    return new InProcessOptions(
+        seed, quorum, minLatency, maxLatency, longest, clientTimeout, lossPerMille);
+  }
+
   public InProcessOptions withLatency(Duration min, Duration max) {
     return new InProcessOptions(seed, quorum, min, max, detection, clientTimeout, lossPerMille);
   }

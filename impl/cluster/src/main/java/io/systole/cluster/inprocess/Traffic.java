@@ -12,6 +12,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /** How messages move between nodes, and how views form and end. */
@@ -106,6 +107,22 @@ final class Traffic {
       view.lose(sender);
     }
     disturbed();
+  }
+
+  /** Ends a view for the lost nodes that do not answer. All other nodes stay in the next one. */
+  void expel(OrderedView view, Set<NodeName> lost, NodeName by) {
+    ImmutableList<InProcessNode> staying =
+        view.members().stream()
+            .filter(node -> !lost.contains(node.name()) || answers(node, by))
+            .collect(ImmutableList.toImmutableList());
+    if (staying.stream().allMatch(node -> node.view() == view && answers(node, by))) {
+      form(staying);
+      disturbed();
+    }
+  }
+
+  private boolean answers(InProcessNode node, NodeName to) {
+    return node.isUp() && !node.isPaused() && links.connects(node.name(), to);
   }
 
   /** Forms the views that the nodes' connections allow now, and brings on what was held up. */

@@ -204,6 +204,11 @@ final class Channel {
     @Override
     public void receive(Message message) {
       try {
+        if (message.getLength() > 0 && message.getArray()[message.getOffset()] == Suspicion.KIND) {
+          Suspicion.read(message.getArray(), message.getOffset(), message.getLength())
+              .raise(channel);
+          return;
+        }
         Envelope envelope =
             Envelope.read(message.getArray(), message.getOffset(), message.getLength());
         if (!envelope.isOrdered()) {

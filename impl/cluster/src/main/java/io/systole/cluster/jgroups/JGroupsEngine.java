@@ -123,6 +123,11 @@ public final class JGroupsEngine implements ClusterEngine {
   }
 
   @Override
+  public void expel(io.systole.kernel.View view, ImmutableSortedSet<NodeName> lost) {
+    lost.forEach(node -> channel.send(null, new Suspicion(view.id(), node).write()));
+  }
+
+  @Override
   public void close() {
     if (running) {
       running = false;

@@ -26,10 +26,16 @@ final class JGroupsHarness implements EngineHarness {
   private static final byte[] KEY = new byte[32];
 
   private final QuorumPolicy quorum;
+  private final Duration silence;
   private final ImmutableSortedMap<NodeName, InetSocketAddress> members;
   private final TreeMap<String, JGroupsEngine> engines = new TreeMap<>();
 
   JGroupsHarness(QuorumPolicy quorum, List<String> nodes) throws Exception {
+    this(quorum, nodes, Duration.ofMillis(1500));
+  }
+
+  JGroupsHarness(QuorumPolicy quorum, List<String> nodes, Duration silence) throws Exception {
+    this.silence = silence;
     this.quorum = quorum;
     ImmutableSortedMap.Builder<NodeName, InetSocketAddress> addresses =
         ImmutableSortedMap.naturalOrder();
@@ -49,8 +55,7 @@ final class JGroupsHarness implements EngineHarness {
   }
 
   JGroupsOptions options(String node, ClusterKey key) {
-    return new JGroupsOptions(
-        new NodeName(node), "test", key, quorum, members, Duration.ofMillis(1500));
+    return new JGroupsOptions(new NodeName(node), "test", key, quorum, members, silence);
   }
 
   /** Starts a node called {@code name} where {@code place} should listen. */

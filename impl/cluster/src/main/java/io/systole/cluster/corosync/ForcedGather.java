@@ -1,0 +1,134 @@
+package io.systole.cluster.corosync;
+
+import com.google.common.collect.Maps;
+import io.systole.kernel.NodeName;
+import java.lang.foreign.Arena;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Has Corosync form a ring without waiting for its timeouts, and changes no setting (ADR 51).
+ *
+ * <p>A write to {@code runtime.force_gather} ends Corosync's present wait. In a ring it begins a
+ * gather. In a gather it drops each node whose join message is missing. So the first write needs
+ * proof that no gather runs, and the second one proof that all other nodes have joined.
+ */
+final class ForcedGather {
+  private static final Duration LIMIT = Duration.ofSeconds(1);
+
+  /** Corosync reports no change of its statistics, so they are polled. */
+  private static final Duration POLL = Duration.ofMillis(10);
+
+  private final Cmap settings;
+  private final TotemStatistics statistics;
+  private final BooleanSupplier sameRing;
+  private final long deadlineNanos;
+
+  private ForcedGather(Cmap settings, TotemStatistics statistics, BooleanSupplier sameRing)
+      throws CorosyncException {
+    this.settings = settings;
+    this.statistics = statistics;
+    this.sameRing = sameRing;
+    // After a pause of half the token time Corosync counts join messages, but discards them.
+    this.deadlineNanos =
+        System.nanoTime() + Math.min(LIMIT.toNanos(), nanos(settings, "token") / 2);
+  }
+
+  /**
+   * Makes one attempt, on the caller's thread and with connections of its own.
+   *
+   * @param peers the other nodes of the ring, with the lost ones
+   * @param sameRing whether that ring is still the present one
+   * @throws CorosyncException if Corosync is left to its timeouts
+   */
+  static void run(Set<NodeName> peers, Set<NodeName> lost, BooleanSupplier sameRing)
+      throws CorosyncException {
+    try (Arena arena = Arena.ofConfined();
+        Cmap settings = Cmap.settings(arena);
+        Cmap counters = Cmap.statistics(arena)) {
+      if (settings.has("quorum.device.model")) {
+        throw new CorosyncException("the cluster has a quorum device");
+      }
+      // An early gather leaves a slow node only the consensus time.
+      if (nanos(settings, "consensus") < nanos(settings, "token")) {
+        throw new CorosyncException("Corosync's consensus is shorter than its token");
+      }
+      Map<Integer, NodeName> ids = Maps.filterValues(settings.readNodes(), peers::contains);
+      if (ids.size() != peers.size()) {
+        throw new CorosyncException("Corosync's nodelist lacks one of " + peers);
+      }
+      ForcedGather gather =
+          new ForcedGather(settings, new TotemStatistics(counters, ids), sameRing);
+      gather.begin();
+      gather.end(lost);
+    }
+  }
+
+  /** In a gather, Corosync repeats its join message after each join time. */
+  private void begin() throws CorosyncException {
+    long sent = statistics.joinsSent();
+    long remainingNanos = nanos(settings, "join") * 3 / 2;
+    while (statistics.joinsSent() == sent) {
+      if (remainingNanos <= 0) {
+        force();
+        return;
+      }
+      long before = System.nanoTime();
+      pause();
+      // A pause of the whole node stops Corosync too, and so proves nothing.
+      remainingNanos -= Math.min(POLL.toNanos(), System.nanoTime() - before);
+    }
+  }
+
+  private void end(Set<NodeName> lost) throws CorosyncException {
+    TotemCounters earlier = statistics.read();
+    while (true) {
+      pause();
+      TotemCounters now = statistics.read();
+      Optional<TotemCounters.Obstacle> obstacle = now.obstacleSince(earlier, lost);
+      if (obstacle.isEmpty()) {
+        force();
+        return;
+      }
+      earlier =
+          switch (obstacle.get()) {
+            case RING_CHANGED -> throw ringChanged();
+            case TARGET_ANSWERS ->
+                throw new CorosyncException(
+                    "Corosync receives packets from a node that counts as off");
+            case JOIN_MISSING -> now.disturbances() == earlier.disturbances() ? earlier : now;
+          };
+    }
+  }
+
+  private void force() throws CorosyncException {
+    requireCurrent();
+    settings.set("runtime.force_gather", "yes");
+  }
+
+  private void pause() throws CorosyncException {
+    requireCurrent();
+    LockSupport.parkNanos(POLL.toNanos());
+  }
+
+  private void requireCurrent() throws CorosyncException {
+    if (!sameRing.getAsBoolean()) {
+      throw ringChanged();
+    }
+    if (System.nanoTime() - deadlineNanos > 0) {
+      throw new CorosyncException("not all other nodes have answered Corosync in time");
+    }
+  }
+
+  private static CorosyncException ringChanged() {
+    return new CorosyncException("Corosync has formed another ring");
+  }
+
+  private static long nanos(Cmap settings, String timeout) throws CorosyncException {
+    return Duration.ofMillis(settings.number("runtime.config.totem." + timeout)).toNanos();
+  }
+}
