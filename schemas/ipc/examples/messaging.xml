@@ -8,6 +8,7 @@
   <request id="3"><alive/></request>
   <request id="4"><messaging-state/></request>
   <reply id="4" status="ok"><messaging-state number="3" creator="node1" quorum="2" quorate="true" node="node1"><node name="node1" member="true"/><node name="node2" member="true"/><stranger name="node9"/></messaging-state></reply>
+  <request id="6"><expel number="3" creator="node1" quorum="1" quorate="true"><node name="node1" member="true"/><node name="node2" member="true"/><lost name="node2"/></expel></request>
   <request id="5"><leave group="cib" stay="1"/></request>
   <event><disconnected group="cib" stay="1" reason="the channel was closed"/></event>
 </examples>

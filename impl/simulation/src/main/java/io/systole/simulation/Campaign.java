@@ -35,7 +35,7 @@ public final class Campaign {
           Theme.STORM,
           Theme.SICK_NODE,
           Theme.ROUTINE,
-          Theme.STORM);
+          Theme.EVIDENCE);
 
   private final long wanted;
   private final long firstSeed;

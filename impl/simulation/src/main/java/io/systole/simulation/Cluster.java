@@ -3,6 +3,8 @@ package io.systole.simulation;
 import io.systole.cluster.inprocess.InProcessNetwork;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.Trace;
+import java.net.InetSocketAddress;
+import java.util.Map;
 import java.util.SortedMap;
 
 /**
@@ -10,6 +12,7 @@ import java.util.SortedMap;
  *
  * @param chances decide everything but the network, which draws for itself
  * @param remotes filled once, before the run begins
+ * @param datagrams the last socket that was opened at each address
  */
 record Cluster(
     InProcessNetwork network,
@@ -22,7 +25,8 @@ record Cluster(
     Sabotage sabotage,
     Trace trace,
     Theme theme,
-    SortedMap<NodeName, RemoteNode> remotes) {
+    SortedMap<NodeName, RemoteNode> remotes,
+    Map<InetSocketAddress, SimulatedDatagrams> datagrams) {
 
   /** 2026-01-01, from which virtual time counts. */
   private static final long EPOCH_MILLIS = 1_767_225_600_000L;

@@ -6,6 +6,16 @@ final class Conditions {
   private int agentFailuresPerMille;
   private int switchFailuresPerMille;
   private boolean healed;
+  private boolean devicesReportOff;
+
+  /** Whether each device reports its outlet as off, whatever is true. */
+  boolean devicesReportOff() {
+    return devicesReportOff;
+  }
+
+  void letDevicesReportOff() {
+    devicesReportOff = true;
+  }
 
   int agentFailuresPerMille() {
     return healed ? 0 : agentFailuresPerMille;

@@ -2,10 +2,12 @@ package io.systole.simulation;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.primitives.Ints;
+import com.google.common.primitives.Longs;
 import io.systole.cluster.ClusterEngine;
 import io.systole.cluster.EngineException;
 import io.systole.cluster.inprocess.InProcessEngine;
 import io.systole.daemons.runtime.Agents;
+import io.systole.daemons.runtime.Datagrams;
 import io.systole.daemons.runtime.EventLoop;
 import io.systole.daemons.runtime.Platform;
 import io.systole.daemons.runtime.RoleContext;
@@ -22,8 +24,10 @@ import io.systole.xml.Element;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.logging.Logger;
 
 /** One life of a role of {@code impl/daemons}, and the machine as that role finds it. */
@@ -257,6 +261,16 @@ final class Daemon implements RoleContext, Platform {
             .accept(process, listener);
     sockets.add(socket);
     return socket;
+  }
+
+  @Override
+  public Datagrams datagrams(String host, int port, Consumer<byte[]> receiver) {
+    return SimulatedDatagrams.open(cluster, process, receiver);
+  }
+
+  @Override
+  public byte[] secret(int length) {
+    return Arrays.copyOf(Longs.toByteArray(draw(Integer.MAX_VALUE)), length);
   }
 
   @Override

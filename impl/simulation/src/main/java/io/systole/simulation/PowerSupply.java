@@ -72,6 +72,14 @@ final class PowerSupply {
     }
   }
 
+  /** Whether a device reports "off". The only device of a machine also notices that it is down. */
+  boolean isOff(String device) {
+    return outletsOff.contains(device)
+        || machines.values().stream()
+            .anyMatch(machine ->
+                !machine.isUp() && SimulatedCib.devices(machine.name()).equals(List.of(device)));
+  }
+
   /** Whether a device gives no answer to orders. */
   boolean isSilent(String device) {
     return machines.values().stream()

@@ -22,6 +22,8 @@ public enum Promise {
   ROUTINE_IS_FREE,
   /** A resource that requires unfencing starts only on a node that has its storage. */
   UNFENCED_BEFORE_START,
+  /** Recovery on evidence expels only nodes that have lost their power, if no device lies. */
+  NO_HEALTHY_NODE_IS_DROPPED,
   /** The simulator's own duty: a fault that stays has an effect. */
   FAULTS_TAKE_EFFECT,
   /** The assumption of the specifications: a shell passes on events and effects, and adds none. */

@@ -8,6 +8,7 @@ import io.systole.agents.AgentCall;
 import io.systole.agents.AgentMetadata;
 import io.systole.agents.AgentResult;
 import io.systole.agents.AgentRun;
+import io.systole.agents.FenceAction;
 import io.systole.agents.FenceCall;
 import io.systole.agents.OcfExitCode;
 import io.systole.agents.OperationStatus;
@@ -77,6 +78,9 @@ final class SimulatedAgents implements Agents {
   /** The switch acts at some moment while the agent runs, and its answer may be lost. */
   @Override
   public AgentRun start(FenceCall call) {
+    if (call.action() == FenceAction.STATUS) {
+      return status(call.device().id());
+    }
     boolean works = !draws.chance(cluster.conditions().switchFailuresPerMille());
     boolean answers = works && !draws.chance(cluster.conditions().switchFailuresPerMille());
     Duration acts = draws.between(Duration.ofMillis(100), Duration.ofSeconds(2));
@@ -115,13 +119,25 @@ final class SimulatedAgents implements Agents {
 
   @Override
   public AgentMetadata fenceMetadata(String agent) {
-    return described(agent, "off", "on", "reboot", "monitor");
+    return described(agent, "off", "on", "reboot", "monitor", "status");
   }
 
   @Override
   public void kill(ImmutableSet<String> marks) {
     marks.forEach(mark ->
         Optional.ofNullable(node.marked().get(mark)).ifPresent(agent -> agent.kill().run()));
+  }
+
+  /** The answer may be out of date when it arrives. Fence agents use the code 2 for "off". */
+  private AgentRun status(String device) {
+    boolean off = node.power().isOff(device) || cluster.conditions().devicesReportOff();
+    cluster.story().told(device + " reports " + (off ? "off" : "on") + " to " + node.name());
+    Duration takes =
+        draws.chance(cluster.conditions().switchFailuresPerMille())
+            ? draws.seconds(1, 5)
+            : Duration.ofMillis(100);
+    return ending(
+        takes, OperationStatus.DONE, off ? OcfExitCode.INVALID_PARAMETER : OcfExitCode.OK);
   }
 
   private AgentRun ending(Duration takes, OperationStatus status, OcfExitCode code) {

@@ -91,6 +91,9 @@ public final class SimulatedCib {
         <nvpair id="option-fencing" name="fencing-enabled" value="true"/>
         <nvpair id="option-fatal" name="start-failure-is-fatal" value="false"/>
         """);
+    if (theme == Theme.EVIDENCE) {
+      text.append("<nvpair id='option-evidence' name='recovery-on-evidence' value='true'/>");
+    }
     if (theme == Theme.WATCHDOGS) {
       text.append("<nvpair id='option-watchdog' name='fencing-watchdog-timeout' value='30s'/>");
     }

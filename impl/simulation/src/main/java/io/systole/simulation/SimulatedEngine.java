@@ -1,5 +1,7 @@
 package io.systole.simulation;
 
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSortedSet;
 import io.systole.cluster.ClusterEngine;
 import io.systole.cluster.EngineException;
 import io.systole.cluster.EngineListener;
@@ -48,6 +50,18 @@ final class SimulatedEngine implements ClusterEngine {
   }
 
   @Override
+  public void expel(View view, ImmutableSortedSet<NodeName> lost) {
+    Cluster cluster = node.cluster();
+    if (hangs()) {
+      return;
+    }
+    ImmutableList<NodeName> running = cluster.network().expel(self(), view.id(), lost);
+    if (!running.isEmpty() && !cluster.conditions().devicesReportOff()) {
+      cluster.promises().broken(Promise.NO_HEALTHY_NODE_IS_DROPPED, self() + " expels " + running);
+    }
+  }
+
+  @Override
   public void close() {
     memberships.forEach(Membership::close);
   }
@@ -80,9 +94,12 @@ final class SimulatedEngine implements ClusterEngine {
       return group.equals(EpochMessage.GROUP);
     }
 
-    /** The fencers' questions and the messages of watchdogs pass no machine that is observed. */
+    /** The fencers' questions, watchdogs and heartbeat keys pass no machine that is observed. */
     private boolean isOfMachine() {
-      return !isOfEpochs() && !group.equals("fence-questions") && !group.equals("watchdog");
+      return !isOfEpochs()
+          && !group.equals("fence-questions")
+          && !group.equals("watchdog")
+          && !group.equals("evidence");
     }
 
     @Override

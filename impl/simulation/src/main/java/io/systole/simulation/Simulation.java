@@ -10,6 +10,7 @@ import io.systole.cluster.inprocess.VirtualTime;
 import io.systole.kernel.NodeName;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -38,11 +39,7 @@ public final class Simulation {
     for (int i = 1; i <= options.nodes(); i++) {
       names.add(new NodeName("n" + i));
     }
-    InProcessNetwork network =
-        new InProcessNetwork(
-            InProcessOptions.of(options.seed(), options.quorum())
-                .withLatency(Duration.ofNanos(100_000), options.faults().longestLatency()),
-            names);
+    InProcessNetwork network = new InProcessNetwork(networkOptions(options), names);
     Story story = new Story(network.time(), LINES_KEPT, options.hashed(), options.nodes());
     Promises promises = new Promises();
     this.cluster =
@@ -57,7 +54,11 @@ public final class Simulation {
             options.sabotage(),
             options.trace(),
             options.theme(),
-            new TreeMap<>());
+            new TreeMap<>(),
+            new HashMap<>());
+    if (options.theme() == Theme.EVIDENCE && options.seed() % 2 != 0) {
+      cluster.conditions().letDevicesReportOff();
+    }
     network.observe(fault -> story.told(fault.kind() + " " + fault.what()));
     Draws draws = cluster.draws(RandomStream.CHAOS);
     this.strikes = ScheduledFault.drawn(draws, options.faults(), options.stormy());
@@ -70,6 +71,13 @@ public final class Simulation {
       cluster.remotes().put(name, new RemoteNode(cluster, name));
     }
     machines().forEach(power::plugIn);
+  }
+
+  private static InProcessOptions networkOptions(SimulationOptions options) {
+    InProcessOptions usual =
+        InProcessOptions.of(options.seed(), options.quorum())
+            .withLatency(Duration.ofNanos(100_000), options.faults().longestLatency());
+    return options.theme() == Theme.EVIDENCE ? usual.withDetection(Duration.ofSeconds(10)) : usual;
   }
 
   private Iterable<Machine> machines() {

@@ -13,7 +13,9 @@ public enum Theme {
   /** A storm without fence devices: each node has a watchdog. With an odd seed one fault stays. */
   WATCHDOGS,
   /** A storm in which resources run on two remote nodes. With an odd seed one fault stays. */
-  REMOTE_NODES;
+  REMOTE_NODES,
+  /** A storm with recovery on evidence and a slow engine. With an odd seed devices report "off". */
+  EVIDENCE;
 
   boolean isRich() {
     return this == RICH_STORM || this == SICK_NODE || this == ROUTINE;

@@ -107,6 +107,7 @@ class ClusterSimulationTest {
     "SICK_NODE, 3",
     "WATCHDOGS, 3",
     "REMOTE_NODES, 3",
+    "EVIDENCE, 3",
     "ROUTINE, 3",
     "ROUTINE, 2"
   })

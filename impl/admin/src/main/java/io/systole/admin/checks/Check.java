@@ -56,6 +56,7 @@ public enum Check {
   UNIT_TIMEOUT(Severity.WARNING),
   STORE_CONDITION(Severity.WARNING),
   LEASE_TIME(Severity.WARNING),
+  EVIDENCE_UNUSED(Severity.WARNING),
   STORE_PAUSE(Severity.NOTE),
   VAIN_OPTION(Severity.NOTE),
   DETECTION_TIME(Severity.NOTE),

@@ -107,6 +107,7 @@ public final class ClusterCheck {
     }
     FencingChecks fencing = new FencingChecks(cluster, out);
     fencing.check(conf.nodes().size());
+    new EvidenceChecks(cluster.options().values(), conf, out).check();
     new ResourceChecks(cluster, out).check(conf.nodes());
     try {
       if (session.redirection().isEmpty()) {

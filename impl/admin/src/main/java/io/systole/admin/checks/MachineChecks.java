@@ -83,6 +83,14 @@ record MachineChecks(Shell shell, CorosyncConf conf, Findings out) {
               .lines()
               .map(line -> withoutNumber(line.replaceFirst(" \\(\\w+\\) = ", "=")))
               .collect(Collectors.toSet());
+      if (conf.value("totem", "consensus").isEmpty()
+          && running.stream().anyMatch(setting -> setting.startsWith("totem.consensus="))) {
+        out.add(
+            Check.CONF_NOT_LOADED,
+            "Corosync runs with a totem.consensus that corosync.conf does not have",
+            "none",
+            "corosync-cmapctl -d totem.consensus");
+      }
       conf.values()
           .forEach((name, value) -> {
             if (name.matches("(totem|quorum|nodelist\\.node\\d+)\\.(?!key$)\\w+")

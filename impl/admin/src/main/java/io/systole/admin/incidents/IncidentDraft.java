@@ -91,7 +91,7 @@ final class IncidentDraft {
         ImmutableList.sortedCopyOf(Comparator.comparing(Incident.Phase::begin), phases),
         outages,
         all.addAll(tasks).build(),
-        ImmutableList.copyOf(events));
+        ImmutableList.sortedCopyOf(Comparator.comparing(Timeline.Event::time), events));
   }
 
   private String summary() {
@@ -101,7 +101,9 @@ final class IncidentDraft {
       case ClusterEvent.NodeLeft _ ->
           events.stream()
               .map(Timeline.Event::facts)
-              .filter(ClusterEvent.NodeLeft.class::isInstance)
+              .filter(facts ->
+                  facts instanceof ClusterEvent.NodeLeft
+                      || facts instanceof ClusterEvent.NodeFoundOff)
               .map(EventTexts::brief)
               .distinct()
               .collect(Collectors.joining(", "));

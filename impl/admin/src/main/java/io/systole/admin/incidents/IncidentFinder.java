@@ -25,6 +25,9 @@ import java.util.Set;
  */
 final class IncidentFinder {
 
+  /** Evidence that is older than this has not caused the loss of its node. */
+  private static final Duration EVIDENCE_AGE = Duration.ofSeconds(3);
+
   private final List<IncidentDraft> drafts = new ArrayList<>();
   private final Map<String, Event> byId = new HashMap<>();
   private final Map<String, IncidentDraft> ofEvent = new HashMap<>();
@@ -37,6 +40,9 @@ final class IncidentFinder {
   private final Set<String> absent = new HashSet<>();
   private final Set<String> unfenced = new HashSet<>();
   private final Map<String, Instant> fencingSince = new HashMap<>();
+
+  /** The last evidence that a node is off, until the node leaves. */
+  private final Map<String, Event> evidence = new HashMap<>();
 
   /** The last failure that was not cleared, by resource and node. */
   private final Map<List<String>, Event> failures = new LinkedHashMap<>();
@@ -68,6 +74,10 @@ final class IncidentFinder {
   private void add(Event event) {
     switch (event.facts()) {
       case ClusterEvent.NodeLeft left when !event.fromMinority() -> left(event, left);
+      case ClusterEvent.NodeFoundOff off -> {
+        evidence.put(off.node(), event);
+        find(ofNode, off.node()).ifPresent(draft -> join(draft, event));
+      }
       case ClusterEvent.ViewChanged view when view.quorate() ->
           view.nodes().stream().filter(absent::remove).forEach(node -> returned(event, node));
       case ClusterEvent.FencingRequested request when !request.action().equals("on") -> {
@@ -94,16 +104,29 @@ final class IncidentFinder {
       return;
     }
     IncidentDraft draft = known.or(() -> find(ofView, left.view())).orElseGet(this::begin);
+    Optional<Event> proof =
+        Optional.ofNullable(evidence.remove(left.node()))
+            .filter(found -> found.time().plus(EVIDENCE_AGE).isAfter(event.time()));
+    long detectionMillis =
+        Math.min(
+            left.detectionMillis(),
+            proof.map(found -> silentMillis(found, event.time())).orElse(Long.MAX_VALUE));
     if (draft.events.isEmpty()) {
-      draft.detected(event, Optional.empty(), left.node(), left.detectionMillis());
+      draft.detected(event, Optional.empty(), left.node(), detectionMillis);
     }
     join(draft, event);
+    proof.ifPresent(found -> join(draft, found));
     absent.add(left.node());
     ofNode.put(left.node(), draft);
     ofView.put(left.view(), draft);
     if (known.isEmpty()) {
-      interrupt(draft, left.interrupted(), event.time(), left.detectionMillis());
+      interrupt(draft, left.interrupted(), event.time(), detectionMillis);
     }
+  }
+
+  private static long silentMillis(Event proof, Instant until) {
+    return ((ClusterEvent.NodeFoundOff) proof.facts()).silentMillis()
+        + Duration.between(proof.time(), until).toMillis();
   }
 
   private void returned(Event event, String node) {

@@ -82,6 +82,7 @@ final class Causes {
           general = change.automatic() ? general : Optional.of(entry);
       case ClusterEvent.HealthChanged _ -> general = Optional.of(entry);
       case ClusterEvent.RevertDecided _,
+          ClusterEvent.NodeFoundOff _,
           ClusterEvent.ProblemLogged _,
           ClusterEvent.EventsDropped _ -> {}
     }

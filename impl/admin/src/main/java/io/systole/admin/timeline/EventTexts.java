@@ -116,6 +116,10 @@ public final class EventTexts {
       case ClusterEvent.FencingEnded fencing -> fencing(fencing);
       case ClusterEvent.HealthChanged health ->
           "health of " + health.check() + " is " + health.color() + after(": ", health.reason());
+      case ClusterEvent.NodeFoundOff off ->
+          off.node()
+              + " is off, as shown by "
+              + (off.devices().isEmpty() ? "its fencing" : String.join(" and ", off.devices()));
       case ClusterEvent.RevertDecided revert -> revert(revert);
       case ClusterEvent.ProblemLogged problem -> problem.message();
       case ClusterEvent.EventsDropped dropped ->

@@ -45,6 +45,21 @@ final class IncidentsTest {
   }
 
   @Test
+  void evidenceIsShownAndBoundsTheDetection() {
+    record(9, "n1", new ClusterEvent.NodeFoundOff("n3", ImmutableList.of("a", "b"), 400));
+    record(10, "n1", left("n3", true));
+    assertEquals("n3 was lost, n3 is off, as shown by a and b", newest().summary());
+    assertEquals(1400, newest().phases().getFirst().millis());
+  }
+
+  @Test
+  void oldEvidenceExplainsNoLoss() {
+    record(1, "n1", new ClusterEvent.NodeFoundOff("n3", ImmutableList.of("a"), 400));
+    record(10, "n1", left("n3", true));
+    assertEquals("n3 was lost", newest().summary());
+  }
+
+  @Test
   void theReturnOfANodeAndTheMoveBackAreNoOutage() {
     record(10, "n1", left("n3", true, "db"));
     plan(11, "db");

@@ -144,6 +144,12 @@ public enum ClusterOption implements CibOption {
       time("fencing-hold-period", "10min")
           .since("Systole 1.0")
           .means("How long a fencing counts against fencing-hold-limit.")),
+  RECOVERY_ON_EVIDENCE(
+      flag("recovery-on-evidence", false)
+          .since("Systole 1.0")
+          .means(
+              "Whether a silent node leaves the membership at once when its fence devices report"
+                  + " that it has lost its power. It is fenced as usual.")),
   CONCURRENT_FENCING(
       flag("concurrent-fencing", true)
           .adviseAgainst()

@@ -81,11 +81,14 @@ final class DeviceAgents implements AutoCloseable {
   }
 
   /** Runs an agent once. The machine decides on retries. */
-  void run(FencingEffect.RunAgent run) {
+  void run(FencingEffect.RunAgent run, Runnable succeeded) {
     Aim aim = run.aim();
     start(
         call(run.device(), aim, run.terms()),
         result -> {
+          if (result.isOk()) {
+            succeeded.run();
+          }
           told.event(new FencingEvent.ClockTold(context.platform().nowMillis()), "clock");
           told.event(
               new FencingEvent.AgentFinished(

@@ -59,6 +59,7 @@ final class Fencer {
   private final FencerPeers peers;
   private final OwnFencingRelay relay;
   private final FencerWatchdog watchdog;
+  private final FencerEvidence evidence;
   private final Subscribers subscribers = new Subscribers();
   private final KeyedTimers<FencingTimer> timers;
   private final EarlyRequests early;
@@ -85,6 +86,8 @@ final class Fencer {
     this.agents = DeviceAgents.of(context, this::local);
     this.watchdog = new FencerWatchdog(context, this::sendToWatchdogs, this::watchdogFinished);
     this.questions = new DeviceQuestions(agents, watchdog.permits(), this::state);
+    this.evidence =
+        new FencerEvidence(context, new PowerQueries(agents, this::state, () -> abilities));
     this.peers = new FencerPeers(context, this::asked, this::askPeers);
     this.relay = new OwnFencingRelay(context, peers, this::state);
     ImmutableMap.Builder<String, EngineListener> groups = ImmutableMap.builder();
@@ -98,6 +101,7 @@ final class Fencer {
   }
 
   void stop() {
+    evidence.stop();
     engine.close();
     epochs.close();
     agents.close();
@@ -154,6 +158,7 @@ final class Fencer {
       return;
     }
     configured = devices;
+    evidence.configured(devices);
     watchdog.permits().configured(read);
     AgentAbilities readWith = abilities;
     agents.learn(
@@ -285,7 +290,7 @@ final class Fencer {
         if (WatchdogPermits.isWatchdog(run.device())) {
           watchdog.run(run);
         } else {
-          agents.run(run);
+          agents.run(run, evidence.agentStarts(run, state().configuration()));
         }
       }
       case FencingEffect.AskDevice ask -> agents.ask(ask);

@@ -1,10 +1,12 @@
 package io.systole.daemons.messaging;
 
+import com.google.common.collect.ImmutableSortedSet;
 import io.systole.cluster.ClusterEngine;
 import io.systole.cluster.EngineException;
 import io.systole.cluster.EngineListener;
 import io.systole.cluster.corosync.CorosyncEngine;
 import io.systole.kernel.NodeName;
+import io.systole.kernel.View;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -58,6 +60,11 @@ final class CorosyncConnection {
         joined.add(place);
       }
       return place;
+    }
+
+    @Override
+    public void expel(View view, ImmutableSortedSet<NodeName> lost) throws EngineException {
+      used.expel(view, lost);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.systole.daemons.messaging;
 
+import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.systole.cluster.ClusterEngine;
 import io.systole.cluster.EngineException;
@@ -10,6 +11,7 @@ import io.systole.ipc.ClientOptions;
 import io.systole.ipc.IpcClient;
 import io.systole.ipc.IpcException;
 import io.systole.kernel.NodeName;
+import io.systole.kernel.View;
 import io.systole.xml.Element;
 import java.time.Duration;
 import java.util.Optional;
@@ -108,6 +110,15 @@ public final class MessagingClient implements ClusterEngine {
     } catch (IpcException e) {
       memberships.remove(group, membership);
       throw new EngineException("group " + group + " can't be joined: " + e.getMessage(), e);
+    }
+  }
+
+  @Override
+  public void expel(View view, ImmutableSortedSet<NodeName> lost) throws EngineException {
+    try {
+      Element _ = ipc().request(MessagingMessages.expel(view, lost));
+    } catch (IpcException e) {
+      throw new EngineException(String.valueOf(e.getMessage()), e);
     }
   }
 

@@ -17,6 +17,7 @@ final class MessagingMessages {
   static final String JOIN = "join";
   static final String LEAVE = "leave";
   static final String MULTICAST = "multicast";
+  static final String EXPEL = "expel";
   static final String ALIVE = "alive";
   static final String STATE = "messaging-state";
 
@@ -70,6 +71,20 @@ final class MessagingMessages {
 
   static Element multicast(Stay stay, Element payload) {
     return stay.envelope(MULTICAST).child(payload).build();
+  }
+
+  static Element expel(View view, Set<NodeName> lost) {
+    return viewBuilder(EXPEL, view)
+        .children(lost.stream().map(node -> Element.of("lost", "name", node.value())).toList())
+        .build();
+  }
+
+  static ImmutableSortedSet<NodeName> lost(Element expel) throws MalformedException {
+    ImmutableSortedSet.Builder<NodeName> lost = ImmutableSortedSet.naturalOrder();
+    for (Element node : expel.children("lost")) {
+      lost.add(name(node.attribute("name", "")));
+    }
+    return lost.build();
   }
 
   static Element message(Stay stay, NodeName sender, Element payload) {

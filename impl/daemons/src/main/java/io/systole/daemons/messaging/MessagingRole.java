@@ -116,7 +116,10 @@ public final class MessagingRole implements Role {
       }
       case MessagingMessages.STATE ->
           request.reply(MessagingMessages.state(context().node(), view, strangers()));
-      case MessagingMessages.JOIN, MessagingMessages.LEAVE, MessagingMessages.MULTICAST ->
+      case MessagingMessages.JOIN,
+          MessagingMessages.LEAVE,
+          MessagingMessages.MULTICAST,
+          MessagingMessages.EXPEL ->
           session.ask(request);
       default -> request.fail(IpcError.unknownRequest(name(), request.body().name()));
     }

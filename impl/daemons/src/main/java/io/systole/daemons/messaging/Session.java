@@ -116,11 +116,12 @@ final class Session {
   private void serve(IpcRequest request) {
     Element body = request.body();
     try {
-      Stay stay = MessagingMessages.stay(body);
       switch (body.name()) {
-        case MessagingMessages.JOIN -> join(stay);
-        case MessagingMessages.LEAVE -> leave(stay);
-        default -> multicast(stay, MessagingMessages.payload(body));
+        case MessagingMessages.JOIN -> join(MessagingMessages.stay(body));
+        case MessagingMessages.LEAVE -> leave(MessagingMessages.stay(body));
+        case MessagingMessages.EXPEL ->
+            opened().expel(MessagingMessages.view(body), MessagingMessages.lost(body));
+        default -> multicast(MessagingMessages.stay(body), MessagingMessages.payload(body));
       }
       request.reply(Element.of("ok"));
     } catch (MessagingMessages.MalformedException e) {
@@ -130,14 +131,16 @@ final class Session {
     }
   }
 
-  private void join(Stay stay) throws EngineException {
-    ClusterEngine opened;
+  private ClusterEngine opened() throws EngineException {
     try {
-      opened = engine.join();
+      return engine.join();
     } catch (CompletionException e) {
       throw new EngineException("the engine can't be opened: " + e.getCause(), e);
     }
-    ClusterEngine.Group joined = shared.join(opened, stay.group(), new Relay(stay));
+  }
+
+  private void join(Stay stay) throws EngineException {
+    ClusterEngine.Group joined = shared.join(opened(), stay.group(), new Relay(stay));
     groups.put(stay.group(), new Joined(stay, joined));
     if (ended) {
       leaveAll();

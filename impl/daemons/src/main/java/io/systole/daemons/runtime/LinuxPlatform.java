@@ -12,10 +12,15 @@ import io.systole.node.disk.LocalDisk;
 import io.systole.node.journal.EventJournal;
 import io.systole.node.journal.FileJournal;
 import io.systole.node.journal.JournalEntry;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.security.SecureRandom;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Consumer;
 
 /** The machine on which this process runs. */
 public record LinuxPlatform(RoleContext context) implements Platform {
@@ -87,6 +92,19 @@ public record LinuxPlatform(RoleContext context) implements Platform {
         context.configuration().state(),
         new JournalEntry.Recorder(context.node().value(), context.role(), name),
         context.log());
+  }
+
+  @Override
+  public Datagrams datagrams(String host, int port, Consumer<byte[]> receiver) throws IOException {
+    return UdpSocket.open(
+        new InetSocketAddress(InetAddress.getByName(host), port), receiver, context.log());
+  }
+
+  @Override
+  public byte[] secret(int length) {
+    byte[] secret = new byte[length];
+    new SecureRandom().nextBytes(secret);
+    return secret;
   }
 
   @Override

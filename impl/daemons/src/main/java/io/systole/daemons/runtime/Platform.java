@@ -6,7 +6,9 @@ import io.systole.ipc.IpcException;
 import io.systole.kernel.Trace;
 import io.systole.node.disk.Disk;
 import io.systole.node.journal.EventJournal;
+import java.io.IOException;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 
 /**
  * All that a role uses of its machine, beside the engine: time, chance, threads, the disk, sockets
@@ -38,6 +40,16 @@ public interface Platform {
 
   /** Connects to another role of the node. May block. */
   Conversation connect(String role, ClientListener listener) throws IpcException;
+
+  /**
+   * Opens a socket on an address of this node. May block.
+   *
+   * @param receiver called on another thread, for one message at a time
+   */
+  Datagrams datagrams(String host, int port, Consumer<byte[]> receiver) throws IOException;
+
+  /** Random bytes that nobody can guess. */
+  byte[] secret(int length);
 
   /** Where a machine reports its steps. */
   Trace trace(String machine) throws RoleException;

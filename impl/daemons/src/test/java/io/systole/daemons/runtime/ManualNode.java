@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
 import java.util.logging.Handler;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
@@ -172,6 +173,16 @@ public final class ManualNode implements RoleContext, Platform {
   @Override
   public Conversation connect(String role, ClientListener listener) throws IpcException {
     return played(role).connect(listener);
+  }
+
+  @Override
+  public Datagrams datagrams(String host, int port, Consumer<byte[]> receiver) throws IOException {
+    throw new IOException("this node has no network");
+  }
+
+  @Override
+  public byte[] secret(int length) {
+    return new byte[length];
   }
 
   @Override

@@ -47,6 +47,15 @@ public sealed interface ClusterEvent {
       boolean quorate)
       implements ClusterEvent {}
 
+  /**
+   * There is evidence that a node has lost its power, so the engine is asked to expel it.
+   *
+   * @param devices those that report it off; none if a fencing has just succeeded
+   * @param silentMillis since its last heartbeat
+   */
+  record NodeFoundOff(String node, ImmutableList<String> devices, long silentMillis)
+      implements ClusterEvent {}
+
   /** A node has begun its orderly shutdown. */
   record NodeStopping(String node) implements ClusterEvent {}
 

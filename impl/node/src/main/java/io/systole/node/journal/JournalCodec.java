@@ -80,6 +80,11 @@ public final class JournalCodec {
               .attribute("target", e.target())
               .attribute("action", e.action());
       case FencingEnded e -> fencing(e);
+      case ClusterEvent.NodeFoundOff e ->
+          Element.builder("node-off")
+              .attribute("node", e.node())
+              .attribute("devices", String.join(" ", e.devices()))
+              .attribute("silent-millis", e.silentMillis());
       case HealthChanged e ->
           Element.builder("health")
               .attribute("check", e.check())
@@ -109,6 +114,9 @@ public final class JournalCodec {
           new FailureCleared(in.text("resource"), in.text("service"), in.text("node"));
       case "fencing-requested" -> new FencingRequested(in.text("target"), in.text("action"));
       case "fencing" -> fencing(in);
+      case "node-off" ->
+          new ClusterEvent.NodeFoundOff(
+              in.text("node"), in.names("devices"), in.number("silent-millis"));
       case "health" -> new HealthChanged(in.text("check"), in.text("color"), in.text("reason"));
       case "revert" ->
           new RevertDecided(

@@ -177,6 +177,7 @@ final class JournalTest {
         new ClusterEvent.FencingRequested("n2", "off"),
         new ClusterEvent.FencingEnded(
             "7", "n2", "off", false, "n1", "controller@n1", END, "why", lost),
+        new ClusterEvent.NodeFoundOff("n2", ImmutableList.of("a", "b"), 400),
         new ClusterEvent.HealthChanged("disk", "red", "full"),
         new ClusterEvent.RevertDecided(ClusterEvent.RevertOutcome.REVERTED, ImmutableList.of("db")),
         new ClusterEvent.ProblemLogged(true, "message"),

@@ -11,6 +11,7 @@ import io.systole.cib.resources.ResolvedConfiguration;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.View;
+import io.systole.protocol.evidence.EvidenceOption;
 import io.systole.xml.Element;
 import java.util.Comparator;
 import java.util.Map;
@@ -43,6 +44,9 @@ public final class FenceDeviceConfig {
     }
     Element configured =
         devices(DeviceCorrection.source(daemons), daemons.cibAtSeconds(), step.self());
+    if (EvidenceOption.isInEffect(daemons.options())) {
+      configured = configured.with(EvidenceOption.ATTRIBUTE, "true");
+    }
     // A node that waits without quorum may be the one that is to be fenced.
     Element devices =
         WatchdogFencing.device(daemons)

@@ -93,6 +93,11 @@ final class ChecksTest {
           EXPECTED_VOTES        | quorum { -> quorum {, expected_votes: 3
           NODES_DIFFER          | nodeid: 2 -> nodeid: 7
           CONF_NOT_LOADED       | shadow :: nothing -> cmapctl :: totem.token (u32) = 9
+          EVIDENCE_UNUSED       | option recovery-on-evidence=true & version: 2 -> transport: udpu
+          EVIDENCE_UNUSED       | option recovery-on-evidence=true & version: 2 -> consensus: 300
+          EVIDENCE_UNUSED       | option recovery-on-evidence=true & two_node: 1 -> device {, model: net, }
+          EVIDENCE_UNUSED       | option recovery-on-evidence=true & option stonith-enabled=false
+          EVIDENCE_UNUSED       | option recovery-on-evidence=true & option stonith-watchdog-timeout=30s
           SINGLE_LINK           | ring1_addr -> comment
           LINKS_SHARED          | eth1 -> eth0
           TOKEN                 | token: 1000 -> token: 200
@@ -202,6 +207,13 @@ final class ChecksTest {
   }
 
   @Test
+  void aConsensusThatWasLeftInCorosyncIsFound() throws Exception {
+    assertTrue(
+        examine("shadow :: nothing -> cmapctl :: totem.consensus (u32) = 300").findings().stream()
+            .anyMatch(finding -> finding.remedy().equals("corosync-cmapctl -d totem.consensus")));
+  }
+
+  @Test
   void aRemedyNamesTheOperation() throws Exception {
     assertEquals(
         List.of("systole resource update web --op 'monitor interval=10s timeout=20s'"),
@@ -252,6 +264,7 @@ final class ChecksTest {
     new CorosyncChecks(conf, out).check("none");
     new FencingChecks(cluster, out).check(conf.nodes().size());
     new FencingChecks(cluster, out).ask(new FencerByName());
+    new EvidenceChecks(cluster.options().values(), conf, out).check();
     new ResourceChecks(cluster, out).check(conf.nodes());
     new MachineChecks(shell, conf, out).check("a");
     new WatchdogChecks(shell, conf, Optional.of(cluster), out).check(Optional.empty());

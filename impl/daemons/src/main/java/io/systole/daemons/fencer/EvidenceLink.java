@@ -1,0 +1,144 @@
+package io.systole.daemons.fencer;
+
+import com.google.common.collect.ImmutableSortedSet;
+import io.systole.cluster.ClusterEngine;
+import io.systole.cluster.EngineException;
+import io.systole.cluster.EngineListener;
+import io.systole.daemons.runtime.Datagrams;
+import io.systole.daemons.runtime.RoleContext;
+import io.systole.kernel.NodeName;
+import io.systole.kernel.View;
+import io.systole.node.config.NodeConfiguration;
+import io.systole.xml.Element;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+
+/**
+ * The socket and the group of recovery on evidence. Unlike the fencer's other groups it comes and
+ * goes with an option, and its failure ends no process. Its calls run in order on a worker.
+ */
+final class EvidenceLink {
+  private static final String GROUP = "evidence";
+
+  /** Next to Corosync's ports. The embedded engine's port is used as it is, since that is TCP. */
+  private static final int PORT_BESIDE_COROSYNC = 5404;
+
+  private final RoleContext context;
+  private final Executor worker;
+  private final Listener listener;
+
+  /** The worker alone uses these three. */
+  private Optional<Datagrams> socket = Optional.empty();
+
+  private Optional<ClusterEngine> engine = Optional.empty();
+  private Optional<ClusterEngine.Group> group = Optional.empty();
+
+  private boolean closed;
+
+  /** Called on the event loop, except {@link #received}. */
+  interface Listener {
+    void viewChanged(View view, Datagrams socket);
+
+    void delivered(NodeName sender, Element message);
+
+    void received(byte[] datagram);
+
+    void failed(String reason);
+  }
+
+  EvidenceLink(RoleContext context, Executor worker, Listener listener) {
+    this.context = context;
+    this.worker = worker;
+    this.listener = listener;
+  }
+
+  void open() {
+    worker.execute(this::connect);
+  }
+
+  void multicast(Element message) {
+    worker.execute(() -> group.ifPresent(joined -> joined.multicast(message)));
+  }
+
+  /**
+   * @param ended receives the reason if the engine goes on waiting
+   */
+  void expel(View view, ImmutableSortedSet<NodeName> lost, Consumer<Optional<String>> ended) {
+    worker.execute(() -> {
+      try {
+        engine.orElseThrow().expel(view, lost);
+        post(() -> ended.accept(Optional.empty()));
+      } catch (EngineException e) {
+        post(() -> ended.accept(Optional.of(String.valueOf(e.getMessage()))));
+      }
+    });
+  }
+
+  /** Runs a handler on the loop, unless the link is closed by then. */
+  void post(Runnable handler) {
+    context
+        .loop()
+        .post(
+            GROUP,
+            () -> {
+              if (!closed) {
+                handler.run();
+              }
+            });
+  }
+
+  boolean isClosed() {
+    return closed;
+  }
+
+  void close() {
+    closed = true;
+    worker.execute(() -> {
+      socket.ifPresent(Datagrams::close);
+      engine.ifPresent(ClusterEngine::close);
+    });
+  }
+
+  private void connect() {
+    Optional<NodeConfiguration.Member> self = context.configuration().member();
+    int port =
+        self.map(NodeConfiguration.Member::port)
+            .filter(own -> own > 0)
+            .orElse(PORT_BESIDE_COROSYNC);
+    try {
+      String host = self.orElseThrow(() -> new IOException("this node has no address")).address();
+      socket = Optional.of(context.platform().datagrams(host, port, listener::received));
+      engine = Optional.of(context.openEngine());
+      group = Optional.of(engine.get().join(GROUP, new Members(socket.get())));
+    } catch (IOException e) {
+      post(() -> listener.failed("UDP port " + port + " cannot be opened: " + e.getMessage()));
+    } catch (EngineException e) {
+      post(() -> listener.failed(String.valueOf(e.getMessage())));
+    }
+  }
+
+  private final class Members implements EngineListener {
+    private final Datagrams opened;
+
+    Members(Datagrams opened) {
+      this.opened = opened;
+    }
+
+    @Override
+    public void viewChanged(View view) {
+      post(() -> listener.viewChanged(view, opened));
+    }
+
+    @Override
+    public void delivered(NodeName sender, Element message) {
+      post(() -> listener.delivered(sender, message));
+    }
+
+    @Override
+    public void disconnected(String reason) {
+      post(() -> listener.failed(reason));
+    }
+  }
+}

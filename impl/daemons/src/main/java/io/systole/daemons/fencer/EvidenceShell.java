@@ -1,0 +1,158 @@
+package io.systole.daemons.fencer;
+
+import com.google.common.collect.Comparators;
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSortedSet;
+import io.systole.daemons.runtime.Datagrams;
+import io.systole.daemons.runtime.RoleContext;
+import io.systole.kernel.NodeName;
+import io.systole.kernel.Step;
+import io.systole.kernel.View;
+import io.systole.node.journal.ClusterEvent;
+import io.systole.node.journal.EventJournal;
+import io.systole.protocol.evidence.EvidenceEffect;
+import io.systole.protocol.evidence.EvidenceEvent;
+import io.systole.protocol.evidence.EvidenceMachine;
+import io.systole.protocol.evidence.EvidenceState;
+import io.systole.xml.Element;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.Executor;
+
+/** The shell of {@link EvidenceMachine} while the option is on. For the fencer's event loop. */
+final class EvidenceShell implements EvidenceLink.Listener {
+  /** Between two queries about a node, and between two attempts of the engine. */
+  private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
+
+  /** The pause between queries doubles while a node stays silent. */
+  private static final Duration LONGEST_PAUSE = Duration.ofSeconds(32);
+
+  private final RoleContext context;
+  private final PowerQueries queries;
+  private final EventJournal journal;
+  private final EvidenceLink link;
+  private final EvidenceMachine machine = new EvidenceMachine();
+  private final Map<NodeName, Duration> pauses = new TreeMap<>();
+
+  /** The devices that have last reported each node off in this view. */
+  private final Map<NodeName, List<String>> witnesses = new TreeMap<>();
+
+  private volatile Optional<Heartbeats> heartbeats = Optional.empty();
+  private EvidenceState state;
+
+  EvidenceShell(RoleContext context, PowerQueries queries, Executor worker, EventJournal journal) {
+    this.context = context;
+    this.queries = queries;
+    this.journal = journal;
+    this.state = EvidenceState.initial(context.node());
+    this.link = new EvidenceLink(context, worker, this);
+    link.open();
+  }
+
+  /** Returns the handler for the success of a fencing that begins now, and counts in this view. */
+  Runnable fencingBegins(NodeName target) {
+    Optional<Heartbeats> ofThisView = heartbeats;
+    return () -> ofThisView.ifPresent(beats -> beats.fenced(target));
+  }
+
+  boolean isClosed() {
+    return link.isClosed();
+  }
+
+  void close() {
+    if (!isClosed()) {
+      heartbeats.ifPresent(Heartbeats::end);
+      link.close();
+    }
+  }
+
+  @Override
+  public void viewChanged(View view, Datagrams socket) {
+    heartbeats.ifPresent(Heartbeats::end);
+    Heartbeats next = new Heartbeats(context, socket, view, this::step);
+    heartbeats = Optional.of(next);
+    witnesses.clear();
+    step(new EvidenceEvent.ViewChanged(view));
+    link.multicast(next.announcement());
+  }
+
+  @Override
+  public void delivered(NodeName sender, Element message) {
+    heartbeats.ifPresent(beats -> beats.announced(sender, message));
+  }
+
+  @Override
+  public void received(byte[] datagram) {
+    heartbeats.ifPresent(beats -> beats.received(datagram));
+  }
+
+  @Override
+  public void failed(String reason) {
+    context.log().warning("recovery on evidence does not work on this node: " + reason);
+    close();
+  }
+
+  private void step(EvidenceEvent event) {
+    if (event instanceof EvidenceEvent.HeartbeatArrived(NodeName node)) {
+      pauses.remove(node);
+    }
+    boolean allAnswered = allAnswer();
+    Step<EvidenceState, EvidenceEffect> step = machine.step(state, event);
+    state = step.state();
+    if (allAnswer() && !allAnswered) {
+      context.log().info("heartbeats arrive from all of " + state.peers().keySet());
+    }
+    for (EvidenceEffect effect : step.effects()) {
+      switch (effect) {
+        case EvidenceEffect.AskPower(NodeName node) -> ask(node);
+        case EvidenceEffect.Expel(ImmutableSortedSet<NodeName> lost) -> expel(lost);
+      }
+    }
+  }
+
+  private boolean allAnswer() {
+    return !state.peers().isEmpty()
+        && state.peers().values().stream().allMatch(EvidenceState.Status.ANSWERING::equals);
+  }
+
+  private void ask(NodeName node) {
+    context.log().info(node + " is silent; its devices are asked for its power");
+    queries.ask(node, devices -> link.post(() -> answered(node, devices)));
+  }
+
+  private void answered(NodeName node, List<String> devices) {
+    witnesses.put(node, devices);
+    Duration pause =
+        pauses.merge(
+            node, FIRST_PAUSE, (last, _) -> Comparators.min(last.multipliedBy(2), LONGEST_PAUSE));
+    after(pause, () -> step(new EvidenceEvent.PauseEnded(node)));
+    step(new EvidenceEvent.PowerReported(!devices.isEmpty()));
+  }
+
+  private void expel(ImmutableSortedSet<NodeName> lost) {
+    Heartbeats beats = heartbeats.orElseThrow();
+    for (NodeName node : lost) {
+      ImmutableList<String> devices = ImmutableList.copyOf(witnesses.getOrDefault(node, List.of()));
+      context
+          .log()
+          .info(node + " is off, as shown by " + (devices.isEmpty() ? "its fencing" : devices));
+      journal.record(
+          new ClusterEvent.NodeFoundOff(node.value(), devices, beats.silenceOf(node).toMillis()));
+    }
+    link.expel(
+        beats.view(),
+        lost,
+        refusal -> {
+          refusal.ifPresent(
+              reason -> context.log().warning("the engine does not expel " + lost + ": " + reason));
+          after(FIRST_PAUSE, () -> step(new EvidenceEvent.ExpulsionEnded()));
+        });
+  }
+
+  private void after(Duration pause, Runnable handler) {
+    var _ = context.loop().after(pause, "evidence", () -> link.post(handler));
+  }
+}

@@ -1,0 +1,170 @@
+package io.systole.daemons.fencer;
+
+import com.google.common.collect.Sets;
+import com.google.common.net.InetAddresses;
+import io.systole.daemons.runtime.Datagrams;
+import io.systole.daemons.runtime.EventLoop;
+import io.systole.daemons.runtime.RoleContext;
+import io.systole.kernel.NodeName;
+import io.systole.kernel.View;
+import io.systole.protocol.evidence.EvidenceEvent;
+import io.systole.xml.Element;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.HexFormat;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Consumer;
+
+/**
+ * The heartbeats of one view. Each node announces a new key and its address through the engine, as
+ * {@code <heartbeat-key view="" key="" address="" port=""/>}. So a heartbeat is as trustworthy as
+ * the engine, and counts in no other view. For the fencer's event loop, except {@link #received}.
+ */
+final class Heartbeats {
+  static final Duration INTERVAL = Duration.ofMillis(100);
+
+  /** Counted in own ticks, so that a pause of this node makes no peer silent. */
+  private static final int MAX_MISSED = 3;
+
+  /** A fencing is repeated in so many heartbeats. The engine delivers nothing at that time. */
+  private static final int FENCING_REPEATS = 50;
+
+  private static final int FIRST_HEARTBEAT_TICKS = 100;
+
+  private final RoleContext context;
+  private final Datagrams socket;
+  private final View view;
+  private final Consumer<EvidenceEvent> events;
+  private final byte[] key;
+  private final HeartbeatSeal own;
+  private final Map<NodeName, Sender> senders = new ConcurrentSkipListMap<>();
+  private final Map<NodeName, Long> lastTicks = new TreeMap<>();
+  private final Map<NodeName, Long> fencedTicks = new TreeMap<>();
+  private final EventLoop.Timer timer;
+  private long ticks;
+  private boolean ended;
+
+  private record Sender(InetSocketAddress address, HeartbeatSeal seal) {}
+
+  Heartbeats(RoleContext context, Datagrams socket, View view, Consumer<EvidenceEvent> events) {
+    this.context = context;
+    this.socket = socket;
+    this.view = view;
+    this.events = events;
+    this.key = context.platform().secret(HeartbeatSeal.KEY_BYTES);
+    this.own = new HeartbeatSeal(key);
+    this.timer = context.loop().every(INTERVAL, "heartbeat", this::tick);
+  }
+
+  View view() {
+    return view;
+  }
+
+  Element announcement() {
+    return Element.builder("heartbeat-key")
+        .attribute("view", view.id().toString())
+        .attribute("key", HexFormat.of().formatHex(key))
+        .attribute("address", InetAddresses.toAddrString(socket.address().getAddress()))
+        .attribute("port", socket.address().getPort())
+        .build();
+  }
+
+  void announced(NodeName node, Element announcement) {
+    if (node.equals(context.node())
+        || !announcement.attribute("view", "").equals(view.id().toString())) {
+      return;
+    }
+    try {
+      InetSocketAddress address =
+          new InetSocketAddress(
+              InetAddresses.forString(announcement.attribute("address", "")),
+              Integer.parseInt(announcement.attribute("port", "")));
+      byte[] secret = HexFormat.of().parseHex(announcement.attribute("key", ""));
+      senders.put(node, new Sender(address, new HeartbeatSeal(secret)));
+    } catch (IllegalArgumentException e) {
+      context.log().warning(node + " announced invalid heartbeats: " + e.getMessage());
+    }
+  }
+
+  /** Runs on the socket's thread, so that forged messages never reach the loop. */
+  void received(byte[] message) {
+    senders.forEach((node, sender) ->
+        sender
+            .seal()
+            .open(message)
+            .ifPresent(fenced -> context.loop().post("heartbeat", () -> arrived(node, fenced))));
+  }
+
+  /** An agent of this node has cut a peer's power. */
+  void fenced(NodeName node) {
+    if (view.nodes().contains(node)) {
+      fencedTicks.put(node, ticks);
+    }
+  }
+
+  /** An upper bound for the age of the node's last heartbeat, or else of the view. */
+  Duration silenceOf(NodeName node) {
+    return INTERVAL.multipliedBy(ticks - lastTicks.getOrDefault(node, 0L) + 1);
+  }
+
+  void end() {
+    ended = true;
+    timer.cancel();
+  }
+
+  private void arrived(NodeName node, String fenced) {
+    if (ended) {
+      return;
+    }
+    fencedTicks.remove(node);
+    Long last = lastTicks.put(node, ticks);
+    if (last == null || ticks - last > MAX_MISSED) {
+      events.accept(new EvidenceEvent.HeartbeatArrived(node));
+    }
+    if (NodeName.isValid(fenced)) {
+      events.accept(new EvidenceEvent.FencingSucceeded(new NodeName(fenced), view.id()));
+    }
+  }
+
+  private void tick() {
+    ticks++;
+    lastTicks.forEach((node, last) -> {
+      if (ticks - last == MAX_MISSED + 1) {
+        events.accept(new EvidenceEvent.SilenceNoticed(node));
+      }
+    });
+    if (ticks == FIRST_HEARTBEAT_TICKS) {
+      warnOfMissingHeartbeats();
+    }
+    fencedTicks.values().removeIf(since -> ticks - since > FENCING_REPEATS);
+    if (fencedTicks.isEmpty()) {
+      send("");
+    }
+    for (NodeName node : fencedTicks.keySet()) {
+      send(node.value());
+      events.accept(new EvidenceEvent.FencingSucceeded(node, view.id()));
+    }
+  }
+
+  private void warnOfMissingHeartbeats() {
+    Set<NodeName> missing = Sets.difference(senders.keySet(), lastTicks.keySet());
+    if (!missing.isEmpty()) {
+      context
+          .log()
+          .warning(
+              "recovery on evidence has no heartbeats from "
+                  + missing
+                  + "; open UDP port "
+                  + socket.address().getPort()
+                  + " to them");
+    }
+  }
+
+  private void send(String fenced) {
+    byte[] heartbeat = own.seal(fenced);
+    senders.values().forEach(peer -> socket.send(peer.address(), heartbeat));
+  }
+}

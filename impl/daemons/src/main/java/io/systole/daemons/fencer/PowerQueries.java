@@ -1,0 +1,84 @@
+package io.systole.daemons.fencer;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSortedSet;
+import io.systole.agents.AgentResult;
+import io.systole.agents.FenceAction;
+import io.systole.agents.OperationStatus;
+import io.systole.kernel.NodeName;
+import io.systole.protocol.evidence.PowerSupplies;
+import io.systole.protocol.fencing.AgentAbilities;
+import io.systole.protocol.fencing.FenceDevice;
+import io.systole.protocol.fencing.FencingState;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/** Asks a node's devices for its power, one agent at a time. For the fencer's event loop alone. */
+record PowerQueries(
+    DeviceAgents agents, Supplier<FencingState> fencing, Supplier<AgentAbilities> abilities) {
+  private static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+  /** The exit code of the action {@code status} for an outlet that is off. */
+  private static final int OFF = 2;
+
+  /**
+   * @param answer receives the ids of the devices that prove the node off, or none
+   */
+  void ask(NodeName node, Consumer<List<String>> answer) {
+    askAny(PowerSupplies.of(fencing.get().configuration(), node), node, answer);
+  }
+
+  private void askAny(
+      List<ImmutableList<FenceDevice>> sets, NodeName node, Consumer<List<String>> answer) {
+    if (sets.isEmpty()) {
+      answer.accept(List.of());
+      return;
+    }
+    askAll(
+        sets.getFirst(),
+        node,
+        () -> answer.accept(sets.getFirst().stream().map(FenceDevice::id).toList()),
+        () -> askAny(sets.subList(1, sets.size()), node, answer));
+  }
+
+  private void askAll(List<FenceDevice> devices, NodeName node, Runnable off, Runnable otherwise) {
+    if (devices.isEmpty()) {
+      off.run();
+      return;
+    }
+    FenceDevice device = devices.getFirst();
+    Runnable rest = () -> askAll(devices.subList(1, devices.size()), node, off, otherwise);
+    Runnable status =
+        () ->
+            agents.test(
+                device,
+                new DeviceAgents.Test(FenceAction.STATUS, Optional.of(node), TIMEOUT),
+                result -> (isOff(result) ? rest : otherwise).run());
+    if (hasStatus(device) && !isFencing(device)) {
+      agents.canFence(device, node, capable -> (capable ? status : otherwise).run());
+    } else {
+      otherwise.run();
+    }
+  }
+
+  private boolean hasStatus(FenceDevice device) {
+    return abilities
+        .get()
+        .actions()
+        .getOrDefault(device.agent(), ImmutableSortedSet.of())
+        .contains("status");
+  }
+
+  /** Some devices allow only one session. */
+  private boolean isFencing(FenceDevice device) {
+    return fencing.get().calls().values().stream()
+        .anyMatch(call -> call.isRunning() && call.device().id().equals(device.id()));
+  }
+
+  private static boolean isOff(AgentResult result) {
+    return result.status() == OperationStatus.DONE && result.exitCode() == OFF;
+  }
+}

@@ -1,0 +1,79 @@
+package io.systole.protocol.evidence;
+
+import com.google.common.collect.ImmutableSortedSet;
+import com.google.common.collect.Sets;
+import io.systole.kernel.Machine;
+import io.systole.kernel.NodeName;
+import io.systole.kernel.Step;
+import io.systole.kernel.View;
+import io.systole.protocol.evidence.EvidenceState.Query;
+import io.systole.protocol.evidence.EvidenceState.Status;
+import java.util.Optional;
+
+/**
+ * Decides when devices are asked for a node's power, and when the engine stops waiting for the
+ * node. It never counts a node as fenced. (Spec: {@code EvidenceNode}.)
+ */
+public final class EvidenceMachine
+    implements Machine<EvidenceState, EvidenceEvent, EvidenceEffect> {
+  @Override
+  public Step<EvidenceState, EvidenceEffect> step(EvidenceState state, EvidenceEvent event) {
+    return switch (event) {
+      case EvidenceEvent.ViewChanged(View view) -> settle(state.in(view).outdating(_ -> true));
+      case EvidenceEvent.HeartbeatArrived(NodeName node) ->
+          settle(state.marking(node::equals, Status.ANSWERING).outdating(node::equals));
+      case EvidenceEvent.SilenceNoticed(NodeName node) ->
+          state.is(node, Status.ANSWERING)
+              ? settle(state.marking(node::equals, Status.SILENT))
+              : Step.refuse(state, EvidenceRefusal.NOT_ANSWERING);
+      case EvidenceEvent.PowerReported(boolean off) -> powerReported(state, off);
+      case EvidenceEvent.PauseEnded(NodeName node) ->
+          settle(state.withResting(Sets.difference(state.resting(), ImmutableSortedSet.of(node))));
+      case EvidenceEvent.FencingSucceeded fencing -> fencingSucceeded(state, fencing);
+      case EvidenceEvent.ExpulsionEnded() ->
+          settle(
+              state.withExpelling(false).marking(state.with(Status.OFF)::contains, Status.SILENT));
+    };
+  }
+
+  private static Step<EvidenceState, EvidenceEffect> powerReported(
+      EvidenceState state, boolean off) {
+    Query query = state.query().orElseThrow();
+    EvidenceState next =
+        state
+            .withQuery(Optional.empty())
+            .withResting(Sets.union(state.resting(), ImmutableSortedSet.of(query.node())));
+    return settle(off && query.counts() ? next.marking(query.node()::equals, Status.OFF) : next);
+  }
+
+  private static Step<EvidenceState, EvidenceEffect> fencingSucceeded(
+      EvidenceState state, EvidenceEvent.FencingSucceeded fencing) {
+    if (!state.view().equals(Optional.of(fencing.view()))) {
+      return Step.refuse(state, EvidenceRefusal.STALE_VIEW);
+    }
+    if (state.is(fencing.node(), Status.ANSWERING)) {
+      return Step.refuse(state, EvidenceRefusal.STILL_ANSWERING);
+    }
+    return settle(state.marking(fencing.node()::equals, Status.OFF));
+  }
+
+  /** Of the nodes that answer, only the one with the first name acts. */
+  private static Step<EvidenceState, EvidenceEffect> settle(EvidenceState state) {
+    ImmutableSortedSet<NodeName> answering = state.with(Status.ANSWERING);
+    if (!answering.headSet(state.self()).isEmpty()) {
+      return Step.to(state);
+    }
+    Optional<NodeName> due =
+        Sets.difference(state.with(Status.SILENT), state.resting()).stream().findFirst();
+    if (state.query().isEmpty() && due.isPresent()) {
+      return Step.to(
+          state.withQuery(Optional.of(new Query(due.get(), true))),
+          new EvidenceEffect.AskPower(due.get()));
+    }
+    ImmutableSortedSet<NodeName> off = state.with(Status.OFF);
+    boolean othersAnswer = answering.size() + off.size() == state.peers().size();
+    return !state.expelling() && !off.isEmpty() && othersAnswer
+        ? Step.to(state.withExpelling(true), new EvidenceEffect.Expel(off))
+        : Step.to(state);
+  }
+}

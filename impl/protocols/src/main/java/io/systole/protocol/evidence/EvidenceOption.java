@@ -1,0 +1,31 @@
+package io.systole.protocol.evidence;
+
+import io.systole.cib.options.ClusterOption;
+import io.systole.cib.options.OptionValues;
+import io.systole.cib.options.WatchdogWait;
+import java.util.Optional;
+
+/** Reads the cluster option {@code recovery-on-evidence}. */
+public final class EvidenceOption {
+  /** The attribute of {@code <devices>} by which a controller turns it on in its fencer. */
+  public static final String ATTRIBUTE = "recovery-on-evidence";
+
+  private EvidenceOption() {}
+
+  public static boolean isInEffect(OptionValues options) {
+    return options.flag(ClusterOption.RECOVERY_ON_EVIDENCE) && obstacle(options).isEmpty();
+  }
+
+  /**
+   * Names another option that rules it out. In both cases recovery may begin without a device's
+   * confirmation, so an early view could start a resource twice.
+   */
+  public static Optional<String> obstacle(OptionValues options) {
+    if (!options.flag(ClusterOption.FENCING_ENABLED)) {
+      return Optional.of("fencing is off");
+    }
+    return WatchdogWait.of(options).isSet()
+        ? Optional.of("fencing-watchdog-timeout is set")
+        : Optional.empty();
+  }
+}

@@ -1,0 +1,13 @@
+package io.systole.protocol.evidence;
+
+import io.systole.kernel.Refusal;
+
+/** The reasons for which {@link EvidenceMachine} ignores an event. */
+public enum EvidenceRefusal implements Refusal {
+  /** Only a node that has answered can fall silent. */
+  NOT_ANSWERING,
+  /** The node may have booted and joined since it was fenced. */
+  STALE_VIEW,
+  /** The node's heartbeats contradict the device. */
+  STILL_ANSWERING
+}

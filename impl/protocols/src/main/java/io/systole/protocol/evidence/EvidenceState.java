@@ -1,0 +1,95 @@
+package io.systole.protocol.evidence;
+
+import com.google.common.collect.ImmutableSortedMap;
+import com.google.common.collect.ImmutableSortedSet;
+import com.google.common.collect.Maps;
+import io.systole.kernel.NodeName;
+import io.systole.kernel.View;
+import io.systole.kernel.ViewId;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/**
+ * One fencer's knowledge of the power of its peers.
+ *
+ * @param peers the other nodes of the view; none without quorum
+ * @param resting the nodes whose devices were asked a short time ago
+ * @param expelling whether the engine works on an order
+ */
+public record EvidenceState(
+    NodeName self,
+    Optional<ViewId> view,
+    ImmutableSortedMap<NodeName, Status> peers,
+    Optional<Query> query,
+    ImmutableSortedSet<NodeName> resting,
+    boolean expelling) {
+
+  /** The state of a peer within one view. */
+  public enum Status {
+    /** No heartbeat has arrived yet. */
+    UNKNOWN,
+    /** Heartbeats arrive. */
+    ANSWERING,
+    /** Heartbeats have ceased, which proves nothing. */
+    SILENT,
+    /** No heartbeats arrive, and a device has reported the loss of power. */
+    OFF
+  }
+
+  /**
+   * A running question to the devices of a node.
+   *
+   * @param counts false after a heartbeat of the node, or a new view
+   */
+  public record Query(NodeName node, boolean counts) {}
+
+  public static EvidenceState initial(NodeName self) {
+    return new EvidenceState(
+        self,
+        Optional.empty(),
+        ImmutableSortedMap.of(),
+        Optional.empty(),
+        ImmutableSortedSet.of(),
+        false);
+  }
+
+  public boolean is(NodeName node, Status status) {
+    return peers.get(node) == status;
+  }
+
+  ImmutableSortedSet<NodeName> with(Status status) {
+    return ImmutableSortedSet.copyOf(Maps.filterValues(peers, status::equals).keySet());
+  }
+
+  EvidenceState in(View next) {
+    ImmutableSortedMap.Builder<NodeName, Status> others = ImmutableSortedMap.naturalOrder();
+    next.nodes().stream()
+        .filter(node -> next.quorate() && !node.equals(self))
+        .forEach(node -> others.put(node, Status.UNKNOWN));
+    return new EvidenceState(
+        self, Optional.of(next.id()), others.buildOrThrow(), query, resting, expelling);
+  }
+
+  EvidenceState marking(Predicate<NodeName> nodes, Status status) {
+    ImmutableSortedMap.Builder<NodeName, Status> marked = ImmutableSortedMap.naturalOrder();
+    peers.forEach((node, old) -> marked.put(node, nodes.test(node) ? status : old));
+    return new EvidenceState(self, view, marked.buildOrThrow(), query, resting, expelling);
+  }
+
+  EvidenceState outdating(Predicate<NodeName> nodes) {
+    return withQuery(query.map(old -> nodes.test(old.node()) ? new Query(old.node(), false) : old));
+  }
+
+  EvidenceState withQuery(Optional<Query> next) {
+    return new EvidenceState(self, view, peers, next, resting, expelling);
+  }
+
+  EvidenceState withResting(Set<NodeName> next) {
+    return new EvidenceState(self, view, peers, query, ImmutableSortedSet.copyOf(next), expelling);
+  }
+
+  EvidenceState withExpelling(boolean next) {
+    return new EvidenceState(self, view, peers, query, resting, next);
+  }
+}

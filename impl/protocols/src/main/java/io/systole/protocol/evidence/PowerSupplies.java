@@ -1,0 +1,56 @@
+package io.systole.protocol.evidence;
+
+import com.google.common.collect.ImmutableList;
+import io.systole.kernel.NodeName;
+import io.systole.protocol.fencing.Aim;
+import io.systole.protocol.fencing.FenceDevice;
+import io.systole.protocol.fencing.FencingAction;
+import io.systole.protocol.fencing.FencingConfiguration;
+import io.systole.protocol.fencing.FencingLevel;
+import io.systole.protocol.fencing.Unfencing;
+import io.systole.protocol.watchdog.WatchdogTargets;
+
+/** Finds the devices whose reports prove that a node has no power. */
+public final class PowerSupplies {
+  private PowerSupplies() {}
+
+  /**
+   * Returns each set of devices that together feed the node, in the order of the levels. Without
+   * levels each device is a set, as for fencing. A level is left out if this node lacks one of its
+   * devices, or if one does not switch power.
+   */
+  public static ImmutableList<ImmutableList<FenceDevice>> of(
+      FencingConfiguration configuration, NodeName node) {
+    ImmutableList.Builder<ImmutableList<FenceDevice>> sets = ImmutableList.builder();
+    for (FencingLevel level : configuration.levels(node)) {
+      if (level.isAnyDevice()) {
+        configuration.devices().values().stream()
+            .filter(device -> mayFeed(device, node))
+            .forEach(device -> sets.add(ImmutableList.of(device)));
+      } else {
+        ImmutableList<FenceDevice> devices =
+            level.devices().stream()
+                .flatMap(id -> configuration.device(id).stream())
+                .filter(device -> mayFeed(device, node))
+                .collect(ImmutableList.toImmutableList());
+        if (devices.size() == level.devices().size()) {
+          sets.add(devices);
+        }
+      }
+    }
+    return sets.build();
+  }
+
+  /** Whether the success of this one agent means that its target has lost all power. */
+  public static boolean areCutBy(FencingConfiguration configuration, FenceDevice device, Aim aim) {
+    return aim.action() != FencingAction.ON
+        && of(configuration, aim.target()).stream()
+            .anyMatch(set -> set.size() == 1 && set.getFirst().id().equals(device.id()));
+  }
+
+  private static boolean mayFeed(FenceDevice device, NodeName node) {
+    return device.unfencing() == Unfencing.NONE
+        && !device.agent().equals(WatchdogTargets.AGENT)
+        && (device.hosts().mustAsk() || device.hosts().include(node));
+  }
+}
