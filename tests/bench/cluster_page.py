@@ -1,7 +1,7 @@
 #!/usr/bin/python3
 """Writes the page of `tests/bench/cluster`.
 
-    cluster_page.py LAB_HOME REPEATS STACK...      the others are compared with the first stack
+    cluster_page.py LAB_HOME REPEATS TOKEN STACK...    the others are compared with the first stack
 """
 import os
 import sys
@@ -13,6 +13,7 @@ FIGURES = [
     ("failover", "view_to_request_s", "of that, from the view to the fence request"),
     ("failover-dc", "started_s", "the same, the DC killed"),
     ("failover-dc", "view_to_request_s", "of that, from the view to the fence request"),
+    ("failed-stop", "started_s", "stop failed until the resource runs elsewhere"),
     ("fence", "command_s", "manual reboot of an online node"),
     ("off", "command_s", "manual off of an online node"),
     ("on", "command_s", "unfence (on)"),
@@ -90,16 +91,18 @@ def comparison(stacks: list[str], known: dict[str, dict[tuple[str, str], Figure]
 
 
 def main() -> None:
-    home, repeats, stacks = Path(sys.argv[1]), sys.argv[2], sys.argv[3:]
+    home, repeats, token, stacks = Path(sys.argv[1]), sys.argv[2], sys.argv[3], sys.argv[4:]
     known = {stack: summary(home / stack) for stack in stacks}
     idle = [100 * figure[0] for figures in known.values()
             for (_, key), figure in figures.items() if key == "host_idle"]
     print(f"""# Clusters, side by side
 
 Made by `ci/bench cluster` in one run on {os.cpu_count()} processors: the lab's three nodes, the
-same corosync.conf (knet, token 1000 ms), the same resources and fence agent, one stack after the
+same corosync.conf (knet, token {token} ms), the same resources and fence agent, one stack after the
 other. Medians in seconds (minimum to maximum) of up to {repeats} repeats. *systole* is
 `systoled node`, as installed. *pacemaker* is Debian's 2.1.5.""")
+    if "evidence" in stacks:
+        print("*evidence* is Systole with the option `recovery-on-evidence`.")
     if idle:
         print(f"""
 The machine was idle for {min(idle):.0f} to {max(idle):.0f} % of the second before a measurement

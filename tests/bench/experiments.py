@@ -14,9 +14,15 @@ from collections.abc import Callable
 from pathlib import Path
 
 from campaign.lab import Failure, lab
+from campaign.nodes import state_file
 from measured_cluster import MeasuredCluster, idle_share, poll
 
 IDLE_SECONDS = 60
+AGENT = "/usr/lib/ocf/resource.d/pacemaker/Dummy"
+# Covers the agent on one node until its reboot. The file `failure.state` has the time of the stop.
+FAIL_STOPS = f"""cp {AGENT} /tmp/agent
+sed -i '1a [ "$1" != stop ] || {{ : >/run/lab-state/failure.state; exit 1; }}' /tmp/agent
+mount --bind /tmp/agent {AGENT}"""
 
 Row = dict[str, float]
 
@@ -37,6 +43,23 @@ def failover(cluster: MeasuredCluster, of_dc: bool) -> Row:
            "fence_req_s": cluster.switchings(victim, begun)[0].time - begun, "host_idle": idle}
     poll(lambda: cluster.online(others[0]) == set(cluster.names), f"the return of {victim}")
     return row
+
+
+def failed_stop(cluster: MeasuredCluster) -> Row:
+    victim = next(node for node in cluster.names if node not in (cluster.coordinator(), "node1"))
+    others = [node for node in cluster.names if node != victim]
+    cluster.place("r1", victim)
+    cluster.script(victim, FAIL_STOPS)
+    # The reboot deletes the file, so it is opened before.
+    with state_file(victim, "failure").open("w") as failure:
+        idle, begun = idle_share(), time.time()
+        cluster.must("node1", "crm_resource", "--ban", "-r", "r1", "-N", victim)
+        started = cluster.started_at("r1", others, begun)
+        failed = os.fstat(failure.fileno()).st_mtime
+    if failed < begun or not cluster.switchings(victim, begun):
+        raise Failure(f"no stop has failed on {victim}, or it was not fenced")
+    cluster.must("node1", "crm_resource", "--clear", "-r", "r1")
+    return {"started_s": started - failed, "host_idle": idle}
 
 
 def move(cluster: MeasuredCluster, by_ban: bool) -> Row:
@@ -95,7 +118,7 @@ EXPERIMENTS: dict[str, Callable[[MeasuredCluster], Row]] = {
     "fence": lambda cluster: fence(cluster, "--reboot"),
     "off": lambda cluster: fence(cluster, "--fence"),
     "on": lambda cluster: fence(cluster, "--unfence"),
-    "join": join, "idle": idle}
+    "failed-stop": failed_stop, "join": join, "idle": idle}
 
 
 def write(folder: Path, name: str, rows: list[Row]) -> None:

@@ -120,6 +120,7 @@ class Catalogue:
                 on_image("store-consent",
                          "lab/trials/coordination 2 paused-peer hung-disk replaced-node cold-start",
                          150, LAB),
+                on_image("evidence", "lab/trials/evidence", 200, LAB),
                 on_image("kubernetes", "lab/trials/kubernetes", 600, LAB)]
 
     def trials(self) -> list[Stage]:

@@ -44,8 +44,8 @@ class BenchTest(unittest.TestCase):
             (stack / "profile.tsv").write_text(out)
             (stack / "summary.tsv").write_text("failover\tstarted_s\t5\t2.5\t2.0\t3.0\n")
             page = io.StringIO()
-            with mock.patch.object(sys, "argv", ["page", folder, "5", "systole", "compact"]), \
-                    contextlib.redirect_stdout(page):
+            arguments = ["page", folder, "5", "1000", "systole", "compact"]
+            with mock.patch.object(sys, "argv", arguments), contextlib.redirect_stdout(page):
                 cluster_page.main()
         self.assertIn("| **2.50** (2.00 to 3.00) | not measured |", page.getvalue())
         self.assertIn("| all | **450** (450 to 450) |", page.getvalue())

@@ -1,0 +1,1 @@
+"""Faults that could mislead recovery on evidence. lab/trials/evidence runs them."""

@@ -1,0 +1,104 @@
+"""A cluster with recovery on evidence, and the records by which a trial is judged."""
+import os
+import re
+import shutil
+from pathlib import Path
+
+from campaign import witness
+from campaign.lab import LAB, POWER_LOG, RESOURCES, WITNESS, Failure, wait_until
+from services.cluster import Cluster, expect, must
+from services.configuration import pairs
+
+TOKEN_SECONDS = 5
+ALL_ANSWER = "heartbeats arrive from all of"
+
+
+class Site(Cluster):
+    def __init__(self, count: int) -> None:
+        super().__init__(count)
+        self.offsets: dict[Path, int] = {}
+        self.settings = ""
+
+    def start(self) -> None:
+        shutil.rmtree(WITNESS, ignore_errors=True)
+        os.makedirs(WITNESS)
+        for name in ("log", "kills", "queries"):
+            Path(WITNESS, name).touch()
+        self.set_device("honest")
+        must("env", f"LAB_TOKEN={TOKEN_SECONDS}000", "LAB_BOOT_DELAY=1.5",
+             f"{os.environ['LAB_FOLDER']}/cluster.sh", "up", str(len(self.names)))
+        self.wait_until_online()
+        self.must("node1", "crm_attribute", "-n", "fencing-hold-limit", "-v", "0")
+        self.add("<primitive id='power' class='stonith' type='fence_unreliable'>"
+                 + pairs("instance_attributes", "power", {"pcmk_host_list": " ".join(self.names)})
+                 + "</primitive>"
+                 + "".join(f"<primitive id='{name}' class='ocf' provider='lab' type='Witness'/>"
+                           for name in RESOURCES), "")
+        self.settings = self.totem("node1")
+        for value in ("false", "true", "false", "true"):
+            self.must("node1", "crm_attribute", "-n", "recovery-on-evidence", "-v", value)
+            wait_until(lambda: all((":5404 " in self.must(node, "ss", "-uan")) == (value == "true")
+                                   for node in self.names), 30, f"the sockets to follow {value}")
+        self.rest()
+
+    def set_device(self, order: str) -> None:
+        Path(WITNESS, "device.new").write_text(f"{order}\n")
+        Path(WITNESS, "device.new").replace(Path(WITNESS, "device"))
+
+    def totem(self, node: str) -> str:
+        return self.must(node, "corosync-cmapctl", "totem.consensus", "runtime.config.totem.token",
+                         "runtime.config.totem.consensus")
+
+    def logs(self, node: str) -> list[Path]:
+        return sorted(Path(LAB, "nodes", node, "var/log").rglob("*.log"))
+
+    def begin_trial(self) -> None:
+        files = [Path(POWER_LOG), Path(WITNESS, "queries")]
+        files += [file for node in self.names for file in self.logs(node)]
+        self.offsets = {file: file.stat().st_size for file in files}
+
+    def news(self, file: Path) -> str:
+        """The text that this trial has added to a file, which may have been rotated."""
+        offset = self.offsets.get(file, 0)
+        with file.open(errors="replace") as text:
+            text.seek(offset if offset <= file.stat().st_size else 0)
+            return text.read()
+
+    def logged(self, *nodes: str) -> str:
+        return "".join(self.news(file) for node in nodes or self.names for file in self.logs(node))
+
+    def await_log(self, text: str) -> None:
+        wait_until(lambda: text in self.logged(), 20, f"'{text}' in a log", "effect")
+
+    def await_query(self, order: str, node: str, limit: float = 20) -> None:
+        wait_until(lambda: f"{order} {node}\n" in self.news(Path(WITNESS, "queries")), limit,
+                   f"a query about {node} to the {order} device", "effect")
+
+    def fenced(self) -> set[str]:
+        return set(re.findall(r"\t(?:off|reboot)\t(\w+)", self.news(Path(POWER_LOG))))
+
+    def await_return(self, node: str) -> None:
+        wait_until(lambda: node in self.fenced(), 60, f"the fencing of {node}")
+        wait_until(lambda: self.all_answer(node), 90, f"the return of {node}")
+
+    def all_answer(self, node: str) -> bool:
+        others = ", ".join(name for name in self.names if name != node)
+        return f"{ALL_ANSWER} [{others}]" in self.logged(node)
+
+    def rest(self) -> None:
+        self.wait_until_online()
+        self.settle()
+        wait_until(lambda: all(len(self.places(name)) == 1 for name in RESOURCES), 60,
+                   "all resources to run")
+
+    def judge(self, lost: set[str]) -> None:
+        healthy = [node for node in self.names if node not in lost]
+        left = {f"node{number}"
+                for numbers in re.findall(r"Members.* left: ([\d ]+)", self.logged(*healthy))
+                for number in numbers.split()}
+        if left != lost or self.fenced() != lost:
+            raise Failure(f"healthy: {sorted(lost)} were lost, but {sorted(left)} left the ring"
+                          f" and {sorted(self.fenced())} were fenced")
+        witness.check_once(witness.current_spans([]))
+        for node in healthy:
+            expect(self.totem(node), self.settings, f"Corosync's timeouts on {node}")
