@@ -2,6 +2,7 @@
 import os
 import re
 import shutil
+from datetime import datetime
 from pathlib import Path
 
 from campaign import witness
@@ -28,6 +29,10 @@ class Site(Cluster):
         must("env", f"LAB_TOKEN={TOKEN_SECONDS}000", "LAB_BOOT_DELAY=1.5",
              f"{os.environ['LAB_FOLDER']}/cluster.sh", "up", str(len(self.names)))
         self.wait_until_online()
+        for conf in Path(LAB, "nodes").glob("*/etc/corosync/corosync.conf"):
+            conf.write_text(conf.read_text().replace(
+                "totem {", f"totem {{\n  consensus: {2 * TOKEN_SECONDS}000"))
+        self.must("node1", "corosync-cfgtool", "-R")
         self.must("node1", "crm_attribute", "-n", "fencing-hold-limit", "-v", "0")
         self.add("<primitive id='power' class='stonith' type='fence_unreliable'>"
                  + pairs("instance_attributes", "power", {"pcmk_host_list": " ".join(self.names)})
@@ -85,9 +90,24 @@ class Site(Cluster):
         others = ", ".join(name for name in self.names if name != node)
         return f"{ALL_ANSWER} [{others}]" in self.logged(node)
 
+    def has_heartbeats(self, node: str) -> bool:
+        """Whether all heartbeats have arrived since the node's last ring."""
+        text = "".join(file.read_text(errors="replace") for file in self.logs(node))
+        ring = re.findall(r"^(.{19}).*A new membership", text, re.M)[-1]
+        formed = datetime.strptime(f"{datetime.now().year} {ring}", "%Y %b %d %H:%M:%S.%f")
+        return any(datetime.fromisoformat(moment).timestamp() > formed.timestamp()
+                   for moment in re.findall(rf"^(\S+Z) .*{ALL_ANSWER}", text, re.M))
+
     def rest(self) -> None:
+        """After a pause the links stay down for a while, and a change needs a working ring."""
+        for node in self.names:
+            wait_until(lambda: "disconnected" not in self.must(node, "corosync-cfgtool", "-s"),
+                       30, f"the links of {node}")
+        change = ("crm_attribute", "-N", "node1", "-n", "rest", "-v", datetime.now().isoformat())
+        wait_until(lambda: self.exec("node1", *change).returncode == 0, 60, "a change of the CIB")
         self.wait_until_online()
         self.settle()
+        wait_until(lambda: all(map(self.has_heartbeats, self.names)), 30, "all heartbeats")
         wait_until(lambda: all(len(self.places(name)) == 1 for name in RESOURCES), 60,
                    "all resources to run")
 
