@@ -1,24 +1,5 @@
 package io.systole.refinement;
 
-import io.systole.daemons.cib.CibRole;
-import io.systole.protocol.controller.ControllerEffect;
-import io.systole.cluster.corosync.CorosyncEngine;
-import io.systole.node.config.EngineQuorum;
-import io.systole.protocol.watchdog.EngineTimes;
-import io.systole.daemons.runtime.EpochGroup;
-import io.systole.protocol.fencing.FencingEffect;
-import io.systole.protocol.join.JoinEffect;
-import io.systole.node.access.LoginRules;
-import io.systole.console.access.Logins;
-import io.systole.cluster.group.Membership;
-import io.systole.posix.Memberships;
-import io.systole.daemons.health.NodeHealth;
-import io.systole.coordination.link.PeerLinks;
-import io.systole.daemons.executor.RemoteDialer;
-import io.systole.daemons.runtime.RoleLink;
-import io.systole.node.access.SelfSigned;
-import io.systole.coordination.StoreServer;
-import io.systole.node.config.StoreSize;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 

@@ -53,9 +53,10 @@ final class ForcedGather {
       if (settings.has("quorum.device.model")) {
         throw new CorosyncException("the cluster has a quorum device");
       }
-      // An early gather leaves a slow node only the consensus time.
-      if (nanos(settings, "consensus") < nanos(settings, "token")) {
-        throw new CorosyncException("Corosync's consensus is shorter than its token");
+      // An early gather leaves a slow node only the consensus time, for its pause of up to a
+      // token time and for the return of its links.
+      if (nanos(settings, "consensus") < 2 * nanos(settings, "token")) {
+        throw new CorosyncException("set consensus in corosync.conf to twice the token");
       }
       Map<Integer, NodeName> ids = Maps.filterValues(settings.readNodes(), peers::contains);
       if (ids.size() != peers.size()) {
