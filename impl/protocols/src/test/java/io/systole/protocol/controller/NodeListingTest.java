@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.cib.Cib;
 import io.systole.cib.CibEdit;
 import io.systole.cib.CibEdits;
 import io.systole.cib.EditResult;
@@ -31,6 +32,16 @@ class NodeListingTest {
     cluster.run();
   }
 
+  /** Starts a node with an empty disk. Its executor answers before it receives the CIB. */
+  private void startWithoutCib(int number) {
+    Cib real = cluster.cib;
+    cluster.cib = Cib.empty();
+    cluster.boot(number, 1);
+    cluster.run();
+    cluster.changeCib(real);
+    cluster.formView();
+  }
+
   private static String ids(List<Element> elements) {
     return elements.stream()
         .map(one -> one.attribute("uname", "") + "=" + one.id())
@@ -52,7 +63,7 @@ class NodeListingTest {
         new CibEdit.Create(
             "status", Xml.parse("<node_state id='n3' uname='n3' remote_node='true'/>")));
 
-    cluster.startWithoutCib(3);
+    startWithoutCib(3);
 
     assertIds(THREE);
     NodeState state = new NodeState(cluster.cib.nodeState(node(3)).orElseThrow());
@@ -67,7 +78,7 @@ class NodeListingTest {
         new CibEdit.Create(
             "status", Xml.parse("<node_state id='3' uname='lost' expected='member'/>")));
 
-    cluster.startWithoutCib(3);
+    startWithoutCib(3);
 
     assertIds("[lost=3, n1=1, n2=2, n3=n3]");
   }

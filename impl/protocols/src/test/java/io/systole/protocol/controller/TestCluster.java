@@ -159,17 +159,7 @@ final class TestCluster {
     return this;
   }
 
-  /** Starts a node with an empty disk. Its executor answers before it receives the CIB. */
-  void startWithoutCib(int number) {
-    Cib real = cib;
-    cib = Cib.empty();
-    boot(number, 1);
-    run();
-    changeCib(real);
-    formView();
-  }
-
-  private void boot(int number, long incarnation) {
+  void boot(int number, long incarnation) {
     NodeName name = node(number);
     Node node = new Node(name, incarnation);
     nodes.put(name, node);
