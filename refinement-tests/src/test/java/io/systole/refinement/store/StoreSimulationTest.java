@@ -126,12 +126,27 @@ class StoreSimulationTest {
           .forEach(
               (revision, change) -> seen.saw(revision, change.getEvents(0).getKv().getValue(), 0));
     }
-    assertEquals(Map.of(), faults.losses == 0 ? stores.setAside : Map.of(), "seed " + seed);
+    if (faults.losses == 0) {
+      assertNoCopyHasDiverged(stores, seed);
+    }
     assertEquals(
         seen.values.size(),
         Set.copyOf(seen.values.values()).size(),
         "a write was done twice, seed " + seed);
     return seen;
+  }
+
+  /**
+   * A node that was alone may fetch a term of its own that it had not saved. It cannot tell that
+   * from a disk that was put back, and so sets its copy aside. The store must have all of that
+   * copy.
+   */
+  private static void assertNoCopyHasDiverged(SimulatedStores stores, int seed) {
+    var history = stores.replica(FIRST).server.committed().history().kept();
+    for (Store aside : stores.setAside.values()) {
+      assertEquals(2, stores.network.names().size(), "seed " + seed);
+      assertEquals(history.headMap(aside.revision(), true), aside.history().kept(), "seed " + seed);
+    }
   }
 
   /** Paused processes and hung disks last several times as long as the other faults. */
