@@ -40,6 +40,8 @@ def load(cluster: MeasuredCluster, count: int) -> float:
         "</primitive>" for number in range(count)) + "</resources>")
     cluster.must("node1", "crm_attribute", "-t", "rsc_defaults", "-n", "resource-stickiness",
                  "-v", "100")
+    # A lost node that returned would take some of its resources back.
+    cluster.must("node1", "crm_attribute", "-n", "stonith-action", "-v", "off")
     settle(cluster)
     begun = time.time()
     cluster.cibadmin("--replace", "-o", "resources", "--xml-file", str(file))
