@@ -30,6 +30,17 @@ def jobs(servers: Servers) -> None:
          "the same hash on all nodes")
 
 
+def burst(_: Servers) -> None:
+    """So many calls end at once on one connection that their answers fill its buffer."""
+    request = Path(FOLDER, "grant")
+    request.write_bytes(b"\0\0\0\0\2\x08\2")  # a lease of 2 s
+    report = must(*in_network(
+        "node1", "h2load", "--requests=6000", "--max-concurrent-streams=1000", f"--data={request}",
+        "--header=content-type: application/grpc",
+        f"http://127.0.0.1:{SYSTOLE}/etcdserverpb.Lease/LeaseGrant"))
+    expect("6000 succeeded" in report, True, f"all answers in {report}")
+
+
 def no_quorum(servers: Servers) -> None:
     """A node that is cut off and not fenced ends its watches, and still has its keys."""
     servers.must("node1", "crm_attribute", "-n", "stonith-enabled", "-v", "false")
@@ -95,7 +106,7 @@ def logins(servers: Servers) -> None:
 
 def trial(servers: Servers) -> None:
     expect(len(servers.names), 3, "nodes of this trial")
-    for part in (jobs, logins, no_quorum):
+    for part in (jobs, burst, logins, no_quorum):
         part(servers)
 
 

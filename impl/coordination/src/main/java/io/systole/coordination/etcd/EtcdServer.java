@@ -94,9 +94,7 @@ public final class EtcdServer implements AutoCloseable {
 
   private void accept(Channel channel) {
     Connection connection = connections.add(channel);
-    channel
-        .pipeline()
-        .addLast(new FlushConsolidationHandler(MAX_STREAMS, true), new Backlog(connection));
+    channel.pipeline().addLast(new SharedFlushes(), new Backlog(connection));
     tls.ifPresent(context -> channel.pipeline().addLast(new SslHandler(engine(context))));
     channel.pipeline().addLast(new Choice(connection), new Failures());
   }
@@ -158,6 +156,21 @@ public final class EtcdServer implements AutoCloseable {
                   .initialWindowSize(WINDOW_BYTES))
           .decoderEnforceMaxRstFramesPerWindow(MAX_RESETS, 1)
           .build();
+    }
+  }
+
+  /**
+   * Lets answers share a flush. Unlike its parent it does not flush when the buffer fills up. That
+   * can happen between the two writes of a frame, and the flush would put other frames there.
+   */
+  private static final class SharedFlushes extends FlushConsolidationHandler {
+    SharedFlushes() {
+      super(MAX_STREAMS, /* consolidateWhenNoReadInProgress= */ true);
+    }
+
+    @Override
+    public void channelWritabilityChanged(ChannelHandlerContext context) {
+      context.fireChannelWritabilityChanged();
     }
   }
 
