@@ -79,7 +79,10 @@ final class NodeListing {
         .toList();
   }
 
-  /** Who has a right to each id: members, then listed states, then the engine's other nodes. */
+  /**
+   * Returns the node that owns each id. Members keep their ids, and then listed nodes keep those of
+   * their states. Any other node of the engine receives a free id if its listed one is taken.
+   */
   private static Map<String, NodeName> owners(
       Cib cib, ControllerConstants constants, Set<NodeName> members) {
     Map<String, NodeName> owners = new LinkedHashMap<>();
