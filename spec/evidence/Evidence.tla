@@ -16,18 +16,19 @@ VARIABLES
   fencing,  \* a success of an agent that is not reported yet
   order,    \* the expulsion that the engine works on
   joined,   \* the peers whose join messages have arrived in this gather
+  waiting,  \* the peers whose engines have the longer consensus time
   mistake   \* a healthy peer was dropped
 
-vars == <<node, gone, sawOff, fencing, order, joined, mistake>>
+vars == <<node, gone, sawOff, fencing, order, joined, waiting, mistake>>
 
 N == INSTANCE EvidenceNode
 
-Outcomes == {"Taken", "NOT_ANSWERING", "STALE_VIEW", "STILL_ANSWERING",
+Outcomes == {"Taken", "NOT_ANSWERING", "STALE_VIEW", "STILL_ANSWERING", "NOT_ASKED",
              "RING_CHANGED", "TARGET_ANSWERS", "JOIN_MISSING"}
 
 Init ==
   /\ node = N!Initial /\ gone = {} /\ sawOff = FALSE /\ fencing = None
-  /\ order = None /\ joined = {} /\ mistake = FALSE
+  /\ order = None /\ joined = {} /\ waiting = {} /\ mistake = FALSE
 
 Take(step) ==
   /\ node' = step.to
@@ -41,68 +42,78 @@ PowerLost(n, fenced) ==
   /\ gone = {} /\ fencing = None
   /\ gone' = {n}
   /\ fencing' = IF fenced THEN Some([node |-> n, ofThisView |-> TRUE]) ELSE None
-  /\ UNCHANGED <<node, sawOff, order, joined, mistake>>
+  /\ UNCHANGED <<node, sawOff, order, joined, waiting, mistake>>
 
 DeviceSeesOff ==
   /\ IsSome(node.query) /\ The(node.query).node \in gone /\ ~sawOff
   /\ sawOff' = TRUE
-  /\ UNCHANGED <<node, gone, fencing, order, joined, mistake>>
+  /\ UNCHANGED <<node, gone, fencing, order, joined, waiting, mistake>>
 
 ViewChanged ==
   /\ node' = N!ViewChanged(node).to
   /\ gone' = {} /\ joined' = {} /\ order' = Stale(order) /\ fencing' = Stale(fencing)
+  /\ waiting' = {}
   /\ UNCHANGED <<sawOff, mistake>>
 
 HeartbeatArrived(n) ==
   /\ n \notin gone
   /\ Take(N!HeartbeatArrived(node, n))
-  /\ UNCHANGED <<sawOff, fencing>>
+  /\ UNCHANGED <<sawOff, fencing, waiting>>
 
 SilenceNoticed(n, o) ==
   /\ o = N!SilenceNoticed(node, n).outcome
   /\ Take(N!SilenceNoticed(node, n))
-  /\ UNCHANGED <<sawOff, fencing>>
+  /\ UNCHANGED <<sawOff, fencing, waiting>>
 
 PowerReported ==
   /\ IsSome(node.query)
   /\ Take(N!PowerReported(node, sawOff))
   /\ sawOff' = FALSE
-  /\ UNCHANGED fencing
+  /\ UNCHANGED <<fencing, waiting>>
 
 PauseEnded(n) ==
   /\ n \in node.resting
   /\ Take(N!PauseEnded(node, n))
-  /\ UNCHANGED <<sawOff, fencing>>
+  /\ UNCHANGED <<sawOff, fencing, waiting>>
 
 FencingSucceeded(o) ==
   /\ IsSome(fencing)
   /\ LET step == N!FencingSucceeded(node, The(fencing).node, The(fencing).ofThisView)
      IN o = step.outcome /\ Take(step)
   /\ fencing' = None
-  /\ UNCHANGED sawOff
+  /\ UNCHANGED <<sawOff, waiting>>
+
+(* Patience lasts longer than an attempt. A later answer proves nothing. *)
+PatienceGranted(n, o) ==
+  /\ node.peers[n] = "ANSWERING"
+  /\ o = N!PatienceGranted(node, n).outcome
+  /\ Take(N!PatienceGranted(node, n))
+  /\ waiting' = IF node.attempt = "ASKING" THEN waiting \cup {n} ELSE waiting
+  /\ UNCHANGED <<sawOff, fencing>>
 
 ExpulsionEnded ==
-  /\ node.expelling /\ order = None
+  /\ node.attempt # "NONE" /\ order = None
   /\ Take(N!ExpulsionEnded(node))
+  /\ waiting' = {}
   /\ UNCHANGED <<sawOff, fencing>>
 
 (* A peer that has lost its power may have booted again. *)
 JoinArrived(n) ==
   /\ IsSome(order) /\ joined = {}
   /\ joined' = {n}
-  /\ UNCHANGED <<node, gone, sawOff, fencing, order, mistake>>
+  /\ UNCHANGED <<node, gone, sawOff, fencing, order, waiting, mistake>>
 
 GatherEnded(o) ==
   /\ IsSome(order)
   /\ o = N!GatherEnded(The(order), joined).outcome
   /\ mistake' = (mistake \/ (o = "Taken" /\ joined \cup gone # Peers))
   /\ order' = None /\ joined' = {}
-  /\ UNCHANGED <<node, gone, sawOff, fencing>>
+  /\ UNCHANGED <<node, gone, sawOff, fencing, waiting>>
 
 Next ==
   \/ \E n \in Peers, fenced \in BOOLEAN : PowerLost(n, fenced)
   \/ \E n \in Peers : HeartbeatArrived(n) \/ PauseEnded(n) \/ JoinArrived(n)
-  \/ \E n \in Peers, o \in Outcomes : SilenceNoticed(n, o)
+  \/ \E n \in Peers, o \in Outcomes : SilenceNoticed(n, o) \/ PatienceGranted(n, o)
   \/ \E o \in Outcomes : FencingSucceeded(o) \/ GatherEnded(o)
   \/ DeviceSeesOff \/ ViewChanged \/ PowerReported \/ ExpulsionEnded
 
@@ -117,6 +128,9 @@ Orders == order = None /\ IsSome(order')
 Staying == Peers \ The(order').lost
 
 OthersAnswer == [][Orders => \A n \in Staying : node'.peers[n] = "ANSWERING"]_vars
+
+(* So a node that pauses for less than the token time outlasts the gather. *)
+OthersArePatient == [][Orders => Staying \subseteq waiting']_vars
 
 (* A second node's attempt could end a gather that has only just begun. *)
 OnlyTheFirstExpels == [][Orders => \A n \in Staying : Self < n]_vars

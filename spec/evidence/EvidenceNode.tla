@@ -10,7 +10,7 @@ CONSTANTS Self, Peers
 
 Unknown == [n \in Peers |-> "UNKNOWN"]
 
-Initial == [peers |-> Unknown, query |-> None, resting |-> {}, expelling |-> FALSE]
+Initial == [peers |-> Unknown, query |-> None, resting |-> {}, attempt |-> "NONE", patient |-> {}]
 
 With(s, status) == {n \in Peers : s.peers[n] = status}
 Least(nodes) == CHOOSE n \in nodes : \A m \in nodes : n <= m
@@ -19,21 +19,31 @@ IsFirst(s) == \A n \in With(s, "ANSWERING") : Self < n
 OthersAnswer(s) == With(s, "ANSWERING") \cup With(s, "OFF") = Peers
 Due(s) == With(s, "SILENT") \ s.resting
 
+(* An early gather starts the consensus time on all nodes. So each peer    *)
+(* first has to become patient: its engine waits longer for a slow node.   *)
+Attempt(s) ==
+  IF With(s, "ANSWERING") \subseteq s.patient
+    THEN Taken([s EXCEPT !.attempt = "ENDING", !.patient = {}],
+               <<[type |-> "Expel", lost |-> With(s, "OFF")]>>)
+  ELSE IF s.attempt = "NONE"
+    THEN Taken([s EXCEPT !.attempt = "ASKING"], <<[type |-> "AskPatience"]>>)
+  ELSE Taken(s, <<>>)
+
 (* Each step that is taken ends here. *)
 Settle(s) ==
   IF ~IsFirst(s) THEN Taken(s, <<>>)
   ELSE IF s.query = None /\ Due(s) # {}
     THEN Taken([s EXCEPT !.query = Some([node |-> Least(Due(s)), counts |-> TRUE])],
                <<[type |-> "AskPower"]>>)
-  ELSE IF ~s.expelling /\ With(s, "OFF") # {} /\ OthersAnswer(s)
-    THEN Taken([s EXCEPT !.expelling = TRUE], <<[type |-> "Expel", lost |-> With(s, "OFF")]>>)
+  ELSE IF s.attempt # "ENDING" /\ With(s, "OFF") # {} /\ OthersAnswer(s) THEN Attempt(s)
   ELSE Taken(s, <<>>)
 
 Outdate(query, nodes) ==
   IF IsSome(query) /\ The(query).node \in nodes
   THEN Some([The(query) EXCEPT !.counts = FALSE]) ELSE query
 
-ViewChanged(s) == Settle([s EXCEPT !.peers = Unknown, !.query = Outdate(@, Peers)])
+ViewChanged(s) ==
+  Settle([s EXCEPT !.peers = Unknown, !.query = Outdate(@, Peers), !.patient = {}])
 
 HeartbeatArrived(s, n) == Settle([s EXCEPT !.peers[n] = "ANSWERING", !.query = Outdate(@, {n})])
 
@@ -59,9 +69,16 @@ FencingSucceededOutcome(s, n, ofThisView) ==
 FencingSucceeded(s, n, ofThisView) ==
   Guarded(FencingSucceededOutcome(s, n, ofThisView), s, Settle([s EXCEPT !.peers[n] = "OFF"]))
 
+PatienceGrantedOutcome(s) ==
+  IF s.attempt # "ASKING" THEN "NOT_ASKED"
+  ELSE "Taken"
+
+PatienceGranted(s, n) ==
+  Guarded(PatienceGrantedOutcome(s), s, Settle([s EXCEPT !.patient = @ \cup {n}]))
+
 (* Evidence serves one attempt. *)
 ExpulsionEnded(s) ==
-  Settle([s EXCEPT !.expelling = FALSE,
+  Settle([s EXCEPT !.attempt = "NONE", !.patient = {},
                    !.peers = [n \in Peers |-> IF @[n] = "OFF" THEN "SILENT" ELSE @[n]]])
 
 -----------------------------------------------------------------------------

@@ -102,7 +102,7 @@ same corosync.conf (knet, token {token} ms), the same resources and fence agent,
 other. Medians in seconds (minimum to maximum) of up to {repeats} repeats. *systole* is
 `systoled node`, as installed. *pacemaker* is Debian's 2.1.5.""")
     if "evidence" in stacks:
-        print("*evidence* is Systole with `recovery-on-evidence` and a consensus of two tokens.")
+        print("*evidence* is Systole with `recovery-on-evidence`.")
     if idle:
         print(f"""
 The machine was idle for {min(idle):.0f} to {max(idle):.0f} % of the second before a measurement

@@ -7,7 +7,7 @@ from pathlib import Path
 
 from campaign import witness
 from campaign.lab import LAB, POWER_LOG, RESOURCES, WITNESS, Failure, wait_until
-from services.cluster import Cluster, expect, must
+from services.cluster import Cluster, must
 from services.configuration import pairs
 
 TOKEN_SECONDS = 5
@@ -29,10 +29,6 @@ class Site(Cluster):
         must("env", f"LAB_TOKEN={TOKEN_SECONDS}000", "LAB_BOOT_DELAY=1.5",
              f"{os.environ['LAB_FOLDER']}/cluster.sh", "up", str(len(self.names)))
         self.wait_until_online()
-        for conf in Path(LAB, "nodes").glob("*/etc/corosync/corosync.conf"):
-            conf.write_text(conf.read_text().replace(
-                "totem {", f"totem {{\n  consensus: {2 * TOKEN_SECONDS}000"))
-        self.must("node1", "corosync-cfgtool", "-R")
         self.must("node1", "crm_attribute", "-n", "fencing-hold-limit", "-v", "0")
         self.add("<primitive id='power' class='stonith' type='fence_unreliable'>"
                  + pairs("instance_attributes", "power", {"pcmk_host_list": " ".join(self.names)})
@@ -52,7 +48,7 @@ class Site(Cluster):
 
     def totem(self, node: str) -> str:
         return self.must(node, "corosync-cmapctl", "totem.consensus", "runtime.config.totem.token",
-                         "runtime.config.totem.consensus")
+                         "runtime.config.totem.consensus", "systole.")
 
     def logs(self, node: str) -> list[Path]:
         return sorted(Path(LAB, "nodes", node, "var/log").rglob("*.log"))
@@ -121,4 +117,5 @@ class Site(Cluster):
                           f" and {sorted(self.fenced())} were fenced")
         witness.check_once(witness.current_spans([]))
         for node in healthy:
-            expect(self.totem(node), self.settings, f"Corosync's timeouts on {node}")
+            wait_until(lambda: self.totem(node) == self.settings, 10,
+                       f"Corosync's own timeouts on {node}")

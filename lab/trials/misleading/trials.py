@@ -85,12 +85,13 @@ def wrong_off_paused(site: Site, node: str, _: Random) -> set[str]:
 
 
 def fencer_killed(site: Site, node: str, _: Random) -> set[str]:
-    """A paused Corosync holds the fencer between the engine's two steps."""
+    """A paused Corosync holds the fencer while its own consensus time is raised."""
     first, second, *_rest = (name for name in site.names if name != node)
     fencers = processes.find(site, first, "fencer")
     with paused(site, second, (processes.COROSYNC,)):
         cut_power(site, node)
-        site.await_log("Forcing into GATHER state")
+        wait_until(lambda: site.totem(first) != site.settings, LONGEST_PAUSE,
+                   f"a longer consensus time on {first}", "effect")
         processes.send(fencers, signal.SIGKILL)
         wait_until(lambda: bool(fencers) and all(map(processes.has_ended, fencers)), 2,
                    f"the end of the fencer of {first}", "effect")

@@ -77,10 +77,11 @@ class WaitsPageTest {
       RemoteDialer.FIRST_PAUSE RemoteDialer.LONGEST_PAUSE RoleLink.FIRST_RETRY RoleLink.LAST_RETRY
       StoreServer.TICK SupervisionReader.URGENT_PINGS WatchHub.PROGRESS
       Connections.LOG_PAUSE Connections.SWEEP Logins.SECRET_LIFE StoreSize.DEFAULT_HISTORY
-      ControllerGroups.REJOIN ResultGathering.PER_ORDER RoleProcess.CLOCK_TICK StandstillWatch.NOISE
+      ControllerGroups.REJOIN ResultGathering.PER_ORDER StandstillWatch.NOISE
       ConditionLog.QUIET PeerLinks.INTERVAL Replication.NEAR Replication.ROUND_INTERVAL
       SelfSigned.VALIDITY
       EngineQuorum.DETECTION EngineTimes.FEED_DELAY WatchdogPermits.REREAD
+      Patience.LENGTH
       Heartbeats.INTERVAL ForcedGather.POLL EvidenceShell.FIRST_PAUSE EvidenceShell.LONGEST_PAUSE
       ControllerEffect.StartTimer FencingEffect.StartTimer JoinEffect.StartTimer
       """;

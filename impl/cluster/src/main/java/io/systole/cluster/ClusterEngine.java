@@ -39,7 +39,8 @@ public interface ClusterEngine extends AutoCloseable {
   /**
    * Stops waiting for nodes that have lost their power, so that the next view comes soon. It
    * removes no other node, and none that answers the engine. Only one node of a view may call it.
-   * It may block for a second.
+   * If several nodes remain, each has to be {@linkplain #setPatient patient}. It may block for a
+   * second.
    *
    * @param view of any group; nothing happens if the engine has formed another membership since
    * @throws EngineException if the engine goes on waiting, with the reason
@@ -47,6 +48,13 @@ public interface ClusterEngine extends AutoCloseable {
   default void expel(View view, ImmutableSortedSet<NodeName> lost) throws EngineException {
     throw new EngineException("this engine removes nodes only after its timeouts");
   }
+
+  /**
+   * While an engine is patient, an {@link #expel} on any node leaves a paused node as much time as
+   * it has without one. Most engines need no change for that. It may block while the engine is
+   * paused.
+   */
+  default void setPatient(boolean patient) throws EngineException {}
 
   /** Leaves all groups. */
   @Override

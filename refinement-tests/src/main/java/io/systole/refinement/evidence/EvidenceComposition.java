@@ -54,7 +54,8 @@ public final class EvidenceComposition implements Composition<EvidenceWorld> {
         new EvidenceWorld(
             EvidenceState.initial(self),
             new Power(NOBODY, false, Optional.empty()),
-            new Gather(Optional.empty(), NOBODY, false)));
+            new Gather(Optional.empty(), NOBODY, false),
+            NOBODY));
   }
 
   @Override
@@ -79,8 +80,11 @@ public final class EvidenceComposition implements Composition<EvidenceWorld> {
           "GatherEnded",
           arguments("o", Tla.of(obstacle.map(Enum::name).orElse("Taken"))),
           world.with(new Gather(Optional.empty(), NOBODY, gather.mistake() || mistake)));
-    } else if (world.node().expelling()) {
-      moves.may("ExpulsionEnded", arguments(), take(world, new EvidenceEvent.ExpulsionEnded()));
+    } else if (world.node().attempt() != EvidenceState.Attempt.NONE) {
+      moves.may(
+          "ExpulsionEnded",
+          arguments(),
+          take(world, new EvidenceEvent.ExpulsionEnded()).withWaiting(NOBODY));
     }
   }
 
@@ -88,6 +92,7 @@ public final class EvidenceComposition implements Composition<EvidenceWorld> {
     Power power = world.power();
     Gather gather = world.gather();
     return take(world, new EvidenceEvent.ViewChanged(view))
+        .withWaiting(NOBODY)
         .with(
             new Power(
                 NOBODY, power.sawOff(), power.fencing().map(old -> new Fencing(old.node(), false))))
@@ -119,6 +124,15 @@ public final class EvidenceComposition implements Composition<EvidenceWorld> {
     EvidenceEvent silence = new EvidenceEvent.SilenceNoticed(peer);
     moves.may(
         "SilenceNoticed", arguments("n", n, "o", outcome(world, silence)), take(world, silence));
+    if (world.node().is(peer, EvidenceState.Status.ANSWERING)) {
+      EvidenceEvent grant = new EvidenceEvent.PatienceGranted(peer);
+      boolean asked = world.node().attempt() == EvidenceState.Attempt.ASKING;
+      moves.may(
+          "PatienceGranted",
+          arguments("n", n, "o", outcome(world, grant)),
+          take(world, grant)
+              .withWaiting(Sets.union(world.waiting(), asked ? ImmutableSet.of(peer) : NOBODY)));
+    }
     if (world.node().resting().contains(peer)) {
       moves.may("PauseEnded", arguments("n", n), take(world, new EvidenceEvent.PauseEnded(peer)));
     }
@@ -174,7 +188,7 @@ public final class EvidenceComposition implements Composition<EvidenceWorld> {
                 Optional.of(new Order(expel.lost(), true)), gather.joined(), gather.mistake());
       }
     }
-    return new EvidenceWorld(step.state(), world.power(), gather);
+    return new EvidenceWorld(step.state(), world.power(), gather, world.waiting());
   }
 
   private static Tla outcome(EvidenceWorld world, EvidenceEvent event) {

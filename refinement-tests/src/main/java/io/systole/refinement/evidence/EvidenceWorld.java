@@ -11,7 +11,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /** The variables of {@code Evidence.tla}. The name of a node is {@code n} and its number. */
-public record EvidenceWorld(EvidenceState node, Power power, Gather gather) {
+public record EvidenceWorld(
+    EvidenceState node, Power power, Gather gather, ImmutableSet<NodeName> waiting) {
   record Fencing(NodeName node, boolean ofThisView) {}
 
   record Power(ImmutableSet<NodeName> gone, boolean sawOff, Optional<Fencing> fencing) {}
@@ -21,11 +22,15 @@ public record EvidenceWorld(EvidenceState node, Power power, Gather gather) {
   record Gather(Optional<Order> order, ImmutableSet<NodeName> joined, boolean mistake) {}
 
   EvidenceWorld with(Power next) {
-    return new EvidenceWorld(node, next, gather);
+    return new EvidenceWorld(node, next, gather, waiting);
   }
 
   EvidenceWorld with(Gather next) {
-    return new EvidenceWorld(node, power, next);
+    return new EvidenceWorld(node, power, next, waiting);
+  }
+
+  EvidenceWorld withWaiting(Set<NodeName> next) {
+    return new EvidenceWorld(node, power, gather, ImmutableSet.copyOf(next));
   }
 
   Map<String, Tla> variables() {
@@ -46,6 +51,8 @@ public record EvidenceWorld(EvidenceState node, Power power, Gather gather) {
                 o -> Tla.record("lost", numbers(o.lost), "ofThisView", Tla.of(o.ofThisView)))),
         "joined",
         numbers(gather.joined),
+        "waiting",
+        numbers(waiting),
         "mistake",
         Tla.of(gather.mistake));
   }
@@ -62,8 +69,10 @@ public record EvidenceWorld(EvidenceState node, Power power, Gather gather) {
                 .map(q -> Tla.record("node", number(q.node()), "counts", Tla.of(q.counts())))),
         "resting",
         numbers(node.resting()),
-        "expelling",
-        Tla.of(node.expelling()));
+        "attempt",
+        Tla.of(node.attempt().name()),
+        "patient",
+        numbers(node.patient()));
   }
 
   static Tla number(NodeName name) {

@@ -18,14 +18,6 @@ record EvidenceChecks(OptionValues options, CorosyncConf conf, Findings out) {
     if (!conf.value("totem", "transport").orElse("knet").equals("knet")) {
       unused("the transport is not knet");
     }
-    if (conf.consensusMillis() < 2 * conf.tokenMillis()) {
-      String wanted = "consensus: " + 2 * conf.tokenMillis();
-      out.add(
-          Check.EVIDENCE_UNUSED,
-          "recovery-on-evidence has no effect, since consensus is less than twice the token",
-          wanted,
-          "set " + wanted + " in corosync.conf on all nodes");
-    }
   }
 
   private void unused(String reason) {

@@ -26,6 +26,8 @@ final class Cmap implements AutoCloseable {
   private static final WordFunction INITIALIZE = new WordFunction(LIBRARY, "cmap_initialize_map");
   private static final WordFunction GET_COUNTER = new WordFunction(LIBRARY, "cmap_get_uint64");
   private static final WordFunction SET_TEXT = new WordFunction(LIBRARY, "cmap_set_string");
+  private static final WordFunction SET_NUMBER = new WordFunction(LIBRARY, "cmap_set_uint32");
+  private static final WordFunction DELETE = new WordFunction(LIBRARY, "cmap_delete");
   private static final WordFunction FINALIZE = new WordFunction(LIBRARY, "cmap_finalize");
   private static final WordFunction GET_NUMBER = new WordFunction(LIBRARY, "cmap_get_uint32");
   private static final WordFunction GET = new WordFunction(LIBRARY, "cmap_get");
@@ -80,11 +82,19 @@ final class Cmap implements AutoCloseable {
     SET_TEXT.check(handle, text(key), text(value));
   }
 
+  void set(String key, int value) throws CorosyncException {
+    SET_NUMBER.check(handle, text(key), value);
+  }
+
+  void delete(String key) throws CorosyncException {
+    boolean _ = found(key, DELETE.call(handle, text(key)));
+  }
+
   private static boolean found(String key, int code) throws CorosyncException {
     if (CsError.of(code) == CsError.NOT_EXIST) {
       return false;
     }
-    CorosyncException.check("cmap_get of " + key, code);
+    CorosyncException.check("the access to " + key, code);
     return true;
   }
 

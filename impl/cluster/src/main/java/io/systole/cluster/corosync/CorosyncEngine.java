@@ -101,6 +101,12 @@ public final class CorosyncEngine implements ClusterEngine {
     CorosyncEngine engine = new CorosyncEngine(self, shared, APPEARANCE);
     engine.loop.start();
     await(engine.opened, "Corosync on node " + self);
+    try {
+      // An earlier process may have crashed while it was patient.
+      LongerConsensus.set(false);
+    } catch (CorosyncException e) {
+      LOG.log(Level.WARNING, "cannot check Corosync''s consensus time: {0}", e.getMessage());
+    }
     return engine;
   }
 
@@ -189,6 +195,15 @@ public final class CorosyncEngine implements ClusterEngine {
           Sets.difference(view.nodes(), ImmutableSet.of(self)),
           lost,
           () -> quorum.filter(last -> last.ring().has(view.id())).isPresent());
+    } catch (CorosyncException e) {
+      throw new EngineException(String.valueOf(e.getMessage()), e);
+    }
+  }
+
+  @Override
+  public void setPatient(boolean patient) throws EngineException {
+    try {
+      LongerConsensus.set(patient);
     } catch (CorosyncException e) {
       throw new EngineException(String.valueOf(e.getMessage()), e);
     }

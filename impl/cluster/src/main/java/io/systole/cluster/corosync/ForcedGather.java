@@ -11,7 +11,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
 /**
- * Has Corosync form a ring without waiting for its timeouts, and changes no setting (ADR 51).
+ * Has Corosync form a ring without waiting for its timeouts (ADR 51).
  *
  * <p>A write to {@code runtime.force_gather} ends Corosync's present wait. In a ring it begins a
  * gather. In a gather it drops each node whose join message is missing. So the first write needs
@@ -53,10 +53,8 @@ final class ForcedGather {
       if (settings.has("quorum.device.model")) {
         throw new CorosyncException("the cluster has a quorum device");
       }
-      // An early gather leaves a slow node only the consensus time, for its pause of up to a
-      // token time and for the return of its links.
-      if (nanos(settings, "consensus") < 2 * nanos(settings, "token")) {
-        throw new CorosyncException("set consensus in corosync.conf to twice the token");
+      if (!lost.containsAll(peers) && !LongerConsensus.isInForce(settings)) {
+        throw new CorosyncException("the consensus time is too short for a slow node");
       }
       Map<Integer, NodeName> ids = Maps.filterValues(settings.readNodes(), peers::contains);
       if (ids.size() != peers.size()) {

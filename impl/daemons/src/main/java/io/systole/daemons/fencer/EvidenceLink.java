@@ -76,6 +76,22 @@ final class EvidenceLink {
     });
   }
 
+  void setPatient(boolean patient, Runnable done) {
+    worker.execute(() -> {
+      try {
+        engine.orElseThrow().setPatient(patient);
+        post(done);
+      } catch (EngineException e) {
+        context
+            .log()
+            .warning(
+                "the engine's consensus time cannot be "
+                    + (patient ? "raised: " : "restored: ")
+                    + e.getMessage());
+      }
+    });
+  }
+
   /** Runs a handler on the loop, unless the link is closed by then. */
   void post(Runnable handler) {
     context

@@ -30,10 +30,14 @@ final class EvidenceShell implements EvidenceLink.Listener {
   /** The pause between queries doubles while a node stays silent. */
   private static final Duration LONGEST_PAUSE = Duration.ofSeconds(32);
 
+  /** Shorter than {@link #FIRST_PAUSE}, so that it never ends a later attempt. */
+  private static final Duration PATIENCE_LIMIT = Duration.ofMillis(900);
+
   private final RoleContext context;
   private final PowerQueries queries;
   private final EventJournal journal;
   private final EvidenceLink link;
+  private final Patience patience;
   private final EvidenceMachine machine = new EvidenceMachine();
   private final Map<NodeName, Duration> pauses = new TreeMap<>();
 
@@ -49,6 +53,7 @@ final class EvidenceShell implements EvidenceLink.Listener {
     this.journal = journal;
     this.state = EvidenceState.initial(context.node());
     this.link = new EvidenceLink(context, worker, this);
+    this.patience = new Patience(context.loop(), link);
     link.open();
   }
 
@@ -65,6 +70,7 @@ final class EvidenceShell implements EvidenceLink.Listener {
   void close() {
     if (!isClosed()) {
       heartbeats.ifPresent(Heartbeats::end);
+      patience.end();
       link.close();
     }
   }
@@ -72,7 +78,7 @@ final class EvidenceShell implements EvidenceLink.Listener {
   @Override
   public void viewChanged(View view, Datagrams socket) {
     heartbeats.ifPresent(Heartbeats::end);
-    Heartbeats next = new Heartbeats(context, socket, view, this::step);
+    Heartbeats next = new Heartbeats(context, socket, view, patience, this::step);
     heartbeats = Optional.of(next);
     witnesses.clear();
     step(new EvidenceEvent.ViewChanged(view));
@@ -108,6 +114,7 @@ final class EvidenceShell implements EvidenceLink.Listener {
     for (EvidenceEffect effect : step.effects()) {
       switch (effect) {
         case EvidenceEffect.AskPower(NodeName node) -> ask(node);
+        case EvidenceEffect.AskPatience() -> askForPatience();
         case EvidenceEffect.Expel(ImmutableSortedSet<NodeName> lost) -> expel(lost);
       }
     }
@@ -130,6 +137,20 @@ final class EvidenceShell implements EvidenceLink.Listener {
             node, FIRST_PAUSE, (last, _) -> Comparators.min(last.multipliedBy(2), LONGEST_PAUSE));
     after(pause, () -> step(new EvidenceEvent.PauseEnded(node)));
     step(new EvidenceEvent.PowerReported(!devices.isEmpty()));
+  }
+
+  private void askForPatience() {
+    heartbeats.orElseThrow().askForPatience();
+    after(
+        PATIENCE_LIMIT,
+        () -> {
+          if (state.attempt() == EvidenceState.Attempt.ASKING) {
+            context
+                .log()
+                .warning("no node is expelled, since not all other nodes are ready for that");
+            step(new EvidenceEvent.ExpulsionEnded());
+          }
+        });
   }
 
   private void expel(ImmutableSortedSet<NodeName> lost) {

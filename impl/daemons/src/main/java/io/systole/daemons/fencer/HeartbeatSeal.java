@@ -12,7 +12,7 @@ import java.util.Optional;
 
 /**
  * Writes or verifies the heartbeats of one node in one view. A heartbeat has the id of the key, a
- * growing number, the name of a fenced node or nothing, and an HMAC-SHA256 of all that.
+ * growing number, a note or nothing, and an HMAC-SHA256 of all that.
  */
 final class HeartbeatSeal {
   static final int KEY_BYTES = 32;

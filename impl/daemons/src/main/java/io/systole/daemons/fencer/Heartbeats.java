@@ -34,10 +34,15 @@ final class Heartbeats {
 
   private static final int FIRST_HEARTBEAT_TICKS = 100;
 
+  // A heartbeat's note is the name of a fenced node, or one of these and the id of a request.
+  private static final String ASK = "ask-patience ";
+  private static final String GRANT = "grant-patience ";
+
   private final RoleContext context;
   private final Datagrams socket;
   private final View view;
   private final Consumer<EvidenceEvent> events;
+  private final Patience patience;
   private final byte[] key;
   private final HeartbeatSeal own;
   private final Map<NodeName, Sender> senders = new ConcurrentSkipListMap<>();
@@ -45,15 +50,22 @@ final class Heartbeats {
   private final Map<NodeName, Long> fencedTicks = new TreeMap<>();
   private final EventLoop.Timer timer;
   private long ticks;
+  private long requests;
   private boolean ended;
 
   private record Sender(InetSocketAddress address, HeartbeatSeal seal) {}
 
-  Heartbeats(RoleContext context, Datagrams socket, View view, Consumer<EvidenceEvent> events) {
+  Heartbeats(
+      RoleContext context,
+      Datagrams socket,
+      View view,
+      Patience patience,
+      Consumer<EvidenceEvent> events) {
     this.context = context;
     this.socket = socket;
     this.view = view;
     this.events = events;
+    this.patience = patience;
     this.key = context.platform().secret(HeartbeatSeal.KEY_BYTES);
     this.own = new HeartbeatSeal(key);
     this.timer = context.loop().every(INTERVAL, "heartbeat", this::tick);
@@ -95,7 +107,7 @@ final class Heartbeats {
         sender
             .seal()
             .open(message)
-            .ifPresent(fenced -> context.loop().post("heartbeat", () -> arrived(node, fenced))));
+            .ifPresent(note -> context.loop().post("heartbeat", () -> arrived(node, note))));
   }
 
   /** An agent of this node has cut a peer's power. */
@@ -103,6 +115,17 @@ final class Heartbeats {
     if (view.nodes().contains(node)) {
       fencedTicks.put(node, ticks);
     }
+  }
+
+  /** Makes this node patient, and asks all peers for the same. */
+  void askForPatience() {
+    requests++;
+    patience.begin(() -> {});
+    send(ASK + lastRequest());
+  }
+
+  private String lastRequest() {
+    return requests + "@" + context.node();
   }
 
   /** An upper bound for the age of the node's last heartbeat, or else of the view. */
@@ -115,7 +138,7 @@ final class Heartbeats {
     timer.cancel();
   }
 
-  private void arrived(NodeName node, String fenced) {
+  private void arrived(NodeName node, String note) {
     if (ended) {
       return;
     }
@@ -124,8 +147,12 @@ final class Heartbeats {
     if (last == null || ticks - last > MAX_MISSED) {
       events.accept(new EvidenceEvent.HeartbeatArrived(node));
     }
-    if (NodeName.isValid(fenced)) {
-      events.accept(new EvidenceEvent.FencingSucceeded(new NodeName(fenced), view.id()));
+    if (note.startsWith(ASK)) {
+      patience.begin(() -> send(GRANT + note.substring(ASK.length())));
+    } else if (note.equals(GRANT + lastRequest())) {
+      events.accept(new EvidenceEvent.PatienceGranted(node));
+    } else if (NodeName.isValid(note)) {
+      events.accept(new EvidenceEvent.FencingSucceeded(new NodeName(note), view.id()));
     }
   }
 
@@ -163,8 +190,8 @@ final class Heartbeats {
     }
   }
 
-  private void send(String fenced) {
-    byte[] heartbeat = own.seal(fenced);
+  private void send(String note) {
+    byte[] heartbeat = own.seal(note);
     senders.values().forEach(peer -> socket.send(peer.address(), heartbeat));
   }
 }

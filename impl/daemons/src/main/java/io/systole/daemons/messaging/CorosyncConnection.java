@@ -68,6 +68,11 @@ final class CorosyncConnection {
     }
 
     @Override
+    public void setPatient(boolean patient) throws EngineException {
+      used.setPatient(patient);
+    }
+
+    @Override
     public void close() {
       List<Group> left;
       synchronized (joined) {

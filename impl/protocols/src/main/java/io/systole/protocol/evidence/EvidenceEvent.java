@@ -21,6 +21,9 @@ public sealed interface EvidenceEvent {
   /** An agent that was started in {@code view} has cut the node's power. */
   record FencingSucceeded(NodeName node, ViewId view) implements EvidenceEvent {}
 
-  /** The engine's attempt is over, with or without a new view. */
+  /** A peer has answered the last {@link EvidenceEffect.AskPatience}. */
+  record PatienceGranted(NodeName node) implements EvidenceEvent {}
+
+  /** The attempt is over, with or without a new view. */
   record ExpulsionEnded() implements EvidenceEvent {}
 }

@@ -6,6 +6,7 @@ import io.systole.kernel.Machine;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.Step;
 import io.systole.kernel.View;
+import io.systole.protocol.evidence.EvidenceState.Attempt;
 import io.systole.protocol.evidence.EvidenceState.Query;
 import io.systole.protocol.evidence.EvidenceState.Status;
 import java.util.Optional;
@@ -30,9 +31,15 @@ public final class EvidenceMachine
       case EvidenceEvent.PauseEnded(NodeName node) ->
           settle(state.withResting(Sets.difference(state.resting(), ImmutableSortedSet.of(node))));
       case EvidenceEvent.FencingSucceeded fencing -> fencingSucceeded(state, fencing);
+      case EvidenceEvent.PatienceGranted(NodeName node) ->
+          state.attempt() == Attempt.ASKING
+              ? settle(state.withPatient(node))
+              : Step.refuse(state, EvidenceRefusal.NOT_ASKED);
       case EvidenceEvent.ExpulsionEnded() ->
           settle(
-              state.withExpelling(false).marking(state.with(Status.OFF)::contains, Status.SILENT));
+              state
+                  .withAttempt(Attempt.NONE)
+                  .marking(state.with(Status.OFF)::contains, Status.SILENT));
     };
   }
 
@@ -72,8 +79,18 @@ public final class EvidenceMachine
     }
     ImmutableSortedSet<NodeName> off = state.with(Status.OFF);
     boolean othersAnswer = answering.size() + off.size() == state.peers().size();
-    return !state.expelling() && !off.isEmpty() && othersAnswer
-        ? Step.to(state.withExpelling(true), new EvidenceEffect.Expel(off))
+    return state.attempt() != Attempt.ENDING && !off.isEmpty() && othersAnswer
+        ? attempt(state)
+        : Step.to(state);
+  }
+
+  private static Step<EvidenceState, EvidenceEffect> attempt(EvidenceState state) {
+    if (state.patient().containsAll(state.with(Status.ANSWERING))) {
+      return Step.to(
+          state.withAttempt(Attempt.ENDING), new EvidenceEffect.Expel(state.with(Status.OFF)));
+    }
+    return state.attempt() == Attempt.NONE
+        ? Step.to(state.withAttempt(Attempt.ASKING), new EvidenceEffect.AskPatience())
         : Step.to(state);
   }
 }

@@ -9,5 +9,7 @@ public enum EvidenceRefusal implements Refusal {
   /** The node may have booted and joined since it was fenced. */
   STALE_VIEW,
   /** The node's heartbeats contradict the device. */
-  STILL_ANSWERING
+  STILL_ANSWERING,
+  /** The answer is late, so the patience may have ended. */
+  NOT_ASKED
 }

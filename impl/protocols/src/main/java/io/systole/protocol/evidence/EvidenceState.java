@@ -15,7 +15,7 @@ import java.util.function.Predicate;
  *
  * @param peers the other nodes of the view; none without quorum
  * @param resting the nodes whose devices were asked a short time ago
- * @param expelling whether the engine works on an order
+ * @param patient the peers whose engines wait longer for a slow node during this attempt
  */
 public record EvidenceState(
     NodeName self,
@@ -23,7 +23,17 @@ public record EvidenceState(
     ImmutableSortedMap<NodeName, Status> peers,
     Optional<Query> query,
     ImmutableSortedSet<NodeName> resting,
-    boolean expelling) {
+    Attempt attempt,
+    ImmutableSortedSet<NodeName> patient) {
+
+  /** The progress of an expulsion. */
+  public enum Attempt {
+    NONE,
+    /** The peers are asked for patience. */
+    ASKING,
+    /** The engine has its order. */
+    ENDING
+  }
 
   /** The state of a peer within one view. */
   public enum Status {
@@ -51,7 +61,8 @@ public record EvidenceState(
         ImmutableSortedMap.of(),
         Optional.empty(),
         ImmutableSortedSet.of(),
-        false);
+        Attempt.NONE,
+        ImmutableSortedSet.of());
   }
 
   public boolean is(NodeName node, Status status) {
@@ -68,13 +79,19 @@ public record EvidenceState(
         .filter(node -> next.quorate() && !node.equals(self))
         .forEach(node -> others.put(node, Status.UNKNOWN));
     return new EvidenceState(
-        self, Optional.of(next.id()), others.buildOrThrow(), query, resting, expelling);
+        self,
+        Optional.of(next.id()),
+        others.buildOrThrow(),
+        query,
+        resting,
+        attempt,
+        ImmutableSortedSet.of());
   }
 
   EvidenceState marking(Predicate<NodeName> nodes, Status status) {
     ImmutableSortedMap.Builder<NodeName, Status> marked = ImmutableSortedMap.naturalOrder();
     peers.forEach((node, old) -> marked.put(node, nodes.test(node) ? status : old));
-    return new EvidenceState(self, view, marked.buildOrThrow(), query, resting, expelling);
+    return new EvidenceState(self, view, marked.buildOrThrow(), query, resting, attempt, patient);
   }
 
   EvidenceState outdating(Predicate<NodeName> nodes) {
@@ -82,14 +99,21 @@ public record EvidenceState(
   }
 
   EvidenceState withQuery(Optional<Query> next) {
-    return new EvidenceState(self, view, peers, next, resting, expelling);
+    return new EvidenceState(self, view, peers, next, resting, attempt, patient);
   }
 
   EvidenceState withResting(Set<NodeName> next) {
-    return new EvidenceState(self, view, peers, query, ImmutableSortedSet.copyOf(next), expelling);
+    return new EvidenceState(
+        self, view, peers, query, ImmutableSortedSet.copyOf(next), attempt, patient);
   }
 
-  EvidenceState withExpelling(boolean next) {
-    return new EvidenceState(self, view, peers, query, resting, next);
+  EvidenceState withAttempt(Attempt next) {
+    return new EvidenceState(self, view, peers, query, resting, next, ImmutableSortedSet.of());
+  }
+
+  EvidenceState withPatient(NodeName node) {
+    ImmutableSortedSet<NodeName> next =
+        ImmutableSortedSet.<NodeName>naturalOrder().addAll(patient).add(node).build();
+    return new EvidenceState(self, view, peers, query, resting, attempt, next);
   }
 }

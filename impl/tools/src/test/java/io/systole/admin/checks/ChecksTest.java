@@ -93,11 +93,10 @@ final class ChecksTest {
           EXPECTED_VOTES        | quorum { -> quorum {, expected_votes: 3
           NODES_DIFFER          | nodeid: 2 -> nodeid: 7
           CONF_NOT_LOADED       | shadow :: nothing -> cmapctl :: totem.token (u32) = 9
-          EVIDENCE_UNUSED       | option recovery-on-evidence=true & token: 1000 -> token: 1000, consensus: 2000 & version: 2 -> transport: udpu
-          EVIDENCE_UNUSED       | option recovery-on-evidence=true
-          EVIDENCE_UNUSED       | option recovery-on-evidence=true & token: 1000 -> token: 1000, consensus: 2000 & two_node: 1 -> device {, model: net, }
-          EVIDENCE_UNUSED       | option recovery-on-evidence=true & token: 1000 -> token: 1000, consensus: 2000 & option stonith-enabled=false
-          EVIDENCE_UNUSED       | option recovery-on-evidence=true & token: 1000 -> token: 1000, consensus: 2000 & option stonith-watchdog-timeout=30s
+          EVIDENCE_UNUSED       | option recovery-on-evidence=true & version: 2 -> transport: udpu
+          EVIDENCE_UNUSED       | option recovery-on-evidence=true & two_node: 1 -> device {, model: net, }
+          EVIDENCE_UNUSED       | option recovery-on-evidence=true & option stonith-enabled=false
+          EVIDENCE_UNUSED       | option recovery-on-evidence=true & option stonith-watchdog-timeout=30s
           SINGLE_LINK           | ring1_addr -> comment
           LINKS_SHARED          | eth1 -> eth0
           TOKEN                 | token: 1000 -> token: 200

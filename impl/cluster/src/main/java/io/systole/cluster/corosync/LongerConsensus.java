@@ -1,0 +1,64 @@
+package io.systole.cluster.corosync;
+
+import java.lang.foreign.Arena;
+
+/**
+ * Raises the consensus time of the local Corosync for an early gather, and restores it (ADR 51).
+ *
+ * <p>The way back is written first, into Corosync's own map. So any process can restore the time,
+ * and the note ends with the Corosync that it concerns.
+ */
+final class LongerConsensus {
+  private static final String SETTING = "totem.consensus";
+  private static final String RAISED = "systole.consensus.raised";
+
+  /** 0 stands for Corosync's default. */
+  private static final String BEFORE = "systole.consensus.before";
+
+  private LongerConsensus() {}
+
+  static synchronized void set(boolean longer) throws CorosyncException {
+    try (Arena arena = Arena.ofConfined();
+        Cmap settings = Cmap.settings(arena)) {
+      if (!longer) {
+        restore(settings);
+      } else if (!isInForce(settings)) {
+        restore(settings);
+        int millis = neededMillis(settings);
+        settings.set(BEFORE, configuredMillis(settings));
+        settings.set(RAISED, millis);
+        settings.set(SETTING, millis);
+      }
+    }
+  }
+
+  static boolean isInForce(Cmap settings) throws CorosyncException {
+    return settings.number("runtime.config." + SETTING) >= neededMillis(settings);
+  }
+
+  /** One token time for the pause of a slow node, and one for the return of its links. */
+  private static int neededMillis(Cmap settings) throws CorosyncException {
+    return 2 * settings.number("runtime.config.totem.token");
+  }
+
+  private static int configuredMillis(Cmap settings) throws CorosyncException {
+    return settings.has(SETTING) ? settings.number(SETTING) : 0;
+  }
+
+  private static void restore(Cmap settings) throws CorosyncException {
+    if (!settings.has(BEFORE)) {
+      return;
+    }
+    // Another value comes from a reload of corosync.conf, and stays.
+    if (settings.has(RAISED) && settings.number(RAISED) == configuredMillis(settings)) {
+      int before = settings.number(BEFORE);
+      if (before == 0) {
+        settings.delete(SETTING);
+      } else {
+        settings.set(SETTING, before);
+      }
+    }
+    settings.delete(RAISED);
+    settings.delete(BEFORE);
+  }
+}
