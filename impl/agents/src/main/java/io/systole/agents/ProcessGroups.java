@@ -3,6 +3,7 @@ package io.systole.agents;
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
+import io.systole.posix.ProcessStatus;
 import io.systole.posix.Signals;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -12,7 +13,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -22,10 +22,6 @@ import java.util.concurrent.locks.LockSupport;
 public final class ProcessGroups {
 
   private static final Splitter VARIABLES = Splitter.on('\0');
-  private static final Splitter FIELDS = Splitter.on(' ');
-
-  /** Which field after the name has the number of threads in {@code /proc/PID/stat}. */
-  private static final int THREADS = 17;
 
   private static final Path PROC = Path.of("/proc");
 
@@ -130,10 +126,9 @@ public final class ProcessGroups {
       return true;
     }
     try {
-      String stat = Files.readString(PROC.resolve(process.pid() + "/stat"));
-      List<String> fields = FIELDS.splitToList(stat.substring(stat.lastIndexOf(')') + 2));
-      boolean firstIsDead = fields.get(0).equals("Z") || fields.get(0).equals("X");
-      return firstIsDead && Integer.parseInt(fields.get(THREADS)) <= 1;
+      return ProcessStatus.of(process.pid())
+          .map(status -> status.dead() && status.threads() <= 1)
+          .orElse(true);
     } catch (IOException ended) {
       return true;
     }

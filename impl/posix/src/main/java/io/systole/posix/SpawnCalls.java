@@ -4,19 +4,13 @@ import static java.lang.foreign.ValueLayout.JAVA_INT;
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
 
 import java.lang.foreign.Arena;
-import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.Linker;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
-import java.lang.invoke.MethodHandle;
 import java.util.Arrays;
 import java.util.Locale;
 
-/**
- * The functions of the C library that start and watch a process. Each returns an {@code int} and
- * takes up to six numbers or pointers, so on 64-bit machines they share one stub.
- */
-@SuppressWarnings("restricted") // calling C is what it is for
+/** The functions of the C library that start and watch a process. */
 enum SpawnCalls {
   PIPE2,
   CLOSE,
@@ -34,14 +28,7 @@ enum SpawnCalls {
   POSIX_SPAWN_FILE_ACTIONS_ADDCLOSEFROM_NP,
   POSIX_SPAWN_FILE_ACTIONS_DESTROY;
 
-  private static final int WORDS = 6;
   private static final int POLLIN = 1;
-
-  private static final MethodHandle STUB =
-      Linker.nativeLinker()
-          .downcallHandle(
-              FunctionDescriptor.of(
-                  JAVA_INT, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG));
 
   private final long address =
       Linker.nativeLinker()
@@ -70,14 +57,7 @@ enum SpawnCalls {
     }
   }
 
-  /** Missing arguments are 0. The caller keeps the memory alive that the arguments point to. */
   int call(long... arguments) {
-    long[] w = Arrays.copyOf(arguments, WORDS);
-    try {
-      return (int)
-          STUB.invokeExact(MemorySegment.ofAddress(address), w[0], w[1], w[2], w[3], w[4], w[5]);
-    } catch (Throwable e) {
-      throw Library.broken(name(), e);
-    }
+    return WordCall.call(name(), MemorySegment.ofAddress(address), arguments);
   }
 }

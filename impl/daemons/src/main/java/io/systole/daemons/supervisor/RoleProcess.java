@@ -1,14 +1,13 @@
 package io.systole.daemons.supervisor;
 
-import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import io.systole.daemons.Exit;
 import io.systole.node.disk.LocalDisk;
 import io.systole.posix.PrivateFiles;
+import io.systole.posix.ProcessStatus;
 import java.io.File;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -31,10 +30,6 @@ final class RoleProcess implements NodeHost.Supervised {
 
   /** How the JVM ends with {@code -XX:+ExitOnOutOfMemoryError}. */
   private static final int OUT_OF_MEMORY = 3;
-
-  private static final int USER_TIME = 11;
-  private static final int KERNEL_TIME = 12;
-  private static final Duration CLOCK_TICK = Duration.ofMillis(10);
 
   private static final Path SETSID = Path.of("/usr/bin/setsid");
 
@@ -102,16 +97,13 @@ final class RoleProcess implements NodeHost.Supervised {
   /** Whether the process has not ended. A zombie has, although its parent does not know it yet. */
   @Override
   public boolean isAlive() {
-    return handle.isAlive() && stat().filter(fields -> fields.getFirst().equals("Z")).isEmpty();
+    return handle.isAlive() && stat().filter(ProcessStatus::dead).isEmpty();
   }
 
   /** The JDK's own query also reads the command line, which can wait for the process's memory. */
   @Override
   public Optional<Duration> processorTime() {
-    return stat()
-        .map(fields ->
-            Long.parseLong(fields.get(USER_TIME)) + Long.parseLong(fields.get(KERNEL_TIME)))
-        .map(CLOCK_TICK::multipliedBy);
+    return stat().map(ProcessStatus::processorTime);
   }
 
   @Override
@@ -147,16 +139,11 @@ final class RoleProcess implements NodeHost.Supervised {
     }
   }
 
-  /** The fields of {@code /proc/PID/stat}, from the state on. */
-  private Optional<List<String>> stat() {
+  private Optional<ProcessStatus> stat() {
     try {
-      String stat =
-          Files.readString(Path.of("/proc", Long.toString(pid()), "stat"), StandardCharsets.UTF_8);
-      // The name, in parentheses, may have anything in it; the state follows it.
-      return Optional.of(Splitter.on(' ').splitToList(stat.substring(stat.lastIndexOf(')') + 2)));
+      return ProcessStatus.of(pid());
     } catch (IOException e) {
-      // The process has ended, or this system has no such file and reports the state in another
-      // way.
+      // This system has no such file, and reports the state in another way.
       return Optional.empty();
     }
   }

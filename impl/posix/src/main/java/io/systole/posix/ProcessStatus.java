@@ -1,0 +1,74 @@
+package io.systole.posix;
+
+import com.google.common.base.Splitter;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The fields of proc_pid_stat(5) that Systole uses.
+ *
+ * @param dead whether the first thread has ended; others may still run
+ * @param startTicks in clock ticks since the machine started
+ */
+public record ProcessStatus(boolean dead, Duration processorTime, int threads, long startTicks) {
+  private static final Path PROC = Path.of("/proc");
+  private static final int MAX_BYTES = 4096;
+  private static final int MILLIS_PER_TICK = 10;
+
+  // Counted from the first field after the name.
+  private static final int USER_TIME = 11;
+  private static final int KERNEL_TIME = 12;
+  private static final int THREADS = 17;
+  private static final int START = 19;
+
+  /**
+   * Returns nothing if there is no such process.
+   *
+   * @throws IOException if {@code /proc} can't be read
+   */
+  public static Optional<ProcessStatus> of(long pid) throws IOException {
+    return status(pid).map(ProcessStatus::parse);
+  }
+
+  private static ProcessStatus parse(String line) {
+    // The name stands in parentheses and may itself contain parentheses and spaces.
+    List<String> fields = Splitter.on(' ').splitToList(line.substring(line.lastIndexOf(')') + 2));
+    long ticks = Long.parseLong(fields.get(USER_TIME)) + Long.parseLong(fields.get(KERNEL_TIME));
+    return new ProcessStatus(
+        fields.getFirst().equals("Z") || fields.getFirst().equals("X"),
+        Duration.ofMillis(ticks * MILLIS_PER_TICK),
+        Integer.parseInt(fields.get(THREADS)),
+        Long.parseLong(fields.get(START)));
+  }
+
+  private static Optional<String> status(long pid) throws IOException {
+    try {
+      return Optional.of(read(PROC.resolve(pid + "/stat")));
+    } catch (NoSuchFileException e) {
+      return Optional.empty();
+    } catch (IOException e) {
+      // A process that ends between the opening and the reading makes the reading fail with ESRCH.
+      if (Files.exists(PROC.resolve("self")) && !Files.exists(PROC.resolve(Long.toString(pid)))) {
+        return Optional.empty();
+      }
+      throw e;
+    }
+  }
+
+  /**
+   * Reads a file of the kernel at once. {@link Files#readString} begins with a single byte, and
+   * some of these files have no more to give after the first read.
+   */
+  static String read(Path file) throws IOException {
+    try (InputStream in = Files.newInputStream(file)) {
+      return new String(in.readNBytes(MAX_BYTES), StandardCharsets.ISO_8859_1);
+    }
+  }
+}
