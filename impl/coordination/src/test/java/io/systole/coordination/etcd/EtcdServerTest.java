@@ -28,6 +28,7 @@ import io.systole.coordination.wire.EtcdWire.NoFields;
 import io.systole.coordination.wire.EtcdWire.PutRequest;
 import io.systole.coordination.wire.EtcdWire.PutResponse;
 import io.systole.coordination.wire.EtcdWire.RangeRequest;
+import io.systole.coordination.wire.EtcdWire.RangeResponse;
 import io.systole.coordination.wire.EtcdWire.RequestOp;
 import io.systole.coordination.wire.EtcdWire.SnapshotResponse;
 import io.systole.coordination.wire.EtcdWire.StatusResponse;
@@ -64,6 +65,21 @@ class EtcdServerTest extends WithGrpc {
     DeleteRequest.Builder delete = DeleteRequest.newBuilder().setKey(copyFromUtf8("a"));
     assertEquals(1, call("KV/DeleteRange", delete).answer(DeleteResponse.parser()).getDeleted());
     assertEquals(List.of("b=2"), get(range("a", "z")));
+  }
+
+  @Test
+  void manyAnswersAtOnceStayWhole() throws Exception {
+    long _ = put("a", "1");
+    for (int round = 0; round < 5; round++) {
+      List<GrpcClient.Call> calls = new ArrayList<>();
+      while (calls.size() < 900) {
+        calls.add(client.open("KV/Range", token));
+      }
+      client.endAtOnce(calls, range("a", ""));
+      for (GrpcClient.Call call : calls) {
+        assertEquals(1, call.answer(RangeResponse.parser()).getKvsCount());
+      }
+    }
   }
 
   @Test

@@ -30,6 +30,7 @@ import io.netty.handler.codec.http2.Http2MultiplexHandler;
 import io.netty.handler.codec.http2.Http2StreamChannelBootstrap;
 import io.netty.handler.codec.http2.Http2StreamFrame;
 import java.net.InetSocketAddress;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -92,6 +93,16 @@ final class GrpcClient implements AutoCloseable {
             .getNow();
     var _ = stream.writeAndFlush(new DefaultHttp2HeadersFrame(headers));
     return new Call(stream, receiver.received);
+  }
+
+  /** Sends a request on each call, with one flush. */
+  void endAtOnce(List<Call> calls, MessageLite.Builder request) {
+    for (Call call : calls) {
+      var _ =
+          call.stream()
+              .write(new DefaultHttp2DataFrame(Unpooled.wrappedBuffer(framed(request)), true));
+    }
+    connection.flush();
   }
 
   /** Waits until the server has closed the connection. */
