@@ -9,6 +9,7 @@ import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -22,6 +23,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** A conversation with a role on this node. Safe to use from any thread. */
 public final class IpcClient implements Conversation {
@@ -31,6 +33,8 @@ public final class IpcClient implements Conversation {
 
   /** A server sends what it sends as a whole, unless it is stuck. */
   private static final Duration FRAME_TIMEOUT = Duration.ofSeconds(60);
+
+  private static final ScopedValue<Map<Path, IpcServer>> NEIGHBOURS = ScopedValue.newInstance();
 
   private final ClientOptions options;
   private final ClientListener listener;
@@ -71,6 +75,10 @@ public final class IpcClient implements Conversation {
    */
   public static IpcClient connect(ClientOptions options, ClientListener listener)
       throws IpcException {
+    IpcServer neighbour = NEIGHBOURS.isBound() ? NEIGHBOURS.get().get(options.socket()) : null;
+    if (neighbour != null) {
+      return connect(neighbour, options, listener);
+    }
     SocketFile.checkPath(options.socket());
     SocketChannel channel;
     try {
@@ -97,6 +105,11 @@ public final class IpcClient implements Conversation {
               return connection;
             });
     return client.begin(() -> {});
+  }
+
+  /** Runs a task whose clients reach these servers of this process without their sockets. */
+  public static <T> T withNeighbours(Map<Path, IpcServer> bySocket, Supplier<T> task) {
+    return ScopedValue.where(NEIGHBOURS, bySocket).call(task::get);
   }
 
   private IpcClient begin(Approach approach) throws IpcException {

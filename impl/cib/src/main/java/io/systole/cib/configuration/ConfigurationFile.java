@@ -60,13 +60,7 @@ public final class ConfigurationFile {
     ConfigurationFile file = new ConfigurationFile(false, configuration);
     Element.Builder sections = Element.builder("configuration");
     for (String name : SECTIONS) {
-      Stream<Element> objects =
-          file.own(objects(configuration, name)).stream().map(ConfigurationFile::withSortedPairs);
-      List<Element> all =
-          (UNORDERED.contains(name)
-                  ? objects.sorted(Comparator.comparing(ConfigurationFile::key))
-                  : objects)
-              .toList();
+      List<Element> all = file.exportedSection(configuration, name);
       if (!all.isEmpty() || REQUIRED.contains(name)) {
         sections.child(Element.of(name).withChildren(all));
       }
@@ -77,6 +71,28 @@ public final class ConfigurationFile {
         .child(sections.build())
         .child(Element.of("status"))
         .build();
+  }
+
+  /** Whether two CIBs have the same file. It looks at the changed sections first. */
+  public static boolean same(Element oneCib, Element otherCib) {
+    Element one = configuration(oneCib);
+    Element other = configuration(otherCib);
+    ConfigurationFile first = new ConfigurationFile(false, one);
+    ConfigurationFile second = new ConfigurationFile(false, other);
+    return oneCib.attribute(SCHEMA).equals(otherCib.attribute(SCHEMA))
+        && SECTIONS.stream()
+            .sorted(Comparator.comparing(name -> one.child(name).equals(other.child(name))))
+            .allMatch(name ->
+                first.exportedSection(one, name).equals(second.exportedSection(other, name)));
+  }
+
+  private List<Element> exportedSection(Element configuration, String name) {
+    Stream<Element> objects =
+        own(objects(configuration, name)).stream().map(ConfigurationFile::withSortedPairs);
+    return (UNORDERED.contains(name)
+            ? objects.sorted(Comparator.comparing(ConfigurationFile::key))
+            : objects)
+        .toList();
   }
 
   /**

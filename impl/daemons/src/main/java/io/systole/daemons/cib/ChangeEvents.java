@@ -32,7 +32,7 @@ final class ChangeEvents {
         after.version().ofConfiguration().toString(),
         user,
         origin,
-        ConfigurationFile.exported(before.root()).equals(ConfigurationFile.exported(after.root())),
+        ConfigurationFile.same(before.root(), after.root()),
         new ConfigurationDiff(kept.build()),
         Math.max(0, lines - MAX_LINES));
   }

@@ -1,15 +1,19 @@
 package io.systole.daemons.commands;
 
+import com.google.common.base.CharMatcher;
 import com.google.common.base.Suppliers;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import io.systole.daemons.runtime.RoleContext;
+import io.systole.ipc.IpcClient;
 import io.systole.ipc.IpcRequest;
+import io.systole.ipc.IpcServer;
 import io.systole.node.Builds;
 import io.systole.xml.Element;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.Base64;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -26,6 +30,7 @@ public final class CommandHost {
   private static final int MAX_OUTPUT_BYTES = 4 << 20;
 
   private static final int INTERNAL_ERROR = 70;
+  private static final String CIB = "cib";
   private static final Element DECLINED = Element.of("declined");
 
   private final RoleContext context;
@@ -47,7 +52,8 @@ public final class CommandHost {
         .name("command")
         .start(() -> {
           try {
-            request.reply(answer(request.body()));
+            Element call = request.body();
+            request.reply(IpcClient.withNeighbours(neighbours(call), () -> answer(call)));
           } catch (RuntimeException | StackOverflowError | LinkageError e) {
             // The command may have changed something, so its caller must not repeat it.
             context.log().log(Level.SEVERE, "a command failed: " + e, e);
@@ -57,6 +63,22 @@ public final class CommandHost {
             places.release();
           }
         });
+  }
+
+  /**
+   * Writing and parsing a large CIB is most of a command's time. Unusual characters still take the
+   * socket, since only writing replaces those that XML cannot carry.
+   */
+  private ImmutableMap<Path, IpcServer> neighbours(Element call) {
+    boolean plain =
+        call.children("argument").stream()
+            .map(CommandHost::value)
+            .allMatch(CharMatcher.inRange(' ', '~')::matchesAllOf);
+    return context
+        .neighbour(CIB)
+        .filter(_ -> plain)
+        .map(server -> ImmutableMap.of(context.socket(CIB), server))
+        .orElse(ImmutableMap.of());
   }
 
   private Element answer(Element call) {
