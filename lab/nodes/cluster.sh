@@ -71,6 +71,7 @@ corosync_conf() {
   local i
   printf 'totem {\n'
   printf '  %s\n' 'version: 2' 'cluster_name: lab' "transport: $LAB_TRANSPORT" "token: $LAB_TOKEN" 'token_coefficient: 0'
+  [ -z "${LAB_TOTEM:-}" ] || printf '  %s\n' "$LAB_TOTEM"
   if [ "$LAB_TRANSPORT" = knet ] && [ "$LAB_CRYPTO" != none ]; then
     printf '  %s\n' "crypto_cipher: $LAB_CRYPTO" 'crypto_hash: sha256'
   elif [ "$LAB_TRANSPORT" = udp ]; then

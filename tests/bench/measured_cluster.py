@@ -51,6 +51,11 @@ def idle_share() -> float:
     return idle / max(1, total)
 
 
+def processor_clock(pid: int) -> int:
+    """The id that clock_getcpuclockid(3) returns on Linux. That clock includes ended threads."""
+    return ~pid << 3 | 2
+
+
 def dummy(name: str, provider: str = "pacemaker") -> str:
     operations = "".join(
         f"<op id='{name}-{action}' name='{action}' interval='{interval}' timeout='20s'/>"
@@ -143,12 +148,8 @@ class MeasuredCluster(Cluster):
 
     def processor_seconds(self, nodes: Sequence[str] = ()) -> float:
         """Of the cluster manager's processes on these nodes, by default all, with ended threads."""
-        ticks = 0
-        for pid in (pid for node in nodes or self.names for pid in self.usage(node)):
-            with suppress(OSError):  # an agent has just ended
-                fields = Path(f"/proc/{pid}/stat").read_text().rpartition(")")[2].split()
-                ticks += int(fields[11]) + int(fields[12])
-        return ticks / os.sysconf("SC_CLK_TCK")
+        return sum(process.seconds for node in nodes or self.names
+                   for process in self.usage(node).values())
 
     def usage(self, node: str) -> dict[int, Usage]:
         """For each process of the cluster manager on a node."""
@@ -161,8 +162,7 @@ class MeasuredCluster(Cluster):
                     continue
                 children = (process / "stat").read_text().rpartition(")")[2].split()[13:15]
                 memory = re.findall(r"^Pss: +(\d+)", (process / "smaps_rollup").read_text(), re.M)
-                nanoseconds = sum(int(task.read_text().split()[0])
-                                  for task in process.glob("task/*/schedstat"))
-                found[int(process.name)] = Usage(sum(map(int, memory)), nanoseconds / 1e9,
+                seconds = time.clock_gettime(processor_clock(int(process.name)))
+                found[int(process.name)] = Usage(sum(map(int, memory)), seconds,
                                                  sum(map(int, children)) / os.sysconf("SC_CLK_TCK"))
         return found
