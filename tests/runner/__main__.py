@@ -12,7 +12,7 @@ from runner.catalogue import CONCERNS, Catalogue
 from runner.report import Report
 from runner.stages import Runner, Stage
 
-USAGE = "usage: ci/test [lab [TRIAL...] | all | stage NAME...] [-OPTION OF MAVEN...]"
+USAGE = "usage: ci/test [lab [TRIAL...] | all [NAME...] | stage NAME...] [-OPTION OF MAVEN...]"
 
 Plan = tuple[list[Stage], dict[str, str]]  # the stages, and the reasons for leaving others out
 
@@ -22,10 +22,19 @@ def fast(catalogue: Catalogue) -> Plan:
     return stages, {"the lab": "run ci/test lab"}
 
 
-def whole(catalogue: Catalogue) -> Plan:
-    in_lab = sorted([*catalogue.in_every_lab_run(), *catalogue.trials(),
-                     *catalogue.on_request()], key=lambda stage: -stage.seconds)
-    return [*fast(catalogue)[0], *in_lab], {}
+def whole(catalogue: Catalogue, names: Sequence[str]) -> Plan:
+    """With names, only those stages, each in its whole length."""
+    if names:
+        (image, *later), left_out = named(catalogue, names)
+        first = [image]
+    else:
+        first, left_out = [*catalogue.sources(), catalogue.image(needs="java")], {}
+        later = [*catalogue.comparisons(), *catalogue.in_every_lab_run(), *catalogue.trials(),
+                 *catalogue.on_request()]
+    later = sorted(map(catalogue.unlocked, later), key=lambda stage: -stage.seconds)
+    if any(stage.needs == "packages" for stage in later):
+        first.append(catalogue.packages())
+    return [*first, *later], left_out
 
 
 def lab(catalogue: Catalogue) -> Plan:
@@ -59,15 +68,17 @@ def main() -> int:
     words, maven = sys.argv[1:first_option], sys.argv[first_option:] if first_option else []
     if {"-h", "--help"} & set(maven) or words[:1] not in ([], ["lab"], ["all"], ["stage"]):
         sys.exit(USAGE)
-    seed, jobs = number("SYSTOLE_SEED", history.tree_seed(), 0), number("SYSTOLE_JOBS", 2, 1)
+    seed = number("SYSTOLE_SEED", history.tree_seed(), 0)
+    # Most trials wait more than they compute.
+    jobs = number("SYSTOLE_JOBS", 4 if words[:1] == ["all"] else 2, 1)
     out = Path("target/test", words[0] if words else "fast")
-    catalogue = Catalogue(seed, words == ["all"], out, maven, history.turn())
+    catalogue = Catalogue(seed, words[:1] == ["all"], out, maven, history.turn())
     budget = float("inf")
     match words:
         case []:
             stages, left_out = fast(catalogue)
-        case ["all"]:
-            stages, left_out = whole(catalogue)
+        case ["all", *names]:
+            stages, left_out = whole(catalogue, names)
         case ["lab"]:
             stages, left_out = lab(catalogue)
             budget = selection.BUDGET_SECONDS

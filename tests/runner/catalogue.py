@@ -8,7 +8,7 @@ from runner.stages import Stage
 
 IMAGE = "target/test/image"
 LAB = "/tmp/lab"  # a machine has one
-PACKAGES = "target/*.deb"  # the trials on Debian machines make and delete these files
+DEBIAN = "Debian machines"  # two such trials would leave a short run no processor
 
 DAEMONS = "impl/daemons/src/main/java/io/systole/daemons/"
 TOOLS = "impl/tools/src/main/java/io/systole/tools/"
@@ -87,6 +87,18 @@ class Catalogue:
         return Stage("image", ["tests/runner/image", IMAGE, *(["--built"] if needs else [])],
                      120, needs=needs)
 
+    def packages(self) -> Stage:
+        return on_image("packages", f"ci/package --out {self.out}/packages deb rpm", 60)
+
+    def unlocked(self, stage: Stage) -> Stage:
+        """Lets a stage run beside others of its kind."""
+        if stage.lock == LAB:
+            return replace(stage, command=["lab/nodes/own-lab", *stage.command], lock="")
+        if stage.lock == DEBIAN:
+            made = f"SYSTOLE_PACKAGES={self.out.absolute()}/packages"
+            return replace(stage, command=["env", made, *stage.command], needs="packages", lock="")
+        return stage
+
     def comparisons(self) -> list[Stage]:
         compare = "tests/pacemaker/compare"
         return [
@@ -128,25 +140,25 @@ class Catalogue:
         neighbours = subprocess.check_output(["lab/trials/neighbours", "--list"], text=True)
         twin_cases = sorted(map(str, Path("tests/acceptance/twin").glob("*.twin")))
         services = on_image("services", "ci/services --stacks systole", 360, LAB)
-        routine = on_image("routine", "lab/trials/routine", 1200, PACKAGES)
+        routine = on_image("routine", "lab/trials/routine", 1200, DEBIAN)
         if not self.whole:
             services = replace(services, command=[*services.command, "--only", "unit redis"],
                                seconds=150, sample="only a unit and Redis")
             routine = replace(routine, command=[*routine.command, "--nodes", "2"],
                               seconds=600, sample="only on two nodes")
         return [
-            on_image("package", "lab/trials/package", 180, PACKAGES),
-            on_image("manual", "lab/trials/newcomer", 270, PACKAGES),
-            on_image("week", "lab/trials/week", 420, PACKAGES),
-            on_image("takeover", "lab/trials/upgrades --kills yes takeover", 300, PACKAGES),
-            on_image("update", "lab/trials/upgrades --kills yes update", 300, PACKAGES),
+            on_image("package", "lab/trials/package", 180, DEBIAN),
+            on_image("manual", "lab/trials/newcomer", 270, DEBIAN),
+            on_image("week", "lab/trials/week", 420, DEBIAN),
+            on_image("takeover", "lab/trials/upgrades --kills yes takeover", 300, DEBIAN),
+            on_image("update", "lab/trials/upgrades --kills yes update", 300, DEBIAN),
             routine, services,
             on_image("remote", "lab/trials/remote-nodes", 240, LAB),
-            self.one_of(on_image("neighbours", "lab/trials/neighbours", 300, PACKAGES),
+            self.one_of(on_image("neighbours", "lab/trials/neighbours", 300, DEBIAN),
                         neighbours.split()),
             on_image("store", "lab/trials/coordination 3 answers commands patroni", 240, LAB),
             self.one_of(on_image("lasting", "lab/trials/lasting-faults", 150, LAB),
                         lasting.split()),
             # Fixed seeds, so that only a change of Systole can make a difference.
-            on_image("twin", "ci/twin --seed 6 --count 2 --tries 0", 600, PACKAGES),
-            on_image("twin-cases", f"ci/twin --cases {' '.join(twin_cases)}", 240, PACKAGES)]
+            on_image("twin", "ci/twin --seed 6 --count 2 --tries 0", 600, DEBIAN),
+            on_image("twin-cases", f"ci/twin --cases {' '.join(twin_cases)}", 240, DEBIAN)]

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import hashlib
 import os
 import shlex
 import shutil
@@ -22,17 +21,6 @@ TOP = Path(__file__).resolve().parents[3]
 NODE_TOOL = str(TOP / "lab/nodes/debian-node")
 COMMAND_SECONDS = 300  # for an installation on a busy machine
 BOOT_SECONDS = 90
-# Runs in a tree before it is copied: root logs in from node to node, and ipmitool is the test's.
-PREPARATION = """
-apt-get update -qq
-apt-get satisfy -y -qq "$@"
-mkdir -p -m 700 /root/.ssh
-ssh-keygen -q -t ed25519 -N '' -f /root/.ssh/id_ed25519
-cp /root/.ssh/id_ed25519.pub /root/.ssh/authorized_keys
-echo "* $(cat /etc/ssh/ssh_host_ed25519_key.pub)" >/root/.ssh/known_hosts
-dpkg-divert --local --rename --add /usr/bin/ipmitool
-apt-get clean
-"""
 
 
 class Failure(Exception):
@@ -85,24 +73,6 @@ def memory_disk() -> Iterator[Path]:
             call("umount", "--recursive", "--lazy", folder)
 
 
-def debian_archive(needed: str, work: Path, without: str = "") -> Path:
-    """A clean Debian 12 with the packages that are needed, as an archive that is kept."""
-    wishes = [needed, f"Conflicts: {without}"] if without else [needed]
-    key = hashlib.sha256((needed + without + PREPARATION).encode()).hexdigest()[:12]
-    archive = TOP / f"target/newcomer-{key}.tar"
-    if not archive.exists():
-        say(f"making a clean Debian 12 with {needed}; {archive} is kept for the next time")
-        tree = work / "debian"
-        call(NODE_TOOL, "tree", str(tree), "openssh-server", seconds=3 * COMMAND_SECONDS)
-        call(NODE_TOOL, "prepare", str(tree), "sh", "-euc", PREPARATION, "prepare", *wishes,
-             seconds=3 * COMMAND_SECONDS)
-        archive.parent.mkdir(exist_ok=True)
-        call("tar", "-cf", f"{archive}.new", "-C", str(tree), ".")
-        os.replace(f"{archive}.new", archive)
-        shutil.rmtree(tree)
-    return archive
-
-
 def unpack(archive: Path, tree: Path) -> None:
     tree.mkdir()
     call("tar", "-xf", str(archive), "-C", str(tree))
@@ -115,12 +85,6 @@ def overlay(base: Path, tree: Path) -> None:
         folder.mkdir()
     layers = f"lowerdir={base},upperdir={changes},workdir={work}"
     call("mount", "-t", "overlay", "-o", layers, "overlay", str(tree))
-
-
-def make_packages(folder: Path) -> list[Path]:
-    """Puts systole.deb and systole-pacemaker.deb of this build into a folder."""
-    made = [Path(word) for word in call("ci/package", seconds=900).split() if word.endswith(".deb")]
-    return [Path(shutil.move(file, folder / f"{file.name.split('_')[0]}.deb")) for file in made]
 
 
 class Node:

@@ -4,7 +4,8 @@ from collections.abc import Sequence
 from pathlib import Path
 
 from machines.cluster import INSTALL, Cluster, table
-from machines.nodes import NODE_TOOL, TOP, Failure, Machines, Node, call, debian_archive, unpack
+from machines.nodes import NODE_TOOL, TOP, Failure, Machines, Node, call, unpack
+from machines.software import debian_archive
 from machines.pages import debian_packages, read_blocks, run_blocks
 from machines.shop import RECORD, Shop
 

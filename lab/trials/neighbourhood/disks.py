@@ -2,7 +2,8 @@
 import shutil
 from pathlib import Path
 
-from machines.nodes import NODE_TOOL, TOP, call, debian_archive, make_packages, unpack
+from machines.nodes import NODE_TOOL, TOP, call, unpack
+from machines.software import debian_archive, make_packages
 from machines.shop import NEEDED, UNWANTED
 
 NEIGHBOURS = ("pacemaker, pacemaker-cli-utils, pcs, crmsh, fping, resource-agents,"

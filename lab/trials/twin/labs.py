@@ -9,6 +9,7 @@ from dataclasses import asdict, dataclass
 from pathlib import Path
 
 from machines.nodes import TOP, call
+from machines.software import CACHE
 from twin.comparison import Comparison, compare
 from twin.observation import observe
 from twin.player import play
@@ -17,7 +18,6 @@ from twin.record import Outcome
 from twin.scenario import Scenario
 from twin.systems import AGENTS
 
-CACHE = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache") / "systole/twin"
 LOGS = TOP / "target/twin"
 RECORDING = 1  # raise it when the player or the systems change what a play records
 
@@ -60,7 +60,7 @@ class Labs:
                   [step.acts for step in scenario.steps()],
                   [file.read_text(encoding="utf-8") for file in sorted(AGENTS.iterdir())]]
         digest = hashlib.sha256(json.dumps(inputs).encode()).hexdigest()
-        return CACHE / f"{scenario.seed}-{digest[:12]}"
+        return CACHE / f"twin/{scenario.seed}-{digest[:12]}"
 
 
 def save(outcomes: Sequence[Outcome], file: Path) -> None:

@@ -4,7 +4,8 @@ from collections.abc import Sequence
 from pathlib import Path
 
 from machines.cluster import table
-from machines.nodes import NODE_TOOL, TOP, call, debian_archive, make_packages, overlay, unpack
+from machines.nodes import NODE_TOOL, TOP, call, overlay, unpack
+from machines.software import debian_archive, make_packages
 from twin.scenario import Scenario
 
 AGENTS = TOP / "lab/agents/twin"

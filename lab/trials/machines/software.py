@@ -1,0 +1,77 @@
+"""What the machines are installed from: a clean Debian, and the packages of this build."""
+import fcntl
+import hashlib
+import os
+import shutil
+import tempfile
+from collections.abc import Callable
+from pathlib import Path
+
+from machines.nodes import COMMAND_SECONDS, NODE_TOOL, call, say, unpack
+
+CACHE = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache") / "systole"
+INSTALLATION_SECONDS = 5 * COMMAND_SECONDS
+# Runs in a tree before it is copied: root logs in from node to node, and ipmitool is the test's.
+PREPARATION = """
+apt-get update -qq
+apt-get satisfy -y -qq "$@"
+mkdir -p -m 700 /root/.ssh
+ssh-keygen -q -t ed25519 -N '' -f /root/.ssh/id_ed25519
+cp /root/.ssh/id_ed25519.pub /root/.ssh/authorized_keys
+echo "* $(cat /etc/ssh/ssh_host_ed25519_key.pub)" >/root/.ssh/known_hosts
+dpkg-divert --local --rename --add /usr/bin/ipmitool
+apt-get clean
+"""
+
+
+def cached(name: str, make: Callable[[Path], object]) -> Path:
+    """A file that is made once. A trial that needs it meanwhile waits for it."""
+    file = CACHE / name
+    file.parent.mkdir(parents=True, exist_ok=True)
+    with open(f"{file}.lock", "w") as lock:
+        fcntl.flock(lock, fcntl.LOCK_EX)
+        if not file.exists():
+            say(f"making {file}, which is kept for the next time")
+            make(Path(f"{file}.new"))
+            os.replace(f"{file}.new", file)
+    return file
+
+
+def debian_archive(needed: str, work: Path, without: str = "") -> Path:
+    """A clean Debian 12 with the packages that are needed."""
+    wishes = [needed, f"Conflicts: {without}"] if without else [needed]
+    tree = work / "debian"
+
+    def pack(archive: Path) -> None:
+        call("tar", "-cf", str(archive), "-C", str(tree), ".")
+        shutil.rmtree(tree)
+
+    def bootstrap(archive: Path) -> None:
+        call(NODE_TOOL, "tree", str(tree), "openssh-server", seconds=INSTALLATION_SECONDS)
+        pack(archive)
+
+    def install(archive: Path) -> None:
+        unpack(cached("debian/bare.tar", bootstrap), tree)
+        call(NODE_TOOL, "prepare", str(tree), "sh", "-euc", PREPARATION, "prepare", *wishes,
+             seconds=INSTALLATION_SECONDS)
+        pack(archive)
+
+    key = hashlib.sha256((needed + without + PREPARATION).encode()).hexdigest()[:12]
+    return cached(f"debian/{key}.tar", install)
+
+
+def make_packages(folder: Path, rpm: bool = False) -> list[Path]:
+    """Puts systole.deb, systole-pacemaker.deb and on request systole.rpm into a folder.
+
+    SYSTOLE_PACKAGES names a folder in which ci/package has made them already.
+    """
+    names = {"systole_*.deb": "systole.deb", "systole-pacemaker_*.deb": "systole-pacemaker.deb"}
+    if rpm:
+        names["systole-*.rpm"] = "systole.rpm"
+    with tempfile.TemporaryDirectory() as scratch:
+        source = os.environ.get("SYSTOLE_PACKAGES") or scratch
+        if source == scratch:
+            call("ci/package", "--out", scratch, "deb", *(["rpm"] if rpm else []),
+                 seconds=INSTALLATION_SECONDS)
+        return [Path(shutil.copy(max(Path(source).glob(pattern)), folder / name))
+                for pattern, name in names.items()]
