@@ -51,7 +51,7 @@ final class ActionResults {
         continue;
       }
       String reason = "the attributes of " + node + " were changed";
-      if (isDisconnected(after, node)) {
+      if (isDisconnected(step, after, node)) {
         // The next plan connects the node again, and would keep its resources waiting for that.
         SchedulerRequests.wantAfterwards(step, reason);
       } else {
@@ -65,11 +65,21 @@ final class ActionResults {
     }
   }
 
-  /** Whether it is a remote node whose connection was stopped. */
-  private static boolean isDisconnected(Cib cib, NodeName node) {
+  /**
+   * Whether it is a remote node whose connection was stopped. The purge of its attributes can
+   * arrive before the result of that stop.
+   */
+  private static boolean isDisconnected(StepContext step, Cib cib, NodeName node) {
     return cib.nodeState(node)
         .map(NodeState::new)
-        .filter(state -> state.isRemote() && !state.isMember())
+        .filter(NodeState::isRemote)
+        .filter(state ->
+            !state.isMember()
+                || step.state()
+                    .transition()
+                    .run()
+                    .filter(run -> run.awaits(node + "_stop_0"))
+                    .isPresent())
         .isPresent();
   }
 

@@ -42,6 +42,13 @@ public record TransitionRun(
     return status.get(action) == ActionStatus.STARTED;
   }
 
+  /** Whether an action with this key, such as {@code web_stop_0}, is under way. */
+  public boolean awaits(String key) {
+    return status.started().stream()
+        .flatMap(id -> graph.action(id).stream())
+        .anyMatch(action -> action.key().equals(key));
+  }
+
   TransitionRun with(ActionStatuses newStatus) {
     return new TransitionRun(graph, newStatus, end, reason);
   }

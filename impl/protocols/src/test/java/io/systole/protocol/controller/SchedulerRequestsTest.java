@@ -60,13 +60,13 @@ class SchedulerRequestsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"false, true", "true, false"})
+  @CsvSource({"false, address, true", "true, address, false", "true, far, true"})
   void theResourcesOfARemoteNodeThatHasLeftAreStartedBeforeTheNextPlan(
-      String connected, boolean finished) {
+      String connected, String stopping, boolean finished) {
     TestCluster cluster = new TestCluster(3).start(1, 2, 3);
     cluster.executorsAnswer = false;
     cluster.scheduler =
-        cib -> graph(operation(1, "address", "start", 3), operation(2, "web", "start", 3));
+        cib -> graph(operation(1, stopping, "stop", 3), operation(2, "web", "start", 3));
     ControllerTest.change(cluster, "crm_config", options("stop-all-resources", "false"));
     cluster.scheduler = cib -> graph();
     ControllerTest.change(
