@@ -4,7 +4,10 @@ set -e
 [ -d /var/lib/pacemaker/cib ] || install -d -m 750 /var/lib/pacemaker/cib
 # Without its signature, Systole reads the CIB that Pacemaker has left, unless it has had one itself.
 [ ! -e /var/lib/pacemaker/cib/cib.xml.sig ] || {
-  [ ! -d /var/lib/systole/cib ] || mv /var/lib/pacemaker/cib/cib.xml /var/lib/pacemaker/cib/cib.xml.pacemaker
+  # The mark of `systole cluster setup` is no CIB.
+  if [ -d /var/lib/systole/cib ] && [ -n "$(find /var/lib/systole/cib -type f ! -name new-cluster)" ]; then
+    mv /var/lib/pacemaker/cib/cib.xml /var/lib/pacemaker/cib/cib.xml.pacemaker
+  fi
   rm /var/lib/pacemaker/cib/cib.xml.sig
 }
 /usr/lib/systole/libexec/shared-paths claim
