@@ -38,7 +38,9 @@ def drbd_results(site: Site) -> list[int]:
     results.append(fence_peer(site))
     peer.run("systemctl start corosync pacemaker")
     unfence_peer(site)
+    site.run("crmadmin --status node2")
     peer.cable("down")
+    site.run("! crmadmin --timeout 1s --status node2")
     results.append(fence_peer(site))
     unfence_peer(site)
     return results

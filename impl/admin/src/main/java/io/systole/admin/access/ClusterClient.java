@@ -312,6 +312,16 @@ public final class ClusterClient implements AutoCloseable {
     return request("controller", Element.of("controller-state"));
   }
 
+  /** The same, but it waits while the engine misses a node that it has not dropped yet. */
+  public Element confirmedControllerState(Duration timeout) throws AdminException {
+    try {
+      return client("controller")
+          .request(Element.of("controller-state", "confirmed", "true"), timeout);
+    } catch (IpcException e) {
+      throw failed("controller", e);
+    }
+  }
+
   /** Nodes that wanted to take part lately and are no members; only root may ask. */
   public ImmutableList<String> strangers() throws AdminException {
     return request("messaging", Element.of("messaging-state")).children("stranger").stream()

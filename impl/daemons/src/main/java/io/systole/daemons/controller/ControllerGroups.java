@@ -40,6 +40,7 @@ final class ControllerGroups implements AutoCloseable {
   private final ControllerEventListener heard;
   private final Inquiries inquiries;
   private final OrderBundles bundles;
+  private final ViewConfirmations confirmations;
   private Optional<EngineLink> engine = Optional.empty();
   private Optional<EventLoop.Timer> rejoin = Optional.empty();
 
@@ -50,6 +51,7 @@ final class ControllerGroups implements AutoCloseable {
     this.context = context;
     this.heard = heard;
     this.bundles = new OrderBundles(context.loop(), message -> send(GROUP, message));
+    this.confirmations = new ViewConfirmations(context.node(), message -> send(GROUP, message));
     this.inquiries =
         new Inquiries(context, message -> send(GROUP, message), new LocalAnswers(context));
   }
@@ -57,6 +59,10 @@ final class ControllerGroups implements AutoCloseable {
   /** Passes a client's question to the nodes that it names. */
   void ask(IpcRequest request) {
     inquiries.requested(request);
+  }
+
+  void confirmView(Runnable handler) {
+    confirmations.confirm(handler);
   }
 
   /** Begins to join. */
@@ -107,6 +113,7 @@ final class ControllerGroups implements AutoCloseable {
     rejoin.ifPresent(EventLoop.Timer::cancel);
     engine.ifPresent(EngineLink::close);
     inquiries.membersChanged(ImmutableSet.of());
+    confirmations.viewChanged(false);
   }
 
   private void notUnderstood(NodeName sender, Element message, Exception reason) {
@@ -134,11 +141,12 @@ final class ControllerGroups implements AutoCloseable {
       inquiries.membersChanged(view.members());
       bundles.membersChanged(view.members());
       heard.handle(new ControllerEvent.ViewChanged(view), new Cause.Local("view"));
+      confirmations.viewChanged(true);
     }
 
     @Override
     public void delivered(NodeName sender, Element message) {
-      if (!inquiries.delivered(sender, message)) {
+      if (!inquiries.delivered(sender, message) && !confirmations.delivered(sender, message)) {
         bundles.received(sender, message).forEach(one -> take(sender, one));
       }
     }

@@ -126,7 +126,14 @@ final class ControllerShell implements AutoCloseable {
 
   void requested(IpcRequest request) {
     switch (request.body().name()) {
-      case "controller-state" -> request.reply(ControllerMessages.state(machine.state(), context));
+      case "controller-state" -> {
+        Runnable reply = () -> request.reply(ControllerMessages.state(machine.state(), context));
+        if (request.body().attribute("confirmed", "").equals("true")) {
+          groups.confirmView(reply);
+        } else {
+          reply.run();
+        }
+      }
       case "subscribe" -> {
         subscribers.add(request.peer());
         request.reply(Element.of("subscribed"));

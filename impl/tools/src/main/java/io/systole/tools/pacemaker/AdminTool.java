@@ -14,6 +14,7 @@ import io.systole.cib.resources.NodeKind;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
 import io.systole.xml.Element;
+import java.time.Duration;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -28,6 +29,8 @@ final class AdminTool implements PacemakerCommand {
 
   private static final ImmutableSet<String> KINDS =
       ImmutableSet.of("all", "cluster", "guest", "remote");
+
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss'Z'", Locale.ROOT);
@@ -57,7 +60,8 @@ final class AdminTool implements PacemakerCommand {
         .valueAlias("i", "ipc-name", "NAME")
         .flag("B", "bash-export", "With --nodes: as commands that a shell reads.")
         .flag("q", "quiet", "Show the names alone.")
-        .value("t", "timeout", "SECONDS", "Accepted, and without effect.")
+        .value(
+            "t", "timeout", "SECONDS", "With --status: wait so long for another node (default 30).")
         .flag("V", "verbose", "Accepted, and without effect.")
         .addFormat()
         .get();
@@ -110,6 +114,12 @@ final class AdminTool implements PacemakerCommand {
       throws AdminException {
     String node = CibFragments.spelling(cluster.query(""), line.getOptionValue("status"));
     Element controller = cluster.controllerState();
+    if (!controller.attribute("node", "").equals(node)) {
+      // DRBD takes an answer as proof that the node can be reached.
+      controller =
+          cluster.confirmedControllerState(
+              PacemakerOptions.time(line, "timeout").filter(Duration::isPositive).orElse(TIMEOUT));
+    }
     boolean runs =
         controller.children("node").stream()
             .anyMatch(known ->

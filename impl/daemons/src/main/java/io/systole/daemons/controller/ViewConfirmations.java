@@ -1,0 +1,60 @@
+package io.systole.daemons.controller;
+
+import io.systole.kernel.NodeName;
+import io.systole.xml.Element;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/**
+ * Confirms that the view is current. Corosync delivers nothing while it misses a node, except at
+ * the last visit of its token. So two messages have to come back, one after the other. For the
+ * event loop alone.
+ */
+final class ViewConfirmations {
+  private static final String ECHO = "echo";
+
+  private final NodeName self;
+  private final Consumer<Element> multicast;
+  private final Map<String, Runnable> waiting = new TreeMap<>();
+  private boolean inView;
+  private long sent;
+
+  ViewConfirmations(NodeName self, Consumer<Element> multicast) {
+    this.self = self;
+    this.multicast = multicast;
+  }
+
+  /** Runs the handler when the view is confirmed, or has ended. */
+  void confirm(Runnable handler) {
+    echo(() -> echo(handler));
+  }
+
+  /** Handles a message of the group. Returns false if it is no echo. */
+  boolean delivered(NodeName sender, Element message) {
+    Runnable next = message.is(ECHO) && sender.equals(self) ? waiting.remove(message.id()) : null;
+    if (next != null) {
+      next.run();
+    }
+    return message.is(ECHO);
+  }
+
+  /** The messages of the old view may be lost. */
+  void viewChanged(boolean member) {
+    inView = member;
+    List<Runnable> ended = List.copyOf(waiting.values());
+    waiting.clear();
+    ended.forEach(Runnable::run);
+  }
+
+  private void echo(Runnable next) {
+    if (inView) {
+      String id = Long.toString(++sent);
+      waiting.put(id, next);
+      multicast.accept(Element.of(ECHO, "id", id));
+    } else {
+      next.run();
+    }
+  }
+}
