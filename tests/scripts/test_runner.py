@@ -10,6 +10,7 @@ from pathlib import Path
 from unittest import mock
 
 from runner import history, junit, selection
+from runner.__main__ import whole
 from runner.catalogue import CONCERNS, IMAGE, Catalogue
 from runner.report import Report
 from runner.stages import Result, Runner, Stage, Status
@@ -200,10 +201,21 @@ class SelectionTest(unittest.TestCase):
             self.assertTrue(os.access(program, os.X_OK), program)
 
     def test_a_whole_run_takes_no_sample(self) -> None:
-        whole = replace(self.catalogue, whole=True)
-        for stage in [*whole.comparisons(), *whole.in_every_lab_run(), *whole.trials()]:
+        full = replace(self.catalogue, whole=True)
+        for stage in [*full.comparisons(), *full.in_every_lab_run(), *full.trials()]:
             self.assertEqual("", stage.sample)
             self.assertNotIn("--sample", stage.command)
+
+    def test_a_whole_run_gives_each_trial_its_own_lab_or_the_shared_packages(self) -> None:
+        stages = {stage.name: stage for stage in whole(self.catalogue, [])[0]}
+        self.assertEqual({""}, {stage.lock for stage in stages.values()})
+        self.assertEqual("lab/nodes/own-lab", stages["faults"].command[0])
+        self.assertEqual("packages", stages["week"].needs)
+        self.assertLessEqual({"java", "lint", "packages", *CONCERNS}, set(stages))
+
+    def test_named_stages_of_a_whole_run_bring_only_what_they_need(self) -> None:
+        for names in (["image", "faults"], ["image", "packages", "week"]):
+            self.assertEqual(names, [stage.name for stage in whole(self.catalogue, names[-1:])[0]])
 
 
 if __name__ == "__main__":

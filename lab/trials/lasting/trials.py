@@ -71,8 +71,8 @@ def executor_cannot_start(site: Site) -> None:
     site.do("node3", "cd /run/systole; rm executor.sock; mkdir -p executor.sock/content;"
                      " kill -KILL $(cut -d' ' -f1 executor.sock.lock)")
     log = Path(LAB, "nodes/node3/var/log/pacemaker/systole/supervisor.log")
-    if not comes_true(lambda: "gives up" in log.read_text(), 200):
-        raise Failure("effect: the supervisor did not give up on the executor")
+    if not comes_true(lambda: log.read_text().count("ended: exit status") >= 5, 60):
+        raise Failure("effect: the executor has not failed five times")
     site.expect_restart("node1", 300)
 
 

@@ -1,10 +1,13 @@
 package io.systole.ipc;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.common.collect.ImmutableMap;
 import io.systole.xml.Element;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
@@ -60,6 +63,21 @@ class ConversationTest {
     try (IpcClient client = client(ClientListener.NONE)) {
       assertEquals(direct, sent == client.request(sent));
     }
+  }
+
+  @Test
+  void aNeighbourIsReachedWithoutItsSocket() {
+    Element sent = Element.of("echo");
+    Element answer =
+        IpcClient.withNeighbours(
+            ImmutableMap.of(server.socket, server.server()),
+            () ->
+                assertDoesNotThrow(() -> {
+                  try (IpcClient client = client(ClientListener.NONE)) {
+                    return client.request(sent);
+                  }
+                }));
+    assertSame(sent, answer);
   }
 
   @Test

@@ -110,6 +110,7 @@ final class RoundTripTest {
               Optional.empty());
       assertTrue(apply.perform(Target.of(session)).changes());
       assertEquals(exported, ConfigurationFile.exported(session.cib().query("")));
+      assertTrue(ConfigurationFile.same(cib, session.cib().query("")));
     }
     Invocation.Answer check = Invocation.answer(environment, "apply", "--check", file.toString());
     assertEquals(ExitCode.OK, check.code(), check::text);
