@@ -76,7 +76,8 @@ def trial(servers: Servers, count: int) -> None:
         threading.Thread(target=history.use, args=(node,), daemon=True).start()
     kinds = draw.choices(["kill", "cut", "all", "process", "pause", "long pause", "disk"],
                          [2, 2, 1, 5, 3, 4, 3], k=count)
-    for kind in kinds:
+    for number, kind in enumerate(kinds, 1):
+        print(f"  fault {number} of {count}: {kind}", flush=True)
         inject(servers, kind, draw.choice(servers.names))
         wait(lambda: all(map(servers.serves, servers.names)), f"the store after {kind}")
         goal = history.newest + 10
