@@ -41,7 +41,8 @@ def try_console(node: Node) -> None:
         raise Failure("the console runs although nobody has enabled it")
     node.run("systemctl enable --now systole-console")
     # The console has a low priority, so repeated commands would delay its start.
-    node.run("until [ -S /run/systole/console.sock ]; do sleep 0.2;"
+    # The socket's file may be left from an earlier console.
+    node.run("until ss -xl | grep -q /run/systole/console.sock; do sleep 0.2;"
              " systemctl --quiet is-active systole-console || systemctl status systole-console;"
              " done; systole console link")
     client = Client(node)
