@@ -16,6 +16,7 @@ import io.systole.kernel.NodeName;
 import io.systole.kernel.View;
 import io.systole.posix.Library;
 import io.systole.xml.Element;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -102,9 +103,8 @@ public final class CorosyncEngine implements ClusterEngine {
     engine.loop.start();
     await(engine.opened, "Corosync on node " + self);
     try {
-      // An earlier process may have crashed while it was patient.
-      LongerConsensus.set(false);
-    } catch (CorosyncException e) {
+      LongerConsensus.restoreAbandoned();
+    } catch (CorosyncException | IOException e) {
       LOG.log(Level.WARNING, "cannot check Corosync''s consensus time: {0}", e.getMessage());
     }
     return engine;

@@ -1,5 +1,7 @@
 package io.systole.cluster.corosync;
 
+import io.systole.posix.ProcessStatus;
+import java.io.IOException;
 import java.lang.foreign.Arena;
 
 /**
@@ -11,6 +13,8 @@ import java.lang.foreign.Arena;
 final class LongerConsensus {
   private static final String SETTING = "totem.consensus";
   private static final String RAISED = "systole.consensus.raised";
+
+  private static final String OWNER = "systole.consensus.pid";
 
   /** 0 stands for Corosync's default. */
   private static final String BEFORE = "systole.consensus.before";
@@ -25,9 +29,21 @@ final class LongerConsensus {
       } else if (!isInForce(settings)) {
         restore(settings);
         int millis = neededMillis(settings);
+        settings.set(OWNER, Math.toIntExact(ProcessHandle.current().pid()));
         settings.set(BEFORE, configuredMillis(settings));
         settings.set(RAISED, millis);
         settings.set(SETTING, millis);
+      }
+    }
+  }
+
+  /** Restores the time if the process that has raised it has ended. */
+  static synchronized void restoreAbandoned() throws CorosyncException, IOException {
+    try (Arena arena = Arena.ofConfined();
+        Cmap settings = Cmap.settings(arena)) {
+      if (settings.has(OWNER)
+          && ProcessStatus.of(settings.number(OWNER)).map(ProcessStatus::dead).orElse(true)) {
+        restore(settings);
       }
     }
   }
@@ -60,5 +76,6 @@ final class LongerConsensus {
     }
     settings.delete(RAISED);
     settings.delete(BEFORE);
+    settings.delete(OWNER);
   }
 }

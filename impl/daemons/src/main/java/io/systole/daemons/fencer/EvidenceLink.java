@@ -76,7 +76,7 @@ final class EvidenceLink {
     });
   }
 
-  void setPatient(boolean patient, Runnable done) {
+  void setPatient(boolean patient, Runnable done, Runnable failed) {
     worker.execute(() -> {
       try {
         engine.orElseThrow().setPatient(patient);
@@ -88,6 +88,7 @@ final class EvidenceLink {
                 "the engine's consensus time cannot be "
                     + (patient ? "raised: " : "restored: ")
                     + e.getMessage());
+        post(failed);
       }
     });
   }

@@ -53,7 +53,7 @@ final class EvidenceShell implements EvidenceLink.Listener {
     this.journal = journal;
     this.state = EvidenceState.initial(context.node());
     this.link = new EvidenceLink(context, worker, this);
-    this.patience = new Patience(context.loop(), link);
+    this.patience = new Patience(context.loop(), link::setPatient);
     link.open();
   }
 

@@ -14,28 +14,36 @@ final class Patience {
   private static final Duration LENGTH = Duration.ofSeconds(3);
 
   private final EventLoop loop;
-  private final EvidenceLink link;
+  private final Engine engine;
   private Optional<EventLoop.Timer> timer = Optional.empty();
 
-  Patience(EventLoop loop, EvidenceLink link) {
+  interface Engine {
+    void setPatient(boolean patient, Runnable done, Runnable failed);
+  }
+
+  Patience(EventLoop loop, Engine engine) {
     this.loop = loop;
-    this.link = link;
+    this.engine = engine;
   }
 
   /**
    * @param begun is not called if the engine refuses
    */
   void begin(Runnable begun) {
-    timer.ifPresent(EventLoop.Timer::cancel);
-    timer = Optional.of(loop.after(LENGTH, "end of patience", this::end));
-    link.setPatient(true, begun);
+    endLater();
+    engine.setPatient(true, begun, () -> {});
   }
 
   void end() {
     if (timer.isPresent()) {
       timer.get().cancel();
       timer = Optional.empty();
-      link.setPatient(false, () -> {});
+      engine.setPatient(false, () -> {}, this::endLater);
     }
+  }
+
+  private void endLater() {
+    timer.ifPresent(EventLoop.Timer::cancel);
+    timer = Optional.of(loop.after(LENGTH, "end of patience", this::end));
   }
 }
