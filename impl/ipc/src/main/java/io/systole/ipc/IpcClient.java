@@ -22,6 +22,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -143,12 +144,32 @@ public final class IpcClient implements Conversation {
 
   /** Asks and waits for the answer. */
   public Element request(Element body, Duration timeout) throws IpcException {
+    return request(body, timeout, Function.identity());
+  }
+
+  private Element request(Element body, Duration timeout, Function<Element, Element> atArrival)
+      throws IpcException {
     long id = ids.incrementAndGet();
+    CompletableFuture<Element> answer = new CompletableFuture<>();
+    CompletableFuture<Element> handled = answer.thenApply(atArrival);
     try {
-      return await(send(id, body), timeout, body.name());
+      transmit(id, body, answer);
+      return await(handled, timeout, body.name());
     } finally {
       pending.remove(id);
     }
+  }
+
+  /** Asks and waits. The reading thread passes the answer to {@code first}, before later events. */
+  public void subscribe(Element body, Consumer<Element> first) throws IpcException {
+    Element _ =
+        request(
+            body,
+            options.requestTimeout(),
+            answer -> {
+              first.accept(answer);
+              return answer;
+            });
   }
 
   /**
@@ -157,8 +178,8 @@ public final class IpcClient implements Conversation {
    * completed on the reading thread.
    */
   @Override
-  public CompletableFuture<Element> requestAsync(Element body) {
-    return send(ids.incrementAndGet(), body);
+  public void send(Element body, CompletableFuture<Element> answer) {
+    transmit(ids.incrementAndGet(), body, answer);
   }
 
   /** Closes the connection. Pending requests fail. The listener is not called. */
@@ -169,8 +190,7 @@ public final class IpcClient implements Conversation {
     timers.shutdownNow();
   }
 
-  private CompletableFuture<Element> send(long id, Element body) {
-    CompletableFuture<Element> answer = new CompletableFuture<>();
+  private void transmit(long id, Element body, CompletableFuture<Element> answer) {
     pending.put(id, answer);
     switch (connection.send(IpcMessages.request(id, body))) {
       case TAKEN -> {
@@ -180,7 +200,6 @@ public final class IpcClient implements Conversation {
       case ENDED -> fail(id, end.orElseGet(this::closedError));
       case FULL -> fail(id, busy());
     }
-    return answer;
   }
 
   private void fail(long id, IpcException reason) {

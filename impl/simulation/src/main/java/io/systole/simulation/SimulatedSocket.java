@@ -50,16 +50,15 @@ final class SimulatedSocket implements Conversation, Peer {
   }
 
   @Override
-  public CompletableFuture<Element> requestAsync(Element body) {
+  public void send(Element body, CompletableFuture<Element> answer) {
     if (ended) {
-      return CompletableFuture.failedFuture(closedError());
+      answer.completeExceptionally(closedError());
+      return;
     }
-    CompletableFuture<Element> answer = new CompletableFuture<>();
     Element sent = node.cluster().sabotage().requested(body);
     Request request = new Request(sent, answer);
     unanswered.add(request);
     toServer.execute(() -> server.requested(request));
-    return answer;
   }
 
   @Override

@@ -15,6 +15,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -85,8 +88,22 @@ final class ClusterClientTest {
     assertEquals(1, changes.get());
   }
 
+  @Test
+  void aWatcherGetsThePresentCibBeforeTheNextOne() throws Exception {
+    for (int i = 0; i < 100; i++) {
+      BlockingQueue<String> seen = new LinkedBlockingQueue<>();
+      client.watchCib(cib -> seen.add(cib.id()), () -> {});
+      assertEquals("present", seen.poll());
+      assertEquals("next", seen.poll(1, TimeUnit.MINUTES));
+      client.close();
+    }
+  }
+
   private void answer(IpcRequest request) {
-    if (request.body().is("change-outcome")) {
+    if (request.body().is("subscribe") && changes.get() == 0) {
+      request.reply(Element.of("cib", "id", "present"));
+      request.peer().event(Element.of("cib-changed").plus(Element.of("cib", "id", "next")));
+    } else if (request.body().is("change-outcome")) {
       outcome.ifPresentOrElse(request::reply, () -> request.fail(refusal));
     } else if (!request.body().is("change")) {
       request.reply(state);

@@ -443,10 +443,8 @@ public final class ClusterClient implements AutoCloseable {
       synchronized (this) {
         clients.put(role + " subscription", client);
       }
-      Element first = client.request(request);
-      if (first.is("cib")) {
-        watcher.accept(Element.of("cib-changed").plus(first));
-      }
+      Consumer<Element> present = first -> watcher.accept(Element.of("cib-changed").plus(first));
+      client.subscribe(request, role.equals("cib") ? present : _ -> {});
     } catch (IpcException e) {
       throw failed(role, e);
     }

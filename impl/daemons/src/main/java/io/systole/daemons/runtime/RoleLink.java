@@ -7,11 +7,12 @@ import io.systole.ipc.IpcException;
 import io.systole.xml.Element;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * A role's connection to another role of its node, which comes back when the other does. All calls
- * to and from it are on the caller's event loop; it never blocks.
+ * to and from it are on the caller's event loop; it never blocks. Replies and events arrive in the
+ * order in which the other role has sent them.
  */
 public final class RoleLink implements AutoCloseable {
 
@@ -70,22 +71,16 @@ public final class RoleLink implements AutoCloseable {
       handler.failed(absent());
       return;
     }
+    CompletableFuture<Element> reply = new CompletableFuture<>();
     var _ =
-        client
-            .get()
-            .requestAsync(body)
-            .whenComplete((answer, failure) ->
-                context
-                    .loop()
-                    .post(
-                        "reply of " + role,
-                        () -> {
-                          if (failure == null) {
-                            handler.replied(answer);
-                          } else {
-                            handler.failed(reason(failure));
-                          }
-                        }));
+        reply.whenComplete((answer, failure) -> {
+          Runnable turn =
+              failure == null
+                  ? () -> handler.replied(answer)
+                  : () -> handler.failed(reason(failure));
+          context.loop().post("reply of " + role, turn);
+        });
+    client.get().send(body, reply);
   }
 
   @Override
@@ -152,11 +147,10 @@ public final class RoleLink implements AutoCloseable {
   }
 
   private static IpcException reason(Throwable failure) {
-    Throwable cause = failure instanceof CompletionException e ? e.getCause() : failure;
-    if (cause instanceof IpcException reason) {
+    if (failure instanceof IpcException reason) {
       return reason;
     }
-    throw new IllegalStateException("an answer failed in an unknown way", cause);
+    throw new IllegalStateException("an answer failed in an unknown way", failure);
   }
 
   /** Passes events from the connection's thread to the loop. */

@@ -22,6 +22,12 @@ public final class PlayedRole {
   private final List<Connection> connections = new ArrayList<>();
   private final List<Map.Entry<String, CompletableFuture<Element>>> open = new ArrayList<>();
   private boolean absent;
+  private Runnable afterRequest = () -> {};
+
+  /** Acts after each request and its answer, before the asking thread goes on. */
+  void afterEachRequest(Runnable action) {
+    afterRequest = action;
+  }
 
   /** Answers each request of this name, also those that wait. Other requests get no answer. */
   public void answers(String request, Element answer) {
@@ -97,13 +103,12 @@ public final class PlayedRole {
     }
 
     @Override
-    public CompletableFuture<Element> requestAsync(Element body) {
-      CompletableFuture<Element> answer = new CompletableFuture<>();
+    public void send(Element body, CompletableFuture<Element> answer) {
       subscribed |= body.is("subscribe");
       asked.add(body.name());
       open.add(Map.entry(body.name(), answer));
       answerAll();
-      return answer;
+      afterRequest.run();
     }
 
     @Override

@@ -1,0 +1,70 @@
+package io.systole.daemons.runtime;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.systole.ipc.IpcException;
+import io.systole.xml.Element;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The other role is faster than the thread that asks. */
+final class RoleLinkTest implements RoleLink.Listener, RoleLink.ReplyHandler {
+  private final List<String> heard = new ArrayList<>();
+  private ManualNode node;
+  private PlayedRole other;
+  private RoleLink link;
+
+  @BeforeEach
+  void open(@TempDir Path folder) throws Exception {
+    node = new ManualNode(folder, ManualNode.engine(1));
+    other = node.played("attributes");
+    link = RoleLink.open(node, "attributes", this);
+  }
+
+  @Test
+  void aReplyPrecedesALaterEvent() throws Exception {
+    other.answers("subscribe", Element.of("attributes"));
+    other.afterEachRequest(() -> other.publish(Element.of("attribute-changed")));
+    assertEquals(List.of("attributes", "attribute-changed"), subscribe());
+  }
+
+  @Test
+  void aRequestFailsBeforeTheConnectionEnds() throws Exception {
+    other.afterEachRequest(other::vanish);
+    assertEquals(List.of("failed", "disconnected"), subscribe());
+  }
+
+  private List<String> subscribe() throws InterruptedException {
+    node.driver().until(() -> heard.size() == 2);
+    return heard;
+  }
+
+  @Override
+  public void connected() {
+    link.request(Element.of("subscribe"), this);
+  }
+
+  @Override
+  public void replied(Element answer) {
+    heard.add(answer.name());
+  }
+
+  @Override
+  public void failed(IpcException reason) {
+    heard.add("failed");
+  }
+
+  @Override
+  public void event(Element body) {
+    heard.add(body.name());
+  }
+
+  @Override
+  public void disconnected(IpcException reason) {
+    heard.add("disconnected");
+  }
+}
