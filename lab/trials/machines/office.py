@@ -1,29 +1,20 @@
 """The machines of lab/trials/week: three nodes, a spare one, and an arbiter."""
-import shutil
 from collections.abc import Sequence
 from pathlib import Path
 
-from machines.cluster import INSTALL, Cluster, table
-from machines.nodes import NODE_TOOL, TOP, Failure, Machines, Node, call, unpack
+from machines.cluster import Cluster, table
+from machines.nodes import TOP, Failure, Machines, Node
 from machines.software import debian_archive
 from machines.pages import debian_packages, read_blocks, run_blocks
-from machines.shop import RECORD, Shop
+from machines.shop import Shop, install_shop
 
 TABLE = [*table(4), ("arbiter", "192.0.2.15", "192.0.2.25")]
-UNITS = "nginx corosync corosync-qdevice corosync-qnetd"
 
 
 def installed_tree(package: Path, work: Path) -> Path:
     """The disk of a machine that has the package and the services, and is no node yet."""
-    tree = work / "installed"
-    unpack(debian_archive(debian_packages(package, read_blocks(TOP / "docs/install.md")), work),
-           tree)
-    shutil.copy(package, tree / "root/new.deb")
-    shutil.copy(TOP / "lab/agents/Ledger", tree / "root")
-    script = (f"cd /root; apt-get update -qq; {INSTALL} ./new.deb corosync-qdevice corosync-qnetd"
-              f"{RECORD}systemctl --quiet --root=/ disable {UNITS}")
-    call(NODE_TOOL, "prepare", str(tree), "sh", "-euc", script, seconds=900)
-    return tree
+    debian = debian_archive(debian_packages(package, read_blocks(TOP / "docs/install.md")), work)
+    return install_shop(debian, package, work, "corosync-qdevice corosync-qnetd")
 
 
 class Office(Shop):

@@ -1,9 +1,11 @@
 """The cluster of lab/trials/routine, and the checks around each piece of work."""
+import shutil
 from collections.abc import Collection, Iterator, Sequence
 from contextlib import contextmanager
+from pathlib import Path
 from typing import NamedTuple
 
-from machines.nodes import Failure, Node
+from machines.nodes import NODE_TOOL, TOP, Failure, Node, call, unpack
 from machines.cluster import INSTALL, WEB, Cluster, primitive
 
 NEEDED = "corosync, libvotequorum8, pcs, resource-agents, fence-agents, ipmitool, nginx-light"
@@ -21,9 +23,20 @@ ExecStartPre=/bin/sh -c "date '+%%s.%%N server start' >>/var/log/ledger"
 ExecStopPost=/bin/sh -c "date '+%%s.%%N server stop' >>/var/log/ledger"
 X
 """
-PREPARE = f"{INSTALL} ./new.deb{RECORD}systemctl daemon-reload"
 WEB_GROUP = ("server", "app")
 MOVE_SECONDS = 30  # for the client, on a busy machine
+
+
+def install_shop(debian: Path, package: Path, work: Path, more: str = "") -> Path:
+    """The disk of a machine that is no node yet. `more` names packages with a unit each."""
+    tree = work / "installed"
+    unpack(debian, tree)
+    shutil.copy(package, tree / "root/new.deb")
+    shutil.copy(TOP / "lab/agents/Ledger", tree / "root")
+    script = (f"cd /root; apt-get update -qq; {INSTALL} ./new.deb {more}"
+              f"{RECORD}systemctl --quiet --root=/ disable nginx corosync {more}")
+    call(NODE_TOOL, "prepare", str(tree), "sh", "-euc", script, seconds=900)
+    return tree
 
 
 class Entry(NamedTuple):
@@ -39,7 +52,6 @@ class Shop(Cluster):
 
     def __init__(self, machines: Sequence[Node], size: int) -> None:
         super().__init__(machines, units="nginx corosync pcsd")
-        self.each(PREPARE)
         self.nodes = machines[:size]
         self.form("corosync systole")
         self.create("<group id='web'>" + primitive("address", "ocf:heartbeat:IPaddr2", ip=WEB)
