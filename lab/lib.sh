@@ -44,9 +44,18 @@ need_nodes() {
   why=$(machine_obstacle "$@") || skip "no lab: $why"
 }
 
-# Likewise, and also if another program uses the lab.
+# Removes the remains of a lab whose power switch and nodes were killed.
+lab_reclaim() {
+  local switch=$lab_home/run/power.sock
+  [ -S "$switch" ] && ! socat - "UNIX-CONNECT:$switch" <<<list &>/dev/null && [[ $(lab status) != *": on "* ]] || return 0
+  rm "$switch"
+  lab down
+}
+
+# As need_nodes, and also if another program uses the lab.
 need_lab() {
   need_nodes "$@"
+  lab_reclaim
   [ ! -S "$lab_home/run/power.sock" ] || skip "no lab: it is in use; $lab_home/cluster.sh down ends it"
 }
 

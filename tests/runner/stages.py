@@ -14,6 +14,7 @@ SKIP_STATUS = 77
 POLL_SECONDS = 0.1
 CLEAN_UP_SECONDS = 120
 EVIDENCE_LINES = 6
+DETAIL_LINES = 30
 EVIDENCE_COLUMNS = 400
 FAILURE = re.compile(r"\b(?:FAILS?|FAILED|FAULT|ERROR)\b")
 OMISSION = re.compile(r"^(?:SKIPPED|SAMPLED): (.*)", re.M)
@@ -50,9 +51,12 @@ class Result:
 
 
 def evidence(log: str) -> list[str]:
-    """The first lines that report a failure, or else the last lines."""
+    """The first lines that report a failure, or else the last lines. A colon announces more."""
     lines = [line[:EVIDENCE_COLUMNS] for line in log.splitlines() if line.strip()]
-    return list(filter(FAILURE.search, lines))[:EVIDENCE_LINES] or lines[-EVIDENCE_LINES:]
+    places = [place for place, line in enumerate(lines) if FAILURE.search(line)][:EVIDENCE_LINES]
+    if places and lines[places[0]].endswith(":"):
+        places += range(len(lines))[places[0] + 1:][:DETAIL_LINES]
+    return [lines[place] for place in sorted(set(places))] or lines[-EVIDENCE_LINES:]
 
 
 class Running:

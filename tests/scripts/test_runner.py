@@ -67,6 +67,10 @@ class StagesTest(InFolder):
         self.assertEqual([["FAILS one"], ["15", "16", "17", "18", "19", "20"], ()],
                          [result.evidence for result in self.results])
 
+    def test_a_failure_keeps_the_output_that_it_announces(self) -> None:
+        self.statuses(shell("trial", "echo before; echo FAILED with:; seq 40; false"))
+        self.assertEqual(["FAILED with:", *map(str, range(1, 31))], self.results[0].evidence)
+
     def test_two_stages_run_at_once(self) -> None:
         self.assertEqual(["passed", "passed"], self.statuses(
             shell("a", f"touch a; {await_file('b')}"), shell("b", f"touch b; {await_file('a')}")))
