@@ -20,11 +20,9 @@ import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
 import io.systole.admin.AdminException;
 import io.systole.admin.access.ClusterClient;
-import io.systole.admin.status.ClusterStatus;
 import io.systole.console.Console;
 import io.systole.console.Settings;
 import io.systole.demo.local.LocalLayout.LocalNode;
-import io.systole.demo.local.Placement;
 import io.systole.node.access.RemoteAccounts;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
@@ -35,8 +33,6 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -322,22 +318,12 @@ class ConsoleBrowserTest {
     assertTrue(cluster.status(own).online(serviceNode()));
 
     String third = thirdNode();
-    CountDownLatch lost = new CountDownLatch(1);
-    try (ClusterClient client = cluster.client(own)) {
-      client.watchCib(
-          cib -> {
-            if (!ClusterStatus.of(cib).online(third)) {
-              lost.countDown();
-            }
-          },
-          () -> {});
+    try (RebootWatch reboot = new RebootWatch(cluster.client(own), third)) {
       go(page, "/actions/fence?node=" + third);
       page.locator("#field-confirm").fill(third);
       apply(page);
-      assertTrue(lost.await(RealCluster.PATIENCE.toSeconds(), TimeUnit.SECONDS));
+      reboot.await();
     }
-    int size = cluster.nodes().size();
-    cluster.awaitStatus(own, status -> Placement.formed(status, size), "the fenced node again");
   }
 
   @Test
