@@ -144,10 +144,12 @@ final class DaemonFaultsTest {
 
     RealCluster.signal(killed, "KILL");
 
-    awaitNewProcess(victim, "messaging", killed.pid());
+    killed.onExit().join();
     cluster.setPropertySurely(other, "after-messaging", "kept");
+    // Until the cluster is idle, a fencing can end any connection to the victim.
+    awaitProperty(victim, "after-messaging");
+    cluster.awaitIdle(other);
     for (LocalNode node : cluster.nodes()) {
-      // The victim's daemons restart. Once it has the later change, they listen again.
       awaitProperty(node, "after-messaging");
       awaitProperty(node, "before-messaging");
       cluster.awaitAllRun(node);
@@ -344,9 +346,11 @@ final class DaemonFaultsTest {
     LocalNode survivor = cluster.otherThan(lost);
     cluster.setProperty(lost, "before-power-loss", "kept");
 
-    cluster.cutPower(lost);
+    try (RebootWatch reboot = new RebootWatch(cluster.client(survivor), lost.name())) {
+      cluster.cutPower(lost);
+      reboot.await();
+    }
 
-    cluster.awaitStatus(survivor, status -> !status.online(lost.name()), "the loss");
     cluster.awaitAllRun(survivor);
     cluster.assertNothingRanTwice();
     for (LocalNode node : cluster.nodes()) {

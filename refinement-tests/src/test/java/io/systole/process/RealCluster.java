@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.fail;
 
 import io.systole.admin.AdminException;
 import io.systole.admin.access.ClusterClient;
+import io.systole.admin.access.WaitForIdle;
 import io.systole.admin.status.ClusterStatus;
 import io.systole.demo.local.AgentLog;
 import io.systole.demo.local.DemoCib;
@@ -173,6 +174,15 @@ final class RealCluster implements AutoCloseable {
 
   void awaitAllRun(LocalNode asked) throws InterruptedException, AdminException {
     awaitStatus(asked, status -> Placement.faults(status).isEmpty(), "everything running");
+  }
+
+  /** Waits until everything runs and the scheduler plans no action and no fencing. */
+  void awaitIdle(LocalNode asked) throws AdminException {
+    try (ClusterClient client = client(asked)) {
+      Element _ =
+          WaitForIdle.until(
+              client, PATIENCE, cib -> Placement.faults(ClusterStatus.of(cib)).isEmpty());
+    }
   }
 
   /** The process of a role, as the node's supervisor knows it. */
