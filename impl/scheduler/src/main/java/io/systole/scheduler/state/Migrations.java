@@ -95,7 +95,10 @@ final class Migrations {
       return;
     }
     outcome.role(Role.STARTED);
-    if (source.online && !changedSince(outcome.resource, source, from)) {
+    // A source that was restarted or cleaned up since has no history. A probe will tell.
+    if (source.online
+        && !unknown(outcome.resource, source)
+        && !changedSince(outcome.resource, source, from)) {
       activity.addRunning(outcome.resource, source, true);
     }
   }

@@ -55,6 +55,18 @@ class MigrationsTest {
   }
 
   @Test
+  void anOldFailureOnTheTargetSaysNothingOfASourceThatWasRestarted() {
+    GraphWords plan =
+        nodes("m", "n")
+            .resources(VM)
+            .constraints(at("vm", "n"))
+            .ran("n", "vm", "migrate_from:m>n=1! start=0")
+            .plan();
+    assertTrue(
+        plan.work().stream().noneMatch(action -> action.contains("stop")), plan.work()::toString);
+  }
+
+  @Test
   void itGoesOnWhenAllNodesHaveBeenAsked() {
     TinyCib cib =
         nodes("m", "n", "o").resources(VM).ran("m", "vm", "start=0").ran("n", "vm", "monitor=7");
