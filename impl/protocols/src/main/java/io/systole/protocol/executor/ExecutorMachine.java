@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.Machine;
+import io.systole.kernel.OcfResult;
 import io.systole.kernel.Step;
 import io.systole.protocol.executor.ExecutorEffect.CancelTimer;
 import io.systole.protocol.executor.ExecutorEffect.Kill;
@@ -28,8 +29,9 @@ import java.util.Optional;
  * <ul>
  *   <li>An order is taken once, and only from the newest coordinator that is known. Orders of an
  *       older one that have not begun are dropped.
- *   <li>A recurring call is repeated until it is cancelled or the resource is ordered into another
- *       role. Its result is reported once, and then whenever it changes.
+ *   <li>A recurring call is repeated until it is cancelled, the resource is ordered into another
+ *       role, or a probe finds it stopped. Its result is reported once, and then whenever it
+ *       changes.
  *   <li>A result is stored before it is reported, and an order before it runs, so that an executor
  *       that is killed and comes back knows what it had promised.
  *   <li>A new process does not trust the journal about the state of a resource: see {@link
@@ -147,17 +149,24 @@ public final class ExecutorMachine
   private static Step<ExecutorState, ExecutorEffect> failureCleaned(
       ExecutorState state, FailureCleaned event) {
     ExecutorStepBuilder draft = new ExecutorStepBuilder(state);
-    draft
-        .known(event.resource())
-        .flatMap(resource ->
-            resource
-                .history()
-                .failure()
-                .filter(failure -> failure.callId() == event.callId())
-                .filter(failure -> failure.times().changedMillis() / 1000 == event.changedSeconds())
-                .map(resource::withoutFailure))
-        .ifPresent(draft::put);
+    Optional<ManagedResource> resource = draft.known(event.resource());
+    resource
+        .flatMap(known -> known.history().failure())
+        .filter(failure -> failure.callId() == event.callId())
+        .filter(failure -> failure.times().changedMillis() / 1000 == event.changedSeconds())
+        .ifPresent(failure -> forgetFailure(draft, resource.orElseThrow(), failure));
     return draft.step();
+  }
+
+  /** A monitor that has failed begins a new interval, so that the clean-up's probe comes first. */
+  private static void forgetFailure(
+      ExecutorStepBuilder draft, ManagedResource resource, Entry failure) {
+    draft.put(resource.withoutFailure(failure));
+    Optional.ofNullable(resource.recurring().get(failure.order().operation()))
+        .filter(recurrence -> !recurrence.isNews(failure.outcome()))
+        .map(Recurrence::call)
+        .filter(call -> !isActive(resource, call.id()))
+        .ifPresent(call -> draft.act(new SetTimer(call.id(), call.operation().intervalMillis())));
   }
 
   private static Step<ExecutorState, ExecutorEffect> ended(ExecutorState state, Ended event) {
@@ -176,10 +185,27 @@ public final class ExecutorMachine
     } else if (call.operation().isRecurring()) {
       endedRecurring(draft, resource.idle(), entry);
     } else {
-      draft.put(resource.ended(entry));
+      ManagedResource ended = resource.ended(entry);
+      boolean foundStopped = call.operation().isProbe() && entry.showsStopped();
+      draft.put(foundStopped ? ceaseOutdated(draft, ended, call) : ended);
       draft.act(new Tell(resource.recorded(entry)));
     }
     return draft.step();
+  }
+
+  /** Earlier monitors that expect an active resource would count its absence as a new failure. */
+  private static ManagedResource ceaseOutdated(
+      ExecutorStepBuilder draft, ManagedResource resource, Call probe) {
+    ManagedResource left = resource;
+    for (Recurrence recurrence : resource.recurring().values()) {
+      Call call = recurrence.call();
+      if (call.again()
+          && call.id() < probe.id()
+          && call.order().key().targetRc() != OcfResult.NOT_RUNNING) {
+        left = cease(draft, left, call.operation()).with(left.history().without(call.operation()));
+      }
+    }
+    return left;
   }
 
   private static void endedRecurring(

@@ -115,4 +115,19 @@ final class ReprobesTest {
     assertFalse(history().contains("it broke"));
     assertTrue(after(new TimerFired(1), ended(1, FAILED)).contains("tell 1 0:1"), "it still fails");
   }
+
+  @Test
+  void theFailureOfAServiceThatStaysStoppedDoesNotReturnAfterACleanup() {
+    after(recurring(1, "a", 1000), ended(1, OK), new TimerFired(1), ended(1, STOPPED));
+    assertEquals(List.of("timer 1 1000"), after(new FailureCleaned("a", 1, 1)));
+    after(ordered(2, "a", "monitor"), ended(2, STOPPED));
+    assertEquals(List.of(), after(new TimerFired(1)));
+    assertFalse(history().contains("a_monitor_1000"));
+  }
+
+  @Test
+  void aMonitorOutlastsAProbeThatFindsItsService() {
+    after(recurring(1, "a", 1000), ended(1, OK), ordered(2, "a", "monitor"), ended(2, OK));
+    assertEquals(List.of("run 1 a monitor_1000"), after(new TimerFired(1)));
+  }
 }
