@@ -20,6 +20,9 @@ public final class AlertEvents {
 
   private static final String MONITOR = "monitor";
 
+  /** The status of an order that was withdrawn before it ran. */
+  private static final int CANCELLED = 1;
+
   private static final String NO_ID = "0";
 
   private AlertEvents() {}
@@ -56,7 +59,7 @@ public final class AlertEvents {
    * @return empty for a probe that found what was expected, and for what no agent was called for
    */
   public static Optional<AlertEvent> operation(Element executed, String node) {
-    if (!executed.has("call-id")) {
+    if (!executed.has("call-id") || number(executed, "op-status") == CANCELLED) {
       return Optional.empty();
     }
     String operation = executed.attribute("reload", executed.attribute("operation", ""));

@@ -36,7 +36,6 @@ class AlertEventsTest {
     "start, 0, 0, 2, 1, Timed Out",
     "monitor, 10000, 0, 0, 7, not running",
     "monitor, 0, 7, 0, 0, ok",
-    "notify, 0, 0, 1, 1, Cancelled",
     "start, 0, 0, 4, 1, Error",
   })
   void anOperationThatEndsIsAnEvent(
@@ -57,6 +56,11 @@ class AlertEventsTest {
         Optional.empty(),
         AlertEvents.operation(
             Element.of("executed", "rsc", "db", "operation", "delete", "rc-code", "0"), "n1"));
+  }
+
+  @Test
+  void anOrderThatNeverRanIsNone() {
+    assertEquals(Optional.empty(), AlertEvents.operation(executed("start", 0, 0, 1, 1), "n1"));
   }
 
   @Test

@@ -1,7 +1,6 @@
 package io.systole.daemons.controller;
 
 import com.google.common.collect.ImmutableList;
-import com.google.common.collect.ImmutableSortedSet;
 import io.systole.cib.Cib;
 import io.systole.cib.alerts.AlertCall;
 import io.systole.cib.alerts.AlertEvent;
@@ -10,7 +9,6 @@ import io.systole.cib.alerts.Alerts;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.ipc.IpcError;
 import io.systole.ipc.IpcRequest;
-import io.systole.kernel.View;
 import io.systole.protocol.controller.ControllerEvent;
 import io.systole.protocol.controller.ControllerState;
 import io.systole.protocol.controller.NodeList;
@@ -42,9 +40,10 @@ final class AlertSender implements AutoCloseable {
   void stepped(
       ControllerState before, ControllerEvent event, ControllerState after, NodeList listed) {
     switch (event) {
+      // The nodes of a controller's first view were there before it.
       case ControllerEvent.ViewChanged changed ->
           AlertEvents.nodes(
-                  before.join().view().map(View::nodes).orElse(ImmutableSortedSet.of()),
+                  before.join().view().orElse(changed.view()).nodes(),
                   changed.view().nodes(),
                   cib,
                   listed.nodes())
