@@ -2,6 +2,9 @@ package io.systole.cib.graph;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
+import com.google.common.collect.ImmutableSortedSet;
+import com.google.common.collect.Maps;
+import com.google.common.collect.Sets;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -50,6 +53,35 @@ public record TransitionGraph(
             failedStopOffset,
             synapses,
             actions);
+  }
+
+  /** The graph of the actions that turn a node off or reboot it, in their order. */
+  public TransitionGraph onlyFencings() {
+    ImmutableSortedMap<Integer, GraphAction> fencings =
+        ImmutableSortedMap.copyOfSorted(Maps.filterValues(actions, TransitionGraph::cutsPower));
+    ImmutableList.Builder<Synapse> kept = ImmutableList.builder();
+    for (Synapse synapse : synapses) {
+      if (fencings.containsKey(synapse.action().id())) {
+        ImmutableSortedSet<Integer> inputs =
+            ImmutableSortedSet.copyOf(Sets.intersection(synapse.inputs(), fencings.keySet()));
+        kept.add(new Synapse(synapse.id(), synapse.priority(), synapse.action(), inputs));
+      }
+    }
+    return new TransitionGraph(
+        clusterDelay,
+        fencingTimeout,
+        batchLimit,
+        migrationLimit,
+        failedStartOffset,
+        failedStopOffset,
+        kept.build(),
+        fencings);
+  }
+
+  private static boolean cutsPower(GraphAction action) {
+    return action.kind() != ActionKind.PSEUDO
+        && action.operation().equals("stonith")
+        && action.attribute("CRM_meta_stonith_action").filter("on"::equals).isEmpty();
   }
 
   public Optional<GraphAction> action(int id) {

@@ -95,7 +95,7 @@ final class DcLifecycle {
   }
 
   /** Whether a node that should be a member can't be reached and may still run something. */
-  private static boolean anyToFence(StepContext step, View view) {
+  static boolean anyToFence(StepContext step, View view) {
     return step.state().daemons().cib().status().children("node_state").stream()
         .map(NodeState::new)
         .filter(NodeState::isExpectedUp)

@@ -7,6 +7,7 @@ import io.systole.cib.graph.TransitionKey;
 import io.systole.cib.resources.RemoteConnections;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
+import io.systole.kernel.OcfResult;
 import io.systole.protocol.controller.ControllerMessage.OperationOrdered;
 import io.systole.protocol.controller.ProposalQueue.Purpose;
 import io.systole.protocol.executor.OperationKey;
@@ -140,6 +141,8 @@ final class MemberOperations {
     if (result.children().isEmpty() || (order.isEmpty() && RemoteFencing.isFenced(step, node))) {
       if (order.isPresent()) {
         end(step, executed.key(), executed.rc());
+      } else if (mayShowAsPending(step, executed)) {
+        connected(step);
       } else {
         step.refuse(ControllerRefusal.NOT_ASKED);
       }
@@ -156,6 +159,16 @@ final class MemberOperations {
     }
     boolean expected = order.isPresent() && executed.key().expects(executed.rc());
     results(step, expected ? ResultGathering.admit(step) : Purpose.RESULTS, edits.build());
+  }
+
+  /**
+   * An executor may tell its history before it learns of a new epoch. An order that it then drops
+   * leaves no entry to replace the pending one, so only a new history corrects the CIB.
+   */
+  private static boolean mayShowAsPending(StepContext step, ControllerEvent.Executed executed) {
+    return executed.result().children().isEmpty()
+        && executed.rc() != OcfResult.OK
+        && !Participation.awaits(step, Service.EXECUTOR);
   }
 
   /** Whether the executor has ended the resource's recurring operations before this entry's. */

@@ -34,11 +34,14 @@ final class Participation {
 
   /** Starts the time of a daemon, unless it runs already. */
   static void await(StepContext step, Service daemon) {
-    OwnHealth health = health(step);
-    if (!health.awaited().contains(daemon) && !health.overdue().contains(daemon)) {
-      put(step, health.awaiting(daemon));
+    if (!awaits(step, daemon)) {
+      put(step, health(step).awaiting(daemon));
       step.startTimer(limit(daemon));
     }
+  }
+
+  static boolean awaits(StepContext step, Service daemon) {
+    return health(step).awaited().contains(daemon) || health(step).overdue().contains(daemon);
   }
 
   /** This node knows what it runs, so it can take part. */

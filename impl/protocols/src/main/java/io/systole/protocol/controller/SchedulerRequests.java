@@ -102,7 +102,8 @@ final class SchedulerRequests {
       recheck.ifPresentOrElse(
           after -> step.emit(new ControllerEffect.StartTimer(Timer.of(Timer.Kind.RECHECK), after)),
           () -> step.cancel(Timer.Kind.RECHECK));
-      step.stepTransition(new TransitionEvent.TransitionStarted(graph));
+      step.stepTransition(
+          new TransitionEvent.TransitionStarted(EarlierOrders.allowed(step, dc.get(), graph)));
       EarlyFencing.release(step);
     } catch (GraphException e) {
       later(step, dc.get());

@@ -24,6 +24,8 @@ final class UnseenStarts {
 
   private static final String RC_UNKNOWN = Integer.toString(OcfResult.PENDING);
 
+  private static final String NO_RESULT = "the node has reported no result in time";
+
   private UnseenStarts() {}
 
   /** Whether the scheduler trusts the history of a node that cannot report. */
@@ -58,6 +60,7 @@ final class UnseenStarts {
             .attribute("operation", action.operation())
             .attribute("transition-key", key.toString())
             .attribute("transition-magic", PENDING + ":" + RC_UNKNOWN + ";" + key)
+            .attribute("exit-reason", NO_RESULT)
             .attribute("on_node", node.value())
             .attribute("call-id", lastCall(step, node) + 1)
             .attribute("rc-code", RC_UNKNOWN)
@@ -71,6 +74,11 @@ final class UnseenStarts {
         step,
         ProposalQueue.Purpose.UPKEEP,
         ImmutableList.of(HistoryEdits.add(NodeIds.of(step, node), node, resource)));
+  }
+
+  /** Whether {@link #overdue} wrote the entry. The order may never have arrived. */
+  static boolean isPresumed(SeenResult pending) {
+    return pending.operation().attribute("exit-reason", "").equals(NO_RESULT);
   }
 
   /** The resource that an action makes active. A fence device may be active twice. */
