@@ -118,7 +118,7 @@ final class DaemonFaultsTest {
     ProcessHandle killed = cluster.supervisor(victim);
 
     RealCluster.signal(killed, "KILL");
-    killed.onExit().join();
+    RealCluster.awaitEnd(killed);
     ProcessHandle next = cluster.awaitSupervisor(victim, cluster.startSupervisor(victim));
 
     assertNotEquals(killed.pid(), next.pid());
@@ -144,7 +144,7 @@ final class DaemonFaultsTest {
 
     RealCluster.signal(killed, "KILL");
 
-    killed.onExit().join();
+    RealCluster.awaitEnd(killed);
     cluster.setPropertySurely(other, "after-messaging", "kept");
     // Until the cluster is idle, a fencing can end any connection to the victim.
     awaitProperty(victim, "after-messaging");

@@ -100,7 +100,7 @@ final class FullDiskTwiceTest {
     for (String pid : Files.readAllLines(folder.resolve("waiting"))) {
       ProcessHandle.of(Long.parseLong(pid))
           .filter(agent -> agent.info().command().isPresent())
-          .ifPresent(agent -> agent.onExit().join());
+          .ifPresent(RealCluster::awaitEnd);
     }
   }
 }

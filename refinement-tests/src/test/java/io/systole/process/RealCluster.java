@@ -385,4 +385,8 @@ final class RealCluster implements AutoCloseable {
     }
     assertEquals(List.of(), wrongWords, "no daemon says what its grammar does not allow");
   }
+
+  static void awaitEnd(ProcessHandle process) {
+    process.onExit().orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS).join();
+  }
 }

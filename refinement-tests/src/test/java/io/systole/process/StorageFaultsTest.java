@@ -17,7 +17,6 @@ import java.nio.file.StandardOpenOption;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Assumptions;
@@ -70,7 +69,7 @@ final class StorageFaultsTest {
     try (ClusterClient client = cluster.client(node)) {
       client.stopNode();
     }
-    assertTrue(ended(supervisor), "the node stops in order");
+    RealCluster.awaitEnd(supervisor);
     cluster.setProperty(other, "while-away", "kept");
     Path newest = newestCib(node);
     truncate(newest);
@@ -123,15 +122,6 @@ final class StorageFaultsTest {
       int _ = run("sh", "-c", "cat /dev/zero >> '" + ballast + "' 2>/dev/null");
       cluster.setProperty(other, "filling", role + round);
       cluster.awaitProperty(node, "filling", role + round);
-    }
-  }
-
-  private static boolean ended(ProcessHandle process) throws InterruptedException {
-    try {
-      process.onExit().get(RealCluster.PATIENCE.toSeconds(), TimeUnit.SECONDS);
-      return true;
-    } catch (java.util.concurrent.ExecutionException | java.util.concurrent.TimeoutException e) {
-      return false;
     }
   }
 
