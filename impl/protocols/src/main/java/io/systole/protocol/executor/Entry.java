@@ -1,6 +1,7 @@
 package io.systole.protocol.executor;
 
 import io.systole.kernel.OcfResult;
+import io.systole.kernel.SortedCollections;
 import java.util.Optional;
 
 /**
@@ -78,6 +79,23 @@ public record Entry(long callId, OperationOrder order, Outcome outcome, Times ti
     return order.operation().name().equals("promote")
         || outcome.rcCode() == OcfResult.PROMOTED
         || outcome.rcCode() == OcfResult.DEGRADED_PROMOTED;
+  }
+
+  /** The same demotion, with the call of the promotion whose place it takes in the history. */
+  Entry after(Entry promotion) {
+    return new Entry(
+        callId,
+        new OperationOrder(
+            order.key(),
+            order.resource(),
+            order.agent(),
+            order.operation(),
+            SortedCollections.with(
+                order.parameters(),
+                OperationOrder.PROMOTION_CALL,
+                Long.toString(promotion.callId))),
+        outcome,
+        times);
   }
 
   /** The same result, of another operation. */

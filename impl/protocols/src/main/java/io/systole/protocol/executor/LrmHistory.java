@@ -10,6 +10,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -157,7 +158,10 @@ public final class LrmHistory {
             .attribute("interval", order.operation().intervalMillis())
             .attribute("last-rc-change", times.changedMillis() / 1000)
             .attribute("exec-time", times.tookMillis())
-            .attribute("queue-time", times.queuedMillis());
+            .attribute("queue-time", times.queuedMillis())
+            .attribute(
+                "promotion-call-id",
+                Optional.ofNullable(order.parameters().get(OperationOrder.PROMOTION_CALL)));
     for (String end : ImmutableList.of("migrate_source", "migrate_target")) {
       String value = order.parameters().get(META + end);
       if (value != null) {

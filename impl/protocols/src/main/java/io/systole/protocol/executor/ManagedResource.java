@@ -164,9 +164,16 @@ public record ManagedResource(
 
   /**
    * Returns the history entry for a result. A reload is recorded as the start or promotion that led
-   * to the current role.
+   * to the current role. A demotion keeps the proof that an older failure was recovered from.
    */
   Entry recorded(Entry entry) {
+    if (entry.order().operation().name().equals("demote") && history.failure().isPresent()) {
+      return history
+          .last()
+          .filter(last -> last.showsPromoted() && !last.isFailure())
+          .map(entry::after)
+          .orElse(entry);
+    }
     return entry.order().operation().isReload() && !entry.isFailure()
         ? entry.as(history.last().filter(Entry::showsPromoted).isPresent() ? "promote" : "start")
         : entry;

@@ -28,6 +28,9 @@ public record OperationOrder(
   /** The parameter of {@link #lastRemoteCall}. The controller adds it. */
   public static final String LAST_REMOTE_CALL = "CRM_meta_last_remote_call";
 
+  /** Of a recorded demotion: the id of the call that had promoted. The executor adds it. */
+  static final String PROMOTION_CALL = "CRM_meta_promotion_call";
+
   /** Longer ids are refused: no file system would keep them, and no reader would read them. */
   public static final int MAX_ID_LENGTH = 255;
 

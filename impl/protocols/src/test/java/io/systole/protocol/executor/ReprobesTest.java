@@ -126,6 +126,13 @@ final class ReprobesTest {
   }
 
   @Test
+  void aDemotionKeepsTheCallOfThePromotionThatFollowedAFailure() {
+    after(recurring(1, "a", 1000), ended(1, FAILED), ordered(2, "a", "promote"), ended(2, OK));
+    after(ordered(3, "a", "demote"), ended(3, OK));
+    assertTrue(history().contains("promotion-call-id=\"2\""), this::history);
+  }
+
+  @Test
   void aMonitorOutlastsAProbeThatFindsItsService() {
     after(recurring(1, "a", 1000), ended(1, OK), ordered(2, "a", "monitor"), ended(2, OK));
     assertEquals(List.of("run 1 a monitor_1000"), after(new TimerFired(1)));

@@ -1,5 +1,6 @@
 package io.systole.scheduler.state;
 
+import com.google.common.primitives.Longs;
 import io.systole.cib.values.Score;
 import io.systole.kernel.OcfResult;
 import io.systole.scheduler.state.ResourceStatus.Unusable;
@@ -210,7 +211,7 @@ final class ResultReader {
           clears = true;
         }
         case "demote" -> {
-          clears = outcome.onFail == OnFail.DEMOTE;
+          clears = outcome.onFail == OnFail.DEMOTE || wasPromotedSince(outcome.lastFailure, entry);
           outcome.role(Role.UNPROMOTED);
         }
         case "migrate_to" -> migrations.sent(outcome, entry);
@@ -220,6 +221,12 @@ final class ResultReader {
     if (clears) {
       forget(outcome);
     }
+  }
+
+  /** The entry of a demotion replaces that of the promotion, which would have ended the failure. */
+  private static boolean wasPromotedSince(@Nullable HistoryEntry failure, HistoryEntry demotion) {
+    Long promotion = Longs.tryParse(demotion.xml().attribute("promotion-call-id", ""));
+    return failure != null && promotion != null && promotion > failure.callId();
   }
 
   private static void activateIfLess(Outcome outcome) {

@@ -3,6 +3,7 @@ package io.systole.scheduler.state;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.systole.scheduler.TinyCib;
+import io.systole.xml.Xml;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -63,6 +64,21 @@ class HistoryTest {
                 .ran("n", "a", entries),
             0);
     assertEquals(role, resource(cluster, "a:0").status().role());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"'', true", "0, true", "99, false"})
+  void aFailureIsOverIfAPromotionCameBetweenItAndTheDemotion(String call, boolean failed)
+      throws Exception {
+    String demotion = "operation=\"demote\"";
+    String cib =
+        TinyCib.nodes("n")
+            .resources(TinyCib.cloned("c", TinyCib.watched("a"), "promotable=true"))
+            .ran("n", "a", "monitor/10000=7! demote=0")
+            .build()
+            .toString()
+            .replace(demotion, demotion + " promotion-call-id='" + call + "'");
+    assertEquals(failed, resource(ClusterState.read(Xml.parse(cib), 0), "a:0").status().failed());
   }
 
   @ParameterizedTest
