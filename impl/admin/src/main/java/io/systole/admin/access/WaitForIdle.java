@@ -10,16 +10,19 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Waits until a cluster has nothing left to do. */
 public final class WaitForIdle {
 
+  /** The DC's rest does not show in the CIB, so it is asked whenever that has been still. */
+  private static final Duration STILL = Duration.ofSeconds(1);
+
   private WaitForIdle() {}
 
   /**
-   * Returns once the scheduler, asked with the CIB as it is, wants nothing to be done, and all
-   * nodes have joined. What it wants changes with the CIB alone, so each change is a reason to ask
-   * again, and nothing else is.
+   * Returns once all nodes have joined, and either the scheduler wants nothing to be done or the DC
+   * is at rest. The result of a plan can call for another, which the DC leaves to its next recheck.
    */
   public static void await(ClusterClient cluster, Duration longest) throws AdminException {
     Element _ = until(cluster, longest, _ -> true);
@@ -31,41 +34,86 @@ public final class WaitForIdle {
     BlockingQueue<Optional<Element>> changes = new LinkedBlockingQueue<>();
     cluster.watchCib(cib -> changes.add(Optional.of(cib)), () -> changes.add(Optional.empty()));
     long end = System.nanoTime() + longest.toNanos();
-    while (true) {
-      Element cib = latest(changes, end);
-      if (condition.test(cib) && isIdle(cluster, cib)) {
-        return cib;
+    Optional<Element> inDoubt = Optional.empty();
+    do {
+      long left = end - System.nanoTime();
+      Optional<Element> cib = latest(changes, Math.min(left, STILL.toNanos()));
+      if (cib.isPresent()) {
+        Work work = condition.test(cib.get()) ? work(cluster, cib.get()) : Work.CERTAIN;
+        if (work == Work.NONE) {
+          return cib.get();
+        }
+        inDoubt = cib.filter(_ -> work == Work.UNLESS_DC_RESTS);
+      } else if (inDoubt.isPresent() && dcRests(cluster, inDoubt.get())) {
+        return inDoubt.get();
       }
-    }
+    } while (end - System.nanoTime() > 0);
+    throw new AdminException(
+        Kind.TIMEOUT, "the cluster has still work to do", "See what with: crm_mon");
   }
 
   public static boolean isIdle(ClusterClient cluster, Element cib) throws AdminException {
-    return !hasWork(cluster.schedule(cib)) && nobodyIsComing(cib);
+    Work work = work(cluster, cib);
+    return work == Work.NONE || (work == Work.UNLESS_DC_RESTS && dcRests(cluster, cib));
   }
 
-  private static Element latest(BlockingQueue<Optional<Element>> changes, long end)
+  /** Empty if the CIB has not changed in that time. */
+  private static Optional<Element> latest(BlockingQueue<Optional<Element>> changes, long nanos)
       throws AdminException {
     try {
-      Optional<Element> next = changes.poll(end - System.nanoTime(), TimeUnit.NANOSECONDS);
+      Optional<Element> next = changes.poll(nanos, TimeUnit.NANOSECONDS);
       if (next == null) {
-        throw new AdminException(
-            Kind.TIMEOUT, "the cluster has still work to do", "See what with: crm_mon");
+        return Optional.empty();
       }
       for (var newer = changes.poll(); newer != null; newer = changes.poll()) {
         next = newer;
       }
-      return next.orElseThrow(() ->
-          new AdminException(
-              Kind.DISCONNECTED, "the CIB manager of this node has gone", "Try again."));
+      if (next.isEmpty()) {
+        throw new AdminException(
+            Kind.DISCONNECTED, "the CIB manager of this node has gone", "Try again.");
+      }
+      return next;
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new AdminException(Kind.ERROR, "interrupted", "");
     }
   }
 
-  /** Pseudo actions alone change nothing. */
-  private static boolean hasWork(Element graph) {
-    return graph.descendants().anyMatch(element -> element.is("rsc_op") || element.is("crm_event"));
+  private enum Work {
+    NONE,
+    UNLESS_DC_RESTS,
+    CERTAIN
+  }
+
+  /** Pseudo actions change nothing. A shutdown goes on after the DC has ordered it. */
+  private static Work work(ClusterClient cluster, Element cib) throws AdminException {
+    Element graph = cluster.schedule(cib);
+    if (!nobodyIsComing(cib) || graph.descendants().anyMatch(action -> action.is("crm_event"))) {
+      return Work.CERTAIN;
+    }
+    return graph.descendants().anyMatch(action -> action.is("rsc_op"))
+        ? Work.UNLESS_DC_RESTS
+        : Work.NONE;
+  }
+
+  /** Whether the DC has nothing left to do for this very CIB. */
+  private static boolean dcRests(ClusterClient cluster, Element cib) {
+    try {
+      String dc = cluster.controllerState().attribute("dc", "");
+      Element question =
+          Element.of("ask-nodes").plus(Element.of("rest")).plus(Element.of("node", "name", dc));
+      return !dc.isEmpty()
+          && cluster
+              .askNodes(question)
+              .at("answer", "rest")
+              .filter(rest ->
+                  Stream.of("admin_epoch", "epoch", "num_updates")
+                      .allMatch(part -> rest.attribute(part).equals(cib.attribute(part))))
+              .isPresent();
+    } catch (AdminException e) {
+      // The controller restarts, or this user may not ask. Then only the scheduler's word counts.
+      return false;
+    }
   }
 
   private static boolean nobodyIsComing(Element cib) {

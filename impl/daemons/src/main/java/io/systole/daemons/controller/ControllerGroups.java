@@ -6,7 +6,6 @@ import io.systole.cib.CibException;
 import io.systole.cluster.EngineException;
 import io.systole.cluster.EngineListener;
 import io.systole.daemons.inquiry.Inquiries;
-import io.systole.daemons.inquiry.LocalAnswers;
 import io.systole.daemons.runtime.EngineLink;
 import io.systole.daemons.runtime.EpochMessage;
 import io.systole.daemons.runtime.EventLoop;
@@ -47,13 +46,13 @@ final class ControllerGroups implements AutoCloseable {
   /** The epoch that this controller has opened, until it receives a greater one. */
   private Optional<Epoch> opened = Optional.empty();
 
-  ControllerGroups(RoleContext context, ControllerEventListener heard) {
+  ControllerGroups(
+      RoleContext context, ControllerEventListener heard, Inquiries.Answerer answerer) {
     this.context = context;
     this.heard = heard;
     this.bundles = new OrderBundles(context.loop(), message -> send(GROUP, message));
     this.confirmations = new ViewConfirmations(context.node(), message -> send(GROUP, message));
-    this.inquiries =
-        new Inquiries(context, message -> send(GROUP, message), new LocalAnswers(context));
+    this.inquiries = new Inquiries(context, message -> send(GROUP, message), answerer);
   }
 
   /** Passes a client's question to the nodes that it names. */

@@ -2,6 +2,7 @@ package io.systole.daemons.controller;
 
 import com.google.common.collect.ImmutableSortedMap;
 import io.systole.cib.options.ClusterOption;
+import io.systole.daemons.inquiry.LocalAnswers;
 import io.systole.daemons.revert.RevertWatch;
 import io.systole.daemons.runtime.KeyedTimers;
 import io.systole.daemons.runtime.MachineShell;
@@ -96,7 +97,11 @@ final class ControllerShell implements AutoCloseable {
     this.events = new EventRecorder(context, journal);
     this.revert = new RevertWatch(context, journal, this::isDc);
     this.services = new DaemonClients(context, this::handle, alerts, events);
-    this.groups = new ControllerGroups(context, this::handle);
+    this.groups =
+        new ControllerGroups(
+            context,
+            this::handle,
+            new RestAnswer(machine::state, timers, new LocalAnswers(context)));
     services.open();
   }
 

@@ -62,7 +62,7 @@ public final class Inquiries {
   }
 
   /** The answer of a node that has none. */
-  static Element failure(String reason) {
+  public static Element failure(String reason) {
     return Element.of("no-answer", "reason", reason);
   }
 

@@ -29,6 +29,10 @@ public final class KeyedTimers<K> {
             }));
   }
 
+  public boolean isRunning(K key) {
+    return running.containsKey(key);
+  }
+
   public void cancel(K key) {
     Optional.ofNullable(running.remove(key)).ifPresent(EventLoop.Timer::cancel);
   }

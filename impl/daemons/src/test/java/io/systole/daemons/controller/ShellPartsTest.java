@@ -2,6 +2,7 @@ package io.systole.daemons.controller;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.systole.daemons.inquiry.LocalAnswers;
 import io.systole.daemons.local.Inbox;
 import io.systole.daemons.local.LocalBus;
 import io.systole.daemons.runtime.BareContext;
@@ -45,7 +46,7 @@ class ShellPartsTest {
   @Test
   void theEpochIsRepeatedForADaemonThatComesLate() throws Exception {
     Inbox<Epoch> heard = new Inbox<>();
-    try (ControllerGroups groups = new ControllerGroups(context, listener)) {
+    try (ControllerGroups groups = groups(context, listener)) {
       context
           .loop()
           .execute(() -> {
@@ -63,7 +64,7 @@ class ShellPartsTest {
 
   @Test
   void anEpochOfTheGroupReachesTheController() throws Exception {
-    try (ControllerGroups groups = new ControllerGroups(context, listener)) {
+    try (ControllerGroups groups = groups(context, listener)) {
       context
           .loop()
           .execute(() -> {
@@ -91,10 +92,10 @@ class ShellPartsTest {
   @Test
   void aClosedLinkDropsWhatWaitsOnTheLoop() throws Exception {
     BareContext stopped = new BareContext(bus.engine(NODE), context.folder());
-    ControllerGroups closed = new ControllerGroups(stopped, (_, _) -> seen.add("after the end"));
+    ControllerGroups closed = groups(stopped, (_, _) -> seen.add("after the end"));
     closed.join();
     try (ControllerGroups other =
-        new ControllerGroups(
+        groups(
             new BareContext(
                 bus.engine(new NodeName("n2")), context.folder(), context.thread(), context.loop()),
             listener)) {
@@ -113,5 +114,9 @@ class ShellPartsTest {
         });
     stopped.thread().start();
     assertEquals("nothing", seen.next(String.class));
+  }
+
+  private static ControllerGroups groups(BareContext context, ControllerEventListener listener) {
+    return new ControllerGroups(context, listener, new LocalAnswers(context));
   }
 }

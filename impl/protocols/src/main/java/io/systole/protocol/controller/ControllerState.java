@@ -62,6 +62,11 @@ public record ControllerState(
     return join.seen();
   }
 
+  /** Whether this node is the DC, runs no plan, and has no reason to ask for one. */
+  public boolean isRestingDc() {
+    return SchedulerRequests.rests(this);
+  }
+
   ControllerState withElection(ElectionState next) {
     return new ControllerState(
         next,

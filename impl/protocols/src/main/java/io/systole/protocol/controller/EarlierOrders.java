@@ -16,9 +16,13 @@ final class EarlierOrders {
 
   /** The part of a new plan that may run. Fencings do not wait: an agent may be waiting for one. */
   static TransitionGraph allowed(StepContext step, DcState dc, TransitionGraph plan) {
-    return running(step, dc).anyMatch(operation -> isAwaited(step, operation))
+    return running(step.state(), dc).anyMatch(operation -> isAwaited(step, operation))
         ? plan.onlyFencings()
         : plan;
+  }
+
+  static boolean exist(ControllerState state, DcState dc) {
+    return running(state, dc).findAny().isPresent();
   }
 
   /** A plan repeats a pending start and keeps its orderings, so a recovery need not wait. */
@@ -41,10 +45,10 @@ final class EarlierOrders {
   }
 
   /** The operations that the members' executors have reported as pending. */
-  private static Stream<String> running(StepContext step, DcState dc) {
+  private static Stream<String> running(ControllerState state, DcState dc) {
     return dc.members().stream()
         .flatMap(node ->
-            SeenResult.resources(step.state().daemons().cib().nodeState(node)).values().stream()
+            SeenResult.resources(state.daemons().cib().nodeState(node)).values().stream()
                 .filter(EarlierOrders::isService)
                 .flatMap(history ->
                     history.children().stream()

@@ -43,7 +43,7 @@ final class SchedulerRequests {
    */
   static void askIfWanted(StepContext step) {
     Optional<DcState> dc = step.state().dc();
-    if (dc.isEmpty() || dc.get().wanted().isEmpty() || !canAsk(step, dc.get())) {
+    if (dc.isEmpty() || dc.get().wanted().isEmpty() || !canAsk(step.state(), dc.get())) {
       return;
     }
     LocalDaemons asking = step.state().daemons().asking();
@@ -54,8 +54,14 @@ final class SchedulerRequests {
     step.emit(new ControllerEffect.AskScheduler(number, question(step, dc.get())));
   }
 
-  private static boolean canAsk(StepContext step, DcState dc) {
-    ControllerState state = step.state();
+  static boolean rests(ControllerState state) {
+    return state
+        .dc()
+        .filter(dc -> dc.wanted().isEmpty() && canAsk(state, dc) && !EarlierOrders.exist(state, dc))
+        .isPresent();
+  }
+
+  private static boolean canAsk(ControllerState state, DcState dc) {
     return dc.stage() == Stage.IDLE
         && !dc.held()
         && dc.owed().isEmpty()

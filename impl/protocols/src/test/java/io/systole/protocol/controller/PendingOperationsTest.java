@@ -5,6 +5,7 @@ import static io.systole.protocol.controller.TestGraphs.event;
 import static io.systole.protocol.controller.TestGraphs.graph;
 import static io.systole.protocol.controller.TestGraphs.operation;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.CibChange;
@@ -47,9 +48,11 @@ class PendingOperationsTest {
   @ValueSource(strings = {"start", "stop", "promote", "demote"})
   void whatFollowsWaitsForTheEnd(String operation) {
     cluster.executorsAnswer = false;
+    assertTrue(cluster.dc().state().isRestingDc());
     report(operation, "-1", "193");
     plan(operation(1, "app", "start", 3));
     assertEquals(List.of(), executed());
+    assertFalse(cluster.dc().state().isRestingDc());
     report(operation, "0", "0");
     assertEquals(List.of("n3 executes app_start_0"), executed());
   }
