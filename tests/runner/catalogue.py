@@ -43,8 +43,7 @@ CONCERNS: dict[str, Sequence[str]] = {
               "impl/client/src/main/", f"{DAEMONS}coordination/", f"{TOOLS}coordination/"),
     "lasting": ("lab/trials/lasting", "lab/stacks/", f"{PROTOCOLS}watchdog/",
                 f"{PROTOCOLS}fencing/", f"{DAEMONS}fencer/", f"{DAEMONS}supervisor/"),
-    "twin": ("lab/trials/twin/", "lab/agents/twin/"),
-    "twin-cases": ("tests/acceptance/twin/",),
+    "twin-cases": ("tests/acceptance/twin/", "lab/trials/twin/", "lab/agents/twin/"),
 }
 
 
@@ -119,6 +118,8 @@ class Catalogue:
                 # They need no lab, but their time limits do not hold beside its nodes.
                 on_image("cluster-cases", cases, 1800 if self.whole else 160, LAB),
                 on_image("callers", "tests/pacemaker/compare callers", 20),
+                # Fixed seeds, so that only a change of Systole can make a difference.
+                on_image("twin", "ci/twin --seed 6 --count 2 --tries 0", 360, DEBIAN),
                 self.one_of(on_image("front-ends", "lab/front-ends/run", 150), lists)]
 
     def on_request(self) -> list[Stage]:
@@ -159,6 +160,4 @@ class Catalogue:
             on_image("store", "lab/trials/coordination 3 answers commands patroni", 240, LAB),
             self.one_of(on_image("lasting", "lab/trials/lasting-faults", 150, LAB),
                         lasting.split()),
-            # Fixed seeds, so that only a change of Systole can make a difference.
-            on_image("twin", "ci/twin --seed 6 --count 2 --tries 0", 600, DEBIAN),
-            on_image("twin-cases", f"ci/twin --cases {' '.join(twin_cases)}", 240, DEBIAN)]
+            on_image("twin-cases", f"ci/twin --cases {' '.join(twin_cases)}", 420, DEBIAN)]

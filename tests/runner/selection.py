@@ -6,7 +6,7 @@ from runner.stages import Stage
 
 BUDGET_SECONDS = 900
 # Two stages run at once, and slow each other down. These limits are for times on an idle machine.
-MAX_TOTAL_SECONDS = 1500
+MAX_TOTAL_SECONDS = 1800
 MAX_SECONDS_PER_LOCK = 960
 
 

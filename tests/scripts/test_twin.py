@@ -61,6 +61,32 @@ class ComparisonTest(unittest.TestCase):
         self.assertIn("state of solo on a", self.differences([START_A], [START_B]))
         self.assertEqual([], self.differences([START_A], [START_B], [START_A]))
 
+    def unlisted(self, *steps: tuple[str, dict[str, str], dict[str, str]]) -> list[int]:
+        """The steps that differ. Each is a kind, with Systole's and Pacemaker's values."""
+        scenario = Scenario(0, "ab", "ab", False,
+                            [Step([Act(Verb.RUN, "a")], kind=step[0]) for step in steps])
+        ours, theirs = ([{"rest": "yes"}, *({"rest": "yes", **step[side]} for step in steps)]
+                        for side in (1, 2))
+        return sorted({each.step for each in compare(scenario, ours, [theirs]).unlisted})
+
+    def test_a_listed_condition_may_stay_but_not_return(self) -> None:
+        monitor = {"monitor solo 2000 ms on a": "runs"}
+        self.assertEqual([4], self.unlisted(
+            ("clean-up (unmanaged)", {}, monitor), ("look", {}, monitor), ("look", {}, {}),
+            ("look", {}, monitor)))
+
+    def test_a_listed_event_may_not_be_repeated_in_another_kind_of_step(self) -> None:
+        probe = {"calls of solo on a": "probe=7"}
+        self.assertEqual([2], self.unlisted(("clean-up (unmanaged)", probe, {}),
+                                            ("look", probe, {})))
+
+    def test_a_listed_cause_covers_its_step(self) -> None:
+        ours = {"state of solo on b": "started", "state of vm on a": "started"}
+        theirs = {"state of solo on a": "started"}
+        self.assertEqual([], self.unlisted(("move", ours, theirs)))
+        swapped = {**theirs, "state of vm on b": "started"}
+        self.assertEqual([1], self.unlisted(("move", ours, swapped)))
+
 
 class PromisesTest(unittest.TestCase):
     def test_each_promise(self) -> None:

@@ -9,9 +9,11 @@ from twin.observation import Observation
 from twin.scenario import Scenario
 
 LIST = Path(__file__).with_name("differences.txt")
+WHOLE_STEP = "whole step: "
 ABSENT = "(none)"
 # After a difference in one of these the clusters are in different states, and go different ways.
 LASTING = ("state of", "fenced", "rest", "attribute fail-count")
+CONDITIONS = ("monitor", "attribute", "configuration")  # as opposed to events
 KNOWN_WITHOUT_REST = ("status of", "calls of", "fenced", "rest")
 
 
@@ -28,6 +30,10 @@ class Difference(NamedTuple):
     def is_listed(self) -> bool:
         return any(pattern.search(str(self)) for pattern in listed())
 
+    def goes_on(self, earlier: "Difference") -> bool:
+        return (self.name.startswith(CONDITIONS)
+                and self == earlier._replace(step=self.step, kind=self.kind))
+
 
 class Comparison(NamedTuple):
     unlisted: list[Difference]
@@ -35,26 +41,35 @@ class Comparison(NamedTuple):
 
 
 @cache
-def listed() -> list[re.Pattern[str]]:
-    return [re.compile(line) for line in LIST.read_text(encoding="utf-8").splitlines()
-            if line[:1] not in ("", " ", "#")]
+def listed(whole_step: bool = False) -> list[re.Pattern[str]]:
+    return [re.compile(line.removeprefix(WHOLE_STEP))
+            for line in LIST.read_text(encoding="utf-8").splitlines()
+            if line[:1] not in ("", " ", "#") and line.startswith(WHOLE_STEP) == whole_step]
 
 
 def compare(scenario: Scenario, ours: Sequence[Observation],
             plays: Sequence[Sequence[Observation]]) -> Comparison:
     """A step is right if it is as in any play that was in the same state before it."""
     found: dict[tuple[str, ...], Difference] = {}
+    alike: list[tuple[Sequence[Observation], list[Difference]]] = [(play, []) for play in plays]
     for number, (step, own) in enumerate(zip(scenario.steps(), ours)):
-        candidates = [(play, differences(number, step.kind, own, play[number]))
-                      for play in plays if number < len(play)]
+        candidates = [(play, before, differences(number, step.kind, own, play[number]))
+                      for play, before in alike if number < len(play)]
         if not candidates:
             return Comparison(list(found.values()), number)
-        for new in min(([each for each in seen if not each.is_listed()] for _, seen in candidates),
-                       key=len):
+        for new in min((unlisted(seen, before) for _, before, seen in candidates), key=len):
             found.setdefault((new.name.rpartition(": ")[2], new.ours, new.theirs), new)
-        plays = [play for play, seen in candidates
+        alike = [(play, [*{*seen} - {*unlisted(seen, before)}])
+                 for play, before, seen in candidates
                  if not any(each.name.startswith(LASTING) for each in seen)]
     return Comparison(list(found.values()), len(ours))
+
+
+def unlisted(seen: Sequence[Difference], accepted: Sequence[Difference]) -> list[Difference]:
+    """`accepted` are those of the step before. A condition that stays needs no second entry."""
+    rest = [each for each in seen if not each.is_listed() and not any(map(each.goes_on, accepted))]
+    together = " | ".join(map(str, rest))
+    return [] if any(pattern.search(together) for pattern in listed(whole_step=True)) else rest
 
 
 def differences(number: int, kind: str, ours: Observation, theirs: Observation) -> list[Difference]:

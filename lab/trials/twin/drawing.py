@@ -10,7 +10,8 @@ from twin.scenario import Scenario
 STEPS = 15
 KINDS = resource_steps.KINDS | node_steps.KINDS | fault_steps.KINDS
 # These facts follow the name of a step, so that a difference can be accepted only where they hold.
-CIRCUMSTANCES = {"bare-corosync", "maintenance", "unmanaged"}
+CIRCUMSTANCES = {"bare-corosync", "failed-db", "failed-migration", "fatal-failure",
+                 "maintenance", "unmanaged"}
 
 
 def draw(seed: int) -> Scenario:

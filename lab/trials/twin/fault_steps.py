@@ -4,6 +4,7 @@ from twin.node_steps import START, away
 from twin.resource_steps import MANAGED, REST, by_agent
 from twin.scenario import ALL, Act, Impact, Step, Verb
 
+NOT_CONFIGURED = "6"  # bans a resource from all nodes
 REPAIR = Act(Verb.INJECT, ALL, "rm -f /run/twin/*.fails-*")
 
 
@@ -13,10 +14,15 @@ def victim(dice: Dice) -> tuple[str, str]:
     return name, dice.pick("up") if f"has:{name}-clone" in dice.facts else ALL
 
 
+def failed(name: str) -> str:
+    """The second fact outlasts a clean-up, which may have been for another node."""
+    return f"failed:{name} failed-{name}"
+
+
 def crash(dice: Dice) -> Step:
     name, place = victim(dice)
     return dice.step(Act(Verb.INJECT, place, by_agent(name, "crash")), needs="!maintenance",
-                     gives=f"failed:{name}")
+                     gives=failed(name))
 
 
 def kill_unit(dice: Dice) -> Step:
@@ -27,17 +33,19 @@ def kill_unit(dice: Dice) -> Step:
 
 def fail_start(dice: Dice) -> Step:
     name, place = victim(dice)
-    arm = f"echo {dice.one_of('1', '1', '5', '6')} >/run/twin/{name}.fails-start"
+    status = dice.one_of("1", "1", "5", NOT_CONFIGURED)
+    fatal = " fatal-failure" if status == NOT_CONFIGURED else ""
+    arm = f"echo {status} >/run/twin/{name}.fails-start"
     return dice.step(Act(Verb.INJECT, dice.one_of(place, dice.pick("up")), arm),
                      Act(Verb.INJECT, place, by_agent(name, "crash")), REST, REPAIR,
-                     needs=MANAGED, gives=f"failed:{name}")
+                     needs=MANAGED, gives=failed(name) + fatal)
 
 
 def fail_migration(dice: Dice) -> Step:
     action = dice.one_of("migrate_to", "migrate_from")
     return dice.step(Act(Verb.INJECT, ALL, f"echo 1 >/run/twin/vm.fails-{action}"),
                      dice.command("crm_resource --move -r vm"), REST, REPAIR,
-                     needs=f"has:vm {MANAGED}", gives="failed:vm banned:vm")
+                     needs=f"has:vm {MANAGED}", gives="failed:vm banned:vm failed-migration")
 
 
 def fail_stop(dice: Dice) -> Step:

@@ -5,12 +5,12 @@ from xml.etree import ElementTree
 from xml.etree.ElementTree import Element
 
 from twin.record import NO_RESOURCES, POWER, Call, Outcome, Places
-from twin.scenario import Impact, Scenario, Step
+from twin.scenario import Impact, Scenario, Step, Verb
 
 Observation = dict[str, str]
 Values = Iterator[tuple[str, str]]
 SETS = ("instance_attributes", "meta_attributes", "cluster_property_set")
-ALERT_FIELDS = ("kind", "node", "rsc", "task", "rc", "interval", "status")
+ALERT_FIELDS = {"resource": ("rsc", "task", "rc", "interval", "status"), "node": ("desc",)}
 # Times, counters, versions, the numbers of instances, and lists that depend on how actions are
 # divided among transitions. Only their presence counts.
 FREE = re.compile(r"last-failure-|dc-version|last-granted|OCF_RESKEY_CRM_meta_(clone$|notify_)"
@@ -37,7 +37,8 @@ def values(step: Step, outcome: Outcome, places: Places) -> Values:
         yield f"monitor {monitor}", "runs"
     if step.impact != Impact.UNORDERED:
         yield from calls([call for call in undisturbed(step, outcome)
-                          if not is_alert_of_brief_monitor(call, outcome)])
+                          if not is_alert_of_brief_monitor(call, outcome)
+                          and not is_alert_of_late_peer(call, step, outcome)])
     cib = ElementTree.fromstring(outcome.cib)
     yield from status_values(cib)
     for section in cib.findall("configuration/*"):
@@ -61,6 +62,14 @@ def is_alert_of_brief_monitor(call: Call, outcome: Outcome) -> bool:
             and f"{resource} {interval} ms on {node}" not in outcome.monitors)
 
 
+def is_alert_of_late_peer(call: Call, step: Step, outcome: Outcome) -> bool:
+    """A node that starts Corosync sees its peers join only if its manager is up before them."""
+    starts = call.node.lower() in outcome.fenced() or any(
+        (act.verb, act.place) == (Verb.START, call.node) for act in step.acts)
+    return (starts and "bare-corosync" not in step.kind
+            and call.environment.get("CRM_alert_desc") == "member")
+
+
 def calls(made: Sequence[Call]) -> Values:
     sequences: dict[str, list[str]] = {}
     for call in made:
@@ -73,8 +82,9 @@ def calls(made: Sequence[Call]) -> Values:
             name = f"fencing {call.action}={call.status}"
             yield name, "ran"
         elif call.subject == "alert" and given.get("CRM_alert_rsc") not in ("power", "board"):
-            fields = ALERT_FIELDS if call.action == "resource" else ALERT_FIELDS[:2]
+            fields = ("kind", "node", *ALERT_FIELDS.get(call.action, ()))
             name = " ".join(["alert", *(given.get(f"CRM_alert_{key}", "") for key in fields)])
+            name = name.lower() if call.action == "fencing" else name  # it may be as it was typed
             yield name, "sent"
         else:
             continue

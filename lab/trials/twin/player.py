@@ -18,6 +18,9 @@ from twin.systems import corosync_conf
 
 REST_LIMIT_SECONDS = 180
 QUIET_SECONDS = 2 * MONITOR_SECONDS  # each monitor runs in that time
+LULL_SECONDS = 1.5  # before that it is not worth asking the cluster
+POLL_SECONDS = 0.5
+BUSY = "agents are called, or the CIB changes"
 
 
 def play(scenario: Scenario, system: Path, logs: Path) -> list[Outcome]:
@@ -103,20 +106,30 @@ class Player:
     def await_rest(self) -> None:
         """The right nodes are members, the DC is idle, and a round of monitors changes nothing."""
         end = time.monotonic() + REST_LIMIT_SECONDS
-        before = ""
+        why = BUSY
         while time.monotonic() < end:
-            self.monitors()
-            time.sleep(QUIET_SECONDS if before else MONITOR_SECONDS)
-            called = self.collect_calls()
+            if not self.stays_quiet(LULL_SECONDS):
+                continue
             try:
-                cib, why = self.settled_cib(), "agents are called, or the CIB changes"
-                if cib == before and not called and self.is_idle(cib):
+                before, why = self.settled_cib(), BUSY
+                self.monitors()
+                if (self.stays_quiet(QUIET_SECONDS) and self.settled_cib() == before
+                        and self.is_idle(before) and not self.collect_calls()):
                     self.outcome.monitors = self.monitors()
                     return
-                before = cib
             except Failure as failure:
-                before, why = "", str(failure)
+                why = str(failure)
+                time.sleep(LULL_SECONDS)
         raise Failure(f"no rest after {REST_LIMIT_SECONDS} s: {why}")
+
+    def stays_quiet(self, seconds: float) -> bool:
+        """False as soon as an agent is called for more than a monitor."""
+        end = time.monotonic() + seconds
+        while time.monotonic() < end:
+            time.sleep(POLL_SECONDS)
+            if self.collect_calls():
+                return False
+        return True
 
     def ask(self, command: str) -> str:
         for member in self.members:

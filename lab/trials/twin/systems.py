@@ -55,9 +55,10 @@ def corosync_conf(scenario: Scenario, listed: Sequence[str]) -> str:
         votes = section("device", "model: net", share, section(
             "net", "tls: off", f"host: {addresses[-1]}", f"algorithm: {algorithm}"))
     return "".join([
-        # An idle token rests after 3 rounds instead of 30, which saves processor time.
+        # These save processor time: an idle token rests after 3 rounds instead of 30, and nodes
+        # pause between join messages while only some of their links are up.
         section("totem", "version: 2", "cluster_name: twin", "token: 5000",
-                "seqno_unchanged_const: 3"),
+                "seqno_unchanged_const: 3", "send_join: 10"),
         section("logging", "to_logfile: yes", "logfile: /var/log/corosync/corosync.log"),
         section("quorum", "provider: corosync_votequorum", votes),
         section("nodelist", *(
