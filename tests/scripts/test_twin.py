@@ -65,8 +65,9 @@ class ComparisonTest(unittest.TestCase):
         """The steps that differ. Each is a kind, with Systole's and Pacemaker's values."""
         scenario = Scenario(0, "ab", "ab", False,
                             [Step([Act(Verb.RUN, "a")], kind=step[0]) for step in steps])
-        ours, theirs = ([{"rest": "yes"}, *({"rest": "yes", **step[side]} for step in steps)]
-                        for side in (1, 2))
+        rest = {"rest": "yes"}
+        ours = [rest, *(rest | step[1] for step in steps)]
+        theirs = [rest, *(rest | step[2] for step in steps)]
         return sorted({each.step for each in compare(scenario, ours, [theirs]).unlisted})
 
     def test_a_listed_condition_may_stay_but_not_return(self) -> None:
@@ -114,8 +115,9 @@ class PromisesTest(unittest.TestCase):
 class ReductionTest(unittest.TestCase):
     def test_only_the_cause_stays(self) -> None:
         def search(scenario: Scenario) -> list[Difference]:
-            return [Difference(number, "start", "calls", "", "probe")
-                    for number, step in enumerate(scenario.steps()) if step.kind == "start"]
+            return [Difference(number, step.kind, "calls", "", "probe")
+                    for number, step in enumerate(scenario.steps())
+                    if step.kind.split()[0] == "start"]
 
         long = next(each for each in map(draw, range(100))
                     if search(each) and search(each)[0].step > 10)

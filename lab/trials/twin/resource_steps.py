@@ -103,19 +103,20 @@ def clean_up(dice: Dice) -> Step:
     name = dice.pick("failed")
     return dice.step(dice.command(
         f"pcs resource cleanup {name}", f"crm resource cleanup {name}", "crm_resource --cleanup",
-        f"crm_resource --cleanup -r {name} -N {dice.node()}"), gives=f"!failed:{name}")
+        f"crm_resource --cleanup -r {name} -N {dice.node()}"), gives=f"!failed:{name} reprobed")
 
 
 def refresh(dice: Dice) -> Step:
     name = dice.pick("has")
     return dice.step(dice.command(f"pcs resource refresh {name}", f"crm resource refresh {name}",
-                                  f"crm_resource --refresh -r {name} -N {dice.node()}"))
+                                  f"crm_resource --refresh -r {name} -N {dice.node()}"),
+                     gives="reprobed")
 
 
 def refresh_all(dice: Dice) -> Step:
     dice.pick("unseen")
     return dice.step(dice.command("pcs resource refresh --force", "crm_resource --refresh"),
-                     needs="whole", gives=dice.no("unseen"))
+                     needs="whole", gives=f"{dice.no('unseen')} reprobed")
 
 
 def set_option(dice: Dice, name: str, value: str) -> Act:
