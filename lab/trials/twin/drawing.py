@@ -11,7 +11,7 @@ STEPS = 15
 KINDS = resource_steps.KINDS | node_steps.KINDS | fault_steps.KINDS
 # These facts follow the name of a step, so that a difference can be accepted only where they hold.
 CIRCUMSTANCES = {"bare-corosync", "failed-db", "failed-migration", "fatal-failure",
-                 "maintenance", "reprobed", "unmanaged"}
+                 "maintenance", "reloaded-db", "reprobed", "unmanaged"}
 
 
 def draw(seed: int) -> Scenario:

@@ -42,7 +42,8 @@ def change(dice: Dice) -> Step:
     name, key, value = dice.pick("ocf"), dice.one_of("port", "level"), dice.random.randint(2, 99)
     return dice.step(dice.command(
         f"pcs resource update {name} {key}={value}", f"crm resource param {name} set {key} {value}",
-        f"crm_resource -r {name} -p {key} -v {value}", f"crm_resource -r {name} -d {key}"))
+        f"crm_resource -r {name} -p {key} -v {value}", f"crm_resource -r {name} -d {key}"),
+        gives=f"reloaded-{name}" if key == "level" else "")
 
 
 def retime(dice: Dice) -> Step:
