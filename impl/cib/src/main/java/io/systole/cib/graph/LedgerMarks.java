@@ -1,0 +1,30 @@
+package io.systole.cib.graph;
+
+/** The additions to Pacemaker's graph by which a plan for a live cluster refers to the ledger. */
+public final class LedgerMarks {
+  /** The operation of a {@code <crm_event>} that ends when the entry {@link #INTENT} ends. */
+  public static final String AWAIT = "await";
+
+  /** The operation of a {@code <pseudo_event>} that removes its {@link #ENTRY} children. */
+  public static final String RELEASE = "release";
+
+  /** Names an entry by {@link #INTENT} or by {@link #ACTION}. */
+  public static final String ENTRY = "entry";
+
+  /** The transition key of an entry. */
+  public static final String INTENT = "intent";
+
+  /** The id of an action of the same graph. */
+  public static final String ACTION = "action";
+
+  /** On an {@link #AWAIT}: the plan could not foresee the result, so a new one has to follow. */
+  public static final String REPLANS = "replans";
+
+  /** On an {@code <rsc_op>}: its entry stays until a {@link #RELEASE}. */
+  public static final String KEPT = "kept";
+
+  /** On an {@code <rsc_op>}: it follows from a lost quorum or ticket, and waits for no place. */
+  public static final String URGENT = "urgent";
+
+  private LedgerMarks() {}
+}

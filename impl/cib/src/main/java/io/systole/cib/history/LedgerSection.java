@@ -1,0 +1,130 @@
+package io.systole.cib.history;
+
+import com.google.common.base.Ascii;
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSortedMap;
+import com.google.common.collect.Iterables;
+import io.systole.cib.CibEdit;
+import io.systole.cib.graph.TransitionKey;
+import io.systole.cib.values.Values;
+import io.systole.kernel.AgentName;
+import io.systole.kernel.NodeName;
+import io.systole.xml.Element;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import static com.google.common.collect.ImmutableList.toImmutableList;
+/** Reads and writes the element {@code <ledger>} of the status section. */
+public final class LedgerSection {
+  /** An attribute of {@code <lrm_resource>}: the key of the last notification that has ended. */
+  public static final String LAST_NOTIFICATION = "last-notification";
+
+  private static final String TAG = "ledger";
+  private static final String STATUS = "status";
+
+  private LedgerSection() {}
+
+  /** The entries in a {@code <status>}. Anybody may edit that, so unreadable ones are left out. */
+  public static ImmutableList<Intent> read(Element status) {
+    Element ledger = status.child(TAG).orElse(Element.of(TAG));
+    return ledger.children("intent").stream()
+        .flatMap(entry -> intent(entry, ledger).stream())
+        .collect(toImmutableList());
+  }
+
+  /** The {@code <status>} with these entries in place of its own. */
+  public static Element with(Element status, Collection<Intent> intents) {
+    int place = Iterables.indexOf(status.children(), child -> child.is(TAG));
+    if (place >= 0) {
+      return status.withChild(place, write(intents));
+    }
+    return intents.isEmpty() ? status : status.plus(write(intents));
+  }
+
+  /** The edits after which a CIB has exactly these entries. */
+  public static ImmutableList<CibEdit> replace(Collection<Intent> intents) {
+    return ImmutableList.of(
+        new CibEdit.Modify(STATUS, Element.of(STATUS).plus(Element.of(TAG)), true),
+        new CibEdit.Replace(STATUS, write(intents)));
+  }
+
+  /** The variables of a notification are long, and equal for all instances. They stand once. */
+  private static Element write(Collection<Intent> intents) {
+    Element.Builder ledger = Element.builder(TAG);
+    Map<Map<String, String>, String> metas = new LinkedHashMap<>();
+    for (Intent intent : intents) {
+      Element.Builder entry = entry(intent);
+      if (!intent.details().meta().isEmpty()) {
+        entry.attribute(
+            "meta", metas.computeIfAbsent(intent.details().meta(), _ -> "meta-" + intent.key()));
+      }
+      ledger.child(entry.build());
+    }
+    metas.forEach((meta, id) ->
+        ledger.child(Element.builder("intent_meta").attribute("id", id).attributes(meta).build()));
+    return ledger.build();
+  }
+
+  private static Element.Builder entry(Intent intent) {
+    Intent.Call call = intent.call();
+    return Element.builder("intent")
+        .attribute("id", intent.key().toString())
+        .attribute("resource", call.resource())
+        .attribute("agent-class", call.agent().standard())
+        .attribute("agent-provider", call.agent().provider())
+        .attribute("agent-type", call.agent().type())
+        .attribute("task", call.operation())
+        .attribute("interval", call.intervalMillis())
+        .attribute("node", call.node().value())
+        .attribute("performer", call.performer().value())
+        .attribute("stage", Ascii.toLowerCase(intent.stage().name()))
+        .attribute("kept", Boolean.toString(intent.kept()))
+        .attribute("digest", intent.details().digest())
+        .attribute("since", intent.details().sinceSeconds())
+        .attribute("timeout", intent.details().timeout().toMillis());
+  }
+
+  private static Optional<Intent> intent(Element entry, Element ledger) {
+    Optional<TransitionKey> key = TransitionKey.parse(entry.id());
+    Optional<Intent.Stage> stage =
+        Stream.of(Intent.Stage.values())
+            .filter(one -> Ascii.equalsIgnoreCase(one.name(), entry.attribute("stage", "")))
+            .findFirst();
+    String node = entry.attribute("node", "");
+    String performer = entry.attribute("performer", "");
+    if (key.isEmpty() || stage.isEmpty() || !NodeName.isValid(node) || !NodeName.isValid(performer)) {
+      return Optional.empty();
+    }
+    Intent.Call call =
+        new Intent.Call(
+            entry.attribute("resource", ""),
+            new AgentName(
+                entry.attribute("agent-class", ""),
+                entry.attribute("agent-provider", ""),
+                entry.attribute("agent-type", "")),
+            entry.attribute("task", ""),
+            number(entry, "interval"),
+            new NodeName(node),
+            new NodeName(performer));
+    boolean kept = Values.isTrue(entry.attribute("kept", ""));
+    return Optional.of(new Intent(key.get(), call, stage.get(), kept, details(entry, ledger)));
+  }
+
+  private static Intent.Details details(Element entry, Element ledger) {
+    int meta = entry.attribute("meta").map(id -> ledger.indexOf("intent_meta", id)).orElse(-1);
+    return new Intent.Details(
+        entry.attribute("digest", ""),
+        number(entry, "since"),
+        Duration.ofMillis(number(entry, "timeout")),
+        meta < 0
+            ? ImmutableSortedMap.of()
+            : ImmutableSortedMap.copyOf(ledger.children().get(meta).without("id").attributes()));
+  }
+
+  private static long number(Element entry, String attribute) {
+    return Math.max(0, Values.strictNumber(entry.attribute(attribute, "")).orElse(0L));
+  }
+}

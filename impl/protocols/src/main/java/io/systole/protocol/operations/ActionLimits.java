@@ -1,0 +1,35 @@
+package io.systole.protocol.operations;
+
+import com.google.common.collect.ImmutableSortedMap;
+import com.google.common.collect.ImmutableSortedSet;
+import io.systole.kernel.NodeName;
+/**
+ * The conditions under which the ledger admits orders.
+ *
+ * @param members the cluster nodes that take orders
+ * @param unheard whether a node counts as online although its controller is missing. It may have
+ *     been the DC and not have recorded its last orders, so nothing may become active
+ * @param places of the nodes that have a limit of their own
+ * @param otherPlaces of each other node
+ * @param batch how many operations may run in the cluster, without monitors; 0 for any number
+ * @param migrations how many parts of migrations may run on a node; negative for any number
+ */
+public record ActionLimits(
+    ImmutableSortedSet<NodeName> members,
+    boolean unheard,
+    ImmutableSortedMap<NodeName, Places> places,
+    Places otherPlaces,
+    int batch,
+    int migrations) {
+
+  /**
+   * How many operations a node runs at once.
+   *
+   * @param withProbes whether probes count. If not, the node's executor limits them by itself
+   */
+  public record Places(int count, boolean withProbes) {}
+
+  public Places placesOf(NodeName node) {
+    return places.getOrDefault(node, otherPlaces);
+  }
+}

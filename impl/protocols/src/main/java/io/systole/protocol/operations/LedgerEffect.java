@@ -1,0 +1,24 @@
+package io.systole.protocol.operations;
+
+import com.google.common.collect.ImmutableList;
+import io.systole.cib.graph.TransitionKey;
+import io.systole.cib.history.Intent;
+import io.systole.kernel.NodeName;
+/** The commands of the ledger. */
+public sealed interface LedgerEffect {
+  /** Make these the entries in the CIB; {@link LedgerEvent.LedgerWritten} follows. */
+  record WriteLedger(ImmutableList<Intent> entries) implements LedgerEffect {}
+
+  /** Send the order to its performer. */
+  record SendOrder(Intent intent) implements LedgerEffect {}
+
+  record StartDeadline(Intent intent) implements LedgerEffect {}
+
+  record CancelDeadline(TransitionKey key) implements LedgerEffect {}
+
+  /** Have the executor of this node report what it runs, under a new epoch. */
+  record AskExecutor(NodeName performer) implements LedgerEffect {}
+
+  /** Pass the end of an operation on to the plan. */
+  record ReportEnd(Intent intent, Ending ending) implements LedgerEffect {}
+}

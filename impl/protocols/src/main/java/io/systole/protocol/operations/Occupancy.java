@@ -1,0 +1,101 @@
+package io.systole.protocol.operations;
+
+import com.google.common.collect.LinkedHashMultimap;
+import com.google.common.collect.EnumMultiset;
+import com.google.common.collect.LinkedHashMultiset;
+import com.google.common.collect.Multiset;
+import com.google.common.collect.SetMultimap;
+import io.systole.cib.history.Intent;
+import io.systole.kernel.NodeName;
+import java.util.Collection;
+/** Counts the places that open operations take, during one dispatch. */
+final class Occupancy {
+  /** The most open operations of one lane in the cluster. It bounds the ledger and the queues. */
+  static final int MAX_PER_LANE = 512;
+
+  /** The most open operations of one lane on a node, where no option sets a limit. */
+  static final int MAX_PER_NODE = 160;
+
+  private final ActionLimits limits;
+  private final Multiset<Lane> inCluster = EnumMultiset.create(Lane.class);
+  private final Multiset<NodeLane> onNodes = LinkedHashMultiset.create();
+  private final Multiset<NodeName> migrating = LinkedHashMultiset.create();
+  private final SetMultimap<NodeName, String> busy = LinkedHashMultimap.create();
+
+  /** Operations compete for places only within their lane. */
+  private enum Lane {
+    /** Limited by {@code node-action-limit}. */
+    WORK,
+    /** Probes, where the executor limits them. */
+    PROBE,
+    /** The attempts to reach a remote node. They must not hold up the host's own resources. */
+    CONNECTION,
+    /** Recurring operations, and orders that run no agent. */
+    UPKEEP
+  }
+
+  private record NodeLane(NodeName node, Lane lane) {}
+
+  Occupancy(ActionLimits limits, Collection<Intent> entries) {
+    this.limits = limits;
+    for (Intent intent : entries) {
+      if (intent.isOpen()) {
+        take(intent.call());
+      }
+    }
+  }
+
+  /** The operations of a lost node take no place that another node could use. */
+  void take(Intent.Call call) {
+    if (call.hasEffect()) {
+      busy.put(call.node(), call.resource());
+    }
+    if (limits.members().contains(call.performer())) {
+      Lane lane = lane(call);
+      inCluster.add(lane);
+      onNodes.add(new NodeLane(call.node(), lane));
+      migrating.add(call.node(), call.migrates() ? 1 : 0);
+    }
+  }
+
+  /** Whether it would only wait in the executor, behind another operation of its resource. */
+  boolean isBusy(Intent.Call call) {
+    return call.hasEffect() && busy.containsEntry(call.node(), call.resource());
+  }
+
+  boolean hasPlaceFor(OrderRequest request) {
+    Intent.Call call = request.intent().call();
+    Lane lane = lane(call);
+    return limits.members().contains(call.performer())
+        && !(limits.unheard() && call.activates())
+        && inCluster.count(lane) < MAX_PER_LANE
+        && (request.urgent() || (fitsNode(call, lane) && fitsBatch(lane) && fitsMigrations(call)));
+  }
+
+  private boolean fitsNode(Intent.Call call, Lane lane) {
+    int places = lane == Lane.WORK ? limits.placesOf(call.node()).count() : MAX_PER_NODE;
+    return onNodes.count(new NodeLane(call.node(), lane)) < places;
+  }
+
+  private boolean fitsBatch(Lane lane) {
+    return limits.batch() == 0
+        || lane == Lane.UPKEEP
+        || inCluster.size() - inCluster.count(Lane.UPKEEP) < limits.batch();
+  }
+
+  private boolean fitsMigrations(Intent.Call call) {
+    return limits.migrations() < 0
+        || !call.migrates()
+        || migrating.count(call.node()) < limits.migrations();
+  }
+
+  private Lane lane(Intent.Call call) {
+    if (!call.hasEffect() && !call.isProbe()) {
+      return Lane.UPKEEP;
+    }
+    if (call.isProbe() && !limits.placesOf(call.node()).withProbes()) {
+      return Lane.PROBE;
+    }
+    return call.agent().isConnection() ? Lane.CONNECTION : Lane.WORK;
+  }
+}

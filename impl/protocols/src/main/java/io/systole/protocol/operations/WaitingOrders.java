@@ -1,0 +1,76 @@
+package io.systole.protocol.operations;
+
+import com.google.common.collect.ComparisonChain;
+import io.systole.cib.history.Intent;
+import java.util.List;
+import java.util.Optional;
+import org.pcollections.TreePMap;
+import org.pcollections.TreePSet;
+/**
+ * The orders that wait for a place. Orders that need the same places share a queue, so a dispatch
+ * looks only at the heads of the queues, however many orders wait.
+ *
+ * @param queues by what their orders need; each has its orders by turn
+ * @param arrivals how many orders the present plan has requested
+ */
+public record WaitingOrders(TreePMap<String, TreePSet<Turn>> queues, int arrivals) {
+  static final WaitingOrders NONE = new WaitingOrders(TreePMap.empty(), 0);
+
+  /** An order with its place in line: urgent ones first, probes last, then by priority and age. */
+  public record Turn(OrderRequest request, int arrival) implements Comparable<Turn> {
+    @Override
+    public int compareTo(Turn other) {
+      return ComparisonChain.start()
+          .compareTrueFirst(request.urgent(), other.request.urgent())
+          .compareFalseFirst(call().isProbe(), other.call().isProbe())
+          .compare(other.request.priority(), request.priority())
+          .compare(arrival, other.arrival)
+          .result();
+    }
+
+    Intent.Call call() {
+      return request.intent().call();
+    }
+
+    /** Has all that {@link Occupancy#hasPlaceFor} reads. */
+    private String queue() {
+      Intent.Call call = call();
+      return String.join(
+          " ",
+          call.node().value(),
+          call.performer().value(),
+          call.recurs() ? "" : call.operation(),
+          Boolean.toString(call.activates()),
+          Boolean.toString(call.agent().isConnection()),
+          Boolean.toString(request.urgent()));
+    }
+  }
+
+  public boolean isEmpty() {
+    return queues.isEmpty();
+  }
+
+  WaitingOrders plus(OrderRequest request) {
+    Turn turn = new Turn(request, arrivals);
+    return new WaitingOrders(queues.plus(turn.queue(), queueOf(turn).plus(turn)), arrivals + 1);
+  }
+
+  WaitingOrders minus(Turn turn) {
+    TreePSet<Turn> rest = queueOf(turn).minus(turn);
+    return new WaitingOrders(
+        rest.isEmpty() ? queues.minus(turn.queue()) : queues.plus(turn.queue(), rest), arrivals);
+  }
+
+  List<Turn> heads() {
+    return queues.values().stream().map(TreePSet::first).toList();
+  }
+
+  /** The next order of the same queue. */
+  Optional<Turn> behind(Turn turn) {
+    return Optional.ofNullable(queueOf(turn).higher(turn));
+  }
+
+  private TreePSet<Turn> queueOf(Turn turn) {
+    return queues.getOrDefault(turn.queue(), TreePSet.empty());
+  }
+}
