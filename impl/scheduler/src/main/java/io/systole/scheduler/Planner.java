@@ -1,5 +1,6 @@
 package io.systole.scheduler;
 
+import io.systole.scheduler.underway.LivePlan;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Definitions;
 import io.systole.scheduler.state.RecordedHistories;
@@ -23,5 +24,10 @@ public final class Planner {
    */
   public Plan plan(Element cib, long nowEpochSeconds) {
     return Plan.of(ClusterState.read(cib, nowEpochSeconds, definitions, histories));
+  }
+
+  /** Plans beside the operations that the CIB's ledger has. */
+  public LivePlan planLive(Element cib, long nowEpochSeconds) {
+    return LivePlan.of(cib, read -> ClusterState.read(read, nowEpochSeconds, definitions, histories));
   }
 }

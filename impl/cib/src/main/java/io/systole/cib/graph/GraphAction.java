@@ -52,4 +52,9 @@ public record GraphAction(
   public boolean endsAtOnce() {
     return kind == ActionKind.PSEUDO || noWait;
   }
+
+  /** Whether it cuts a node off. An unfencing does not. */
+  public boolean fences() {
+    return operation.equals("stonith") && attribute("CRM_meta_stonith_action").filter("on"::equals).isEmpty();
+  }
 }

@@ -17,7 +17,7 @@ public final class LedgerMarks {
   /** The id of an action of the same graph. */
   public static final String ACTION = "action";
 
-  /** On an {@link #AWAIT}: the plan could not foresee the result, so a new one has to follow. */
+  /** On an {@link #AWAIT} or an order: the plan could not foresee what has to follow it. */
   public static final String REPLANS = "replans";
 
   /** On an {@code <rsc_op>}: its entry stays until a {@link #RELEASE}. */
@@ -25,6 +25,9 @@ public final class LedgerMarks {
 
   /** On an {@code <rsc_op>}: it follows from a lost quorum or ticket, and waits for no place. */
   public static final String URGENT = "urgent";
+
+  /** On an {@code <rsc_op>}: the priority of its synapse, by which it gets a free place. */
+  public static final String PRIORITY = "priority";
 
   private LedgerMarks() {}
 }

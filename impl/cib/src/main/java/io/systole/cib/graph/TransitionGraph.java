@@ -38,51 +38,15 @@ public record TransitionGraph(
    * The fencer ends each operation by the timeouts of its devices, which may be longer than that of
    * the cluster. This is for a fencer that never answers.
    */
-  private static final Duration FENCING_PATIENCE = Duration.ofDays(1);
+  public static final Duration FENCING_PATIENCE = Duration.ofDays(1);
 
-  /** The same graph with a batch limit, if it has none and might need one. */
-  public TransitionGraph limitedByDefault(int limit) {
-    return batchLimit > 0 || actions.size() <= limit
-        ? this
-        : new TransitionGraph(
-            clusterDelay,
-            fencingTimeout,
-            limit,
-            migrationLimit,
-            failedStartOffset,
-            failedStopOffset,
-            synapses,
-            actions);
-  }
-
-  /** The graph of the actions that turn a node off or reboot it, in their order. */
-  public TransitionGraph onlyFencings() {
-    ImmutableSortedMap<Integer, GraphAction> fencings =
-        ImmutableSortedMap.copyOfSorted(Maps.filterValues(actions, TransitionGraph::cutsPower));
-    ImmutableList.Builder<Synapse> kept = ImmutableList.builder();
-    for (Synapse synapse : synapses) {
-      if (fencings.containsKey(synapse.action().id())) {
-        ImmutableSortedSet<Integer> inputs =
-            ImmutableSortedSet.copyOf(Sets.intersection(synapse.inputs(), fencings.keySet()));
-        kept.add(new Synapse(synapse.id(), synapse.priority(), synapse.action(), inputs));
-      }
-    }
+  /** The same graph without its limits, for a caller that enforces them itself. */
+  public TransitionGraph withoutLimits() {
     return new TransitionGraph(
-        clusterDelay,
-        fencingTimeout,
-        batchLimit,
-        migrationLimit,
-        failedStartOffset,
-        failedStopOffset,
-        kept.build(),
-        fencings);
+        clusterDelay, fencingTimeout, 0, -1, failedStartOffset, failedStopOffset, synapses, actions);
   }
 
-  private static boolean cutsPower(GraphAction action) {
-    return action.kind() != ActionKind.PSEUDO
-        && action.operation().equals("stonith")
-        && action.attribute("CRM_meta_stonith_action").filter("on"::equals).isEmpty();
-  }
+
 
   public Optional<GraphAction> action(int id) {
     return Optional.ofNullable(actions.get(id));

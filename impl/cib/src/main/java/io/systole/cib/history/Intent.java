@@ -14,6 +14,9 @@ import java.time.Duration;
  *     rest of a migration, or notifications
  */
 public record Intent(TransitionKey key, Call call, Stage stage, boolean kept, Details details) {
+  /** The name in {@link Details#meta} of the time since which a stop locks its resource. */
+  public static final String LOCK = "shutdown-lock";
+
   /** How far the operation has come. */
   public enum Stage {
     /** It may be running. */

@@ -1,5 +1,6 @@
 package io.systole.cib.history;
 
+import io.systole.kernel.NodeName;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import io.systole.cib.graph.TransitionKey;
@@ -46,6 +47,11 @@ public record OperationRecord(Element element) {
     return Element.of(TAG, KEY, key.toString(), STATUS, Integer.toString(PENDING));
   }
 
+  /** The pattern that matches all pending entries of a node. */
+  public static Element pendingOn(NodeName node) {
+    return Element.of(TAG, "on_node", node.value(), STATUS, Integer.toString(PENDING));
+  }
+
   public String operation() {
     return element.attribute("operation", "");
   }
@@ -88,5 +94,15 @@ public record OperationRecord(Element element) {
   /** Whether it has ended as the plan that ordered it had expected. */
   public boolean isAsExpected() {
     return isDone() && key().map(key -> key.expects(rc())).orElse(rc() == 0);
+  }
+
+  /** Of a demotion or migration: the call id of the promotion or start whose entry it replaced. */
+  public int replacedCallId() {
+    return Values.integer(element.attribute(replacedCallAttribute(operation()), ""), -1);
+  }
+
+  /** The name under which an entry of this operation has its {@link #replacedCallId}. */
+  public static String replacedCallAttribute(String operation) {
+    return operation.equals("demote") ? "promotion-call-id" : "start-call-id";
   }
 }

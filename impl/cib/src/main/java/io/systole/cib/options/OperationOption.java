@@ -44,7 +44,6 @@ public enum OperationOption implements CibOption {
   START_DELAY(time("start-delay", "0").means("The delay before the first run.")),
   RECORD_PENDING(
       flag("record-pending", true)
-          .notObeyed()
           .adviseAgainst()
           .means("Whether the status records the operation while it runs."));
 

@@ -80,7 +80,7 @@ final class ControllerShell implements AutoCloseable {
             watchdog,
             context.configuration().engine().quorum().times().resetTime(watchdog),
             facts(context),
-            context.configuration().engine().minorityQuorum());
+            context.configuration().engine().minorityQuorum(), OwnActionLimit.of(context));
     this.votes = new VoteFile(context);
     this.machine =
         MachineShell.open(
@@ -235,7 +235,7 @@ final class ControllerShell implements AutoCloseable {
       case ControllerEffect.Execute execute -> services.executor().execute(execute);
       case ControllerEffect.CancelOperation cancel -> services.executor().cancel(cancel);
       case ControllerEffect.ForgetFailure forget -> services.executor().forgetFailure(forget);
-      case ControllerEffect.AskHistory _ -> services.executor().askHistory();
+      case ControllerEffect.AskHistory ask -> services.executor().askHistory(ask.epoch());
       case ControllerEffect.PushDevices push -> services.fencer().push(push);
       case ControllerEffect.Fence fence -> services.fencer().fence(fence);
       case ControllerEffect.FenceEarly early -> services.fencer().fenceEarly(early.fence());

@@ -1,5 +1,6 @@
 package io.systole.daemons.controller;
 
+import io.systole.kernel.Epoch;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.primitives.Ints;
 import io.systole.cib.graph.TransitionKey;
@@ -18,9 +19,7 @@ import java.util.Set;
 /** The controller's connection to the executor. */
 final class ExecutorClient implements DaemonLink.Course, AutoCloseable {
 
-  /** The order came too late: nobody who counts awaits its result. */
-  private static final ImmutableSet<String> TOO_LATE =
-      ImmutableSet.of("stale-epoch", "stale-transition");
+  
 
   /** The most clean-ups that wait for an executor; the failures of further ones come back. */
   private static final int MAX_UNCONFIRMED = 10_000;
@@ -137,14 +136,19 @@ final class ExecutorClient implements DaemonLink.Course, AutoCloseable {
 
   private void refused(TransitionKey key, IpcException reason) {
     link.warn("the executor refused an order: " + reason.error());
-    if (!TOO_LATE.contains(reason.error().code())) {
-      link.report(new ControllerEvent.ExecuteRefused(key, reason.error().toString()));
+    switch (reason.error().code()) {
+      case "stale-epoch" -> {
+        // The next DC learns from the history that it has not begun.
+      }
+      case "stale-transition" -> link.report(new ControllerEvent.OrderOutdated(key));
+      default -> link.report(new ControllerEvent.ExecuteRefused(key, reason.error().toString()));
     }
   }
 
-  void askHistory() {
+  /** The executor first drops the orders of earlier epochs that have not begun. */
+void askHistory(Epoch epoch) {
     link.ask(
-        Element.of("history", "remote-nodes", "true"),
+        DaemonLink.under(epoch, "history").attribute("remote-nodes", "true").build(),
         history -> link.report(new ControllerEvent.HistoryTold(history)),
         reason -> link.warn("the executor did not return its history: " + reason.error()));
   }

@@ -1,5 +1,6 @@
 package io.systole.daemons.executor;
 
+import io.systole.protocol.controller.NodePlaces;
 import io.systole.cib.resources.RemoteConnections;
 import io.systole.daemons.runtime.Agents;
 import io.systole.daemons.runtime.EpochGroup;
@@ -38,8 +39,7 @@ public final class ExecutorRole implements Role {
   /** The name of the role. */
   public static final String NAME = "executor";
 
-  /** Agents wait for others more than they compute. */
-  private static final int CALLS_PER_PROCESSOR = 2;
+  
 
   /** A probe that hangs must not keep the node out of the cluster. */
   private static final Duration MAX_HISTORY_WAIT = Duration.ofSeconds(10);
@@ -83,7 +83,7 @@ public final class ExecutorRole implements Role {
     ExecutorState state =
         store.recall(
             ExecutorState.initial(
-                new Epoch(0, context.node()), CALLS_PER_PROCESSOR * platform.processors()));
+                new Epoch(0, context.node()), NodePlaces.PER_PROCESSOR * platform.processors()));
     Agents agents = platform.agents();
     OpenCalls open =
         new OpenCalls(
@@ -129,6 +129,9 @@ public final class ExecutorRole implements Role {
         case "cancel" -> cancel(request);
         case "forget-failure" -> forgetFailure(request);
         case "history" -> {
+if (body.has("epoch")) {
+epochSeen(ExecutorMessages.epoch(body));
+}
           controllerSeen();
           awaitingHistory.add(request);
           answerHistory();

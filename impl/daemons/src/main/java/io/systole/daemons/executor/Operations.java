@@ -1,5 +1,6 @@
 package io.systole.daemons.executor;
 
+import io.systole.kernel.SortedCollections;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
 import io.systole.agents.AgentCall;
@@ -194,9 +195,7 @@ final class Operations {
         order.agent(),
         order.resource(),
         order.operation().name(),
-        order.operation().isStop()
-            ? forStop(secrets, order, log)
-            : secrets.reveal(order.resource(), order.parameters()),
+        SortedCollections.without(order.operation().isStop() ? forStop(secrets, order, log) : secrets.reveal(order.resource(), order.parameters()), OperationOrder.ADMITTED),
         Command.Limits.of(Duration.ofMillis(order.timeoutMillis())),
         site.open().map(open -> open.mark(call.id())).orElse(""));
   }

@@ -1,5 +1,6 @@
 package io.systole.daemons.executor;
 
+import io.systole.protocol.controller.NodePlaces;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Sets;
 import io.systole.agents.AgentResult;
@@ -30,8 +31,7 @@ import java.util.stream.Stream;
  * executor with a journal per connection. For the event loop alone, except {@link #perform}.
  */
 final class RemoteNodes {
-  /** Agents that run at one time on a remote node. Its processors are not known. */
-  private static final int CALLS_PER_NODE = 8;
+  
 
   private final RoleContext context;
   private final AgentDescriptions descriptions;
@@ -212,7 +212,7 @@ final class RemoteNodes {
   private Held hold(NodeName node, ExecutorStore store, OperationOrder order) {
     ExecutorState state =
         store.recall(
-            ExecutorState.initial(local.get().state().epoch(), CALLS_PER_NODE)
+            ExecutorState.initial(local.get().state().epoch(), NodePlaces.OF_REMOTE_NODE)
                 .withLastCall(order.lastRemoteCall()));
     var runner =
         new Runner<>(

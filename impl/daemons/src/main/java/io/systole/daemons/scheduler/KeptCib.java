@@ -1,5 +1,6 @@
 package io.systole.daemons.scheduler;
 
+import io.systole.scheduler.underway.LivePlan;
 import io.systole.cib.Cib;
 import io.systole.cib.CibException;
 import io.systole.cib.EditResult;
@@ -40,7 +41,9 @@ final class KeptCib {
     return false;
   }
 
-  Plan plan(long nowSeconds) {
-    return planner.plan(EffectiveCib.of(cib.root()), nowSeconds);
+  /** Plans for a DC, or else as {@code crm_simulate} does. */
+  LivePlan plan(long nowSeconds, boolean forDc) {
+    Element effective = EffectiveCib.of(cib.root());
+    return forDc ? planner.planLive(effective, nowSeconds) : LivePlan.plain(planner.plan(effective, nowSeconds));
   }
 }

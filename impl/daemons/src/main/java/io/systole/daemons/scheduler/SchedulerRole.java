@@ -1,5 +1,6 @@
 package io.systole.daemons.scheduler;
 
+import io.systole.scheduler.underway.LivePlan;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Sets;
 import com.google.common.primitives.Longs;
@@ -152,8 +153,9 @@ public final class SchedulerRole implements Role {
         request.fail(OTHER_CIB);
         return;
       }
-      plan = plan(request, given, now);
-      graph = plan.graph().toXml();
+      LivePlan live = plan(request, given, now);
+plan = live.plan();
+graph = live.graph().toXml();
     } catch (CibException e) {
       request.fail(IpcError.badRequest(String.valueOf(e.getMessage())));
       return;
@@ -181,14 +183,14 @@ public final class SchedulerRole implements Role {
         && kept.get().patch(diff, request.body().attribute("digest", ""));
   }
 
-  private Plan plan(IpcRequest request, Element given, long now) throws CibException {
+  private LivePlan plan(IpcRequest request, Element given, long now) throws CibException {
     if (given.is("cib")) {
       if (!Values.isTrue(request.body().attribute("keep", ""))) {
-        return Plan.of(EffectiveCib.of(given), now, Origin.LIVE);
+        return LivePlan.plain(Plan.of(EffectiveCib.of(given), now, Origin.LIVE));
       }
       kept = Optional.of(new KeptCib(request.peer().number(), Cib.of(given)));
     }
-    return kept.orElseThrow().plan(now);
+    return kept.orElseThrow().plan(now, Values.isTrue(request.body().attribute("ledger", "")));
   }
 
   /** Logs what the coordinator has not planned the last time already. */

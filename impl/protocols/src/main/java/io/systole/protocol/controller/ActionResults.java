@@ -1,5 +1,12 @@
 package io.systole.protocol.controller;
 
+import com.google.common.collect.Sets;
+import io.systole.cib.graph.GraphAction;
+import io.systole.cib.graph.LedgerMarks;
+import io.systole.cib.history.Intent;
+import io.systole.protocol.operations.Ending;
+import io.systole.protocol.operations.LedgerEvent;
+import java.util.Comparator;
 import io.systole.cib.Cib;
 import io.systole.cib.NodeState;
 import io.systole.cib.graph.TransitionKey;
@@ -24,44 +31,45 @@ final class ActionResults {
       return;
     }
     CibDifference difference = CibDifference.between(before, after);
-    if (difference.connected()) {
-      // Before the results, which would let resources start there that were not probed.
-      SchedulerRequests.want(step, "a remote node has connected");
-    }
-    if (difference.results().stream().anyMatch(each -> PendingMigrations.hasEnded(step, each))) {
-      // Before the other results, which could release the stop on the source.
-      SchedulerRequests.want(step, "a migration has ended");
-    }
+    // Before the results, which would let an outdated plan go on.
+    noteChanges(step, difference, after);
     TreeSet<String> runs = new TreeSet<>();
-    for (SeenResult result : difference.results()) {
-      // A failure leaves two entries: what was last done, and that it failed.
-      if (runs.add(result.run())) {
-        seen(step, result);
+    // A failure leaves two entries: what was last done, and that it failed.
+    difference.results().stream()
+        .filter(result -> !result.isPending() && runs.add(result.run()))
+        .sorted(Comparator.comparing(SeenResult::isAsExpected))
+        .forEachOrdered(result -> seen(step, result));
+    for (Intent intent : step.ledger().writes().last()) {
+      if (intent.call().is("notify") && step.ledger().underWay(intent.key()).isPresent()) {
+        LedgerTakeover.resultOf(after, intent).ifPresent(ending -> ended(step, intent, ending));
       }
+    }
+  }
+
+  private static void noteChanges(StepContext step, CibDifference difference, Cib after) {
+    if (difference.connected()) {
+      SchedulerRequests.want(step, "a remote node has connected");
     }
     if (difference.configuration()) {
       PromotionHolds.configurationChanged(step);
-      SchedulerRequests.want(step, "the configuration was changed");
+      SchedulerRequests.changed(step, "the configuration was changed");
     }
     if (difference.tickets()) {
       SchedulerRequests.want(step, "a ticket was changed");
     }
-    for (NodeName node : difference.attributes()) {
-      if (isFenced(step, node)) {
-        continue;
-      }
+    Optional<String> changed = Optional.empty();
+    for (NodeName node : Sets.filter(difference.attributes(), one -> !isFenced(step, one))) {
       String reason = "the attributes of " + node + " were changed";
       if (isDisconnected(step, after, node)) {
         // The next plan connects the node again, and would keep its resources waiting for that.
         SchedulerRequests.wantAfterwards(step, reason);
       } else {
-        SchedulerRequests.want(step, reason);
+        changed = Optional.of(reason);
       }
     }
-    for (NodeName node : difference.forgotten()) {
-      if (!isFenced(step, node)) {
-        SchedulerRequests.want(step, "history of " + node + " was removed");
-      }
+    changed.ifPresent(reason -> SchedulerRequests.changed(step, reason));
+    for (NodeName node : Sets.filter(difference.forgotten(), one -> !isFenced(step, one))) {
+      SchedulerRequests.want(step, "history of " + node + " was removed");
     }
   }
 
@@ -75,11 +83,7 @@ final class ActionResults {
         .filter(NodeState::isRemote)
         .filter(state ->
             !state.isMember()
-                || step.state()
-                    .transition()
-                    .run()
-                    .filter(run -> run.awaits(node + "_stop_0"))
-                    .isPresent())
+                || step.ledger().underWay().stream().map(Intent::call).anyMatch(call -> call.is("stop") && call.resource().equals(node.value())))
         .isPresent();
   }
 
@@ -89,51 +93,63 @@ final class ActionResults {
   }
 
   private static void seen(StepContext step, SeenResult result) {
-    if (result.isPending()) {
-      return;
-    }
     boolean expected = result.isAsExpected();
     if (!expected) {
       FailureCounter.count(step, result);
     }
     DeviceRetries.seen(step, result);
     PromotionHolds.seen(step, result);
-    Optional<TransitionKey> own = result.key().filter(key -> isAwaited(step, key));
-    if (own.isPresent()) {
-      step.stepTransition(
-          new TransitionEvent.ActionEnded(own.get().transition(), own.get().action(), expected));
+    Optional<Intent> intent = result.key().flatMap(step.ledger()::underWay);
+    if (intent.isPresent()) {
+      ended(step, intent.get(), expected ? Ending.SUCCEEDED : Ending.FAILED);
     } else {
-      SchedulerRequests.want(
-          step, "a result of " + result.resource() + " on " + result.node() + " was not awaited");
+      notAwaited(step, result.resource(), result.node());
     }
   }
 
-  /** Whether the running transition waits for this. */
-  static boolean isAwaited(StepContext step, TransitionKey key) {
+  private static void notAwaited(StepContext step, String resource, NodeName node) {
+    SchedulerRequests.want(step, "a result of " + resource + " on " + node + " was not awaited");
+  }
+
+  /** A plan that the scheduler is still making assumes a success, so it stays right. */
+  private static void ended(StepContext step, Intent intent, Ending ending) {
+    boolean assumed =
+        ending == Ending.SUCCEEDED
+            && step.state().dc().filter(dc -> dc.stage() == DcState.Stage.ASKED || dc.demand().endsPlan()).isPresent();
+    if (!assumed && awaiting(step, intent.key()).isEmpty()) {
+      notAwaited(step, intent.call().resource(), intent.call().node());
+    }
+    step.stepLedger(new LedgerEvent.OperationEnded(intent.key(), ending));
+  }
+
+  /** The action of the running plan that waits for an order: its own, or one of an earlier plan. */
+  static Optional<GraphAction> awaiting(StepContext step, TransitionKey key) {
     TransitionState transition = step.state().transition();
-    return key.uuid().equals(step.constants().uuid())
-        && key.transition() == transition.number()
-        && transition.run().filter(run -> run.isStarted(key.action())).isPresent();
+    boolean own = key.uuid().equals(step.constants().uuid()) && key.transition() == transition.number();
+    Optional<Integer> action =
+        own ? Optional.of(key.action()) : step.state().dc().map(dc -> dc.links().awaited().get(key));
+    return transition.run().flatMap(run -> action.filter(run::isStarted).flatMap(run.graph()::action));
   }
 
-  /** An agent that takes no notifications, or fails at one, changes nothing. */
-  private static boolean isNotification(StepContext step, TransitionKey key) {
-    return step.state()
-        .transition()
-        .run()
-        .flatMap(run -> run.graph().action(key.action()))
-        .filter(action -> action.operation().equals("notify"))
-        .isPresent();
+  /** The plan goes on only if an action has ended as it had foreseen. */
+  static void actionEnded(StepContext step, GraphAction action, Ending ending) {
+    if (ending != Ending.SUCCEEDED) {
+      SchedulerRequests.want(step, action.key() + " failed");
+    } else if (action.element().has(LedgerMarks.REPLANS)) {
+      SchedulerRequests.want(step, action.key() + " has ended");
+    } else {
+      step.stepTransition(new TransitionEvent.ActionEnded(step.state().transition().number(), action.id(), true));
+    }
   }
 
-  /** An order without entries in the CIB has ended. */
+  /** An order without entries in the CIB has ended. A notification that fails changes nothing. */
   static void orderEnded(StepContext step, ControllerMessage.OrderEnded ended) {
-    if (!isAwaited(step, ended.key())) {
+    Optional<Intent> intent = step.ledger().underWay(ended.key());
+    if (intent.isEmpty()) {
       step.refuse(ControllerRefusal.NOT_ASKED);
       return;
     }
-    boolean expected = ended.key().expects(ended.rc()) || isNotification(step, ended.key());
-    step.stepTransition(
-        new TransitionEvent.ActionEnded(ended.key().transition(), ended.key().action(), expected));
+    boolean done = ended.key().expects(ended.rc()) || intent.get().call().is("notify");
+    ended(step, intent.get(), done ? Ending.SUCCEEDED : Ending.NEVER_BEGUN);
   }
 }

@@ -28,7 +28,8 @@ final class CertainFencing {
   static Optional<ControllerEffect.Fence> of(ControllerState state, Epoch round) {
     Optional<View> view = state.join().view().filter(View::quorate);
     LocalDaemons daemons = state.daemons();
-    if (view.isEmpty() || !daemons.has(Service.FENCER) || !hasNewestCib(state, view.get(), round)) {
+    boolean delayed = daemons.options().duration(ClusterOption.TRANSITION_DELAY).isPositive();
+if (delayed || view.isEmpty() || !daemons.has(Service.FENCER) || !hasNewestCib(state, view.get(), round)) {
       return Optional.empty();
     }
     return lostNode(daemons.cib(), view.get())

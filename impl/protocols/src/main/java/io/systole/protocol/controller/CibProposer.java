@@ -1,5 +1,6 @@
 package io.systole.protocol.controller;
 
+import io.systole.protocol.operations.LedgerEvent;
 import com.google.common.collect.ImmutableList;
 import io.systole.cib.Cib;
 import io.systole.cib.CibEdit;
@@ -126,12 +127,13 @@ final class CibProposer {
     if (!batch.round().equals(step.state().seen())) {
       return;
     }
-    if (batch.purpose().isOfDc() && accepted.version().compareTo(proposals(step).reached()) > 0) {
+    if (batch.purpose().precedesPlan() && accepted.version().compareTo(proposals(step).reached()) > 0) {
       put(step, proposals(step).reaching(accepted.version()));
     }
     switch (batch.purpose()) {
       case HISTORY -> step.stepJoin(new JoinEvent.HistoryWritten(batch.round()));
-      case STATES -> DcLifecycle.settled(step);
+      case LEDGER -> step.stepLedger(new LedgerEvent.LedgerWritten());
+case STATES -> DcLifecycle.settled(step);
       case SHUTDOWN -> NodeShutdown.notifyNode(step, new NodeName(batch.subject()));
       case RESULTS, GATHERED, CONFIGURATION, UPKEEP -> {}
     }

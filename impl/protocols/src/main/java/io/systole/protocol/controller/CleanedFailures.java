@@ -42,7 +42,8 @@ final class CleanedFailures {
     }
   }
 
-  private static boolean isOwn(StepContext step, Element state) {
+  /** Whether it is the state of this node, or of a remote node that it holds. */
+static boolean isOwn(StepContext step, Element state) {
     return state
         .attribute(RemoteNodeWriter.HOST, state.attribute("uname", ""))
         .equals(step.self().value());

@@ -1,5 +1,8 @@
 package io.systole.protocol.controller;
 
+import io.systole.cib.graph.TransitionKey;
+import io.systole.protocol.operations.Ledger;
+import io.systole.protocol.operations.LedgerEvent;
 import com.google.common.collect.ImmutableSortedSet;
 import io.systole.cib.Cib;
 import io.systole.cib.graph.GraphAction;
@@ -25,7 +28,7 @@ import java.util.Optional;
 
 /**
  * All that the controller of a node decides. It is composed of the machines of the election, of the
- * join sequence and of the transition; what lies between them has a class for each decision.
+ * join sequence, of the transition and of the ledger; what lies between them has a class for each decision.
  *
  * <p>After each event everything that should be so by now is made so: the fencer has the newest
  * devices, the CIB has the attributes, what waits is proposed, and the scheduler is asked if there
@@ -45,7 +48,7 @@ public final class Controller
                 new ElectionConstants(
                     constants.self(), ImmutableSortedSet.copyOf(constants.nodes().keySet()))),
             new Join(new JoinConstants(constants.self(), ControllerConstants.MESSAGE_VERSION)),
-            new Transition());
+            new Transition(), new Ledger());
   }
 
   @Override
@@ -106,7 +109,8 @@ public final class Controller
       case ControllerEvent.ScheduleFailed failed -> SchedulerRequests.failed(step, failed.number());
       case ControllerEvent.Executed executed -> MemberOperations.executed(step, executed);
       case ControllerEvent.ExecuteRefused refused -> MemberOperations.refused(step, refused);
-      case ControllerEvent.OperationCancelled done -> MemberOperations.cancelled(step, done.key());
+      case ControllerEvent.OrderOutdated late -> MemberOperations.outdated(step, late.key());
+case ControllerEvent.OperationCancelled done -> MemberOperations.cancelled(step, done.key());
       case ControllerEvent.ResourceForgotten done ->
           MemberOperations.forgotten(step, done.key(), done.resource());
       case ControllerEvent.HistoryTold told -> MemberOperations.historyTold(step, told.history());
@@ -190,7 +194,10 @@ public final class Controller
       case INTEGRATION -> step.stepJoin(new JoinEvent.TimerFired(JoinTimer.INTEGRATION));
       case FINALIZATION -> step.stepJoin(new JoinEvent.TimerFired(JoinTimer.FINALIZATION));
       case JOIN_RETRY -> step.stepJoin(new JoinEvent.TimerFired(JoinTimer.RETRY));
-      case ACTION -> overdue(step, timer);
+      case FENCING -> FencingEffectHandler.overdue(step, new NodeName(timer.subject()));
+      case OPERATION -> step.stepLedger(new LedgerEvent.DeadlinePassed(keyOf(timer)));
+      case PENDING_ENTRY -> PendingEntries.due(step, keyOf(timer));
+      case TRANSITION_DELAY -> SchedulerRequests.delayPassed(step);
       case RETURN_HOLD -> DcLifecycle.released(step);
       case RETURN_LIMIT -> MissingControllers.giveUp(step, new NodeName(timer.subject()));
       case FENCING_RETRY -> SchedulerRequests.due(step, "a fencing that failed is tried again");
@@ -209,15 +216,8 @@ public final class Controller
     }
   }
 
-  private static void overdue(StepContext step, Timer timer) {
-    int colon = timer.subject().indexOf(':');
-    long transition = Long.parseLong(timer.subject().substring(0, colon));
-    int action = Integer.parseInt(timer.subject().substring(colon + 1));
-    Optional<GraphAction> late =
-        step.state().transition().run().flatMap(run -> run.graph().action(action));
-    late.ifPresent(known -> UnseenStarts.overdue(step, transition, known));
-    step.stepTransition(new TransitionEvent.ActionOverdue(transition, action));
-    late.ifPresent(known -> PendingMigrations.overdue(step, known));
+  private static TransitionKey keyOf(Timer timer) {
+    return TransitionKey.parse(timer.subject()).orElseThrow();
   }
 
   private static void connected(StepContext step, Service service) {
@@ -257,6 +257,8 @@ public final class Controller
     CibProposer.cibChanged(step, before, changed.cib());
     NodeListing.cibChanged(step, before, changed.cib());
     CleanedFailures.cibChanged(step, before, changed.cib());
+    DeletedResources.cibChanged(step, before, changed.cib());
+    step.changeDc(dc -> dc.with(dc.links().at(changed.nowSeconds())));
     ActionResults.cibChanged(step, before, changed.cib());
   }
 
@@ -305,6 +307,9 @@ public final class Controller
       step.stepElection(new ElectionEvent.EpochSeen(step.state().seen()));
     }
     FenceDeviceConfig.push(step);
+    LedgerTakeover.settle(step);
+    LedgerEffectHandler.dispatch(step);
+    SchedulerRequests.settle(step);
     TransientAttributesWriter.keep(step);
     SickNodes.record(step);
     CibProposer.flush(step);

@@ -1,5 +1,6 @@
 package io.systole.protocol.controller;
 
+import io.systole.protocol.operations.ActionLimits;
 import com.google.common.collect.ImmutableSortedMap;
 import io.systole.cib.options.ClusterOption;
 import io.systole.kernel.NodeName;
@@ -15,6 +16,7 @@ import java.time.Duration;
  * @param watchdogResetTime how long the peers have to wait for that watchdog
  * @param facts the options that the cluster sets itself, such as {@code dc-version}
  * @param minorityQuorum whether the engine may give quorum to half of the nodes or fewer
+ * @param places how many operations this node runs at once, unless the cluster sets a limit
  */
 public record ControllerConstants(
     NodeName self,
@@ -23,7 +25,7 @@ public record ControllerConstants(
     Duration watchdogTimeout,
     Duration watchdogResetTime,
     ImmutableSortedMap<ClusterOption, String> facts,
-    boolean minorityQuorum) {
+    boolean minorityQuorum, ActionLimits.Places places) {
 
   /** The version of the controllers' messages that this program speaks. */
   public static final int MESSAGE_VERSION = 1;
@@ -41,7 +43,7 @@ public record ControllerConstants(
         watchdogTimeout,
         new EngineTimes(Duration.ZERO, Duration.ZERO).resetTime(watchdogTimeout),
         ImmutableSortedMap.of(),
-        false);
+        false, NodePlaces.of(0, 2));
   }
 
   /** A node without a watchdog. */
@@ -52,7 +54,7 @@ public record ControllerConstants(
 
   ControllerConstants with(NodeList list) {
     return new ControllerConstants(
-        self, list.nodes(), uuid, watchdogTimeout, watchdogResetTime, facts, list.minorityQuorum());
+        self, list.nodes(), uuid, watchdogTimeout, watchdogResetTime, facts, list.minorityQuorum(), places);
   }
 
   /** Whether a node that leaves in order hands its vote over. */

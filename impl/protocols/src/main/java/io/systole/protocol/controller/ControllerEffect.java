@@ -96,7 +96,7 @@ public sealed interface ControllerEffect {
   /**
    * Ask this node's executor for its history; the answer is {@link ControllerEvent.HistoryTold}.
    */
-  record AskHistory() implements ControllerEffect {}
+  record AskHistory(Epoch epoch) implements ControllerEffect {}
 
   /**
    * Send this node's devices to its fencer.

@@ -118,6 +118,9 @@ public sealed interface ControllerEvent {
   /** The executor did not take an order. */
   record ExecuteRefused(TransitionKey key, String reason) implements ControllerEvent {}
 
+  /** The executor does not have an order, and takes none of that transition any more. */
+  record OrderOutdated(TransitionKey key) implements ControllerEvent {}
+
   /** The executor no longer repeats the operation that the order was about. */
   record OperationCancelled(TransitionKey key) implements ControllerEvent {}
 

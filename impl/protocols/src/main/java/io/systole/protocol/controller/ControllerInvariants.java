@@ -1,5 +1,6 @@
 package io.systole.protocol.controller;
 
+import io.systole.protocol.operations.LedgerInvariants;
 import static io.systole.kernel.Invariants.invariant;
 
 import io.systole.kernel.Invariants;
@@ -34,9 +35,12 @@ public final class ControllerInvariants {
             "RunningMeansTransition",
             ofDc((s, dc) ->
                 (dc.stage() == DcState.Stage.RUNNING) == s.transition().run().isPresent())),
+        invariant("Ledger", ofDc((s, dc) -> LedgerInvariants.ALL.broken(dc.ledger()).isEmpty())),
         invariant(
-            "FencingIsOfTransition",
-            ofDc((s, dc) -> dc.fencing().isEmpty() || dc.stage() == DcState.Stage.RUNNING)),
+            "UnsentOrdersAreOfTransition",
+            ofDc((s, dc) ->
+                dc.stage() == DcState.Stage.RUNNING
+                    || (dc.ledger().waiting().isEmpty() && dc.ledger().writes().unsent().isEmpty()))),
         invariant(
             "OrdersAreForThisNode",
             ControllerState::orders,

@@ -1,5 +1,6 @@
 package io.systole.protocol.controller;
 
+import io.systole.protocol.operations.LedgerEvent;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedSet;
 import io.systole.cib.Cib;
@@ -66,13 +67,16 @@ final class DcLifecycle {
     if (step.state().dc().isEmpty()) {
       return;
     }
-    step.set(step.state().withoutDc());
+    step.stepLedger(new LedgerEvent.LedgerClosed());
+FencingEffectHandler.forgetAll(step);
+step.set(step.state().withoutDc());
     step.stepTransition(new TransitionEvent.TransitionDropped());
     CibProposer.dropOfDc(step);
     step.cancel(Timer.Kind.RETURN_HOLD);
     step.cancel(Timer.Kind.FENCING_RETRY);
     step.cancel(Timer.Kind.SCHEDULE_RETRY);
     step.cancel(Timer.Kind.RECHECK);
+step.cancel(Timer.Kind.TRANSITION_DELAY);
   }
 
   /** All members have confirmed the join. Records that in the CIB, and then asks the scheduler. */

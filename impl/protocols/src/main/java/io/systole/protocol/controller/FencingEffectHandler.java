@@ -1,5 +1,8 @@
 package io.systole.protocol.controller;
 
+import io.systole.protocol.operations.Ending;
+import io.systole.protocol.operations.LedgerEvent;
+import io.systole.protocol.transition.TransitionState;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Maps;
 import com.google.common.primitives.Longs;
@@ -11,6 +14,7 @@ import io.systole.kernel.NodeName;
 import io.systole.protocol.controller.ProposalQueue.Purpose;
 import io.systole.protocol.transition.TransitionEvent;
 import io.systole.protocol.transition.TransitionRun;
+import io.systole.protocol.controller.DcState.PlannedFencing;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -30,7 +34,7 @@ final class FencingEffectHandler {
       ImmutableMap.of(
           "#digests-all", "CRM_meta_digests_all", "#digests-secure", "CRM_meta_digests_secure");
 
-  private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(60);
+  
 
   private FencingEffectHandler() {}
 
@@ -40,18 +44,77 @@ final class FencingEffectHandler {
     if (dc.isEmpty()) {
       return;
     }
-    if (RemoteFencing.isFencing(action) && RemoteFencing.isEmpty(step, dc.get(), target)) {
+    if (action.fences() && !isBeingFenced(dc.get(), target) && RemoteFencing.isEmpty(step, dc.get(), target)) {
       RemoteFencing.succeeded(step, target, dc.get().epoch().number());
       step.stepTransition(
           new TransitionEvent.ActionEnded(step.state().transition().number(), action.id(), true));
       return;
     }
-    step.set(step.state().withDc(dc.get().fencing(target, action.id())));
-    if (!action.attribute("CRM_meta_stonith_action").equals(Optional.of(ON))) {
+    boolean underWay = planned(step, target, action.fences()).isPresent();
+    TransitionState transition = step.state().transition();
+    PlannedFencing fencing =
+        new PlannedFencing(transition.number(), action, transition.run().orElseThrow().graph().fencingTimeout());
+    step.changeDc(known -> known.fencing(target, fencing));
+    if (underWay) {
+      return;
+    }
+    step.startTimer(deadline(target));
+    if (action.fences()) {
       forgetUnfencing(step, target);
     }
     if (!EarlyFencing.isRequested(step, target)) {
-      ask(step, action, target);
+      ask(step, target, fencing);
+    }
+  }
+
+  static boolean isBeingFenced(DcState dc, NodeName node) {
+    PlannedFencing fencing = dc.fencing().get(node);
+    return fencing != null && fencing.action().fences();
+  }
+
+  /** The fencing or the unfencing of a node that is under way. */
+  private static Optional<PlannedFencing> planned(StepContext step, NodeName target, boolean fences) {
+    return step.state().dc().map(dc -> dc.fencing().get(target)).filter(one -> one.action().fences() == fences);
+  }
+
+  private static Timer deadline(NodeName target) {
+    return new Timer(Timer.Kind.FENCING, target.value());
+  }
+
+  /** The fencer has not answered. The next plan asks it again. */
+  static void overdue(StepContext step, NodeName target) {
+    forget(step, target);
+    SchedulerRequests.due(step, "the fencing of " + target + " did not end in time");
+  }
+
+  /** This node stops being the DC. */
+  static void forgetAll(StepContext step) {
+    step.state().dc().ifPresent(dc -> dc.fencing().keySet().forEach(node -> forget(step, node)));
+  }
+
+  private static void forget(StepContext step, NodeName target) {
+    step.changeDc(dc -> dc.notFencing(target));
+    step.emit(new ControllerEffect.CancelTimer(deadline(target)));
+  }
+
+  /**
+   * Passes the end of a fencing on to the plan. After a failure, the actions that do not depend on
+   * it go on. The pauses grow, but the attempts never end.
+   */
+  private static void conclude(StepContext step, NodeName target, PlannedFencing fencing, boolean succeeded) {
+    forget(step, target);
+    boolean awaited = SchedulerRequests.isRunning(step) && fencing.transition() == step.state().transition().number();
+    if (!succeeded) {
+      if (awaited) {
+        SchedulerRequests.stall(step, fencing.action());
+      }
+      int failures = step.state().nodes().fencingFailures().values().stream().reduce(1, Math::max);
+      Duration pause = TimerDurations.afterFencing(failures, step.state().daemons().options());
+      step.emit(new ControllerEffect.StartTimer(Timer.of(Timer.Kind.FENCING_RETRY), pause));
+    } else if (awaited) {
+      ActionResults.actionEnded(step, fencing.action(), Ending.SUCCEEDED);
+    } else {
+      SchedulerRequests.want(step, target + (fencing.action().fences() ? " was fenced" : " was unfenced"));
     }
   }
 
@@ -69,19 +132,15 @@ final class FencingEffectHandler {
     }
   }
 
-  /** Repeats requests of the transition that the fencer has lost or declined. */
+  /** Repeats requests that the fencer has lost or declined. */
   static void askAgain(StepContext step, Predicate<NodeName> targets) {
-    Optional<DcState> dc = step.state().dc();
-    Optional<TransitionRun> run = step.state().transition().run();
-    if (dc.isEmpty() || run.isEmpty()) {
-      return;
-    }
-    Maps.filterKeys(dc.get().fencing(), targets::test)
-        .forEach((target, action) ->
-            run.get().graph().action(action).ifPresent(known -> ask(step, known, target)));
+    step.state()
+        .dc()
+        .ifPresent(dc -> Maps.filterKeys(dc.fencing(), targets::test).forEach((target, fencing) -> ask(step, target, fencing)));
   }
 
-  private static void ask(StepContext step, GraphAction action, NodeName target) {
+  private static void ask(StepContext step, NodeName target, PlannedFencing fencing) {
+GraphAction action = fencing.action();
     if (!step.state().daemons().has(Service.FENCER)) {
       return;
     }
@@ -91,13 +150,7 @@ final class FencingEffectHandler {
             .orElseGet(() -> step.state().daemons().options().choice(ClusterOption.FENCING_ACTION));
     String how =
         planned.equals("reboot") && RestlessNodes.mustStayOff(step, target) ? "off" : planned;
-    Duration timeout =
-        step.state()
-            .transition()
-            .run()
-            .map(run -> run.graph().fencingTimeout())
-            .orElse(DEFAULT_TIMEOUT);
-    step.emit(new ControllerEffect.Fence(step.state().seen(), target, how, timeout, delay(action)));
+    step.emit(new ControllerEffect.Fence(step.state().seen(), target, how, fencing.timeout(), delay(action)));
   }
 
   /** The scheduler delays the fencing of a node that runs something important. */
@@ -125,22 +178,21 @@ final class FencingEffectHandler {
       succeeded(step, target, asOf);
       LeadershipRules.beginAnew(step);
     } else if (!ended.succeeded() && !isDown(step, target)) {
-      failed(step, target);
-      if (target.equals(step.self())) {
+      step.set(step.state().withNodes(step.state().nodes().fencingFailed(target)));
+if (target.equals(step.self())) {
         OwnFencing.failed(step);
       }
     }
-    Optional<DcState> dc = step.state().dc().filter(c -> c.epoch().equals(ended.epoch()));
-    Optional<Integer> action = dc.map(DcState::fencing).map(all -> all.get(target));
-    if (ended.succeeded() && !down && action.isPresent()) {
-      unfenced(step, target, action.get(), ended.nowSeconds());
-      dc = step.state().dc();
-    }
-    if (dc.isPresent() && action.isPresent()) {
-      step.set(step.state().withDc(dc.get().notFencing(target)));
-      step.stepTransition(
-          new TransitionEvent.ActionEnded(
-              step.state().transition().number(), action.get(), ended.succeeded()));
+    boolean own = step.state().dc().filter(dc -> dc.epoch().equals(ended.epoch())).isPresent();
+    // An earlier DC's fencing of a cluster node is as good as this DC's own.
+    Optional<PlannedFencing> fencing =
+        planned(step, target, !ended.action().equals(ON)).filter(_ -> own || (down && isDown(step, target)));
+    if (fencing.isPresent()) {
+      step.changeDc(dc -> dc.with(dc.links().at(ended.nowSeconds())));
+      if (ended.succeeded() && !down) {
+        unfenced(step, target, fencing.get().action(), ended.nowSeconds());
+      }
+      conclude(step, target, fencing.get(), ended.succeeded());
     } else if (down) {
       SchedulerRequests.want(step, target + " was fenced");
     }
@@ -153,12 +205,10 @@ final class FencingEffectHandler {
   /**
    * A node was let in. The scheduler is asked once it can see that, so that it is not done twice.
    */
-  private static void unfenced(StepContext step, NodeName node, int action, long nowSeconds) {
-    Optional<GraphAction> done =
-        step.state().transition().run().flatMap(run -> run.graph().action(action));
+  private static void unfenced(StepContext step, NodeName node, GraphAction done, long nowSeconds) {
     TransientAttributesWriter.setBeforePlanning(step, node, UNFENCED, Long.toString(nowSeconds));
     DIGESTS.forEach((name, meta) ->
-        done.flatMap(known -> known.attribute(meta))
+        done.attribute(meta)
             .filter(digests -> !digests.isEmpty())
             .ifPresent(
                 digests -> TransientAttributesWriter.setBeforePlanning(step, node, name, digests)));
@@ -173,8 +223,8 @@ final class FencingEffectHandler {
   static void heard(StepContext step, ControllerEvent.FencingHeard heard) {
     NodeName target = heard.target();
     boolean down = isDown(heard);
-    Optional<Integer> action = step.state().dc().map(DcState::fencing).map(all -> all.get(target));
-    boolean requested = action.isPresent() || EarlyFencing.isRequested(step, target);
+    Optional<PlannedFencing> fencing = planned(step, target, true);
+boolean requested = fencing.isPresent() || EarlyFencing.isRequested(step, target);
     // A late second report must not mark a remote node that is connected again.
     boolean awaited =
         (heard.own() && (requested || RemoteFencing.isRemote(step, target)))
@@ -189,11 +239,9 @@ final class FencingEffectHandler {
       return;
     }
     succeeded(step, target, asOf.get());
-    if (action.isPresent()) {
-      // The DC's own request may take much longer, and is no longer needed.
-      step.state().dc().ifPresent(dc -> step.set(step.state().withDc(dc.notFencing(target))));
-      step.stepTransition(
-          new TransitionEvent.ActionEnded(step.state().transition().number(), action.get(), true));
+    if (fencing.isPresent()) {
+// The DC's own request may take much longer, and is no longer needed.
+conclude(step, target, fencing.get(), true);
     } else {
       SchedulerRequests.want(step, target + " was fenced");
     }
@@ -236,26 +284,9 @@ final class FencingEffectHandler {
         CibProposer.want(step, Purpose.UPKEEP, NodeStates.fenced(NodeIds.of(step, node), node));
       }
       step.emit(new ControllerEffect.PurgeAttributes(node));
+step.stepLedger(new LedgerEvent.NodeFenced(node));
     }
   }
 
-  private static void failed(StepContext step, NodeName node) {
-    step.set(step.state().withNodes(step.state().nodes().fencingFailed(node)));
-    step.state().dc().ifPresent(dc -> step.set(step.state().withDc(dc.failedToFence())));
-  }
 
-  /**
-   * Whether the last transition failed because a node could not be fenced, so that trying at once
-   * would be in vain. The pauses grow, but the attempts never end: nothing is recovered until one
-   * succeeds.
-   */
-  static boolean waitAfterFailure(StepContext step) {
-    if (step.state().dc().filter(DcState::fencingFailed).isEmpty()) {
-      return false;
-    }
-    int failures = step.state().nodes().fencingFailures().values().stream().reduce(1, Math::max);
-    Duration pause = TimerDurations.afterFencing(failures, step.state().daemons().options());
-    step.emit(new ControllerEffect.StartTimer(Timer.of(Timer.Kind.FENCING_RETRY), pause));
-    return true;
-  }
 }

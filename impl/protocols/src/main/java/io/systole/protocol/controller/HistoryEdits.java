@@ -1,5 +1,6 @@
 package io.systole.protocol.controller;
 
+import io.systole.cib.history.OperationRecord;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterators;
 import com.google.common.collect.PeekingIterator;
@@ -21,10 +22,7 @@ final class HistoryEdits {
 
   private static final String STATUS = "status";
 
-  /** Pacemaker's words for an operation that could not be carried out. */
-  private static final String ERROR = "4";
-
-  private static final String RC_ERROR = Integer.toString(OcfResult.ERROR);
+  
   private static final String FEATURE_SET = "3.20.5";
 
   private HistoryEdits() {}
@@ -153,32 +151,19 @@ final class HistoryEdits {
     }
     String id = primitive.get().id();
     Element entry =
-        Element.of(
-            "lrm_rsc_op",
-            "id",
-            id + "_last_failure_0",
-            "operation_key",
-            operation.attribute("operation_key", ""),
-            "operation",
-            name,
-            "crm_feature_set",
-            FEATURE_SET,
-            "transition-key",
-            order.key().toString(),
-            "transition-magic",
-            ERROR + ":" + RC_ERROR + ";" + order.key(),
-            "exit-reason",
-            reason,
-            "on_node",
-            node.value(),
-            "call-id",
-            "0",
-            "rc-code",
-            RC_ERROR,
-            "op-status",
-            ERROR,
-            "interval",
-            interval(operation));
+        Element.builder(OperationRecord.TAG)
+            .attribute("id", id + "_last_failure_0")
+            .attribute("operation_key", operation.attribute("operation_key", ""))
+            .attribute("operation", name)
+            .attribute("crm_feature_set", FEATURE_SET)
+            .attribute("transition-key", order.key().toString())
+            .attribute("transition-magic", OperationRecord.ERROR + ":" + OcfResult.ERROR + ";" + order.key())
+            .attribute("exit-reason", reason)
+            .attribute("on_node", node.value())
+            .attribute("call-id", 0)
+            .attributes(OperationRecord.result(OcfResult.ERROR, OperationRecord.ERROR))
+            .attribute("interval", interval(operation))
+            .build();
     Element.Builder resource = resource(primitive.get()).child(entry);
     if (interval(operation).equals("0")) {
       resource.child(entry.with("id", id + "_last_0"));

@@ -1,5 +1,7 @@
 package io.systole.protocol.controller;
 
+import io.systole.cib.history.Intent;
+import io.systole.cib.history.LedgerSection;
 import com.google.common.collect.ImmutableList;
 import io.systole.cib.CibEdit;
 import io.systole.cib.graph.GraphAction;
@@ -23,7 +25,8 @@ final class MemberOperations {
   static void ordered(StepContext step, NodeName sender, OperationOrdered order) {
     if (mayOrder(step, sender, order.epoch(), order.to())) {
       step.set(step.state().withOrders(step.state().orders().with(order)));
-      pass(step, order);
+pass(step, order);
+PendingEntries.ordered(step, order);
     }
   }
 
@@ -65,7 +68,7 @@ final class MemberOperations {
   /** The executor answers, for the first time or again: what it knows comes before all else. */
   static void connected(StepContext step) {
     Participation.await(step, Service.EXECUTOR);
-    step.emit(new ControllerEffect.AskHistory());
+    step.emit(new ControllerEffect.AskHistory(step.state().seen()));
   }
 
   /** The join sequence wants the whole history in the CIB. */
@@ -81,8 +84,8 @@ final class MemberOperations {
     Element own = told.withoutChildren(child -> child.is(RemoteNodeWriter.HISTORY));
     CleanedFailures.historyTold(step, step.self(), own);
     Element history = ShutdownLockWriter.kept(CleanedFailures.without(own, known), known);
-    MemberOrders orders = step.state().orders();
-    Epoch seen = step.state().seen();
+    PendingEntries.historyTold(step, told);
+MemberOrders orders = step.state().orders(); Epoch seen = step.state().seen();
     boolean forRound =
         orders.historyFor().filter(seen::equals).isPresent()
             || step.state().proposals().holdsHistoryOf(seen);
@@ -102,13 +105,13 @@ final class MemberOperations {
         step,
         forRound ? Purpose.HISTORY : Purpose.RESULTS,
         ImmutableList.<CibEdit>builder()
-            .addAll(HistoryEdits.replace(NodeIds.of(step, step.self()), step.self(), history))
+            .addAll(HistoryEdits.replace(NodeIds.of(step, step.self()), step.self(), NodePlaces.writtenTo(history, step.constants().places())))
             .addAll(RemoteNodeWriter.reconciled(step, told))
             .build());
     for (OperationOrdered order : orders.outstanding().values()) {
       // An executor that was restarted may have forgotten the epoch that replaced the order's DC.
       boolean replaced = order.epoch().compareTo(seen) < 0;
-      if (replaced || hasEnded(told, order.key())) {
+      if (replaced || hasEnded(told, order)) {
         step.set(step.state().withOrders(step.state().orders().without(order.key())));
       } else {
         pass(step, order);
@@ -116,60 +119,90 @@ final class MemberOperations {
     }
   }
 
-  private static boolean hasEnded(Element history, TransitionKey key) {
-    return history
-        .descendants()
-        .anyMatch(operation ->
-            operation.attribute("transition-key", "").equals(key.toString())
-                && !operation.attribute("op-status", "").equals("-1"));
+  private static boolean hasEnded(Element told, OperationOrdered order) {
+    String resource = resource(order.operation());
+    return told.descendants()
+        .anyMatch(history -> history.id().equals(resource) && LedgerTakeover.resultIn(history, order.key()).isPresent());
   }
 
   static void executed(StepContext step, ControllerEvent.Executed executed) {
-    Optional<OperationOrdered> order =
-        Optional.ofNullable(step.state().orders().outstanding().get(executed.key()));
-    step.set(step.state().withOrders(step.state().orders().without(executed.key())));
-    NodeName node =
-        executed
-            .result()
-            .child("lrm_rsc_op")
-            .flatMap(entry -> entry.attribute("on_node"))
-            .map(NodeName::new)
-            .orElse(step.self());
-    Optional<Element> known =
-        SeenResult.resource(step.state().daemons().cib().nodeState(node), executed.result().id());
-    Element result = ShutdownLockWriter.written(executed.result(), order, known);
-    if (result.children().isEmpty() || (order.isEmpty() && RemoteFencing.isFenced(step, node))) {
-      if (order.isPresent()) {
-        end(step, executed.key(), executed.rc());
-      } else if (mayShowAsPending(step, executed)) {
-        connected(step);
-      } else {
-        step.refuse(ControllerRefusal.NOT_ASKED);
-      }
+    TransitionKey key = executed.key();
+    Optional<OperationOrdered> order = outstanding(step, key);
+    ImmutableList<CibEdit> unshown = over(step, key);
+    if (executed.result().children().isEmpty()) {
+      withoutEntry(step, executed, unshown);
       return;
     }
+    NodeName node =
+        executed.result().children().getFirst().attribute("on_node").map(NodeName::new).orElse(step.self());
+    if (order.isEmpty() && RemoteFencing.isFenced(step, node)) {
+      results(step, unshown);
+      step.refuse(ControllerRefusal.NOT_ASKED);
+      return;
+    }
+    Optional<Element> known =
+        SeenResult.resource(step.state().daemons().cib().nodeState(node), executed.result().id());
+    Optional<String> lock =
+        order.isPresent()
+            ? order.get().operation().attribute(Intent.LOCK)
+            : recorded(step, key).map(intent -> intent.details().meta().get(Intent.LOCK));
+    Element result = ShutdownLockWriter.written(executed.result(), lock, known);
     ImmutableList.Builder<CibEdit> edits = ImmutableList.builder();
-    edits.add(HistoryEdits.add(NodeIds.of(step, node), node, result));
+    edits.add(HistoryEdits.add(NodeIds.of(step, node), node, result)).addAll(unshown);
     edits.addAll(RemoteNodeWriter.after(step, result));
     RemoteNodeWriter.alive(step, node, result).ifPresent(edits::add);
     boolean connection = RemoteConnections.isConnection(result);
-    if (result.children("lrm_rsc_op").stream()
-        .anyMatch(entry -> endsRecurring(entry, connection))) {
+    if (result.children("lrm_rsc_op").stream().anyMatch(entry -> endsRecurring(entry, connection))) {
       edits.addAll(HistoryEdits.remove(step, node, result.id(), MemberOperations::recurs));
     }
-    boolean expected = order.isPresent() && executed.key().expects(executed.rc());
-    results(step, expected ? ResultGathering.admit(step) : Purpose.RESULTS, edits.build());
+    boolean mayWait = order.filter(ResultGathering::holdsNoPlace).isPresent() && key.expects(executed.rc());
+    results(step, mayWait ? ResultGathering.admit(step) : Purpose.RESULTS, edits.build());
   }
 
   /**
-   * An executor may tell its history before it learns of a new epoch. An order that it then drops
-   * leaves no entry to replace the pending one, so only a new history corrects the CIB.
+   * A notification has ended, or an order that never ran. The end of a recorded notification goes
+   * into the CIB, where it also reaches a later DC.
    */
-  private static boolean mayShowAsPending(StepContext step, ControllerEvent.Executed executed) {
-    return executed.result().children().isEmpty()
-        && executed.rc() != OcfResult.OK
-        && !Participation.awaits(step, Service.EXECUTOR);
+  private static void withoutEntry(
+      StepContext step,
+      ControllerEvent.Executed executed,
+      ImmutableList<CibEdit> unshown) {
+    Optional<NodeName> node =
+        executed.result().has(LedgerSection.LAST_NOTIFICATION)
+            ? recorded(step, executed.key()).map(intent -> intent.call().node())
+            : Optional.empty();
+    node.ifPresent(there ->
+        results(step, ImmutableList.of(HistoryEdits.add(NodeIds.of(step, there), there, executed.result()))));
+    results(step, unshown);
+    if (node.isEmpty()) {
+      end(step, executed.key(), executed.rc());
+    }
   }
+
+  /** The ledger's entry of an order. It outlasts the round, and this controller. */
+  private static Optional<Intent> recorded(StepContext step, TransitionKey key) {
+    return LedgerSection.read(step.state().daemons().cib().status()).stream()
+        .filter(intent -> intent.key().equals(key))
+        .findFirst();
+  }
+
+  /** Forgets an order. Returns the edits that remove its pending entry. */
+  private static ImmutableList<CibEdit> over(StepContext step, TransitionKey key) {
+    ImmutableList<CibEdit> unshown = PendingEntries.ended(step, key);
+    step.set(step.state().withOrders(step.state().orders().without(key)));
+    return unshown;
+  }
+
+  /** An order of a later plan has reached a new executor first. The DC has to plan again. */
+  static void outdated(StepContext step, TransitionKey key) {
+    if (outstanding(step, key).isEmpty()) {
+      step.refuse(ControllerRefusal.NOT_ASKED);
+      return;
+    }
+    results(step, over(step, key));
+    end(step, key, GraphAction.RC_NOT_DONE);
+  }
+
 
   /** Whether the executor has ended the resource's recurring operations before this entry's. */
   static boolean endsRecurring(Element entry, boolean ofConnection) {
@@ -189,7 +222,7 @@ final class MemberOperations {
         .orElse(step.self());
   }
 
-  private static void results(StepContext step, ImmutableList<CibEdit> edits) {
+  static void results(StepContext step, ImmutableList<CibEdit> edits) {
     results(step, Purpose.RESULTS, edits);
   }
 
@@ -245,7 +278,7 @@ final class MemberOperations {
       step.refuse(ControllerRefusal.NOT_ASKED);
       return;
     }
-    step.set(step.state().withOrders(step.state().orders().without(refused.key())));
+    results(step, over(step, refused.key()));
     if (order.get().epoch().compareTo(step.state().seen()) < 0) {
       return;
     }
@@ -267,7 +300,7 @@ final class MemberOperations {
     return operation.child("primitive").map(Element::id).orElse("");
   }
 
-  private static String meta(Element operation, String name) {
+  static String meta(Element operation, String name) {
     return operation
         .child("attributes")
         .flatMap(attributes -> attributes.attribute(name))

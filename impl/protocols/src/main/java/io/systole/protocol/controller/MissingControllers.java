@@ -1,5 +1,6 @@
 package io.systole.protocol.controller;
 
+import io.systole.cib.NodeState;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Sets;
 import io.systole.cib.Cib;
@@ -13,7 +14,7 @@ import java.util.function.Predicate;
  * time, so a controller that comes and goes can't put its fencing off. Every controller counts the
  * time, because any of them may be the DC when it is over.
  *
- * <p>Spec: {@code UnseenStarts}.
+ * <p>Spec: {@code MissingControllers}.
  */
 final class MissingControllers {
   private MissingControllers() {}
@@ -31,6 +32,13 @@ final class MissingControllers {
       step.emit(new ControllerEffect.CancelTimer(limit(node)));
       put(step, presence(step).givingUp(node));
     }
+  }
+
+  /** Whether the scheduler trusts the history of a node that cannot report. */
+  static boolean anyCountsAsOnline(StepContext step) {
+    return presence(step).awaited().stream()
+        .flatMap(node -> step.state().daemons().cib().nodeState(node).stream())
+        .anyMatch(state -> new NodeState(state).hasController());
   }
 
   static void confirmed(StepContext step, NodeName node) {

@@ -77,10 +77,7 @@ final class NodeShutdown {
     if (waitsForItsTurn(step, node)) {
       return;
     }
-    if (isBeingProbed(step, node)) {
-      SchedulerRequests.wantAfterwards(step, node + " leaves when it has been probed");
-      return;
-    }
+    
     CibProposer.want(
         step,
         Purpose.SHUTDOWN,
@@ -88,18 +85,6 @@ final class NodeShutdown {
         ImmutableList.of(NodeStates.mayGo(NodeIds.of(step, node), node)));
   }
 
-  /**
-   * The graph does not order a shutdown after probes. A node that left before their results would
-   * count as empty, whatever they find. {@code shutdown-escalation} ends this wait, too.
-   */
-  private static boolean isBeingProbed(StepContext step, NodeName node) {
-    return step.state().transition().run().stream()
-        .flatMap(run -> run.graph().actions().values().stream())
-        .anyMatch(action ->
-            action.kind() == ActionKind.RESOURCE
-                && action.key().endsWith("_monitor_0")
-                && action.node().equals(Optional.of(node)));
-  }
 
   /**
    * Votes move only in a round of a bare majority, so nodes go one per round while others stay. The

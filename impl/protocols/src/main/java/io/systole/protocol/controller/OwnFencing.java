@@ -1,5 +1,6 @@
 package io.systole.protocol.controller;
 
+import io.systole.cib.history.OperationRecord;
 import com.google.common.collect.ImmutableSet;
 import io.systole.cib.options.ClusterOption;
 import io.systole.kernel.Epoch;
@@ -75,7 +76,7 @@ final class OwnFencing {
         .filter(resource -> !resource.attribute("class", "").equals("stonith"))
         .flatMap(resource ->
             resource.children("lrm_rsc_op").stream()
-                .filter(entry -> entry.id().equals(resource.id() + "_last_0")))
+                .filter(entry -> entry.id().equals(resource.id() + "_last_0") || isChanging(new OperationRecord(entry))))
         .anyMatch(entry -> !isStopped(entry));
   }
 
@@ -86,5 +87,9 @@ final class OwnFencing {
       case "monitor" -> NOTHING_FOUND.contains(result);
       default -> false;
     };
+  }
+
+  private static boolean isChanging(OperationRecord entry) {
+    return entry.isPending() && entry.intervalMillis() == 0;
   }
 }

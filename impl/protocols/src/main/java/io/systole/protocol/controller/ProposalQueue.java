@@ -49,7 +49,9 @@ public record ProposalQueue(
      * The expected state of a leaving node, which is written before the node is ordered to leave.
      */
     SHUTDOWN(true),
-    /** Other status entries that the DC keeps up to date. */
+    /** The ledger of operations. No plan waits for it, since the DC has the newest entries. */
+ LEDGER(true),
+/** Other status entries that the DC keeps up to date. */
     UPKEEP(true);
 
     private final boolean ofDc;
@@ -61,7 +63,12 @@ public record ProposalQueue(
     /** Whether only the DC of the round may want this. */
     public boolean isOfDc() {
       return ofDc;
-    }
+}
+
+/** Whether the next plan has to see this. */
+boolean precedesPlan() {
+return ofDc && this != LEDGER;
+}
   }
 
   /**
@@ -78,10 +85,10 @@ public record ProposalQueue(
     }
   }
 
-  /** Whether something that the DC wants is not in the CIB yet. */
+  /** Whether something that the next plan has to see is not in the CIB yet. */
   public boolean owesOfDc() {
-    return underWay.filter(batch -> batch.purpose().isOfDc()).isPresent()
-        || waiting.stream().anyMatch(batch -> batch.purpose().isOfDc());
+    return underWay.filter(batch -> batch.purpose().precedesPlan()).isPresent()
+        || waiting.stream().anyMatch(batch -> batch.purpose().precedesPlan());
   }
 
   /** Whether the history waits on which the confirmation of a round depends. */

@@ -1,5 +1,9 @@
 package io.systole.protocol.controller;
 
+import io.systole.cib.history.Intent;
+import io.systole.protocol.operations.LedgerEvent;
+import io.systole.protocol.transition.ActionStatus;
+import io.systole.protocol.transition.TransitionRun;
 import com.google.common.collect.ImmutableList;
 import io.systole.cib.Cib;
 import io.systole.cib.NodeState;
@@ -43,6 +47,9 @@ final class RemoteFencing {
           step, ProposalQueue.Purpose.UPKEEP, ImmutableList.of(RemoteNodeWriter.modify(state)));
       step.set(step.state().withNodes(step.state().nodes().withoutFailures(node)));
       forget(step, node);
+      if (step.state().dc().filter(dc -> !dc.links().stalled().isEmpty()).isPresent()) {
+        SchedulerRequests.want(step, node + " was fenced");
+      }
     }
   }
 
@@ -53,36 +60,39 @@ final class RemoteFencing {
         ProposalQueue.Purpose.UPKEEP,
         ImmutableList.of(HistoryEdits.dropAll(NodeIds.of(step, node))));
     step.emit(new ControllerEffect.PurgeAttributes(node));
+step.stepLedger(new LedgerEvent.NodeFenced(node));
   }
 
   /**
-   * Whether an action would connect before the CIB has the fencing, which would then mark a working
-   * node.
+   * Holds an action back that would connect before the CIB has the fencing, which would then mark a
+   * working node. The plan after the fencing has it again.
    */
-  static boolean forbids(StepContext step, GraphAction action) {
-    return action.operation().equals("start")
-        && action
-            .element()
-            .child("primitive")
+  static boolean holdsBack(StepContext step, GraphAction action) {
+    Optional<NodeName> node =
+        action.element().child("primitive")
+            .filter(_ -> action.operation().equals("start"))
             .flatMap(RemoteNodeWriter::nodeOf)
-            .filter(node -> !isFenced(step, node) && isPlanned(step, node))
-            .isPresent();
+            .filter(remote -> !isFenced(step, remote));
+    if (node.isEmpty()) {
+      return false;
+    }
+    TransitionRun run = step.state().transition().run().orElseThrow();
+    Optional<GraphAction> planned =
+        run.graph().actions().values().stream()
+            .filter(one -> one.kind() != ActionKind.PSEUDO && one.fences() && one.node().equals(node))
+            .findFirst();
+    if (planned.filter(one -> run.status().get(one.id()) == ActionStatus.CONFIRMED).isPresent()) {
+      SchedulerRequests.want(step, node.get() + " was fenced");
+      return true;
+    }
+    if (planned.isEmpty() && !FencingEffectHandler.isBeingFenced(step.state().dc().orElseThrow(), node.get())) {
+      return false;
+    }
+    SchedulerRequests.stall(step, action);
+    return true;
   }
 
-  private static boolean isPlanned(StepContext step, NodeName node) {
-    return step.state().transition().run().stream()
-        .flatMap(run -> run.graph().synapses().stream())
-        .map(Synapse::action)
-        .anyMatch(action ->
-            action.kind() != ActionKind.PSEUDO
-                && isFencing(action)
-                && action.node().equals(Optional.of(node)));
-  }
 
-  static boolean isFencing(GraphAction action) {
-    return action.operation().equals("stonith")
-        && !action.attribute("CRM_meta_stonith_action").equals(Optional.of("on"));
-  }
 
   /**
    * Whether a lost remote node is certain to hold nothing. Its host has reported the loss itself,
@@ -100,7 +110,9 @@ final class RemoteFencing {
             .flatMap(host -> SeenResult.resource(cib.nodeState(host), node.value()))
             .filter(RemoteFencing::hasFailedMonitor)
             .isPresent();
-    return reported && StoppedResources.areAllOn(cib, node);
+    boolean changing =
+        dc.ledger().entries().values().stream().map(Intent::call).anyMatch(call -> call.changesRole() && call.node().equals(node));
+    return reported && !changing && StoppedResources.areAllOn(cib, node);
   }
 
   private static boolean hasFailedMonitor(Element connection) {

@@ -1,5 +1,6 @@
 package io.systole.protocol.controller;
 
+import io.systole.cib.history.OperationRecord;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Maps;
@@ -31,11 +32,11 @@ final class RemoteNodeWriter {
     if (node.isEmpty()) {
       return operation;
     }
-    String last = Integer.toString(UnseenStarts.lastCall(step, node.get()));
-    Element attributes = operation.child("attributes").orElse(Element.of("attributes"));
-    return operation
-        .withoutChildren(child -> child.is("attributes"))
-        .plus(attributes.with(OperationOrder.LAST_REMOTE_CALL, last));
+    int last =
+        SeenResult.of(node.get(), step.state().daemons().cib().nodeState(node.get())).stream()
+            .mapToInt(result -> result.record().callId())
+            .reduce(0, Math::max);
+    return OperationOrder.withParameter(operation, OperationOrder.LAST_REMOTE_CALL, Integer.toString(last));
   }
 
   /** The edits that go with a result, if it is that of a connection. */
@@ -100,6 +101,7 @@ final class RemoteNodeWriter {
     Element state = state(step, node).with(HOST, step.self().value());
     CleanedFailures.historyTold(step, node, history);
     edits.add(modify(state)).addAll(ceased(step, node));
+    edits.add(new CibEdit.Delete("status", OperationRecord.pendingOn(node)));
     for (Element resource :
         CleanedFailures.without(history, step.state().daemons().cib().nodeState(node)).children()) {
       edits.add(HistoryEdits.add(state.id(), node, resource));
@@ -110,7 +112,7 @@ final class RemoteNodeWriter {
   static Optional<CibEdit> alive(StepContext step, NodeName node, Element result) {
     return last(result)
         .filter(entry ->
-            entry.attribute("op-status", "").equals("0") && RemoteFencing.isFenced(step, node))
+            new OperationRecord(entry).isDone() && RemoteFencing.isFenced(step, node))
         .map(_ -> modify(state(step, node).with("in_ccm", "true").with("node_fenced", "0")));
   }
 

@@ -1,5 +1,7 @@
 package io.systole.protocol.controller;
 
+import io.systole.cib.values.Values;
+import io.systole.protocol.executor.OperationOrder;
 import com.google.common.collect.Comparators;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
@@ -65,5 +67,11 @@ final class ResultGathering {
 
   static boolean isGathered(Batch batch) {
     return batch.purpose() == Purpose.GATHERED;
+  }
+
+  /** Whether no other order waits in the DC for the place that this one takes. */
+  static boolean holdsNoPlace(ControllerMessage.OperationOrdered order) {
+    return !MemberOperations.meta(order.operation(), OperationOrder.ADMITTED).equals("true")
+        || Values.integer(MemberOperations.meta(order.operation(), "CRM_meta_interval"), 0) > 0;
   }
 }

@@ -1,5 +1,15 @@
 package io.systole.protocol.controller;
 
+import com.google.common.collect.Iterables;
+import com.google.common.collect.Lists;
+import io.systole.cib.graph.GraphAction;
+import io.systole.cib.graph.LedgerMarks;
+import io.systole.cib.history.LedgerSection;
+import io.systole.protocol.operations.ActionLimits;
+import io.systole.protocol.operations.LedgerEvent;
+import io.systole.protocol.transition.TransitionOutcome;
+import io.systole.protocol.transition.TransitionRun;
+import java.util.function.IntPredicate;
 import com.google.common.collect.ImmutableSortedSet;
 import io.systole.cib.Cib;
 import io.systole.cib.graph.GraphException;
@@ -14,56 +24,122 @@ import java.util.Comparator;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** When the DC asks the scheduler, and what it does with the answer. */
+/**
+ * When the DC asks the scheduler, and what it does with the answer. Each event ends the running plan
+ * at once. The operations that have begun are in the ledger, and the next plan takes them over.
+ */
 final class SchedulerRequests {
-
-  /**
-   * Actions at one time where {@code batch-limit} is 0. More would only wait in the queues of the
-   * nodes, while their time runs.
-   */
-  private static final int MAX_UNDER_WAY = 512;
-
   private SchedulerRequests() {}
 
-  /** Something has changed that the running transition did not bring about. */
+  /** The cluster is not as the last plan assumes. */
   static void want(StepContext step, String reason) {
-    Optional<DcState> dc = step.state().dc();
-    if (dc.isEmpty()) {
-      return;
-    }
-    step.set(step.state().withDc(dc.get().wanting(reason)));
-    if (dc.get().stage() == Stage.RUNNING) {
-      step.stepTransition(new TransitionEvent.TransitionAborted(reason));
+    raise(step, PlanDemand.Level.REFUTED, reason);
+  }
+
+  /** The configuration or an attribute has changed. */
+  static void changed(StepContext step, String reason) {
+    // A plan must not overtake an attribute that it has to see.
+    step.changeDc(dc -> dc.with(dc.demand().withChanges(dc.owed().isEmpty() ? dc.demand().changes() + 1 : 0)));
+    raise(step, PlanDemand.Level.OUTDATED, reason);
+  }
+
+  /** A new plan is needed when the running one has done its own actions. */
+  static void wantAfterwards(StepContext step, String reason) {
+    raise(step, PlanDemand.Level.INCOMPLETE, reason);
+  }
+
+  private static void raise(StepContext step, PlanDemand.Level level, String reason) {
+    step.changeDc(dc -> dc.with(dc.demand().raised(level, reason)));
+    if (isRunning(step) && step.state().dc().orElseThrow().demand().endsPlan()) {
+      drop(step);
     }
   }
 
+  static boolean isRunning(StepContext step) {
+    return step.state().dc().filter(dc -> dc.stage() == Stage.RUNNING).isPresent();
+  }
+
+  private static void drop(StepContext step) {
+    step.changeDc(dc -> dc.at(Stage.IDLE));
+    step.stepTransition(new TransitionEvent.TransitionDropped());
+    step.stepLedger(new LedgerEvent.PlanDropped());
+  }
+
+  /** An action can't end in this plan. The caller sees to it that another plan follows. */
+  static void stall(StepContext step, GraphAction action) {
+    step.changeDc(dc -> dc.with(dc.links().stalling(action.id())));
+  }
+
+  /** The running plan has sent the orders that it could send. */
+  static void progressed(StepContext step) {
+    step.changeDc(dc -> dc.with(dc.demand().withChanges(0)));
+  }
+
+  /** Ends a plan that has had its turn. A starved DC asks before it writes further attributes. */
+  static void settle(StepContext step) {
+    if (isRunning(step)) {
+      if (!step.ledger().writes().underWay()) {
+        progressed(step);
+      }
+      if (isOver(step.state().dc().orElseThrow(), step.state().transition().run().orElseThrow())) {
+        drop(step);
+      }
+    }
+    if (step.state().dc().filter(dc -> dc.demand().isStarved()).isPresent()) {
+      askIfWanted(step);
+    }
+  }
+
+  private static boolean isOver(DcState dc, TransitionRun run) {
+    IntPredicate awaits =
+        id -> run.graph().action(id).orElseThrow().operation().equals(LedgerMarks.AWAIT);
+    return dc.demand().endsPlan()
+        || Iterables.all(
+            run.started(), id -> dc.links().stalled().contains(id) || (dc.demand().exists() && awaits.test(id)));
+  }
+
   /**
-   * Asks, if there is a reason, nothing is under way, and all that the DC wrote can be seen in its
-   * own CIB: else it would decide on a picture that it knows to be old.
+   * Asks, if there is a reason, no plan runs, and all that the DC wrote can be seen in its own CIB:
+   * else it would decide on a picture that it knows to be old.
    */
   static void askIfWanted(StepContext step) {
-    Optional<DcState> dc = step.state().dc();
-    if (dc.isEmpty() || dc.get().wanted().isEmpty() || !canAsk(step.state(), dc.get())) {
+    Optional<DcState> dc = step.state().dc().filter(known -> known.demand().exists());
+    if (dc.isEmpty() || !canAsk(step.state(), dc.get()) || isDelayed(step, dc.get().demand())) {
       return;
     }
+    LedgerTakeover.endOfAbsentNodes(step, dc.get());
     LocalDaemons asking = step.state().daemons().asking();
-    long number = asking.questions();
-    step.set(step.state().withDaemons(asking).withDc(dc.get().asking(number)));
+    step.set(step.state().withDaemons(asking));
+    step.changeDc(known -> known.asking(asking.questions()));
     step.cancel(Timer.Kind.FENCING_RETRY);
     step.cancel(Timer.Kind.SCHEDULE_RETRY);
-    step.emit(new ControllerEffect.AskScheduler(number, question(step, dc.get())));
+    step.emit(new ControllerEffect.AskScheduler(asking.questions(), question(step, dc.get())));
+  }
+
+  /** Begins {@code transition-delay} if that is due. Returns whether it runs. */
+  private static boolean isDelayed(StepContext step, PlanDemand demand) {
+    boolean delayed =
+        demand.delay() != PlanDemand.Delay.OVER
+            && TimerDurations.of(Timer.Kind.TRANSITION_DELAY, step.state().daemons().options()).isPositive();
+    if (delayed && demand.delay() == PlanDemand.Delay.NOT_BEGUN) {
+      step.changeDc(dc -> dc.with(demand.with(PlanDemand.Delay.RUNNING)));
+      step.startTimer(Timer.Kind.TRANSITION_DELAY);
+    }
+    return delayed;
+  }
+
+  static void delayPassed(StepContext step) {
+    step.changeDc(dc ->
+        dc.demand().delay() == PlanDemand.Delay.RUNNING ? dc.with(dc.demand().with(PlanDemand.Delay.OVER)) : dc);
   }
 
   static boolean rests(ControllerState state) {
-    return state
-        .dc()
-        .filter(dc -> dc.wanted().isEmpty() && canAsk(state, dc) && !EarlierOrders.exist(state, dc))
-        .isPresent();
+    return state.dc().filter(dc -> !dc.demand().exists() && dc.fencing().isEmpty() && canAsk(state, dc)).isPresent();
   }
 
   private static boolean canAsk(ControllerState state, DcState dc) {
     return dc.stage() == Stage.IDLE
-        && !dc.held()
+        && dc.ledger().open() && !dc.held()
         && dc.owed().isEmpty()
         && state.daemons().has(Service.SCHEDULER)
         && !state.proposals().owesOfDc()
@@ -76,14 +152,14 @@ final class SchedulerRequests {
   }
 
   /**
-   * Returns the CIB for the scheduler, with the DC's own quorum state and id, whatever the CIB had.
+   * Returns the CIB for the scheduler, with the DC's own ledger, quorum state and id, whatever the CIB had.
    * {@code no-quorum-panic} marks a quorum that was lost rather than not yet reached. Only then may
    * the policy {@code fence} act.
    */
   private static Element question(StepContext step, DcState dc) {
     Cib cib = step.state().daemons().cib();
-    Element root =
-        cib.root()
+    Element status = LedgerSection.with(cib.status(), step.ledger().entries().values());
+    Element root = cib.root().withChildren(Lists.transform(cib.root().children(), part -> part.is("status") ? status : part))
             .with("have-quorum", dc.quorate() ? "1" : "0")
             .with("dc-uuid", NodeIds.of(step, step.self()));
     boolean lost = !dc.quorate() && step.state().leadership().quorateOnce();
@@ -96,20 +172,24 @@ final class SchedulerRequests {
       step.refuse(ControllerRefusal.NOT_ASKED);
       return;
     }
-    if (!dc.get().wanted().isEmpty()) {
+    if (dc.get().demand().endsPlan()) {
       // The answer is to a CIB that is not the newest any more.
       step.set(step.state().withDc(dc.get().at(Stage.IDLE)));
       return;
     }
     try {
-      TransitionGraph graph = GraphReader.read(answer.graph()).limitedByDefault(MAX_UNDER_WAY);
+      TransitionGraph graph = GraphReader.read(answer.graph());
       Optional<Duration> recheck = recheckAfter(step, answer);
-      step.set(step.state().withDc(dc.get().at(Stage.RUNNING)));
+      ActionLimits limits = NodePlaces.limits(dc.get(), step.state().daemons().options(), graph);
+      step.changeDc(known ->
+          known.at(Stage.RUNNING)
+              .with(known.demand().with(PlanDemand.Delay.NOT_BEGUN))
+              .with(known.links().ofNewPlan(limits).at(answer.nowSeconds())));
       recheck.ifPresentOrElse(
           after -> step.emit(new ControllerEffect.StartTimer(Timer.of(Timer.Kind.RECHECK), after)),
           () -> step.cancel(Timer.Kind.RECHECK));
-      step.stepTransition(
-          new TransitionEvent.TransitionStarted(EarlierOrders.allowed(step, dc.get(), graph)));
+      // The ledger keeps the limits, since it also counts the operations of earlier plans.
+step.stepTransition(new TransitionEvent.TransitionStarted(graph.withoutLimits()));
       EarlyFencing.release(step);
     } catch (GraphException e) {
       later(step, dc.get());
@@ -142,12 +222,10 @@ final class SchedulerRequests {
 
   /** The scheduler is gone, and with it the answer. */
   static void lost(StepContext step) {
-    step.state()
-        .dc()
-        .filter(dc -> dc.stage() == Stage.ASKED)
-        .ifPresent(dc ->
-            step.set(
-                step.state().withDc(dc.at(Stage.IDLE).wanting("the scheduler was restarted"))));
+    if (step.state().dc().filter(dc -> dc.stage() == Stage.ASKED).isPresent()) {
+      step.changeDc(dc -> dc.at(Stage.IDLE));
+      want(step, "the scheduler was restarted");
+    }
   }
 
   private static void later(StepContext step, DcState dc) {
@@ -159,49 +237,21 @@ final class SchedulerRequests {
     return step.state().dc().filter(dc -> dc.stage() == Stage.ASKED && dc.asked() == number);
   }
 
-  /** A transition is over: what comes next depends on how. */
+  /** A plan has run to its end. One that waits for itself is made anew after a pause. */
   static void ended(StepContext step, TransitionEffect.EndTransition end) {
-    Optional<DcState> dc = step.state().dc();
-    if (dc.isEmpty()) {
-      return;
-    }
-    step.set(step.state().withDc(dc.get().at(Stage.IDLE).notFencing()));
-    switch (end.outcome()) {
-      case COMPLETE -> {
-        // Until something happens, or it is time to look again.
-      }
-      case ABORTED -> want(step, end.reason());
-      case FAILED -> {
-        if (!FencingEffectHandler.waitAfterFailure(step)) {
-          retry(step, end.reason());
-        }
-      }
-      case STUCK -> step.startTimer(Timer.Kind.SCHEDULE_RETRY);
-    }
-  }
-
-  /** While a controller is missing or a migration runs, the same plan would fail again at once. */
-  private static void retry(StepContext step, String reason) {
-    if (UnseenStarts.arePossible(step) || PendingMigrations.exist(step)) {
+    step.changeDc(dc -> dc.at(Stage.IDLE));
+    progressed(step);
+    if (end.outcome() != TransitionOutcome.COMPLETE) {
       step.startTimer(Timer.Kind.SCHEDULE_RETRY);
-    } else {
-      want(step, reason);
     }
   }
 
-  /** As {@link #want}, but the running transition is finished first. */
-  static void wantAfterwards(StepContext step, String reason) {
-    step.state().dc().ifPresent(dc -> step.set(step.state().withDc(dc.wanting(reason))));
-  }
-
-  /** It is time to ask again though nothing has happened. What is under way is finished first. */
+  /** It is time to ask again though nothing has happened. */
   static void recheckDue(StepContext step) {
-    String reason = "it is time to look again";
-    if (step.state().dc().filter(dc -> dc.stage() == Stage.RUNNING).isPresent()) {
-      wantAfterwards(step, reason);
-    } else {
-      due(step, reason);
+    if (step.state().dc().isEmpty()) {
+      step.refuse(ControllerRefusal.TIMER_OVER);
     }
+    changed(step, "it is time to look again");
   }
 
   /** A timer requests a new plan. */

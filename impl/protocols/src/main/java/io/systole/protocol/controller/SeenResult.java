@@ -1,5 +1,6 @@
 package io.systole.protocol.controller;
 
+import io.systole.cib.history.OperationRecord;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.primitives.Ints;
@@ -16,8 +17,7 @@ import java.util.Optional;
  */
 record SeenResult(NodeName node, String resource, Element operation) {
 
-  /** Pacemaker's status of an operation whose end is not known yet. */
-  private static final int PENDING = -1;
+  
 
   /** All entries that a {@code <node_state>} has. */
   static ImmutableList<SeenResult> of(NodeName node, Optional<Element> state) {
@@ -52,18 +52,20 @@ record SeenResult(NodeName node, String resource, Element operation) {
         });
   }
 
+  OperationRecord record() {
+    return new OperationRecord(operation);
+  }
+
   Optional<TransitionKey> key() {
-    return operation.attribute("transition-key").flatMap(TransitionKey::parse);
+    return record().key();
   }
 
   boolean isPending() {
-    return number("op-status", 0) == PENDING;
+    return record().isPending();
   }
 
-  /** Whether it ended as the scheduler that wanted it had expected. */
   boolean isAsExpected() {
-    int rc = number("rc-code", 0);
-    return number("op-status", 0) == 0 && key().map(key -> key.expects(rc)).orElse(rc == 0);
+    return record().isAsExpected();
   }
 
   /** Whether it is the resource's last operation, and a start that has succeeded. */
@@ -74,11 +76,11 @@ record SeenResult(NodeName node, String resource, Element operation) {
   }
 
   String name() {
-    return operation.attribute("operation", "");
+    return record().operation();
   }
 
   int intervalMillis() {
-    return number("interval", 0);
+    return record().intervalMillis();
   }
 
   /** When the result came about, in seconds since 1970; empty if it is not known. */
@@ -106,15 +108,8 @@ record SeenResult(NodeName node, String resource, Element operation) {
 
   /** The number of the executor's call; a later one has a greater one. */
   static int callOf(Element operation) {
-    return number(operation, "call-id", 0);
+    return new OperationRecord(operation).callId();
   }
 
-  private int number(String attribute, int otherwise) {
-    return number(operation, attribute, otherwise);
-  }
 
-  private static int number(Element operation, String attribute, int otherwise) {
-    Integer value = Ints.tryParse(operation.attribute(attribute, ""));
-    return value == null ? otherwise : value;
-  }
 }

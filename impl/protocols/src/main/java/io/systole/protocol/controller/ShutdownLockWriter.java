@@ -1,5 +1,6 @@
 package io.systole.protocol.controller;
 
+import io.systole.cib.history.Intent;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Lists;
 import io.systole.xml.Element;
@@ -16,7 +17,7 @@ import java.util.stream.Stream;
  */
 final class ShutdownLockWriter {
 
-  private static final String LOCK = "shutdown-lock";
+  private static final String LOCK = Intent.LOCK;
   private static final String NONE = "0";
 
   private ShutdownLockWriter() {}
@@ -25,12 +26,11 @@ final class ShutdownLockWriter {
    * The result of an operation with the lock that comes of it.
    *
    * @param result an {@code <lrm_resource>}
-   * @param order that the result is of, if it is known
+   * @param asked the lock that its order has asked for
    * @param known what the CIB has of the resource on the node
    */
   static Element written(
-      Element result, Optional<ControllerMessage.OperationOrdered> order, Optional<Element> known) {
-    Optional<String> asked = order.flatMap(given -> given.operation().attribute(LOCK));
+      Element result, Optional<String> asked, Optional<Element> known) {
     if (asked.isPresent() && !runs(result)) {
       return result.with(LOCK, asked.get());
     }

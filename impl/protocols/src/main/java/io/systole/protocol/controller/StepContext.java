@@ -1,5 +1,12 @@
 package io.systole.protocol.controller;
 
+import io.systole.protocol.operations.Ledger;
+import io.systole.protocol.operations.LedgerEffect;
+import io.systole.protocol.operations.LedgerEvent;
+import io.systole.protocol.operations.LedgerState;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.function.UnaryOperator;
 import com.google.common.collect.ImmutableList;
 import io.systole.kernel.ComposedMachine;
 import io.systole.kernel.NodeName;
@@ -31,12 +38,16 @@ final class StepContext {
   private final ControllerState before;
   private final ComposedMachine.Parts parts;
   private final ImmutableList.Builder<ControllerEffect> effects = ImmutableList.builder();
+  
+  /** An effect may end an action at once. The effects of that end come after the earlier ones. */
+  private final Deque<TransitionEffect> transitionEffects = new ArrayDeque<>();
+
   private ControllerState state;
   private boolean anyEffect;
   private Optional<Refusal> refusal = Optional.empty();
 
   /** The machines that a controller is composed of. */
-  record Machines(Election election, Join join, Transition transition) {}
+  record Machines(Election election, Join join, Transition transition, Ledger ledger) {}
 
   StepContext(
       ControllerConstants constants,
@@ -122,7 +133,29 @@ final class StepContext {
     if (step.refusal().isEmpty()) {
       state = state.withTransition(step.state());
     }
-    step.effects().forEach(effect -> TransitionEffectHandler.carryOut(this, effect));
+    boolean outermost = transitionEffects.isEmpty();
+    transitionEffects.addAll(step.effects());
+    while (outermost && !transitionEffects.isEmpty()) {
+      TransitionEffectHandler.carryOut(this, transitionEffects.element());
+      transitionEffects.remove();
+    }
+  }
+
+  /** Changes the state of the DC, if this node is the DC. */
+  void changeDc(UnaryOperator<DcState> change) {
+    state.dc().ifPresent(dc -> state = state.withDc(change.apply(dc)));
+  }
+
+  LedgerState ledger() {
+    return state.dc().map(DcState::ledger).orElse(LedgerState.CLOSED);
+  }
+
+  void stepLedger(LedgerEvent event) {
+    Step<LedgerState, LedgerEffect> step = machines.ledger().step(ledger(), event);
+    if (step.refusal().isEmpty()) {
+      changeDc(dc -> dc.with(step.state()));
+    }
+    step.effects().forEach(effect -> LedgerEffectHandler.carryOut(this, effect));
   }
 
   /** Returns the result of the step. */

@@ -1,5 +1,6 @@
 package io.systole.protocol.controller;
 
+import io.systole.cib.history.OperationRecord;
 import com.google.common.collect.Sets;
 import io.systole.cib.Cib;
 import io.systole.cib.CibSection;
@@ -56,7 +57,7 @@ final class StoppedResources {
 
   private static boolean isStopped(Element resource) {
     return RemoteNodeWriter.last(resource)
-        .filter(entry -> entry.attribute("op-status", "").equals("0"))
+        .filter(entry -> new OperationRecord(entry).isDone())
         .map(entry -> entry.attribute("operation", "") + "=" + entry.attribute("rc-code", ""))
         .filter(result -> result.equals("stop=0") || result.equals("monitor=7"))
         .isPresent();

@@ -22,8 +22,14 @@ public record Timer(Kind kind, String subject) implements Comparable<Timer> {
     FINALIZATION,
     /** How long the DC waits before it begins another round after one that failed. */
     JOIN_RETRY,
-    /** How long an action may take; the subject is the transition's number and the action's id. */
-    ACTION,
+    /** How long the fencer may stay silent about a fencing; the subject is the target. */
+    FENCING,
+    /** How long an operation may take until its executor is asked; the subject is its key. */
+    OPERATION,
+    /** How long an operation runs until the history shows it; the subject is its key. */
+    PENDING_ENTRY,
+    /** How long the DC waits for further events before it asks the scheduler. */
+    TRANSITION_DELAY,
     /** How long the DC holds scheduling back for controllers that are being restarted. */
     RETURN_HOLD,
     /** How long a node may be without a controller; the subject is the node. */

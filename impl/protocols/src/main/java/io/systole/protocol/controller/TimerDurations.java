@@ -1,5 +1,6 @@
 package io.systole.protocol.controller;
 
+import io.systole.cib.graph.TransitionGraph;
 import com.google.common.collect.Comparators;
 import io.systole.cib.options.ClusterOption;
 import io.systole.cib.options.OptionValues;
@@ -23,7 +24,10 @@ final class TimerDurations {
   /** Longer than the supervisor needs by default to replace a process that hangs. */
   private static final Duration LEAST_ANSWER_LIMIT = Duration.ofSeconds(45);
 
-  private static final Duration LAST_CALL = Duration.ofSeconds(5);
+  /** The shortest time after which an executor is asked about an operation. */
+ static final Duration LEAST_DEADLINE = Duration.ofSeconds(10);
+
+private static final Duration LAST_CALL = Duration.ofSeconds(5);
   private static final Duration DISK_GRACE = Duration.ofSeconds(20);
 
   /** How many failures in a row double the wait. */
@@ -39,7 +43,10 @@ final class TimerDurations {
       case INTEGRATION -> ofJoin(ClusterOption.JOIN_INTEGRATION_TIMEOUT, options);
       case FINALIZATION -> ofJoin(ClusterOption.JOIN_FINALIZATION_TIMEOUT, options);
       case JOIN_RETRY -> Duration.ofSeconds(1);
-      case ACTION -> Duration.ofMinutes(1);
+      case FENCING -> TransitionGraph.FENCING_PATIENCE;
+      case OPERATION -> LEAST_DEADLINE;
+      case PENDING_ENTRY -> PendingEntries.AFTER;
+      case TRANSITION_DELAY -> options.duration(ClusterOption.TRANSITION_DELAY);
       case RETURN_HOLD -> Duration.ofSeconds(5);
       case RETURN_LIMIT -> options.duration(ClusterOption.CONTROLLER_RETURN_TIMEOUT);
       case FENCING_RETRY -> Duration.ofSeconds(2);

@@ -1,5 +1,13 @@
 package io.systole.protocol.controller;
 
+import io.systole.cib.graph.LedgerMarks;
+import io.systole.cib.history.Intent;
+import io.systole.cib.values.Values;
+import io.systole.kernel.OcfResult;
+import io.systole.protocol.operations.Ending;
+import io.systole.protocol.operations.LedgerEvent;
+import io.systole.protocol.operations.OrderRequest;
+import io.systole.xml.Element;
 import io.systole.cib.graph.ActionKind;
 import io.systole.cib.graph.GraphAction;
 import io.systole.cib.graph.TransitionKey;
@@ -15,32 +23,31 @@ final class TransitionEffectHandler {
 
   static void carryOut(StepContext step, TransitionEffect effect) {
     switch (effect) {
-      case TransitionEffect.PerformAction perform ->
+      case TransitionEffect.PerformAction perform -> {
+        // An earlier effect of the same step may have dropped the plan.
+        if (SchedulerRequests.isRunning(step)) {
           perform(step, perform.transition(), perform.action());
-      case TransitionEffect.StartActionTimer start ->
-          step.emit(
-              new ControllerEffect.StartTimer(
-                  timer(start.transition(), start.action()), start.after()));
-      case TransitionEffect.CancelActionTimer cancel ->
-          step.emit(new ControllerEffect.CancelTimer(timer(cancel.transition(), cancel.action())));
+        }
+      }
+      case TransitionEffect.StartActionTimer _, TransitionEffect.CancelActionTimer _ -> {
+        // Operations and fencings outlast their plan, so they have deadlines of their own.
+      }
       case TransitionEffect.EndTransition end -> SchedulerRequests.ended(step, end);
     }
   }
 
-  private static Timer timer(long transition, int action) {
-    return new Timer(Timer.Kind.ACTION, transition + ":" + action);
-  }
-
   private static void perform(StepContext step, long transition, GraphAction action) {
     if (action.kind() == ActionKind.PSEUDO) {
-      if (RemoteFencing.isFencing(action)) {
+      if (action.fences()) {
         action.node().ifPresent(guest -> RemoteFencing.forget(step, guest));
+      } else if (action.operation().equals(LedgerMarks.RELEASE)) {
+        release(step, transition, action);
       }
       return;
     }
     Optional<NodeName> performer = action.performer();
     if (performer.isEmpty()) {
-      fail(step, transition, action);
+      retryLater(step, action);
       return;
     }
     if (action.kind() == ActionKind.RESOURCE) {
@@ -51,38 +58,58 @@ final class TransitionEffectHandler {
     NodeName node = action.node().orElse(performer.get());
     switch (action.operation()) {
       case "stonith" -> FencingEffectHandler.fence(step, action, node);
-      case "do_shutdown" -> NodeShutdown.order(step, node);
+      case LedgerMarks.AWAIT -> await(step, action);
+case "do_shutdown" -> NodeShutdown.order(step, node);
       case "clear_failcount" -> FailureCounter.clear(step, action, node);
       case "lrm_delete" -> {
         HistoryEdits.forget(step, action, node);
         step.stepTransition(new TransitionEvent.ActionEnded(transition, action.id(), true));
       }
-      default -> fail(step, transition, action);
+      default -> retryLater(step, action);
     }
   }
 
+  /** An order for a node whose controller is being restarted waits in the ledger. */
   private static void order(StepContext step, long transition, GraphAction action, NodeName node) {
-    Optional<DcState> coordination = step.state().dc();
-    if (coordination.isEmpty()
-        || !coordination.get().members().contains(node)
-        || UnseenStarts.forbid(step, action)
-        || PendingMigrations.forbid(step, action)
-        || RemoteFencing.forbids(step, action)) {
-      fail(step, transition, action);
-      return;
+    if (!step.state().dc().orElseThrow().members().contains(node)
+        && !step.state().nodes().awaited().contains(node)) {
+      retryLater(step, action);
+    } else if (!RemoteFencing.holdsBack(step, action)) {
+      Intent intent = Intents.of(key(step, transition, action.id(), action.targetRc()), action);
+      boolean urgent = action.element().has(LedgerMarks.URGENT);
+      int priority = Values.integer(action.element().attribute(LedgerMarks.PRIORITY, ""), 0);
+      step.stepLedger(new LedgerEvent.OrderRequested(new OrderRequest(intent, urgent, priority)));
     }
-    TransitionKey key =
-        new TransitionKey(action.id(), transition, action.targetRc(), step.constants().uuid());
-    step.multicast(
-        new ControllerMessage.OperationOrdered(
-            coordination.get().epoch(),
-            node,
-            key,
-            action.element().with("transition-key", key.toString())));
   }
 
-  /** Fails an action that no node can run. The scheduler is then asked again. */
-  private static void fail(StepContext step, long transition, GraphAction action) {
-    step.stepTransition(new TransitionEvent.ActionEnded(transition, action.id(), false));
+  private static TransitionKey key(StepContext step, long transition, int action, int targetRc) {
+    return new TransitionKey(action, transition, targetRc, step.constants().uuid());
+  }
+
+  /** The operation may have succeeded while the scheduler planned. Any other end voids the plan. */
+  private static void await(StepContext step, GraphAction action) {
+    Optional<Intent> intent =
+        action.element().attribute(LedgerMarks.INTENT).flatMap(TransitionKey::parse).flatMap(step.ledger()::underWay);
+    if (intent.isPresent()) {
+      step.changeDc(dc -> dc.with(dc.links().awaiting(intent.get().key(), action.id())));
+    } else {
+      ActionResults.actionEnded(step, action, Ending.SUCCEEDED);
+    }
+  }
+
+  private static void release(StepContext step, long transition, GraphAction action) {
+    for (Element entry : action.element().children(LedgerMarks.ENTRY)) {
+      int own = Values.integer(entry.attribute(LedgerMarks.ACTION, ""), -1);
+      TransitionKey key =
+          entry.attribute(LedgerMarks.INTENT).flatMap(TransitionKey::parse).orElse(key(step, transition, own, OcfResult.OK));
+      step.stepLedger(new LedgerEvent.EntryReleased(key));
+    }
+    
+  }
+
+  /** No node can run the action. The same plan would follow at once, so the next one waits. */
+  private static void retryLater(StepContext step, GraphAction action) {
+    SchedulerRequests.stall(step, action);
+    step.startTimer(Timer.Kind.SCHEDULE_RETRY);
   }
 }

@@ -1,5 +1,6 @@
 package io.systole.protocol.executor;
 
+import com.google.common.collect.ImmutableSortedMap;
 import io.systole.kernel.OcfResult;
 import io.systole.kernel.SortedCollections;
 import java.util.Optional;
@@ -81,34 +82,21 @@ public record Entry(long callId, OperationOrder order, Outcome outcome, Times ti
         || outcome.rcCode() == OcfResult.DEGRADED_PROMOTED;
   }
 
-  /** The same demotion, with the call of the promotion whose place it takes in the history. */
-  Entry after(Entry promotion) {
-    return new Entry(
-        callId,
-        new OperationOrder(
-            order.key(),
-            order.resource(),
-            order.agent(),
-            order.operation(),
-            SortedCollections.with(
-                order.parameters(),
-                OperationOrder.PROMOTION_CALL,
-                Long.toString(promotion.callId))),
-        outcome,
-        times);
+  /** The same result, with the call of the entry whose place it takes in the history. */
+  Entry after(Entry replaced) {
+    String call = Long.toString(replaced.callId);
+    return of(
+        order.operation(), SortedCollections.with(order.parameters(), OperationOrder.REPLACED_CALL, call));
   }
 
   /** The same result, of another operation. */
   Entry as(String operation) {
-    return new Entry(
-        callId,
-        new OperationOrder(
-            order.key(),
-            order.resource(),
-            order.agent(),
-            OperationKey.once(operation),
-            order.parameters()),
-        outcome,
-        times);
+    return of(OperationKey.once(operation), order.parameters());
+  }
+
+  private Entry of(OperationKey operation, ImmutableSortedMap<String, String> parameters) {
+    OperationOrder other =
+        new OperationOrder(order.key(), order.resource(), order.agent(), operation, parameters);
+    return new Entry(callId, other, outcome, times);
   }
 }

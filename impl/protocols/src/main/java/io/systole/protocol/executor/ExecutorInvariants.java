@@ -18,7 +18,7 @@ public final class ExecutorInvariants {
   /** All of them. */
   public static final Invariants<ExecutorState> ALL =
       Invariants.<ExecutorState>of(
-              invariant("RunningWithinLimit", state -> state.running() <= state.limit()),
+              invariant("RunningWithinLimit", state -> state.resources().queues().areWithin(state.limit())),
               invariant("NothingWaitsWithoutCause", ExecutorInvariants::nothingWaitsWithoutCause),
               invariant(
                   "ResourcesAreBounded",
@@ -69,7 +69,7 @@ public final class ExecutorInvariants {
   }
 
   private static boolean nothingWaitsWithoutCause(ExecutorState state) {
-    return !state.resources().hasReadyCall() || state.running() == state.limit();
+    return state.resources().nextToRun(state.limit()).isEmpty();
   }
 
   private static boolean eachCallOnce(ManagedResource resource) {

@@ -23,8 +23,7 @@ import java.util.Optional;
 
 /**
  * Decides which agent runs when. One call of a resource runs at a time, in the order in which they
- * were ordered; calls of different resources run side by side up to a limit, those that were
- * ordered first before others.
+ * were ordered; calls of different resources run side by side within the limits of {@link CallQueues}.
  *
  * <ul>
  *   <li>An order is taken once, and only from the newest coordinator that is known. Orders of an
@@ -95,13 +94,13 @@ public final class ExecutorMachine
     if (epoch.compareTo(state.epoch()) < 0) {
       return Optional.of(ExecutorRefusal.STALE_EPOCH);
     }
-    if (state.received().has(order.key())) {
+    ManagedResource known = state.resources().get(order.resource());
+    if (state.received().has(order.key()) || (known != null && known.has(order.key()))) {
       return Optional.of(ExecutorRefusal.ALREADY_ORDERED);
     }
     if (state.received().isPast(order.key())) {
       return Optional.of(ExecutorRefusal.STALE_TRANSITION);
     }
-    ManagedResource known = state.resources().get(order.resource());
     if (known == null) {
       return state.resources().size() < ExecutorState.MAX_RESOURCES
           ? Optional.empty()
@@ -312,13 +311,7 @@ public final class ExecutorMachine
       ExecutorStepBuilder draft, ManagedResource resource, ImmutableList<Call> superseded) {
     ManagedResource left = resource;
     for (Call call : superseded) {
-      draft.act(
-          new Tell(
-              new Entry(
-                  call.id(),
-                  call.order(),
-                  Outcome.SUPERSEDED,
-                  new Entry.Times(call.orderedMillis(), 0, 0))));
+      draft.act(withoutResult(call, Outcome.SUPERSEDED));
       if (call.operation().isRecurring()) {
         left = left.cease(call.operation());
       }
@@ -345,6 +338,10 @@ public final class ExecutorMachine
       return resource;
     }
     long callId = recurrence.call().id();
+    if (!recurrence.call().again()) {
+      // The DC waits for its first result.
+      draft.act(withoutResult(recurrence.call(), Outcome.CEASED));
+    }
     ManagedResource left = resource.cease(operation);
     if (resource.running().filter(c -> c.id() == callId).isPresent()) {
       draft.act(new Kill(callId));
@@ -352,5 +349,9 @@ public final class ExecutorMachine
     }
     draft.act(new CancelTimer(callId));
     return left;
+  }
+
+  private static Tell withoutResult(Call call, Outcome outcome) {
+    return new Tell(new Entry(call.id(), call.order(), outcome, new Entry.Times(call.orderedMillis(), 0, 0)));
   }
 }

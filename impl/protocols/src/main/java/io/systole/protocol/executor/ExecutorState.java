@@ -9,7 +9,7 @@ import java.util.Optional;
  *
  * @param epoch the greatest that was seen; orders of a lesser one are refused
  * @param lastCallId the greatest {@link Call#id} that was given
- * @param limit how many calls may run at one time
+ * @param limit how many calls may run at one time for which no DC has kept a place
  * @param resources by id
  */
 public record ExecutorState(
@@ -32,9 +32,9 @@ public record ExecutorState(
     }
   }
 
-  /** How many calls run that count for the limit. */
+  /** How many calls run. */
   public long running() {
-    return resources.running();
+    return resources.queues().running();
   }
 
   /** How many resources may be active on the node. */

@@ -1,5 +1,6 @@
 package io.systole.protocol.executor;
 
+import io.systole.cib.graph.TransitionKey;
 import com.google.common.collect.ImmutableSortedMap;
 import io.systole.kernel.SortedCollections;
 import java.util.Optional;
@@ -11,16 +12,26 @@ import java.util.stream.Stream;
  * @param last what was last done once
  * @param recurring the last good result of each operation that recurs
  * @param failure what last ended in another way than expected
+ * @param notified the last notification that has ended. The journal does not keep it
  */
 public record History(
     Optional<Entry> last,
     ImmutableSortedMap<OperationKey, Entry> recurring,
-    Optional<Entry> failure) {
+    Optional<Entry> failure,
+    Optional<TransitionKey> notified) {
 
   private static final long READERS_TICK_MILLIS = 1000;
 
   public static final History EMPTY =
       new History(Optional.empty(), ImmutableSortedMap.of(), Optional.empty());
+
+  /** A history without a notification. */
+  History(
+      Optional<Entry> last,
+      ImmutableSortedMap<OperationKey, Entry> recurring,
+      Optional<Entry> failure) {
+    this(last, recurring, failure, Optional.empty());
+  }
 
   public boolean isEmpty() {
     return last.isEmpty() && recurring.isEmpty() && failure.isEmpty();
@@ -30,16 +41,16 @@ public record History(
   History with(Entry entry) {
     OperationKey operation = entry.order().operation();
     if (operation.isNotification()) {
-      return this;
+      return new History(last, recurring, failure, Optional.of(entry.order().key()));
     }
     Optional<Entry> newFailure = entry.isFailure() ? Optional.of(entry) : failure;
     if (!operation.isRecurring()) {
-      return new History(Optional.of(entry), recurring, newFailure);
+      return new History(Optional.of(entry), recurring, newFailure, notified);
     }
     if (entry.isFailure()) {
-      return new History(last, recurring, newFailure);
+      return new History(last, recurring, newFailure, notified);
     }
-    return new History(last, SortedCollections.with(recurring, operation, entry), newFailure);
+    return new History(last, SortedCollections.with(recurring, operation, entry), newFailure, notified);
   }
 
   /**
@@ -58,10 +69,18 @@ public record History(
   }
 
   History withoutRecurring() {
-    return new History(last, ImmutableSortedMap.of(), failure);
+    return new History(last, ImmutableSortedMap.of(), failure, notified);
   }
 
   History without(OperationKey operation) {
-    return new History(last, SortedCollections.without(recurring, operation), failure);
+    return new History(last, SortedCollections.without(recurring, operation), failure, notified);
+  }
+
+  History withoutFailure() {
+    return new History(last, recurring, Optional.empty(), notified);
+  }
+
+  History withoutNotification() {
+    return new History(last, recurring, failure);
   }
 }

@@ -1,5 +1,9 @@
 package io.systole.protocol.executor;
 
+import com.google.common.collect.Iterables;
+import io.systole.cib.history.LedgerSection;
+import io.systole.cib.history.OperationRecord;
+import java.util.LinkedHashMap;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Maps;
 import io.systole.kernel.AgentName;
@@ -36,7 +40,7 @@ public final class LrmHistory {
     for (ManagedResource resource : state.resources().values()) {
       ImmutableList<Element> operations = operations(resource, node);
       if (!operations.isEmpty()) {
-        Element known = resource(resource.id(), resource.agent(), operations);
+        Element known = notified(resource(resource.id(), resource.agent(), operations), resource.history());
         all.child(resource.holdingOrder().map(order -> contained(known, order)).orElse(known));
       }
     }
@@ -49,12 +53,29 @@ public final class LrmHistory {
    */
   public static Element result(Entry entry, NodeName node) {
     OperationOrder order = entry.order();
-    History only = History.EMPTY.with(entry);
-    ImmutableList<Element> operations =
-        entry.outcome().opStatus() == Outcome.CANCELLED
-            ? ImmutableList.of()
-            : operations(order.resource(), only, node);
-    return contained(resource(order.resource(), order.agent(), operations), order);
+    History only =
+        entry.outcome().opStatus() == Outcome.CANCELLED ? History.EMPTY : History.EMPTY.with(entry);
+    ImmutableList<Element> operations = operations(order.resource(), only, node);
+    return contained(notified(resource(order.resource(), order.agent(), operations), only), order);
+  }
+
+  /** The {@code <lrm_resource>} that shows an order as pending. As in Pacemaker, it has no call id. */
+  public static Element pending(OperationOrder order, NodeName node, long sinceMillis) {
+    Entry entry = new Entry(-1, order, Outcome.UNDER_WAY, new Entry.Times(sinceMillis, 0, 0));
+    return resource(order.resource(), order.agent(), ImmutableList.of(pendingEntry(entry, node)));
+  }
+
+  /** It has an id of its own, so that the last known state stays beside it. */
+  private static Element pendingEntry(Entry entry, NodeName node) {
+    OperationOrder order = entry.order();
+    return operation(order.resource() + "_pending_" + order.operation(), entry, node);
+  }
+
+  private static Element notified(Element resource, History history) {
+    return history
+        .notified()
+        .map(key -> resource.with(LedgerSection.LAST_NOTIFICATION, key.toString()))
+        .orElse(resource);
   }
 
   /** By this the scheduler knows a guest's machine after both have left the configuration. */
@@ -107,18 +128,20 @@ public final class LrmHistory {
   }
 
   private static ImmutableList<Element> operations(ManagedResource resource, NodeName node) {
+    Map<OperationKey, Element> pending = new LinkedHashMap<>();
     History shown = resource.history();
-    for (Call call : ImmutableList.copyOf(pending(resource).iterator())) {
-      // A pending reload would hide that the resource runs.
-      if (!call.operation().isReload()) {
+    for (Call call : unreported(resource).toList()) {
+      if (call.operation().isRecurring()) {
         shown = shown.with(underWay(call));
+      } else {
+        pending.put(call.operation(), pendingEntry(underWay(call), node));
       }
     }
-    return operations(resource.id(), shown, node);
+    return ImmutableList.copyOf(Iterables.concat(operations(resource.id(), shown, node), pending.values()));
   }
 
   /** Returns the calls that have not reported a result yet. */
-  private static Stream<Call> pending(ManagedResource resource) {
+  private static Stream<Call> unreported(ManagedResource resource) {
     return Stream.concat(
         resource.running().stream().filter(call -> !resource.unwanted() && !call.again()),
         resource.waiting().stream().filter(call -> !call.again()));
@@ -153,15 +176,14 @@ public final class LrmHistory {
             .attribute("exit-reason", outcome.exitReason())
             .attribute("on_node", node.value())
             .attribute("call-id", entry.callId())
-            .attribute("rc-code", outcome.rcCode())
-            .attribute("op-status", outcome.opStatus())
+            .attributes(OperationRecord.result(outcome.rcCode(), outcome.opStatus()))
             .attribute("interval", order.operation().intervalMillis())
             .attribute("last-rc-change", times.changedMillis() / 1000)
             .attribute("exec-time", times.tookMillis())
             .attribute("queue-time", times.queuedMillis())
             .attribute(
-                "promotion-call-id",
-                Optional.ofNullable(order.parameters().get(OperationOrder.PROMOTION_CALL)));
+                OperationRecord.replacedCallAttribute(order.operation().name()),
+ Optional.ofNullable(order.parameters().get(OperationOrder.REPLACED_CALL)));
     for (String end : ImmutableList.of("migrate_source", "migrate_target")) {
       String value = order.parameters().get(META + end);
       if (value != null) {

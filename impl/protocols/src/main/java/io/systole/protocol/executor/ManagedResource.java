@@ -1,5 +1,7 @@
 package io.systole.protocol.executor;
 
+import com.google.common.collect.Iterables;
+import io.systole.cib.graph.TransitionKey;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
 import io.systole.kernel.AgentName;
@@ -40,13 +42,10 @@ public record ManagedResource(
         Optional.empty());
   }
 
-  /**
-   * Whether its calls count for the node's limit. Attempts to reach a remote node do not: they
-   * would keep the node from stopping its own resources.
-   */
-  boolean isLimited() {
-    ImmutableList<Call> calls = active();
-    return !(calls.isEmpty() ? agent : calls.getFirst().order().agent()).isConnection();
+  /** Whether the order with this key waits, runs or recurs. */
+  boolean has(TransitionKey key) {
+    return Iterables.any(active(), call -> call.order().key().equals(key))
+        || Iterables.any(recurring.values(), again -> again.call().order().key().equals(key));
   }
 
   /** The call that runs, then those that wait. */
@@ -117,6 +116,9 @@ public record ManagedResource(
    */
   ManagedResource lasting() {
     ManagedResource lasting = waiting.isEmpty() ? this : withWaiting(only(call -> !call.again()));
+    if (history.notified().isPresent()) {
+      lasting = lasting.with(history.withoutNotification());
+    }
     return running.filter(Call::again).isPresent() ? lasting.idle() : lasting;
   }
 
@@ -164,13 +166,15 @@ public record ManagedResource(
 
   /**
    * Returns the history entry for a result. A reload is recorded as the start or promotion that led
-   * to the current role. A demotion keeps the proof that an older failure was recovered from.
+   * to the current role. A demotion or migration keeps the proof that an older failure was recovered from.
    */
   Entry recorded(Entry entry) {
-    if (entry.order().operation().name().equals("demote") && history.failure().isPresent()) {
+    String name = entry.order().operation().name();
+    if (history.failure().isPresent() && (name.equals("demote") || name.equals("migrate_to"))) {
       return history
           .last()
-          .filter(last -> last.showsPromoted() && !last.isFailure())
+          .filter(last -> !last.isFailure())
+          .filter(last -> name.equals("demote") ? last.showsPromoted() : last.order().operation().isStart())
           .map(entry::after)
           .orElse(entry);
     }
@@ -196,7 +200,7 @@ public record ManagedResource(
   /** An operation that still fails reports that again, since its failure is not on record. */
   ManagedResource withoutFailure(Entry failure) {
     ManagedResource cleaned =
-        with(new History(history.last(), history.recurring(), Optional.empty()));
+        with(history.withoutFailure());
     return Optional.ofNullable(recurring.get(failure.order().operation()))
         .filter(recurrence -> !recurrence.isNews(failure.outcome()))
         .map(recurrence -> cleaned.recur(Recurrence.first(recurrence.call())))

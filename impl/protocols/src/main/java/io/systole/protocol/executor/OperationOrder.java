@@ -28,8 +28,17 @@ public record OperationOrder(
   /** The parameter of {@link #lastRemoteCall}. The controller adds it. */
   public static final String LAST_REMOTE_CALL = "CRM_meta_last_remote_call";
 
-  /** Of a recorded demotion: the id of the call that had promoted. The executor adds it. */
-  static final String PROMOTION_CALL = "CRM_meta_promotion_call";
+  /**
+   * Of a recorded demotion or migration: the id of the call that had promoted or started. The
+   * executor adds it, and its journal has it under this name.
+   */
+  static final String REPLACED_CALL = "CRM_meta_promotion_call";
+
+  /**
+   * A DC with a ledger adds this parameter. It is {@code true} if the DC has counted the order
+   * against the node's limit. Agents do not receive it.
+   */
+  public static final String ADMITTED = "CRM_meta_admitted";
 
   /** Longer ids are refused: no file system would keep them, and no reader would read them. */
   public static final int MAX_ID_LENGTH = 255;
@@ -66,6 +75,12 @@ public record OperationOrder(
         parameters);
   }
 
+  /** An {@code <rsc_op>} with one more parameter. */
+  public static Element withParameter(Element operation, String name, String value) {
+    Element attributes = operation.child("attributes").orElse(Element.of("attributes"));
+    return operation.withoutChildren(child -> child.is("attributes")).plus(attributes.with(name, value));
+  }
+
   /**
    * This order for a resource that another order has started: with the agent and the parameters of
    * that one, and with what belongs to this operation.
@@ -98,6 +113,11 @@ public record OperationOrder(
   /** The greatest id of a call that the CIB has of the remote node which this order is about. */
   public long lastRemoteCall() {
     return known(LAST_REMOTE_CALL);
+  }
+
+  /** Whether it runs at once, because it has waited for its place in the DC. */
+  boolean isAdmitted() {
+    return parameters.getOrDefault(ADMITTED, "").equals("true");
   }
 
   /** How long the agent may take. */

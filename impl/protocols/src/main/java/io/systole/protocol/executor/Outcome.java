@@ -47,6 +47,10 @@ public record Outcome(
   static final Outcome SUPERSEDED =
       new Outcome(OcfResult.ERROR, CANCELLED, "the coordinator that ordered this was replaced");
 
+  /** A recurring operation was ended before its first result. */
+  static final Outcome CEASED =
+      new Outcome(OcfResult.ERROR, CANCELLED, "a later order has ended this before its first result");
+
   /** The executor was killed while it ran, so what it achieved is not known. */
   static final Outcome INTERRUPTED =
       new Outcome(OcfResult.ERROR, ERROR, "the executor was restarted while this ran");

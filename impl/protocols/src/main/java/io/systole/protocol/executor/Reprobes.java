@@ -105,7 +105,7 @@ final class Reprobes {
     TreeMap<String, String> parameters = new TreeMap<>(last.parameters());
     parameters
         .keySet()
-        .removeIf(name -> name.matches("CRM_meta_(name|start_delay|(notify|migrate)_.*)"));
+        .removeIf(name -> name.matches("CRM_meta_(admitted|name|start_delay|(notify|migrate)_.*)"));
     OperationOrder probe =
         new OperationOrder(
             KEY,

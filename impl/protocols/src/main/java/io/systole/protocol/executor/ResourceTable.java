@@ -20,7 +20,7 @@ public final class ResourceTable extends ForwardingSortedMap<String, ManagedReso
   static final ResourceTable EMPTY =
       new ResourceTable(
           TreePMap.empty(),
-          new Indexes(TreePSet.empty(), TreePSet.empty(), TreePSet.empty(), 0),
+          new Indexes(TreePSet.empty(), CallQueues.EMPTY),
           TreePSet.empty());
 
   private final TreePMap<String, ManagedResource> byId;
@@ -36,39 +36,23 @@ public final class ResourceTable extends ForwardingSortedMap<String, ManagedReso
   }
 
   /**
-   * The calls, the oldest first.
+   * The calls of all resources.
    *
-   * @param begun those that run or recur
-   * @param limited the next of each idle resource that counts for the limit
-   * @param unlimited the next of each other idle resource
-   * @param running how many run that count for the limit
+   * @param begun those that run or recur, by id
    */
-  private record Indexes(
-      TreePSet<Place> begun, TreePSet<Place> limited, TreePSet<Place> unlimited, int running) {
-
-    /** With the calls of a resource for the sign 1, and without them for -1. */
-    Indexes counting(ManagedResource resource, int sign) {
-      TreePSet<Place> calls = begun;
-      for (Recurrence recurrence : resource.recurring().values()) {
-        calls = counting(calls, recurrence.call(), resource, sign);
-      }
-      if (resource.running().isPresent()) {
-        calls = counting(calls, resource.running().get(), resource, sign);
-        return new Indexes(calls, limited, unlimited, running + (resource.isLimited() ? sign : 0));
-      }
-      if (resource.waiting().isEmpty()) {
-        return new Indexes(calls, limited, unlimited, running);
-      }
-      Call next = resource.waiting().getFirst();
-      return resource.isLimited()
-          ? new Indexes(calls, counting(limited, next, resource, sign), unlimited, running)
-          : new Indexes(calls, limited, counting(unlimited, next, resource, sign), running);
+  private record Indexes(TreePSet<Place> begun, CallQueues queues) {
+    Indexes replacing(String id, Optional<ManagedResource> old, Optional<ManagedResource> now) {
+      return new Indexes(
+          begun.minusAll(begunOf(old)).plusAll(begunOf(now)), queues.replacing(id, old, now));
     }
 
-    private static TreePSet<Place> counting(
-        TreePSet<Place> places, Call call, ManagedResource resource, int sign) {
-      Place place = new Place(call.id(), resource.id());
-      return sign > 0 ? places.plus(place) : places.minus(place);
+    private static List<Place> begunOf(Optional<ManagedResource> resource) {
+      List<Place> places = new ArrayList<>(2);
+      resource.ifPresent(known -> {
+        known.recurring().values().forEach(again -> places.add(new Place(again.call().id(), known.id())));
+        known.running().ifPresent(call -> places.add(new Place(call.id(), known.id())));
+      });
+      return places;
     }
   }
 
@@ -87,11 +71,11 @@ public final class ResourceTable extends ForwardingSortedMap<String, ManagedReso
   ResourceTable with(ManagedResource resource) {
     String id = resource.id();
     return new ResourceTable(
-        byId.plus(id, resource), indexesWithout(id).counting(resource, 1), changed.plus(id));
+        byId.plus(id, resource), indexesWith(id, Optional.of(resource)), changed.plus(id));
   }
 
   ResourceTable without(String id) {
-    return new ResourceTable(byId.minus(id), indexesWithout(id), changed.plus(id));
+    return new ResourceTable(byId.minus(id), indexesWith(id, Optional.empty()), changed.plus(id));
   }
 
   /** The same table, which counts its changes from now on. */
@@ -104,24 +88,14 @@ public final class ResourceTable extends ForwardingSortedMap<String, ManagedReso
     return changed;
   }
 
-  /** How many calls run that count for the limit. */
-  int running() {
-    return indexes.running();
+  CallQueues queues() {
+    return indexes.queues();
   }
 
-  /** Whether a call waits although its resource is idle. */
-  boolean hasReadyCall() {
-    return !indexes.limited().isEmpty() || !indexes.unlimited().isEmpty();
-  }
 
-  /** The idle resource with the oldest call that may run now. */
+  /** An idle resource whose first call may run now. */
   Optional<ManagedResource> nextToRun(int limit) {
-    Place next = indexes.unlimited().isEmpty() ? null : indexes.unlimited().first();
-    if (running() < limit && !indexes.limited().isEmpty()) {
-      Place limited = indexes.limited().first();
-      next = next == null ? limited : Comparators.min(next, limited);
-    }
-    return next == null ? Optional.empty() : Optional.ofNullable(byId.get(next.resource()));
+    return queues().next(limit).map(byId::get);
   }
 
   /** The resources of which a call with this id runs or recurs. */
@@ -135,8 +109,7 @@ public final class ResourceTable extends ForwardingSortedMap<String, ManagedReso
     return found;
   }
 
-  private Indexes indexesWithout(String id) {
-    ManagedResource old = byId.get(id);
-    return old == null ? indexes : indexes.counting(old, -1);
+  private Indexes indexesWith(String id, Optional<ManagedResource> now) {
+    return indexes.replacing(id, Optional.ofNullable(byId.get(id)), now);
   }
 }

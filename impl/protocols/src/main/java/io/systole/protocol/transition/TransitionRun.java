@@ -1,5 +1,6 @@
 package io.systole.protocol.transition;
 
+import java.util.SortedSet;
 import io.systole.cib.graph.TransitionGraph;
 import java.util.Collections;
 import java.util.Map;
@@ -42,11 +43,9 @@ public record TransitionRun(
     return status.get(action) == ActionStatus.STARTED;
   }
 
-  /** Whether an action with this key, such as {@code web_stop_0}, is under way. */
-  public boolean awaits(String key) {
-    return status.started().stream()
-        .flatMap(id -> graph.action(id).stream())
-        .anyMatch(action -> action.key().equals(key));
+  /** The actions that have begun and not ended. */
+  public SortedSet<Integer> started() {
+    return status.started();
   }
 
   TransitionRun with(ActionStatuses newStatus) {

@@ -25,8 +25,7 @@ final class ActionWriter {
     this.primitives = new Element[ordered.actions().cluster().resources().size()];
   }
 
-  Element write(Action action, int id) {
-    boolean pseudo = ordered.pseudo(action);
+  Element write(Action action, int id, boolean pseudo) {
     Resource resource = action.resource();
     // A fencing names its node even if it is a pseudo-action.
     Node node = pseudo && !action.is("stonith") ? null : action.node();

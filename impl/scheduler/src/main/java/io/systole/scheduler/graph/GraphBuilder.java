@@ -30,6 +30,11 @@ public final class GraphBuilder {
     return new GraphBuilder(ordered).build();
   }
 
+  /** The {@code <rsc_op>} of an action that is not among the ordered ones. */
+  public static Element order(OrderedActions ordered, Action action, int id) {
+    return new ActionWriter(ordered).write(action, id, false);
+  }
+
   private GraphDocument build() {
     List<Action> all = ordered.all();
     BitSet chosen = new BitSet(all.size());
@@ -49,7 +54,7 @@ public final class GraphBuilder {
           waits.add(number(link.first()));
         }
       }
-      Element element = writer.write(action, number(action));
+      Element element = writer.write(action, number(action), ordered.pseudo(action));
       synapses.add(new GraphDocument.Synapse(priority(action), element, waits.build()));
     }
     return new GraphDocument(attributes(), synapses.build());

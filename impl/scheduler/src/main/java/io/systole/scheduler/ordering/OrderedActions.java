@@ -80,6 +80,11 @@ public final class OrderedActions {
     return told.getOrDefault(action, ImmutableMap.of());
   }
 
+  /** The variables that a notification of a clone has in this plan. */
+  public Map<String, String> notificationVariables(Resource clone) {
+    return new NotificationLists(graph, clone).keys();
+  }
+
   public boolean optional(Action action) {
     return graph.flags.has(action, Flags.OPTIONAL);
   }

@@ -72,6 +72,10 @@ public final class Digests {
    * known of the parameters it ran with, so that they must be taken to be others.
    */
   public Change compare(Resource resource, Node node, HistoryEntry entry) {
+    if (entry.xml().has(HistoryEntry.PROJECTED)) {
+      // Only the result shows whether a change needs a restart or a reload.
+      return Change.SAME;
+    }
     Expected expected = expected(resource, node, entry.task(), entry.intervalMillis());
     String restart = entry.restartDigest();
     if (!restart.isEmpty() && !digestOnce(strict(expected.parameters, entry)).equals(restart)) {

@@ -34,6 +34,12 @@ public record HistoryEntry(
   public static final int NOT_CONNECTED = 8;
   public static final int INVALID = 9;
 
+  /** The attribute of an entry that a plan has added for an operation without a result. */
+  public static final String PROJECTED = "projected";
+
+  /** The value of {@link #PROJECTED} if the resource may be in any state. */
+  public static final String DOUBT = "doubt";
+
   /** The transition of an entry without a readable key. A key itself may have the number -1. */
   private static final long NO_TRANSITION = -2;
 

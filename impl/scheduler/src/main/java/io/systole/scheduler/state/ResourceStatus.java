@@ -23,6 +23,8 @@ public final class ResourceStatus {
   boolean failed;
   boolean stopFirst;
   boolean startPending;
+boolean doubted;
+boolean lacksTicket;
   boolean ignoresFailure;
   boolean unmigratable;
 
@@ -264,5 +266,10 @@ public final class ResourceStatus {
 
   public @Nullable Node onlyRunning() {
     return running.size() == 1 ? running.get(0) : null;
+  }
+
+  /** Whether a ticket that it depends on is not granted, or is in standby. */
+  public boolean lacksTicket() {
+    return lacksTicket;
   }
 }

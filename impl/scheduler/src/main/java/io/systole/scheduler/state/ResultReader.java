@@ -1,5 +1,6 @@
 package io.systole.scheduler.state;
 
+import io.systole.cib.history.OperationRecord;
 import com.google.common.primitives.Longs;
 import io.systole.cib.values.Score;
 import io.systole.kernel.OcfResult;
@@ -55,6 +56,10 @@ final class ResultReader {
     if (!isInformative(raw)) {
       return;
     }
+    if (raw.xml().attribute(HistoryEntry.PROJECTED, "").equals(HistoryEntry.DOUBT)) {
+      doubted(outcome, raw);
+      return;
+    }
     HistoryEntry entry = withoutDegradation(raw);
     boolean expired = expiry.expired(outcome.resource, outcome.node, entry);
     entry = judged(outcome, entry, expired);
@@ -80,6 +85,16 @@ final class ResultReader {
       }
       default -> failure(outcome, entry);
     }
+  }
+
+  /** The resource has to be stopped, but no failure is counted. It is not multiply active. */
+  private static void doubted(Outcome outcome, HistoryEntry entry) {
+    if (entry.task().equals("promote")) {
+      outcome.role(Role.PROMOTED);
+    }
+    activateIfLess(outcome);
+    worsen(outcome, OnFail.RESTART);
+    outcome.resource.status.doubted = true;
   }
 
   private static boolean isInformative(HistoryEntry entry) {
@@ -211,10 +226,13 @@ final class ResultReader {
           clears = true;
         }
         case "demote" -> {
-          clears = outcome.onFail == OnFail.DEMOTE || wasPromotedSince(outcome.lastFailure, entry);
+          clears = outcome.onFail == OnFail.DEMOTE || wasRecovered(outcome.lastFailure, entry);
           outcome.role(Role.UNPROMOTED);
         }
-        case "migrate_to" -> migrations.sent(outcome, entry);
+        case "migrate_to" -> {
+          clears = wasRecovered(outcome.lastFailure, entry);
+          migrations.sent(outcome, entry);
+        }
         default -> activateIfLess(outcome);
       }
     }
@@ -223,10 +241,10 @@ final class ResultReader {
     }
   }
 
-  /** The entry of a demotion replaces that of the promotion, which would have ended the failure. */
-  private static boolean wasPromotedSince(@Nullable HistoryEntry failure, HistoryEntry demotion) {
-    Long promotion = Longs.tryParse(demotion.xml().attribute("promotion-call-id", ""));
-    return failure != null && promotion != null && promotion > failure.callId();
+  /** Whether the entry has replaced that of a start or promotion that had ended the failure. */
+  private static boolean wasRecovered(@Nullable HistoryEntry failure, HistoryEntry entry) {
+    int replaced = new OperationRecord(entry.xml()).replacedCallId();
+    return failure != null && replaced > failure.callId();
   }
 
   private static void activateIfLess(Outcome outcome) {

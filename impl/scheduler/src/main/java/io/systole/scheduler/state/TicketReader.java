@@ -111,7 +111,8 @@ final class TicketReader {
       resource.children.forEach(child -> apply(child, need));
       return;
     }
-    boolean stops = need.role != Role.PROMOTED || need.policy == LossPolicy.STOP;
+    resource.status.lacksTicket |= !need.ticket.granted() || need.ticket.standby();
+boolean stops = need.role != Role.PROMOTED || need.policy == LossPolicy.STOP;
     String name = "ticket '" + need.ticket.id() + "'";
     if (!need.ticket.granted() && !resource.status.running.isEmpty()) {
       lose(resource, need, name);

@@ -1,0 +1,41 @@
+package io.systole.protocol.controller;
+
+import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Sets;
+import io.systole.cib.Cib;
+import io.systole.cib.CibSection;
+import io.systole.protocol.join.MemberPhase;
+import io.systole.xml.Element;
+import java.util.Optional;
+import java.util.Set;
+import static com.google.common.collect.ImmutableSet.toImmutableSet;
+/**
+ * A clean-up erases the history of a running resource, and a probe restores it. A resource that is
+ * deleted in between is not probed. Its node then reports its history again, so that it is stopped.
+ */
+final class DeletedResources {
+  private DeletedResources() {}
+
+  static void cibChanged(StepContext step, Cib before, Cib after) {
+    if (step.state().join().phase() != MemberPhase.CONFIRMED
+        || !step.state().daemons().has(Service.EXECUTOR)
+        || before.section(CibSection.RESOURCES).equals(after.section(CibSection.RESOURCES))) {
+      return;
+    }
+    Set<String> deleted = Sets.difference(primitives(before), primitives(after)).immutableCopy();
+    if (!deleted.isEmpty()
+        && after.status().children("node_state").stream()
+            .filter(state -> CleanedFailures.isOwn(step, state))
+            .anyMatch(state -> !SeenResult.resources(Optional.of(state)).keySet().containsAll(deleted))) {
+      MemberOperations.connected(step);
+    }
+  }
+
+  private static ImmutableSet<String> primitives(Cib cib) {
+    return cib.section(CibSection.RESOURCES)
+        .descendants()
+        .filter(element -> element.is("primitive") || element.is("bundle"))
+        .map(Element::id)
+        .collect(toImmutableSet());
+  }
+}

@@ -1,0 +1,86 @@
+package io.systole.protocol.controller;
+
+import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.ImmutableSortedMap;
+import com.google.common.collect.Maps;
+import io.systole.cib.graph.GraphAction;
+import io.systole.cib.graph.LedgerMarks;
+import io.systole.cib.graph.TransitionKey;
+import io.systole.cib.history.Intent;
+import io.systole.cib.values.Values;
+import io.systole.kernel.AgentName;
+import io.systole.kernel.NodeName;
+import io.systole.protocol.executor.AgentParameters;
+import io.systole.protocol.executor.LrmHistory;
+import io.systole.xml.Element;
+import io.systole.xml.XmlNames;
+import java.time.Duration;
+import java.util.Map;
+import java.util.TreeMap;
+/** Makes the entries of the ledger from the actions of a plan and from pending operations. */
+final class Intents {
+  private static final String META = "CRM_meta_";
+  private static final ImmutableSet<String> ENDS = ImmutableSet.of("migrate_source", "migrate_target");
+
+  private Intents() {}
+
+  /** The entry of an {@code <rsc_op>}. */
+  static Intent of(TransitionKey key, GraphAction action) {
+    Element primitive = action.element().child("primitive").orElse(Element.of("primitive"));
+    Intent.Call call =
+        new Intent.Call(
+            primitive.id(),
+            agent(primitive),
+            action.operation(),
+            action.attribute(META + "interval").flatMap(Values::strictNumber).orElse(0L),
+            action.node().orElseThrow(),
+            action.performer().orElseThrow());
+    // Most actions of a large plan are probes, and no later plan needs their details.
+    Map<String, String> given =
+        action.element().child("attributes").filter(_ -> !call.isProbe())
+            .map(AgentParameters::read).orElse(ImmutableSortedMap.of());
+    TreeMap<String, String> meta = new TreeMap<>();
+    given.forEach((name, value) -> {
+      if (name.startsWith(META) && isKept(name.substring(META.length()))) {
+        meta.put(name.substring(META.length()), value);
+      }
+    });
+    action.element().attribute(Intent.LOCK).ifPresent(since -> meta.put(Intent.LOCK, since));
+    Intent.Details details =
+        new Intent.Details(
+            call.isProbe() ? "" : LrmHistory.digest(given, call.recurs()),
+            0,
+            action.timeout(),
+            ImmutableSortedMap.copyOfSorted(meta));
+    return new Intent(key, call, Intent.Stage.OPEN, action.element().has(LedgerMarks.KEPT), details);
+  }
+
+  private static boolean isKept(String name) {
+    return (name.startsWith("notify_") && XmlNames.isAttributeName(name))
+        || ENDS.contains(name)
+        || name.equals("record_pending");
+  }
+
+  /**
+   * The entry of an operation that a history shows as pending. A DC without a ledger may have
+   * ordered it, so the next plan decides what has to follow it.
+   */
+  static Intent reported(SeenResult pending, Element history, NodeName performer) {
+    Element entry = pending.operation();
+    Intent.Call call =
+        new Intent.Call(
+            pending.resource(), agent(history), pending.name(), pending.intervalMillis(), pending.node(), performer);
+    Intent.Details details =
+        new Intent.Details(
+            entry.attribute("op-digest", ""),
+            pending.at().flatMap(Values::strictNumber).orElse(0L),
+            Duration.ZERO,
+            ImmutableSortedMap.copyOf(Maps.filterKeys(entry.attributes(), ENDS::contains)));
+    return new Intent(pending.key().orElseThrow(), call, Intent.Stage.OPEN, call.changesRole(), details);
+  }
+
+  private static AgentName agent(Element resource) {
+    return new AgentName(
+        resource.attribute("class", ""), resource.attribute("provider", ""), resource.attribute("type", ""));
+  }
+}

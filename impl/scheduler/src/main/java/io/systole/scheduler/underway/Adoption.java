@@ -1,0 +1,169 @@
+package io.systole.scheduler.underway;
+
+import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Iterables;
+import com.google.common.collect.Lists;
+import io.systole.cib.graph.GraphDocument;
+import io.systole.cib.graph.LedgerMarks;
+import io.systole.cib.history.Intent;
+import io.systole.cib.values.Values;
+import io.systole.kernel.OcfResult;
+import io.systole.scheduler.Plan;
+import io.systole.scheduler.state.ClusterState;
+import io.systole.scheduler.state.Digests;
+import io.systole.scheduler.state.Node;
+import io.systole.scheduler.state.Options;
+import io.systole.scheduler.state.Resource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import static java.util.Objects.requireNonNull;
+/** Ties the graph of a plan to the entries of the ledger. */
+final class Adoption {
+  private static final ImmutableSet<String> ENDING_MONITORS = ImmutableSet.of("start", "stop", "promote", "demote", "reload-agent");
+
+  private final UnderWay underWay;
+  private final GraphDraft graph;
+  private final Dependents dependents;
+
+  Adoption(UnderWay underWay, Plan plan) {
+    this.underWay = underWay;
+    this.graph = new GraphDraft(plan);
+    this.dependents = new Dependents(graph);
+  }
+
+  GraphDocument graph() {
+    for (Resource clone : graph.plan().cluster().resources()) {
+      if (clone.notifies()) {
+        new CloneNotifications(underWay, graph, dependents, clone).add();
+      }
+    }
+    underWay.single().forEach(this::adopt);
+    MigrationRests migrations = new MigrationRests(underWay, graph, dependents);
+    migrations.add();
+    underWay.doubts().forEach(this::resolve);
+    dependents.conclude();
+    migrations.orderStops();
+    releaseTheRest();
+    holdShutdowns();
+    markUrgent();
+    return graph.build();
+  }
+
+  private void adopt(Intent intent) {
+    Intent.Call call = intent.call();
+    Node node = graph.subjects().node(call.node());
+    Vertex end = graph.await(intent);
+    boolean foreseen;
+    if (call.hasEffect()) {
+      graph.subjects().on(call.resource(), node)
+          .ifPresent(resource -> dependents.add(new Dependents.Begun(resource, call.operation(), node, end)));
+      foreseen = underWay.isForeseen(intent) && (call.is("stop") || call.is("notify") || hasSameParameters(intent));
+    } else {
+      foreseen = takeOver(intent, node, end);
+    }
+    dependents.uses(node, end);
+    if (!foreseen) {
+      end.mark(LedgerMarks.REPLANS);
+    }
+  }
+
+  private boolean hasSameParameters(Intent intent) {
+    return underWay.changeSince(intent) == Digests.Change.SAME;
+  }
+
+  /**
+   * Nothing is assumed of a probe or a monitor, so the plan has it again. Lets that action wait for
+   * the running one. Returns whether the plan expects the same of it.
+   */
+  private boolean takeOver(Intent intent, Node node, Vertex end) {
+    Intent.Call call = intent.call();
+    List<Vertex> planned = graph.of(call.resource(), node);
+    if (!call.recurs()) {
+      planned.forEach(one -> one.waitFor(end));
+    } else if (!hasSameParameters(intent) || planned.stream().anyMatch(one -> ENDING_MONITORS.contains(one.task()))) {
+      return false;
+    }
+    Optional<Vertex> same =
+        planned.stream()
+            .filter(one -> one.isOrder() && one.is(call.operation()))
+            .filter(one -> requireNonNull(one.action).interval() == call.intervalMillis())
+            .filter(one -> Values.integer(one.meta("op_target_rc"), OcfResult.OK) == intent.key().targetRc())
+            .findFirst();
+    same.ifPresent(one -> {
+      one.waitFor(end);
+      one.skip();
+    });
+    return same.isPresent();
+  }
+
+  /** A stop ends a doubt only if it comes after the operation that is in doubt. */
+  private void resolve(Doubt doubt) {
+    String name = doubt.call().resource();
+    List<Intent> open = doubt.entries().stream().filter(Intent::isOpen).toList();
+    List<Vertex> stops = new ArrayList<>();
+    boolean ends = open.stream().allMatch(this::ends);
+    for (Node node : Lists.transform(doubt.openNodes(underWay), graph.subjects()::node)) {
+      List<Vertex> there = graph.of(name, node).stream().filter(one -> one.is("stop")).toList();
+      ends &= !there.isEmpty() || !graph.subjects().runs(name, node);
+      stops.addAll(there);
+    }
+    for (Vertex stop : Iterables.filter(stops, Vertex::isOrder)) {
+      open.stream().filter(one -> !(one.call().is("stop") && underWay.runs(one))).map(this::endOf).forEach(stop::waitFor);
+    }
+    graph.keep(doubt.entries(), stops);
+    if (ends) {
+      Vertex release = graph.release(name, doubt.entries(), stops);
+      open.stream().map(this::endOf).forEach(release::waitFor);
+    }
+  }
+
+  /** Whether an open entry ends during this plan. */
+  private boolean ends(Intent intent) {
+    return underWay.runs(intent) || graph.fencingOf(intent).isPresent();
+  }
+
+  private Vertex endOf(Intent intent) {
+    return graph.fencingOf(intent).filter(_ -> !underWay.runs(intent)).orElseGet(() -> graph.await(intent));
+  }
+
+  /** Nothing has to follow these entries any more. */
+  private void releaseTheRest() {
+    for (Intent intent : underWay.entries()) {
+      if (!graph.isKept(intent) && (!intent.isOpen() || (intent.kept() && ends(intent)))) {
+        Vertex release = graph.release(intent.call().resource(), List.of(intent), List.of());
+        if (intent.isOpen()) {
+          release.waitFor(endOf(intent));
+        }
+      }
+    }
+  }
+
+  /** A node that has left counts as empty, so it first has to report all that it runs. */
+  private void holdShutdowns() {
+    for (Vertex shutdown : graph.all().stream().filter(one -> one.is("do_shutdown")).toList()) {
+      String node = requireNonNull(shutdown.node()).name();
+      graph.all().stream()
+          .filter(one -> one.isOrder() && !one.is("notify") && one.element.attribute("on_node", "").equals(node))
+          .filter(one -> requireNonNull(one.action).interval() == 0)
+          .forEach(shutdown::waitFor);
+      underWay.entries().stream()
+          .filter(one -> underWay.runs(one) && !one.call().recurs() && one.call().performer().value().equals(node))
+          .map(graph::await)
+          .forEach(shutdown::waitFor);
+    }
+  }
+
+  /** Another site or partition may start these resources, so their stops can't wait for a place. */
+  private void markUrgent() {
+    ClusterState cluster = graph.plan().cluster();
+    Options.NoQuorumPolicy policy = cluster.noQuorumPolicy();
+    boolean all = !cluster.quorate() && policy != Options.NoQuorumPolicy.IGNORE && policy != Options.NoQuorumPolicy.FREEZE;
+    List<Vertex> protective =
+        graph.all().stream()
+            .filter(one -> one.isOrder() && (one.is("stop") || one.is("demote")))
+            .filter(one -> all || requireNonNull(one.resource()).status().lacksTicket())
+            .toList();
+    Vertex.withInputs(protective).stream().filter(Vertex::isOrder).forEach(one -> one.mark(LedgerMarks.URGENT));
+  }
+}

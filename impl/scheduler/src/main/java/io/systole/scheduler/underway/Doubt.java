@@ -1,0 +1,34 @@
+package io.systole.scheduler.underway;
+
+import com.google.common.collect.ImmutableList;
+import io.systole.cib.history.Intent;
+import io.systole.kernel.NodeName;
+import java.util.List;
+/**
+ * A resource that may be active on nodes whose histories do not show that. It has to be stopped
+ * there before it becomes active anywhere.
+ *
+ * @param entries the operations whose effect is not known, and the stops that were ordered since
+ */
+record Doubt(ImmutableList<NodeName> nodes, ImmutableList<Intent> entries) {
+  Intent.Call call() {
+    return entries.getFirst().call();
+  }
+
+  boolean isOfMigration() {
+    return entries.stream().anyMatch(one -> one.call().migrates());
+  }
+
+  boolean mayBePromoted() {
+    return entries.stream().anyMatch(one -> one.call().is("promote") || one.call().is("demote"));
+  }
+
+  /** The nodes that are not down, and where no stop has a result or is sure to get one. */
+  List<NodeName> openNodes(UnderWay underWay) {
+    return nodes.stream()
+        .filter(node -> !underWay.isDown(node))
+        .filter(node ->
+            entries.stream().noneMatch(one -> one.call().is("stop") && one.call().node().equals(node) && !underWay.isInDoubt(one)))
+        .toList();
+  }
+}

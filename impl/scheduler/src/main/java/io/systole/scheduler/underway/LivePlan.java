@@ -1,0 +1,47 @@
+package io.systole.scheduler.underway;
+
+import io.systole.cib.graph.GraphDocument;
+import io.systole.scheduler.Plan;
+import io.systole.scheduler.state.ClusterState;
+import io.systole.xml.Element;
+import java.util.List;
+import java.util.function.Function;
+/**
+ * The plan that a DC runs. It assumes that each operation under way will succeed, and lets those
+ * actions wait for it that depend on it. It also has the actions that earlier plans owe: the rest of
+ * a migration, and the notifications after an operation.
+ *
+ * @param plan for the cluster as it will be when those operations have ended
+ * @param graph that plan's graph, with the additions of {@link io.systole.cib.graph.LedgerMarks}
+ */
+public record LivePlan(Plan plan, GraphDocument graph) {
+  /**
+   * Plans for a CIB with the ledger that its status has.
+   *
+   * @param reader reads a CIB at the time of the plan
+   */
+  public static LivePlan of(Element cib, Function<Element, ClusterState> reader) {
+    ClusterState present = reader.apply(cib);
+    UnderWay underWay = UnderWay.in(present);
+    Plan plan = plan(underWay, reader);
+    List<Migration> pointless = pointless(underWay, plan);
+    if (!pointless.isEmpty()) {
+      underWay = underWay.abandoning(pointless);
+      plan = plan(underWay, reader);
+    }
+    return new LivePlan(plan, new Adoption(underWay, plan).graph());
+  }
+
+  /** A plan with Pacemaker's graph, for a client that keeps no ledger. */
+  public static LivePlan plain(Plan plan) {
+    return new LivePlan(plan, plan.graph());
+  }
+
+  private static Plan plan(UnderWay underWay, Function<Element, ClusterState> reader) {
+    return Plan.of(Projection.of(underWay).map(reader).orElse(underWay.present()));
+  }
+
+  private static List<Migration> pointless(UnderWay underWay, Plan plan) {
+    return underWay.migrations().stream().filter(migration -> migration.isPointless(plan)).toList();
+  }
+}

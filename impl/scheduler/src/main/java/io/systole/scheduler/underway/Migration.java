@@ -1,0 +1,96 @@
+package io.systole.scheduler.underway;
+
+import com.google.common.collect.ImmutableList;
+import io.systole.cib.history.Intent;
+import io.systole.kernel.NodeName;
+import io.systole.scheduler.Plan;
+import io.systole.scheduler.ordering.OrderedActions;
+import io.systole.scheduler.state.Digests;
+import io.systole.scheduler.state.Node;
+import io.systole.scheduler.state.Resource;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import static com.google.common.collect.ImmutableList.toImmutableList;
+/**
+ * A live migration that has begun.
+ *
+ * @param entries those of its operations that have been ordered
+ * @param change how the resource's parameters have changed since it began
+ */
+record Migration(
+    String resource, NodeName source, NodeName target, ImmutableList<Intent> entries, Digests.Change change) {
+
+  /** The migrations among the entries, each with the stops and reloads at its ends. */
+  static List<Migration> among(UnderWay underWay) {
+    Map<List<String>, Migration> found = new LinkedHashMap<>();
+    for (Intent first : underWay.entries()) {
+      String source = first.meta("migrate_source");
+      String target = first.meta("migrate_target");
+      if (first.call().migrates() && NodeName.isValid(source) && NodeName.isValid(target)) {
+        found.computeIfAbsent(
+            List.of(first.call().resource(), source, target),
+            _ -> of(underWay, first, new NodeName(source), new NodeName(target)));
+      }
+    }
+    return List.copyOf(found.values());
+  }
+
+  private static Migration of(UnderWay underWay, Intent first, NodeName source, NodeName target) {
+    ImmutableList<Intent> entries =
+        underWay.entriesOf(first.call().resource()).stream()
+            .filter(one -> one.kept() || one.call().migrates())
+            .filter(one -> one.call().node().equals(source) || one.call().node().equals(target))
+            .collect(toImmutableList());
+    Digests.Change change =
+        entries.stream().filter(one -> one.call().is("migrate_to")).findFirst().map(underWay::changeSince).orElse(Digests.Change.SAME);
+    return new Migration(first.call().resource(), source, target, entries, change);
+  }
+
+
+  Optional<Intent> entry(String operation) {
+    return entries.stream().filter(one -> one.call().is(operation)).findFirst();
+  }
+
+  /** Whether the resource can still arrive on the target, or has arrived there. */
+  boolean canGoOn(UnderWay underWay) {
+    boolean arrives = entry("migrate_from").isPresent();
+    return underWay.isReachable(target)
+        && entries.stream().filter(one -> one.call().migrates()).allMatch(underWay::succeeds)
+        && entries.stream().noneMatch(one -> one.call().is("stop") && !(arrives && one.call().node().equals(source)))
+        && (arrives || (underWay.isReachable(source) && change != Digests.Change.RESTART));
+  }
+
+  /**
+   * Whether the histories have all that a plan needs: an operation after the arrival has failed, or
+   * an administrator has taken the resource over.
+   */
+  boolean isLeftToHistory(UnderWay underWay) {
+    if (entries.stream().anyMatch(one -> one.isOpen() || one.stage() == Intent.Stage.LOST)) {
+      return false;
+    }
+    boolean failed = entries.stream().anyMatch(one -> one.stage() == Intent.Stage.FAILED);
+    Subjects subjects = underWay.subjects();
+    boolean refreshed =
+        underWay.isReachable(source)
+            && subjects.last(resource, subjects.node(source)).filter(last -> last.task().equals("migrate_to")).isEmpty();
+    boolean managed = subjects.named(resource).stream().allMatch(one -> one.status().managed());
+    return managed ? failed && canGoOn(underWay) : failed || refreshed;
+  }
+
+  /** Whether the plan would stop the resource as soon as it has arrived. */
+  boolean isPointless(Plan plan) {
+    if (entry("migrate_from").isPresent()) {
+      return false;
+    }
+    Subjects subjects = new Subjects(plan.cluster());
+    Node node = subjects.node(target);
+    Resource moved = subjects.on(resource, node).orElseThrow();
+    OrderedActions ordered = plan.ordered();
+    Predicate<String> planned =
+        task -> ordered.actions().table().of(moved, task, 0).stream().anyMatch(action -> !ordered.optional(action) && ordered.runnable(action));
+    return planned.test("stop") && !planned.test("start");
+  }
+}

@@ -1,0 +1,110 @@
+package io.systole.scheduler.underway;
+
+import com.google.common.base.Splitter;
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Lists;
+import com.google.common.collect.Maps;
+import io.systole.cib.history.Intent;
+import io.systole.scheduler.ordering.OrderedActions;
+import io.systole.scheduler.state.Node;
+import io.systole.scheduler.state.Resource;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import static java.util.Objects.requireNonNull;
+/**
+ * The entries of one task of a clone with notifications: those before, the operations, those after.
+ *
+ * @param owner the clone
+ * @param entries those that have succeeded or are expected to
+ */
+record NotificationRound(Resource owner, String task, List<Intent> entries) {
+  /** In the order in which a plan has them. */
+  static final ImmutableList<String> TASKS = ImmutableList.of("demote", "stop", "start", "promote");
+
+  private static final Splitter WORDS = Splitter.on(' ').omitEmptyStrings();
+
+  /** An instance on a node. The numbers of anonymous instances differ from plan to plan. */
+  record Place(String name, String node) {
+    static Place of(Intent intent) {
+      return new Place(intent.call().resource(), intent.call().node().value());
+    }
+
+    static Place of(Vertex vertex) {
+      return new Place(Subjects.name(requireNonNull(vertex.resource())), requireNonNull(vertex.node()).name());
+    }
+  }
+
+  static String taskOf(Intent intent) {
+    return intent.call().is("notify") ? intent.meta("notify_operation") : intent.call().operation();
+  }
+
+  /** The notifications of the type {@code pre} or {@code post}. */
+  Stream<Intent> notifications(String type) {
+    return entries.stream().filter(one -> one.call().is("notify") && one.meta("notify_type").equals(type));
+  }
+
+  /** The instances for which the variables of a notification announce the task, with their ids. */
+  Map<Place, String> announced(UnaryOperator<String> variables) {
+    List<String> ids = WORDS.splitToList(variables.apply("notify_" + task + "_resource"));
+    List<String> nodes = WORDS.splitToList(variables.apply("notify_" + task + "_uname"));
+    Map<Place, String> all = new LinkedHashMap<>();
+    for (int i = 0; i < Math.min(ids.size(), nodes.size()); i++) {
+      String id = ids.get(i);
+      all.put(new Place(owner.unique() ? id : id.replaceFirst(":\\d+$", ""), nodes.get(i)), id);
+    }
+    return all;
+  }
+
+  /** The instances that the task has reached: by an operation, or by the fencing of their node. */
+  Map<Place, String> reached(GraphDraft graph) {
+    Map<Place, String> announced = new LinkedHashMap<>();
+    entries.stream().map(one -> one.details().meta()).distinct()
+        .forEach(meta -> announced(name -> meta.getOrDefault(name, "")).forEach(announced::putIfAbsent));
+    Map<Place, String> reached = new LinkedHashMap<>();
+    if (task.equals("stop") || task.equals("demote")) {
+      reached.putAll(Maps.filterKeys(announced, place -> isGone(place, graph)));
+    }
+    for (Intent operation : entries) {
+      if (operation.call().is(task)) {
+        Place place = Place.of(operation);
+        reached.put(place, announced.getOrDefault(place, place.name));
+      }
+    }
+    return reached;
+  }
+
+  /** A clean-up also erases an instance from the status, but then a probe follows. */
+  private static boolean isGone(Place place, GraphDraft graph) {
+    Node node = graph.plan().cluster().node(place.node);
+    return node == null
+        || (!graph.subjects().runs(place.name, node)
+            && (!node.online() || graph.of(place.name, node).stream().noneMatch(Vertex::isProbe)));
+  }
+
+  /**
+   * The variables for the notification after the task. As in Pacemaker they show the clone as it
+   * was before. The operations of a DC without a ledger have left none, so they get the present ones.
+   */
+  Map<String, String> variables(Map<Place, String> reached, OrderedActions ordered) {
+    Map<String, String> all =
+        new TreeMap<>(
+            entries.stream()
+                .<Map<String, String>>map(one -> one.details().meta())
+                .filter(meta -> meta.containsKey("notify_all_uname"))
+                .findFirst()
+                .orElseGet(() -> ordered.notificationVariables(owner)));
+    all.keySet().removeIf(name -> !name.startsWith("notify_"));
+    List<Map.Entry<Place, String>> sorted = reached.entrySet().stream().sorted(Map.Entry.comparingByValue()).toList();
+    all.put("notify_" + task + "_resource", String.join(" ", Lists.transform(sorted, Map.Entry::getValue)));
+    all.put("notify_" + task + "_uname", String.join(" ", Lists.transform(sorted, one -> one.getKey().node)));
+    all.put("notify_type", "post");
+    all.put("notify_operation", task);
+    all.put("notify_key_type", "post");
+    all.put("notify_key_operation", Dependents.completion(task));
+    return all;
+  }
+}

@@ -1,0 +1,176 @@
+package io.systole.scheduler.underway;
+
+import com.google.common.collect.Iterables;
+import com.google.common.collect.Table;
+import com.google.common.collect.Tables;
+import io.systole.cib.graph.TransitionKey;
+import io.systole.cib.history.Intent;
+import io.systole.cib.history.OperationRecord;
+import io.systole.kernel.AgentName;
+import io.systole.kernel.NodeName;
+import io.systole.kernel.OcfResult;
+import io.systole.scheduler.state.HistoryEntry;
+import io.systole.scheduler.state.Node;
+import io.systole.xml.Element;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import io.systole.scheduler.state.Role;
+/** Writes into a copy of the status what the running operations will leave there if they succeed. */
+final class Projection {
+  private final UnderWay underWay;
+
+  /** By node and resource, the changes of a history in their order. */
+  private final Table<String, String, Change> changes = Tables.newCustomTable(new LinkedHashMap<>(), LinkedHashMap::new);
+
+  private record Change(AgentName agent, Function<Element, Element> ofHistory) {}
+
+  private Projection(UnderWay underWay) {
+    this.underWay = underWay;
+  }
+
+  /** The CIB to plan for; empty if it is the present one. */
+  static Optional<Element> of(UnderWay underWay) {
+    Projection projection = new Projection(underWay);
+    underWay.single().forEach(projection::add);
+    underWay.migrations().forEach(projection::add);
+    underWay.doubts().forEach(projection::add);
+    return projection.changes.isEmpty() ? Optional.empty() : Optional.of(projection.cib());
+  }
+
+  private void add(Intent intent) {
+    Intent.Call call = intent.call();
+    if (!call.hasEffect()) {
+      return;
+    }
+    if (call.is("notify") || !underWay.isForeseen(intent)) {
+      change(call, call.node(), history -> history);
+      return;
+    }
+    String operation = call.changesRole() ? call.operation() : isPromoted(call) ? "promote" : "start";
+    String lock = call.is("stop") ? intent.meta(Intent.LOCK) : "";
+    change(
+        call,
+        call.node(),
+        history -> after(lock.isEmpty() ? history.without(Intent.LOCK) : history.with(Intent.LOCK, lock), operation, call.node()));
+  }
+
+  private void add(Migration migration) {
+    Intent.Call call = migration.entries().getFirst().call();
+    if (!underWay.isDown(migration.source())) {
+      change(call, migration.source(), history -> after(history, "stop", migration.source()));
+    }
+    if (migration.entry("migrate_from").filter(from -> !from.isOpen()).isEmpty()) {
+      change(call, migration.target(), history -> after(history, "start", migration.target()));
+    }
+  }
+
+  private void add(Doubt doubt) {
+    String operation = doubt.mayBePromoted() ? "promote" : "start";
+    for (NodeName node : doubt.openNodes(underWay)) {
+      change(
+          doubt.call(),
+          node,
+          history ->
+              history
+                  .withoutChildren(entry -> isMigrated(new OperationRecord(entry)))
+                  .plus(entry(history, operation, node).with(HistoryEntry.PROJECTED, HistoryEntry.DOUBT)));
+    }
+  }
+
+  private static boolean isMigrated(OperationRecord entry) {
+    return entry.operation().startsWith("migrate_") && entry.isAsExpected();
+  }
+
+  /** A reload is recorded as the start or promotion that has led to the present role. */
+  private boolean isPromoted(Intent.Call call) {
+    Subjects subjects = underWay.subjects();
+    return subjects.on(call.resource(), subjects.node(call.node())).filter(one -> one.status().role() == Role.PROMOTED).isPresent();
+  }
+
+  /**
+   * The monitors end with a change of the role. The entry before a demotion stays: it proves that an
+   * older failure was recovered from.
+   */
+  private Element after(Element history, String operation, NodeName node) {
+    return history
+        .withoutChildren(entry ->
+            !entry.id().endsWith("_last_failure_0")
+                && (!operation.equals("demote") || new OperationRecord(entry).intervalMillis() > 0))
+        .plus(entry(history, operation, node));
+  }
+
+  private Element entry(Element history, String operation, NodeName node) {
+    int call = OperationRecord.in(history).stream().mapToInt(OperationRecord::callId).reduce(0, Math::max);
+    return Element.builder(OperationRecord.TAG)
+        .attribute("id", history.id() + "_projected_" + (call + 1))
+        .attribute("operation_key", history.id() + "_" + operation + "_0")
+        .attribute("operation", operation)
+        .attribute("transition-key", new TransitionKey(0, -1, OcfResult.OK, "projection").toString())
+        .attribute("on_node", node.value())
+        .attribute("call-id", call + 1)
+        .attributes(OperationRecord.result(OcfResult.OK, OperationRecord.DONE))
+        .attribute("interval", 0)
+        // It is newer than each entry of another node, whatever their clocks show.
+        .attribute("last-rc-change", Long.MAX_VALUE / 2)
+        .attribute(HistoryEntry.PROJECTED, "success")
+        .build();
+  }
+
+  /** The ledger takes the place of the pending entries. */
+  private void change(Intent.Call call, NodeName node, UnaryOperator<Element> change) {
+    String name = underWay.subjects().node(node).name();
+    Change earlier = changes.get(name, call.resource());
+    Function<Element, Element> first =
+        earlier == null ? history -> history.withoutChildren(entry -> new OperationRecord(entry).isPending()) : earlier.ofHistory;
+    changes.put(name, call.resource(), new Change(call.agent(), first.andThen(change)));
+  }
+
+  private Element cib() {
+    return changed(
+        underWay.present().cib(),
+        "status",
+        status -> status.withChildren(status.children().stream().map(this::state).toList()));
+  }
+
+  private Element state(Element state) {
+    Node node = underWay.present().node(state.attribute("uname", ""));
+    if (node == null || !changes.containsRow(node.name())) {
+      return state;
+    }
+    return changed(state, "lrm", lrm -> changed(lrm, "lrm_resources", all -> histories(all, node)));
+  }
+
+  private Element histories(Element all, Node node) {
+    List<Element> histories = new ArrayList<>(all.children());
+    changes.row(node.name()).forEach((resource, change) -> {
+      int place = all.indexOf("lrm_resource", resource);
+      if (place < 0) {
+        histories.add(change.ofHistory.apply(empty(resource, change.agent)));
+      } else {
+        histories.set(place, change.ofHistory.apply(histories.get(place)));
+      }
+    });
+    return all.withChildren(histories);
+  }
+
+  private static Element empty(String resource, AgentName agent) {
+    return Element.builder("lrm_resource")
+        .attribute("id", resource)
+        .attribute("class", agent.standard())
+        .attribute("provider", Optional.of(agent.provider()).filter(name -> !name.isEmpty()))
+        .attribute("type", agent.type())
+        .build();
+  }
+
+  /** An element with a changed child, which is made if it is missing. */
+  private static Element changed(Element parent, String name, UnaryOperator<Element> change) {
+    int place = Iterables.indexOf(parent.children(), child -> child.is(name));
+    return place < 0
+        ? parent.plus(change.apply(Element.of(name)))
+        : parent.withChild(place, change.apply(parent.children().get(place)));
+  }
+}

@@ -1,0 +1,70 @@
+package io.systole.scheduler.underway;
+
+import com.google.common.collect.ListMultimap;
+import com.google.common.collect.MultimapBuilder;
+import io.systole.kernel.NodeName;
+import io.systole.scheduler.state.ClusterState;
+import io.systole.scheduler.state.HistoryEntry;
+import io.systole.scheduler.state.Node;
+import io.systole.scheduler.state.Resource;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import static java.util.Objects.requireNonNull;
+/** Finds the resources and nodes that entries of the ledger name. */
+final class Subjects {
+  private final ClusterState cluster;
+  private final ListMultimap<String, Resource> byName = MultimapBuilder.linkedHashKeys().arrayListValues().build();
+
+  Subjects(ClusterState cluster) {
+    this.cluster = cluster;
+  }
+
+  /** The id under which nodes know a primitive. Instances of an anonymous clone share one. */
+  static String name(Resource primitive) {
+    return primitive.anonymousInstance() ? primitive.configId() : primitive.id();
+  }
+
+  /** Whether a node runs orders and reports their results. */
+  static boolean isReachable(@Nullable Node node) {
+    return node != null && node.online() && !node.unclean() && !node.remoteRequiresReset();
+  }
+
+  static Stream<Resource> primitivesOf(Resource resource) {
+    return resource.isPrimitive()
+        ? Stream.of(resource)
+        : resource.children().stream().flatMap(Subjects::primitivesOf);
+  }
+
+  /** The primitives that have this {@link #name}. */
+  List<Resource> named(String name) {
+    if (byName.isEmpty()) {
+      cluster.resources().stream().filter(Resource::isPrimitive).forEach(one -> byName.put(name(one), one));
+    }
+    return byName.get(name);
+  }
+
+  /** The primitive that has the history of that name on a node, or else any of that name. */
+  Optional<Resource> on(String name, Node node) {
+    List<Resource> all = named(name);
+    return all.stream().filter(one -> one.status().histories().containsKey(node)).findFirst().or(() -> all.stream().findFirst());
+  }
+
+  boolean runs(String name, @Nullable Node node) {
+    return named(name).stream().anyMatch(one -> one.status().running().contains(node));
+  }
+
+  /** A node that is known to exist. */
+  Node node(NodeName name) {
+    return requireNonNull(cluster.node(name.value()));
+  }
+
+  /** The entry of the last operation that has ended, other than a recurring one. */
+  Optional<HistoryEntry> last(String name, Node node) {
+    return on(name, node).map(one -> one.status().histories().get(node)).stream()
+        .flatMap(history -> history.entries().stream())
+        .filter(entry -> entry.id().equals(name + "_last_0"))
+        .findFirst();
+  }
+}

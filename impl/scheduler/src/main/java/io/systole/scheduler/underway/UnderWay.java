@@ -1,0 +1,178 @@
+package io.systole.scheduler.underway;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableListMultimap;
+import com.google.common.collect.Multimaps;
+import io.systole.cib.history.Intent;
+import io.systole.cib.history.LedgerSection;
+import io.systole.cib.history.OperationRecord;
+import io.systole.kernel.AgentName;
+import io.systole.kernel.NodeName;
+import io.systole.scheduler.state.ClusterState;
+import io.systole.scheduler.state.Digests;
+import io.systole.scheduler.state.HistoryEntry;
+import io.systole.scheduler.state.Node;
+import io.systole.scheduler.state.Resource;
+import io.systole.xml.Element;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import static com.google.common.collect.ImmutableList.toImmutableList;
+/** The entries of the ledger, sorted by what a plan may assume of them. */
+final class UnderWay {
+  private final ClusterState present;
+  private final Subjects subjects;
+  private final ImmutableList<Intent> entries;
+  private final ImmutableListMultimap<String, Intent> byResource;
+  private final List<Migration> migrations = new ArrayList<>();
+  private final List<Doubt> doubts = new ArrayList<>();
+  private final Set<Intent> ofMigrations = new LinkedHashSet<>();
+
+  private UnderWay(ClusterState present, ImmutableList<Intent> entries) {
+    this.present = present;
+    this.subjects = new Subjects(present);
+    this.entries = entries;
+    this.byResource = Multimaps.index(entries, one -> one.call().resource());
+  }
+
+  static UnderWay in(ClusterState present) {
+    ImmutableList<Intent> entries = present.cib().child("status").map(LedgerSection::read).orElse(ImmutableList.of());
+    return new UnderWay(present, entries).sorted(List.of());
+  }
+
+  /** The same entries if these migrations are not completed. */
+  UnderWay abandoning(List<Migration> abandoned) {
+    return new UnderWay(present, entries).sorted(abandoned);
+  }
+
+  private UnderWay sorted(List<Migration> abandoned) {
+    Set<Intent> taken = new LinkedHashSet<>();
+    for (Migration migration : Migration.among(this)) {
+      if (migration.isLeftToHistory(this)) {
+        continue;
+      }
+      taken.addAll(migration.entries());
+      if (migration.canGoOn(this) && !abandoned.contains(migration)) {
+        migrations.add(migration);
+        ofMigrations.addAll(migration.entries());
+      } else {
+        doubt(ImmutableList.of(migration.source(), migration.target()), migration.entries());
+      }
+    }
+    for (Intent intent : entries) {
+      if (isInDoubt(intent) && intent.call().changesRole() && !taken.contains(intent)) {
+        ImmutableList<Intent> related =
+            entriesOf(intent.call().resource()).stream()
+                .filter(one -> one.call().sharesInstance(intent.call()) && one.call().changesRole())
+                .filter(one -> isInDoubt(one) || (one.kept() && one.call().is("stop")))
+                .collect(toImmutableList());
+        taken.addAll(related);
+        doubt(ImmutableList.of(intent.call().node()), related);
+      }
+    }
+    return this;
+  }
+
+  /** A fence device may be active twice, and a remote node accepts only one connection. */
+  private void doubt(ImmutableList<NodeName> nodes, ImmutableList<Intent> related) {
+    AgentName agent = related.getFirst().call().agent();
+    if (!agent.isFenceDevice() && !agent.isConnection()) {
+      doubts.add(new Doubt(nodes, related));
+    }
+  }
+
+  /** The cluster as its histories show it. */
+  ClusterState present() {
+    return present;
+  }
+
+  Subjects subjects() {
+    return subjects;
+  }
+
+  ImmutableList<Intent> entries() {
+    return entries;
+  }
+
+  ImmutableList<Intent> entriesOf(String resource) {
+    return byResource.get(resource);
+  }
+
+  /** The migrations that go on. */
+  List<Migration> migrations() {
+    return migrations;
+  }
+
+  List<Doubt> doubts() {
+    return doubts;
+  }
+
+  /** The running operations that are not part of {@link #migrations}. */
+  List<Intent> single() {
+    return entries.stream().filter(one -> runs(one) && !ofMigrations.contains(one)).toList();
+  }
+
+  /** Whether an operation is open, and its result can arrive. */
+  boolean runs(Intent intent) {
+    Intent.Call call = intent.call();
+    return intent.isOpen() && isReachable(call.performer()) && (isReachable(call.node()) || awaitsProbe(call));
+  }
+
+  /** Whether the plan can assume the state that a running operation will leave. */
+  boolean isForeseen(Intent intent) {
+    return isReachable(intent.call().node()) && !intent.call().migrates();
+  }
+
+  /** Whether an operation has succeeded, or the plan assumes that it will. */
+  boolean succeeds(Intent intent) {
+    return intent.stage() == Intent.Stage.DONE || runs(intent);
+  }
+
+  boolean isInDoubt(Intent intent) {
+    return intent.stage() == Intent.Stage.LOST || (intent.isOpen() && !runs(intent));
+  }
+
+  /** After a clean-up of its connection or machine, a remote node is offline until their probes. */
+  private boolean awaitsProbe(Intent.Call call) {
+    Node node = present.node(call.node().value());
+    Resource connection = node == null ? null : node.connection();
+    if (connection == null) {
+      return false;
+    }
+    Node host = subjects.node(call.performer());
+    return Stream.of(connection, connection.container())
+        .anyMatch(one -> one != null && one.status().running().isEmpty() && !one.status().knownOn(host));
+  }
+
+  boolean isReachable(NodeName node) {
+    return Subjects.isReachable(present.node(node.value()));
+  }
+
+  /** Whether nothing can run on a node. */
+  boolean isDown(NodeName name) {
+    Node node = present.node(name.value());
+    return node == null || (!node.online() && (node.isMember() ? !node.unclean() : node.remoteWasFenced()));
+  }
+
+  /** How the parameters of an operation differ from those that it would receive now. */
+  Digests.Change changeSince(Intent intent) {
+    Intent.Call call = intent.call();
+    Node node = present.node(call.node().value());
+    Optional<Resource> resource = Optional.ofNullable(node).flatMap(known -> subjects.on(call.resource(), known));
+    if (node == null || resource.isEmpty() || intent.details().digest().isEmpty()) {
+      return Digests.Change.SAME;
+    }
+    // The last entry knows which parameters a reload can change.
+    Element ordered =
+        subjects.last(call.resource(), node).filter(_ -> call.migrates()).map(HistoryEntry::xml)
+            .orElse(Element.of(OperationRecord.TAG))
+            .with("operation", call.operation())
+            .with("interval", Long.toString(call.intervalMillis()))
+            .with("op-digest", intent.details().digest());
+    return new Digests(present, container -> container.status().onlyRunning())
+        .compare(resource.get(), node, HistoryEntry.of(ordered));
+  }
+}
