@@ -21,7 +21,7 @@ record Cluster(
     Promises promises,
     Story story,
     Chances chances,
-    Conditions conditions,
+    Conditions conditions, AgentScript script,
     Sabotage sabotage,
     Trace trace,
     Theme theme,

@@ -46,7 +46,10 @@ final class ConfigurationClient {
 
   /** Sends an edit to the node's CIB manager. The answer fails if none runs. */
   CompletableFuture<Element> send(SimNode by, CibEdit edit) {
-    CibChange change = CibChange.of(edit);
+    return send(by, CibChange.of(edit));
+}
+
+CompletableFuture<Element> send(SimNode by, CibChange change) {
     by.handovers().offer(change);
     return by.connect(Role.CIB)
         .map(

@@ -59,7 +59,7 @@ final class PowerSupply {
     }
     Machine machine = Objects.requireNonNull(machines.get(name));
     List<String> outlets =
-        device.equals(SimulatedCib.board(name)) ? SimulatedCib.devices(name) : List.of(device);
+        device.equals(SimulatedCib.board(name)) || device.equals(LayoutCib.SWITCH) ? SimulatedCib.devices(name) : List.of(device);
     if (action != FencingAction.ON) {
       outletsOff.addAll(outlets);
       if (!hasPower(machine)) {
@@ -105,7 +105,8 @@ final class PowerSupply {
         });
   }
 
-  private void restore(Machine machine) {
+  /** An administrator switches the machine on. */
+void restore(Machine machine) {
     if (!hasPower(machine)) {
       outletsOff.removeAll(SimulatedCib.devices(machine.name()));
     }

@@ -1,5 +1,6 @@
 package io.systole.simulation;
 
+import java.util.function.BooleanSupplier;
 import io.systole.agents.AgentCall;
 import io.systole.agents.AgentResult;
 import io.systole.kernel.NodeName;
@@ -26,7 +27,8 @@ final class RemoteNode implements Machine {
   private Optional<SimulatedConnection> holder = Optional.empty();
   private Duration silentUntil = Duration.ZERO;
   private Duration listensFrom = Duration.ZERO;
-  private boolean up;
+  private BooleanSupplier canBoot = () -> true;
+private boolean up;
   private long life;
 
   RemoteNode(Cluster cluster, NodeName name) {
@@ -49,8 +51,13 @@ final class RemoteNode implements Machine {
     return health;
   }
 
-  @Override
-  public void boot() {
+  /** A guest boots only while its virtual machine or container runs. */
+void bootOnlyIf(BooleanSupplier condition) {
+canBoot = condition;
+}
+
+@Override
+  public void boot() { if (!canBoot.getAsBoolean()) { return; }
     up = true;
     listensFrom = now().plus(RESTART);
     cluster.world().booted(name);
@@ -97,17 +104,17 @@ final class RemoteNode implements Machine {
     return true;
   }
 
-  void execute(AgentCall call, Consumer<AgentResult> done) {
+  void execute(NodeName host, AgentCall call, Consumer<AgentResult> done) {
     Deque<Runnable> queue = queues.computeIfAbsent(call.resource(), _ -> new ArrayDeque<>());
-    queue.add(() -> run(call, queue, done));
+    queue.add(() -> run(host, call, queue, done));
     if (queue.size() == 1) {
       queue.element().run();
     }
   }
 
-  private void run(AgentCall call, Deque<Runnable> queue, Consumer<AgentResult> done) {
+  private void run(NodeName host, AgentCall call, Deque<Runnable> queue, Consumer<AgentResult> done) {
     long begunIn = life;
-    ResourceActions.Run run = new ResourceActions(cluster, this).begin(call);
+    ResourceActions.Run run = cluster.script().begin(new ResourceActions(cluster, this), host, call);
     Runnable end =
         () -> {
           if (life == begunIn) {

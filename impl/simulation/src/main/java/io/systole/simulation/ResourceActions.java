@@ -20,8 +20,9 @@ final class ResourceActions {
    * An agent that runs.
    *
    * @param end acts on the world when the agent's time is over
+   * @param killed runs instead if the agent is killed
    */
-  record Run(Duration takes, Supplier<AgentResult> end) {}
+  record Run(Duration takes, Supplier<AgentResult> end, Runnable killed) {}
 
   ResourceActions(Cluster cluster, Machine machine) {
     this.cluster = cluster;
@@ -30,7 +31,20 @@ final class ResourceActions {
     this.health = machine.health();
   }
 
-  /** A resource is held from the beginning of its start, and the promoted role likewise. */
+  NodeName node() {
+return node;
+}
+
+/** A resource is held from the beginning of its start, and the promoted role likewise. */
+void claim(AgentCall call) {
+switch (call.action()) {
+case "start" -> world.startBegun(node, call.resource());
+case "promote" -> world.startBegun(node, World.promoted(call.resource()));
+default -> {}
+}
+}
+
+/** Begins a call whose time and result are drawn. */
   Run begin(AgentCall call) {
     Draws draws = cluster.draws(RandomStream.AGENTS);
     boolean fails = draws.chance(cluster.conditions().agentFailuresPerMille());
@@ -41,21 +55,17 @@ final class ResourceActions {
         hangs
             ? call.limits().timeout()
             : draws.between(Duration.ofMillis(10), Duration.ofMillis(1500));
-    switch (call.action()) {
-      case "start" -> world.startBegun(node, call.resource());
-      case "promote" -> world.startBegun(node, World.promoted(call.resource()));
-      default -> {}
-    }
+    claim(call);
     return new Run(
         takes,
         () ->
             hangs
                 ? SimulatedAgents.result(OperationStatus.TIMEOUT, OcfExitCode.ERROR, takes)
-                : SimulatedAgents.result(OperationStatus.DONE, end(call, !fails), takes));
+                : SimulatedAgents.result(OperationStatus.DONE, end(call, !fails), takes), () -> {});
   }
 
   /** Acts at the end of the agent's time. A start that fails may leave the resource working. */
-  private OcfExitCode end(AgentCall call, boolean works) {
+  OcfExitCode end(AgentCall call, boolean works) {
     String resource = call.resource();
     String promoted = World.promoted(resource);
     Draws draws = cluster.draws(RandomStream.AGENTS);

@@ -1,5 +1,6 @@
 package io.systole.simulation;
 
+import com.google.common.collect.Iterables;
 import com.google.common.collect.Comparators;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
@@ -56,7 +57,7 @@ final class SimulatedAgents implements Agents {
                       + other));
     }
     observer.agentStarted(starts && !call.agent().isFenceDevice());
-    ResourceActions.Run run = new ResourceActions(cluster, node).begin(call);
+    ResourceActions.Run run = cluster.script().begin(new ResourceActions(cluster, node), node.name(), call);
     CompletableFuture<AgentResult> result = new CompletableFuture<>();
     InProcessEngine.Timer end =
         after(
@@ -67,7 +68,7 @@ final class SimulatedAgents implements Agents {
             });
     Runnable kill =
         () -> {
-          end.cancel();
+          end.cancel(); run.killed().run();
           node.marked().remove(call.mark());
           result.complete(result(OperationStatus.CANCELLED, OcfExitCode.ERROR, Duration.ZERO));
         };
@@ -83,12 +84,13 @@ final class SimulatedAgents implements Agents {
     }
     boolean works = !draws.chance(cluster.conditions().switchFailuresPerMille());
     boolean answers = works && !draws.chance(cluster.conditions().switchFailuresPerMille());
-    Duration acts = draws.between(Duration.ofMillis(100), Duration.ofSeconds(2));
+    Duration drawn = draws.between(Duration.ofMillis(100), Duration.ofSeconds(2));
     Optional<FencingAction> action = FencingAction.ofWord(call.action().toString());
     if (action.isPresent() && node.power().isSilent(call.device().id())) {
       return ending(call.timeout(), OperationStatus.TIMEOUT, OcfExitCode.ERROR);
     }
-    if (works && action.isPresent() && !cluster.sabotage().switchesLie()) {
+    Duration acts = action.flatMap(_ -> cluster.script().fence(node.name(), call)).orElse(drawn);
+if (works && action.isPresent() && !cluster.sabotage().switchesLie()) {
       NodeName target = new NodeName(call.target().orElseThrow().node());
       after(acts, () -> node.power().turn(target, call.device().id(), action.get()));
     }
@@ -104,8 +106,7 @@ final class SimulatedAgents implements Agents {
   }
 
   @Override
-  public AgentMetadata metadata(AgentName agent) {
-    return described(
+  public AgentMetadata metadata(AgentName agent) { AgentMetadata plain = described(
         agent.type(),
         "start",
         "stop",
@@ -114,7 +115,7 @@ final class SimulatedAgents implements Agents {
         "demote",
         "notify",
         "migrate_to",
-        "migrate_from");
+        "migrate_from"); return agent.type().equals(LayoutCib.AGENT) ? reloading(plain) : plain;
   }
 
   @Override
@@ -154,7 +155,17 @@ final class SimulatedAgents implements Agents {
     return new AgentResult(status, code.code(), "", Output.NONE, Output.NONE, took);
   }
 
-  private static AgentMetadata described(String agent, String... actions) {
+  private static AgentMetadata reloading(AgentMetadata plain) {
+return new AgentMetadata(plain.name(), plain.version(), plain.ocfVersion(), "",
+ImmutableList.of(parameter(LayoutCib.RELOADABLE, true), parameter(LayoutCib.NOT_RELOADABLE, false)),
+ImmutableList.copyOf(Iterables.concat(plain.actions(), described(plain.name(), "reload-agent").actions())));
+}
+
+private static AgentMetadata.Parameter parameter(String name, boolean reloadable) {
+return new AgentMetadata.Parameter(name, false, "", reloadable, "string", Optional.empty(), "");
+}
+
+private static AgentMetadata described(String agent, String... actions) {
     boolean unfences = agent.equals(SimulatedCib.STORAGE_AGENT);
     return new AgentMetadata(
         agent,

@@ -34,11 +34,12 @@ public final class Simulation {
   private final Convergence rest;
 
   public Simulation(SimulationOptions options) {
-    this.options = options;
-    List<NodeName> names = new ArrayList<>();
-    for (int i = 1; i <= options.nodes(); i++) {
-      names.add(new NodeName("n" + i));
-    }
+    this(options, Workload.of(options));
+}
+
+Simulation(SimulationOptions options, Workload workload) {
+this.options = options;
+List<NodeName> names = options.names();
     InProcessNetwork network = new InProcessNetwork(networkOptions(options), names);
     Story story = new Story(network.time(), LINES_KEPT, options.hashed(), options.nodes());
     Promises promises = new Promises();
@@ -46,11 +47,11 @@ public final class Simulation {
         new Cluster(
             network,
             new Wire(),
-            new World(SimulatedCib.runOnce(options.theme()), promises, story),
+            new World(workload.runOnce(), promises, story),
             promises,
             story,
             new Chances(options.seed(), options.faults().longestSync()),
-            new Conditions(),
+            new Conditions(), workload.script(),
             options.sabotage(),
             options.trace(),
             options.theme(),
@@ -64,10 +65,10 @@ public final class Simulation {
     this.strikes = ScheduledFault.drawn(draws, options.faults(), options.stormy());
     this.power = new PowerSupply(cluster);
     this.chaos = new Chaos(cluster, options.faults(), draws, power);
-    this.nodes = nodes(names);
+    this.nodes = nodes(names, workload.cib());
     this.rest = new Convergence(cluster, nodes);
     chaos.nodesAre(nodes);
-    for (NodeName name : SimulatedCib.remoteNodes(options.theme())) {
+    for (NodeName name : workload.remoteNodes()) {
       cluster.remotes().put(name, new RemoteNode(cluster, name));
     }
     machines().forEach(power::plugIn);
@@ -80,12 +81,11 @@ public final class Simulation {
     return options.theme() == Theme.EVIDENCE ? usual.withDetection(Duration.ofSeconds(10)) : usual;
   }
 
-  private Iterable<Machine> machines() {
+  Iterable<Machine> machines() {
     return Iterables.concat(nodes.values(), cluster.remotes().values());
   }
 
-  private ImmutableSortedMap<NodeName, SimNode> nodes(List<NodeName> names) {
-    Cib cib = SimulatedCib.of(names, options.theme());
+  private ImmutableSortedMap<NodeName, SimNode> nodes(List<NodeName> names, Cib cib) {
     ImmutableSortedMap.Builder<NodeName, SimNode> all = ImmutableSortedMap.naturalOrder();
     for (NodeName name : names) {
       all.put(name, new SimNode(cluster, name, cib, power));
@@ -238,7 +238,11 @@ public final class Simulation {
     return cluster.network().time();
   }
 
-  Chaos chaos() {
+  PowerSupply power() {
+return power;
+}
+
+Chaos chaos() {
     return chaos;
   }
 

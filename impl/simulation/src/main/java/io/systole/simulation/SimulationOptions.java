@@ -1,5 +1,8 @@
 package io.systole.simulation;
 
+import io.systole.kernel.NodeName;
+import java.util.List;
+import java.util.stream.IntStream;
 import com.google.common.collect.ImmutableSortedSet;
 import io.systole.cluster.group.QuorumPolicy;
 import io.systole.kernel.Trace;
@@ -69,7 +72,11 @@ public record SimulationOptions(
         };
   }
 
-  /** When the nodes of a view may act for the whole cluster. */
+  List<NodeName> names() {
+return IntStream.rangeClosed(1, nodes).mapToObj(i -> new NodeName("n" + i)).toList();
+}
+
+/** When the nodes of a view may act for the whole cluster. */
   QuorumPolicy quorum() {
     return nodes == 2 ? QuorumPolicy.twoNodes() : QuorumPolicy.majority(nodes);
   }

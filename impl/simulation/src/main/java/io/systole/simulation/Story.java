@@ -28,11 +28,13 @@ final class Story {
 
   private final VirtualTime time;
   private final long maxPerSecond;
-  private final int kept;
+  
   private final boolean hashed;
   private final Deque<Line> lines = new ArrayDeque<>();
   private final Hasher hasher = Hashing.sha256().newHasher();
-  private long count;
+  private int kept;
+private Level level = Level.WARNING;
+private long count;
   private long second;
   private long countAtSecond;
 
@@ -58,7 +60,13 @@ final class Story {
     }
   }
 
-  /** A machine took a step. */
+  /** Keeps every line, and the whole logs of the daemons that start from now on. */
+void keepAll() {
+kept = Integer.MAX_VALUE;
+level = Level.INFO;
+}
+
+/** A machine took a step. */
   void stepped(String who, Object event, Optional<Refusal> refusal) {
     add(new Line(time.now(), who, event, refusal));
   }
@@ -79,7 +87,7 @@ final class Story {
                     time.now(), who, "logs: " + WORDING.formatMessage(record), Optional.empty()));
           }
         };
-    log.setLevel(Level.WARNING);
+    log.setLevel(level);
     return log;
   }
 

@@ -1,5 +1,6 @@
 package io.systole.simulation;
 
+import io.systole.simulation.calls.Service;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
@@ -64,7 +65,7 @@ final class World {
 
   /** The promoted role of a clone counts as a resource of its own that may run once. */
   static String promoted(String resource) {
-    return resource + " (promoted)";
+    return Service.promoted(resource);
   }
 
   /** A resource has moved without a stop. */
@@ -117,9 +118,26 @@ final class World {
     return of(running, node).contains(resource);
   }
 
-  boolean isHeld(NodeName node, String resource) {
+  boolean isRunning(String resource) {
+return anywhere(running, resource);
+}
+
+boolean isHeld(NodeName node, String resource) {
     return of(held, node).contains(resource);
   }
+
+boolean isHeld(String resource) {
+return anywhere(held, resource);
+}
+
+boolean isSuspected(String resource) {
+return anywhere(suspected, resource);
+}
+
+private static boolean anywhere(Map<NodeName, SortedSet<String>> sets, String resource) {
+for (SortedSet<String> ofNode : sets.values()) { if (ofNode.contains(resource)) { return true; } }
+return false;
+}
 
   /** Nothing is left of the resource: a stop has succeeded, or it ended by itself. */
   void stopped(NodeName node, String resource) {

@@ -1,0 +1,224 @@
+package io.systole.simulation;
+
+import com.google.common.base.Throwables;
+import io.systole.kernel.NodeName;
+import io.systole.protocol.cib.CibState;
+import io.systole.simulation.calls.Chronicle;
+import io.systole.simulation.calls.Finding;
+import io.systole.simulation.calls.Rule;
+import io.systole.simulation.calls.Service;
+import io.systole.xml.Element;
+import io.systole.xml.Xml;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import io.systole.simulation.calls.Incident.Kind;
+/** A simulated cluster with a drawn layout. It records the state of the world for the checks. */
+final class RecordedCluster {
+
+  private static final Duration TICK = Duration.ofSeconds(1);
+
+  /** Long enough for several slow operations and timeouts in a row. */
+  private static final Duration TIME_TO_CONVERGE = Duration.ofMinutes(45);
+
+  /** A cluster that calls so many agents without a new event is in a loop. */
+  private static final int MAX_BUSY_SECONDS = 400;
+
+  private final Layout layout;
+  private final Recorder recorder = new Recorder(() -> run().time().now());
+  private final RecordedAgents agents = new RecordedAgents(recorder, () -> run().cluster());
+  private final Simulation run;
+  private final World world;
+
+  /** The resources and roles that should work, each with its resource. */
+  private final Map<String, String> wanted = new TreeMap<>();
+
+  private String dc = "";
+  private boolean guestHasPower;
+  private long storyFrom;
+
+  RecordedCluster(Layout layout, SimulationOptions options) {
+    this.layout = layout;
+    List<NodeName> remotes = layout.remoteNode().map(NodeName::new).stream().toList();
+    this.run = new Simulation(options, new Workload(new LayoutCib(layout).cib(), layout.runOnce(), remotes, agents));
+    this.world = run.cluster().world();
+    for (Service service : layout.services()) {
+      wanted.put(service.is(Service.Trait.PROMOTABLE) ? Service.promoted(service.id()) : service.id(), service.id());
+    }
+    run.listen(this::stepped);
+    guest().ifPresent(guest -> guest.bootOnlyIf(() -> guestHasPower));
+  }
+
+  Layout layout() {
+    return layout;
+  }
+
+  Simulation run() {
+    return run;
+  }
+
+  Recorder recorder() {
+    return recorder;
+  }
+
+  RecordedAgents agents() {
+    return agents;
+  }
+
+  /** The DC that the CIB named last. */
+  String dc() {
+    return dc;
+  }
+
+  Machine machine(String name) {
+    RemoteNode remote = run.cluster().remotes().get(new NodeName(name));
+    return remote == null ? run.node(name) : remote;
+  }
+
+  /** The cluster nodes whose daemons run. */
+  List<SimNode> members() {
+    return run.nodes().values().stream().filter(node -> node.isUp() && !node.hasLeft()).toList();
+  }
+
+  /** Runs the script, and checks all that happened. A broken promise ends the script. */
+  List<Finding> judge(Runnable script) {
+    List<Finding> found = new ArrayList<>();
+    try {
+      run.boot();
+      script.run();
+    } catch (BrokenPromise e) {
+      String kind = e.promise().name();
+      found.add(new Finding(kind, recorder.now(), String.valueOf(e.getMessage()).replace(kind + ": ", "")));
+      Optional.ofNullable(e.getCause()).map(Throwables::getStackTraceAsString).ifPresent(recorder::note);
+    }
+    found.addAll(Rule.check(recorder.chronicle(layout)));
+    return found;
+  }
+
+  void runFor(Duration span) {
+    for (long second = 0; second < span.toSeconds(); second++) {
+      run.runFor(TICK);
+      look();
+    }
+  }
+
+  /** Runs until nothing has happened for a while. */
+  void awaitQuiet() {
+    await(List::of);
+  }
+
+  /** Runs until, in addition, all resources work. */
+  void awaitRest() {
+    await(() -> wanted.entrySet().stream()
+        .filter(one -> recorder.holds(Kind.OUTAGE, one.getKey()) && !recorder.holds(Kind.DELETED, one.getValue()))
+        .map(one -> one.getKey() + " works nowhere").toList());
+  }
+
+  private void await(Supplier<List<String>> missing) {
+    long end = recorder.now() + TIME_TO_CONVERGE.toMillis();
+    int busySeconds = 0;
+    do {
+      long before = recorder.lastActivity();
+      runFor(TICK);
+      busySeconds += recorder.lastActivity() == before ? 0 : 1;
+      if (recorder.now() > end || busySeconds > MAX_BUSY_SECONDS) {
+        throw new BrokenPromise(Promise.CONVERGES, (busySeconds > MAX_BUSY_SECONDS ? "the calls do not end " : "no rest ") + missing.get());
+      }
+    } while (recorder.quietMillis() <= Chronicle.REST_MILLIS || !missing.get().isEmpty());
+  }
+
+  /** Keeps the lines of the daemons if a story may need them. */
+void keep(Set<Detail> details) {
+if (!details.isEmpty()) { run.cluster().story().keepAll(); }
+}
+
+/** Ends the preparation. A short story begins here. */
+  void beginStory() {
+    storyFrom = recorder.now();
+    recorder.note("the DC is " + dc + "; " + placement());
+  }
+
+  /** The calls and events, with the findings and the wanted details. */
+  String story(List<Finding> findings, Set<Detail> details) {
+    boolean whole = details.contains(Detail.PREPARATION) || findings.stream().anyMatch(found -> found.at() < storyFrom);
+    long from = whole ? 0 : storyFrom;
+    Stream<String> daemons = details.contains(Detail.LOGS) || details.contains(Detail.STEPS)
+        ? run.cluster().story().text().lines().filter(line -> line.matches(" *\\d+\\.\\d{4} .*") && millis(line) >= from)
+            .filter(line -> details.contains(Detail.STEPS) || line.contains(" logs: "))
+        : Stream.empty();
+    List<String> lines = new ArrayList<>(List.of(layout.toString()));
+    Stream.concat(daemons, recorder.story(from)).sorted(Comparator.comparingLong(RecordedCluster::millis)).forEach(lines::add);
+    lines.add("at the end: " + placement());
+    cib().filter(_ -> details.contains(Detail.CIB)).map(Xml::writeIndented).ifPresent(lines::add);
+    findings.forEach(found -> lines.add(found.toString()));
+    return String.join("\n", lines);
+  }
+
+  private static long millis(String line) {
+    return Long.parseLong(line.substring(0, line.indexOf('.') + 4).replace(".", "").strip());
+  }
+
+  private String placement() {
+    return wanted.keySet().stream().map(name -> name + " on " + world.runningOn(name)).collect(Collectors.joining(", "));
+  }
+
+  private Optional<Element> cib() {
+    return members().stream().flatMap(node -> node.state(Role.CIB, CibState.class).stream()).findFirst().map(state -> state.copy().cib().root());
+  }
+
+  private void look() {
+    powerGuest();
+    wanted.keySet().forEach(name -> recorder.set(Kind.OUTAGE, name, !world.isRunning(name)));
+    recorder.set(Kind.NO_QUORUM, "", members().size() * 2 <= run.nodes().size());
+    String named = cib().flatMap(root -> root.attribute("dc-uuid")).map("n"::concat).orElse(dc);
+    if (!named.equals(dc)) {
+      dc = named;
+      recorder.note("the DC is " + dc);
+    }
+  }
+
+  private void stepped(ClusterStep step) {
+    switch (step.kind()) {
+      case CRASH, FENCE, BOOT -> {
+        String node = step.who();
+        recorder.set(Kind.DOWN, node, step.kind() != ClusterStep.Kind.BOOT);
+        recorder.set(Kind.UNFENCED, node, step.kind() == ClusterStep.Kind.CRASH);
+        recorder.set(Kind.AWAY, node, false);
+        recorder.interruptAll(node);
+        run.time().after(Duration.ZERO, this::powerGuest);
+      }
+      case STOP -> run.time().after(Duration.ZERO, this::powerGuest);
+      default -> {}
+    }
+  }
+
+  private Optional<RemoteNode> guest() {
+    return layout.hasGuest() ? run.cluster().remotes().values().stream().findFirst() : Optional.empty();
+  }
+
+  /** A guest boots when its resource works, and ends with it. It is safe when its host is. */
+  private void powerGuest() {
+    guest().ifPresent(guest -> {
+      String container = layout.lead().id();
+      if (!guestHasPower && world.isRunning(container)) {
+        guestHasPower = true;
+        guest.boot();
+      } else if (guestHasPower && !world.isHeld(container)) {
+        guestHasPower = false;
+        guest.crash();
+        world.crashed(guest.name());
+      }
+      if (!guestHasPower && !world.isSuspected(container) && recorder.holds(Kind.UNFENCED, guest.name().value())) {
+        world.fenced(guest.name());
+      }
+    });
+  }
+}

@@ -1,0 +1,72 @@
+package io.systole.simulation;
+
+import io.systole.simulation.calls.Service;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import io.systole.simulation.Event.Type;
+/** Lists the plays of a scenario: each event, at each moment of each step. */
+final class Sweep {
+
+  /** The whole sweep has one scenario per subject. */
+  static final int SCENARIOS = Layout.SUBJECTS.size();
+
+  private Sweep() {}
+
+  static List<Play> plays(long seed) {
+    Scenario usual = new Scenario(seed, false);
+    Layout layout = usual.layout();
+    List<Play> plays = new ArrayList<>(List.of(Play.plain(usual)));
+    add(plays, usual, step -> events(layout, step));
+    add(plays, new Scenario(seed, true), _ -> List.of(new Event(Type.JOIN, layout.bystander())));
+    return plays;
+  }
+
+  private static void add(List<Play> plays, Scenario scenario, Function<Scenario.Step, List<Event>> events) {
+    int number = 0;
+    for (Scenario.Step step : scenario.steps()) {
+      number++;
+      for (Event event : events.apply(step)) {
+        for (Play.Moment moment : Play.Moment.values()) {
+          if (moment == Play.Moment.DURING || hasMoment(event)) {
+            plays.add(new Play(scenario, number, Optional.of(step), moment, event));
+          }
+        }
+      }
+    }
+  }
+
+  /** Only a later monitor notices a broken resource, so milliseconds make no difference. */
+  private static boolean hasMoment(Event event) {
+    return event.type() != Type.NONE && event.type() != Type.FAIL && event.type() != Type.BREAK;
+  }
+
+  /** Each node leaves and is lost, which covers the performer, the target, bystander and DC. */
+  private static List<Event> events(Layout layout, Scenario.Step step) {
+    String performer = step.first().host();
+    List<Event> events = new ArrayList<>();
+    for (String node : layout.nodes()) {
+      events.addAll(on(node, Type.LOSE, Type.LEAVE));
+    }
+    layout.remoteNode().ifPresent(node -> events.addAll(on(node, Type.LOSE)));
+    events.addAll(on(performer, Type.QUORUM, Type.KILL_CONTROLLER, Type.KILL_EXECUTOR, Type.KILL_CIB));
+    events.addAll(on(step.dc(), Type.KILL_CONTROLLER, Type.KILL_SCHEDULER));
+    events.addAll(on("", Type.NONE, Type.ATTRIBUTE, Type.MAINTENANCE, Type.REVOKE));
+    events.addAll(on(layout.source(), Type.MOVE));
+    events.addAll(on(Layout.APP, Type.PARAMETER, Type.DELETE, Type.BREAK));
+    events.addAll(on(Layout.unrelatedOn(layout.bystander()), Type.BREAK, Type.REFRESH_DELETE));
+    if (!step.first().is("fence")) {
+      events.addAll(on("", Type.FAIL));
+    }
+    if (!layout.service(Layout.APP).is(Service.Trait.UNPROBED)) {
+      events.addAll(on(Layout.APP, Type.REFRESH));
+    }
+    return events.stream().distinct().toList();
+  }
+
+  private static List<Event> on(String subject, Type... types) {
+    return Stream.of(types).map(type -> new Event(type, subject)).toList();
+  }
+}

@@ -1,0 +1,68 @@
+package io.systole.simulation.calls;
+
+import com.google.common.collect.ImmutableSet;
+import java.util.Optional;
+/**
+ * A configured resource, under the name that its agent receives.
+ *
+ * @param family resources of one family may wait for each other; all others are unrelated
+ * @param first the resource after whose start this one starts; if promotable, after its promotion
+ */
+public record Service(String id, String family, ImmutableSet<Trait> traits, Optional<String> first) {
+
+  /** The interval of the monitors. */
+  public static final long MONITOR_MILLIS = 10_000;
+
+  /** The properties of a resource. */
+  public enum Trait {
+    MIGRATES,
+    /** A clone with notifications. */
+    CLONED,
+    /** A clone with one promoted instance. */
+    PROMOTABLE,
+    /** It runs on the node of its first resource. */
+    COLOCATED,
+    /** It follows its first resource in a group. */
+    GROUPED,
+    /** It needs the ticket. */
+    TICKETED,
+    /** It takes the whole capacity of a node. */
+    HEAVY,
+    /** It has {@code resource-discovery=never} on all nodes. */
+    UNPROBED,
+    /** It may run on a remote node or a guest. */
+    REMOTE,
+    /** It is the virtual machine of a guest node. */
+    GUEST,
+    /** It is the container of a bundle. */
+    CONTAINER,
+    /** It runs in that container. */
+    BUNDLED
+  }
+
+  public static Service of(String id, String family, Trait... traits) {
+    return new Service(id, family, ImmutableSet.copyOf(traits), Optional.empty());
+  }
+
+  /** The name under which the promoted role of a resource counts as a resource of its own. */
+  public static String promoted(String resource) {
+    return resource + " (promoted)";
+  }
+
+  public Service after(String other) {
+    return new Service(id, family, traits, Optional.of(other));
+  }
+
+  public Service withIf(boolean wanted, Trait trait) {
+    return wanted ? new Service(id, family, ImmutableSet.<Trait>builder().addAll(traits).add(trait).build(), first) : this;
+  }
+
+  public boolean is(Trait trait) {
+    return traits.contains(trait);
+  }
+
+  @Override
+  public String toString() {
+    return id + (traits.isEmpty() ? "" : " " + traits) + first.map(" after "::concat).orElse("");
+  }
+}
