@@ -103,7 +103,7 @@ final class EventInjector {
   private void join(SimNode node) {
     if (node.isUp() && node.hasLeft()) {
       recorder.set(Kind.AWAY, node.name().value(), false);
-      node.startManager();
+      node.startManager(); cluster.countMembers();
     }
   }
 

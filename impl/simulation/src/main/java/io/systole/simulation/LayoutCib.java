@@ -145,9 +145,12 @@ record LayoutCib(Layout layout) {
     if (service.is(Trait.GUEST)) {
       primitive = primitive.plus(meta(id + "-guest", "remote-node=" + Layout.GUEST));
     }
-    return service.is(Trait.HEAVY)
-        ? primitive.plus(pairs("utilization", id + "-load", "memory=1")).plus(meta(id + "-rank", "priority=" + (id.equals(Layout.APP) ? 2 : 1)))
-        : primitive;
+    if (service.is(Trait.HEAVY)) {
+primitive = primitive.plus(pairs("utilization", id + "-load", "memory=1"));
+}
+// Unrelated resources are placed first, so their recovery can change the plan for the others.
+boolean first = id.equals(Layout.unrelatedOn(service.family())) || (service.is(Trait.HEAVY) && id.equals(Layout.APP));
+return first ? primitive.plus(meta(id + "-rank", "priority=1")) : primitive;
   }
 
   private Element constraints() {

@@ -51,7 +51,7 @@ final class RecordedCluster {
     this.run = new Simulation(options, new Workload(new LayoutCib(layout).cib(), layout.runOnce(), remotes, agents));
     this.world = run.cluster().world();
     for (Service service : layout.services()) {
-      wanted.put(service.is(Service.Trait.PROMOTABLE) ? Service.promoted(service.id()) : service.id(), service.id());
+      wanted.put(goal(service), service.id());
     }
     run.listen(this::stepped);
     guest().ifPresent(guest -> guest.bootOnlyIf(() -> guestHasPower));
@@ -83,7 +83,16 @@ final class RecordedCluster {
     return remote == null ? run.node(name) : remote;
   }
 
-  /** The cluster nodes whose daemons run. */
+  /** Whether the lead resource works where the scenario expects it. */
+boolean isAtSource() {
+return world.isRunning(new NodeName(layout.source()), goal(layout.lead()));
+}
+
+private static String goal(Service service) {
+return service.is(Service.Trait.PROMOTABLE) ? Service.promoted(service.id()) : service.id();
+}
+
+/** The cluster nodes whose daemons run. */
   List<SimNode> members() {
     return run.nodes().values().stream().filter(node -> node.isUp() && !node.hasLeft()).toList();
   }
@@ -177,7 +186,7 @@ if (!details.isEmpty()) { run.cluster().story().keepAll(); }
   private void look() {
     powerGuest();
     wanted.keySet().forEach(name -> recorder.set(Kind.OUTAGE, name, !world.isRunning(name)));
-    recorder.set(Kind.NO_QUORUM, "", members().size() * 2 <= run.nodes().size());
+    countMembers();
     String named = cib().flatMap(root -> root.attribute("dc-uuid")).map("n"::concat).orElse(dc);
     if (!named.equals(dc)) {
       dc = named;
@@ -185,14 +194,19 @@ if (!details.isEmpty()) { run.cluster().story().keepAll(); }
     }
   }
 
-  private void stepped(ClusterStep step) {
+  /** Records whether a quorum of the nodes takes part. */
+void countMembers() {
+recorder.set(Kind.NO_QUORUM, "", members().size() * 2 <= run.nodes().size());
+}
+
+private void stepped(ClusterStep step) {
     switch (step.kind()) {
       case CRASH, FENCE, BOOT -> {
         String node = step.who();
         recorder.set(Kind.DOWN, node, step.kind() != ClusterStep.Kind.BOOT);
         recorder.set(Kind.UNFENCED, node, step.kind() == ClusterStep.Kind.CRASH);
         recorder.set(Kind.AWAY, node, false);
-        recorder.interruptAll(node);
+        recorder.interruptAll(node); run.time().after(Duration.ZERO, this::countMembers);
         run.time().after(Duration.ZERO, this::powerGuest);
       }
       case STOP -> run.time().after(Duration.ZERO, this::powerGuest);

@@ -47,8 +47,8 @@ record Scenario(long seed, boolean bystanderAway) {
       events.inject(new Event(history == 1 ? Type.REFRESH : Type.BREAK, Layout.APP));
       cluster.awaitRest();
     }
-    events.inject(new Event(Type.MOVE, layout.source()));
-    cluster.awaitRest();
+    if (history == 1 || !cluster.isAtSource()) {events.inject(new Event(Type.MOVE, layout.source()));
+    cluster.awaitRest();}
     if (bystanderAway) {
       events.inject(new Event(Type.LEAVE, layout.bystander()));
       cluster.awaitRest();

@@ -18,6 +18,7 @@ public final class SlowOperations {
   private static final String USAGE =
       """
       usage: ci/simulate sweep [FIRST_SCENARIO [SCENARIOS [PATTERN]]]
+             ci/simulate sample [PLAYS_PER_SCENARIO [SEED]]
              ci/simulate slow [FAULTS [FIRST_SEED]]
              ci/simulate play SCENARIO/STEP/MOMENT/EVENT [DETAIL...]
              ci/simulate storm SEED [DETAIL...]
@@ -47,7 +48,8 @@ public final class SlowOperations {
   private boolean run() {
     return switch (word(0, "")) {
       case "sweep" -> sweep(number(1, 0), number(2, Sweep.SCENARIOS), Pattern.compile(word(3, "")));
-      case "slow" -> storms(number(1, 100_000), number(2, 0));
+      case "sample" -> { playAll(Sweep.sample(Integer.parseInt(word(1, "10")), number(2, 0))); yield finish(); }
+case "slow" -> storms(number(1, 100_000), number(2, 0));
       case "play" -> show(Play.parse(word(1, "")).run(details()));
       case "storm" -> show(new SlowStorm(number(1, 0)).run(details()));
       default -> throw new IllegalArgumentException("unknown mode '" + word(0, "") + "'");
@@ -59,7 +61,7 @@ public final class SlowOperations {
     for (long seed = first; seed < first + scenarios; seed++) {
       List<Play> plays = Sweep.plays(seed).stream().filter(play -> wanted.matcher(play.name()).find()).toList();
       System.out.println("scenario " + seed + ", " + Layout.drawn(seed).subject() + ": " + plays.size() + " plays");
-      runAll(index -> index < plays.size(), index -> plays.get(index.intValue()).run(ImmutableSet.of()));
+      playAll(plays);
       played += plays.size();
     }
     if (played == 0) {
@@ -68,7 +70,11 @@ public final class SlowOperations {
     return finish();
   }
 
-  private boolean storms(long faults, long first) {
+  private void playAll(List<Play> plays) {
+runAll(index -> index < plays.size(), index -> plays.get(index.intValue()).run(ImmutableSet.of()));
+}
+
+private boolean storms(long faults, long first) {
     runAll(index -> tally.faults() < faults && index * MIN_FAULTS_PER_STORM < faults, index -> new SlowStorm(first + index).run(ImmutableSet.of()));
     return finish();
   }

@@ -24,7 +24,18 @@ final class Sweep {
     return plays;
   }
 
-  private static void add(List<Play> plays, Scenario scenario, Function<Scenario.Step, List<Event>> events) {
+  /** Draws plays of the whole sweep, equally many of each scenario. */
+static List<Play> sample(int perScenario, long seed) {
+Draws draws = new Draws(seed).fork(0);
+List<Play> sample = new ArrayList<>();
+for (int scenario = 0; scenario < SCENARIOS; scenario++) {
+List<Play> left = new ArrayList<>(plays(scenario));
+for (int i = 0; i < perScenario && !left.isEmpty(); i++) { sample.add(left.remove(draws.below(left.size()))); }
+}
+return sample;
+}
+
+private static void add(List<Play> plays, Scenario scenario, Function<Scenario.Step, List<Event>> events) {
     int number = 0;
     for (Scenario.Step step : scenario.steps()) {
       number++;

@@ -1,0 +1,185 @@
+package io.systole.simulation.calls;
+
+import com.google.common.base.Splitter;
+import com.google.common.collect.ImmutableMap;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import io.systole.simulation.calls.Incident.Kind;
+import io.systole.simulation.calls.Service.Trait;
+/** Each rule fires on a short record of calls, and is silent on a similar one that is right. */
+class RuleTest {
+
+  private static final Service A = Service.of("a", "a", Trait.TICKETED);
+  private static final Service THEN = Service.of("b", "a").after("a");
+  private static final Service UNRELATED = Service.of("b", "b");
+  private static final Service CLONE = Service.of("a", "a", Trait.CLONED, Trait.PROMOTABLE);
+  private static final int END_SECONDS = 300;
+
+  @Test
+  void aDependentStartsAfterItsFirst() {
+    Run run = run(A, THEN).call("start a n1", 0, 60);
+    run.call("start b n2", 30, 31).breaks(Rule.START_ORDER);
+    run.call("start b n2", 61, 62).keeps(Rule.START_ORDER);
+  }
+
+  @Test
+  void aDependentWaitsForThePostNotification() {
+    Run run = run(CLONE, THEN).call("promote a n1", 0, 1).call("post-promote a n2", 2, 60);
+    run.call("start b n2", 30, 31).breaks(Rule.START_ORDER);
+    run.call("start b n2", 61, 62).keeps(Rule.START_ORDER);
+  }
+
+  @Test
+  void theFirstWaitsWhileItsDependentStartsOrStops() {
+    Run run = run(A, THEN).call("start a n1", 0, 1).call("start b n2", 2, 60).call("stop b n2", 61, 120);
+    run.call("stop a n1", 30, 31).breaks(Rule.STOP_ORDER);
+    run.call("stop a n1", 90, 91).breaks(Rule.STOP_ORDER);
+    run.call("stop a n1", 121, 122).keeps(Rule.STOP_ORDER);
+  }
+
+  @Test
+  void aStoppingResourceStillFillsItsNode() {
+    Run run = run(Service.of("a", "a", Trait.HEAVY), Service.of("b", "a", Trait.HEAVY)).call("start a n2", 0, 1).call("stop a n2", 2, 60);
+    run.call("start b n2", 30, 31).breaks(Rule.CAPACITY);
+    run.call("migrate_to b n1", 30, 31).breaks(Rule.CAPACITY);
+    run.call("start b n2", 61, 62).keeps(Rule.CAPACITY);
+  }
+
+  @Test
+  void onlyALostResultExcusesASecondCall() {
+    Run run = run(A).call("start a n1", 0, 60).call("start a n1", 61, 62);
+    run.incident(Kind.DOWN, "n3", 30, 40).breaks(Rule.OPERATION_ONCE);
+    run.incident(Kind.EXECUTOR_RESTART, "n1", 30, 30).keeps(Rule.OPERATION_ONCE);
+  }
+
+  @Test
+  void survivorsReceiveThePostNotification() {
+    Run run = announced().call("promote a n1", 4, 60).call("post-promote a n1", 61, 62);
+    run.breaks(Rule.NOTIFICATION_SENT);
+    run.call("post-promote a n2", 61, 62).keeps(Rule.NOTIFICATION_SENT);
+    run.incident(Kind.DOWN, "n2", 30, 40).keeps(Rule.NOTIFICATION_SENT);
+  }
+
+  @Test
+  void anOperationNeedsItsPreNotification() {
+    run(CLONE).call("probe a n1", 0, 1).call("promote a n1", 4, 5).call("post-promote a n1", 6, 7).breaks(Rule.NOTIFICATION_SENT);
+  }
+
+  @Test
+  void aSecondNotificationNeedsAReason() {
+    Run run = announced().call("pre-promote a n2", 10, 11);
+    run.breaks(Rule.NOTIFICATION_ONCE);
+    run.incident(Kind.EDIT, "a", 5, 5).keeps(Rule.NOTIFICATION_ONCE);
+  }
+
+  @Test
+  void nothingBeginsAfterItsReasonHasGone() {
+    for (Kind kind : List.of(Kind.MAINTENANCE, Kind.REVOKED, Kind.NO_QUORUM, Kind.DELETED)) {
+      Run run = run(A).incident(kind, "", 10, 100);
+      run.call("start a n1", 20, 21).breaks(Rule.REASON_HOLDS);
+      run.call("start a n1", 11, 60).keeps(Rule.REASON_HOLDS);
+    }
+    Run stop = run(A).call("stop a n1", 20, 21);
+    stop.incident(Kind.MAINTENANCE, "", 10, 100).breaks(Rule.REASON_HOLDS);
+    stop.incident(Kind.REVOKED, "", 10, 100).keeps(Rule.REASON_HOLDS);
+  }
+
+  @Test
+  void aMonitorRecursOnAFullNode() {
+    Run run = fullNode().call("monitor a n1", 2, 3);
+    run.call("stop a n1", 100, 101).breaks(Rule.MONITOR_INTERVAL);
+    run.call("stop a n1", 12, 101).keeps(Rule.MONITOR_INTERVAL);
+  }
+
+  @Test
+  void aBystanderDoesNotEndAMigration() {
+    Run run = run(A).call("migrate_to a n1", 0, 60);
+    Run cold = run.call("stop a n2", 61, 62).call("start a n2", 63, 64);
+    run.call("migrate_from a n2", 61, 62).call("stop a n1", 63, 64).keeps(Rule.MIGRATION_STAYS_LIVE);
+    cold.incident(Kind.DOWN, "n3", 30, 40).breaks(Rule.MIGRATION_STAYS_LIVE);
+    cold.incident(Kind.DOWN, "n1", 60, 70).keeps(Rule.MIGRATION_STAYS_LIVE);
+  }
+
+  @Test
+  void aDeletedResourceIsStopped() {
+    Run run = run(A).call("start a n1", 0, 60).incident(Kind.DELETED, "a", 30, END_SECONDS);
+    run.breaks(Rule.DELETED_STOPS);
+    run.call("stop a n1", 61, 62).keeps(Rule.DELETED_STOPS);
+  }
+
+  @Test
+  void aFencingNeedsAFailure() {
+    Run run = run(A).call("fence n1 n2", 10, 11);
+    run.breaks(Rule.FENCING_HAS_REASON);
+    run.incident(Kind.DOWN, "n1", 9, 20).keeps(Rule.FENCING_HAS_REASON);
+  }
+
+  @Test
+  void aRecoveryWaitsOnlyForRelatedOperations() {
+    run(A, UNRELATED).call("start a n1", 0, 90).incident(Kind.OUTAGE, "b", 10, 92).breaks(Rule.NO_WAIT_FOR_OPERATION);
+    run(A, THEN).call("start a n1", 0, 90).incident(Kind.OUTAGE, "b", 10, 92).keeps(Rule.NO_WAIT_FOR_OPERATION);
+    run(A).incident(Kind.OUTAGE, "a", 10, 92).breaks(Rule.NO_IDLE_WAIT);
+  }
+
+  @Test
+  void aRecoveryWaitsOnlyForTheFencingOfItsOwnNode() {
+    Run run = run(A).call("fence n1 n2", 100, 190).incident(Kind.OUTAGE, "a", 110, 192);
+    run.call("start a n3", 0, 1).breaks(Rule.NO_WAIT_FOR_FENCING);
+    run.call("start a n1", 0, 1).keeps(Rule.NO_WAIT_FOR_FENCING);
+  }
+
+  @Test
+  void aProtectiveStopDoesNotWaitForAFreePlace() {
+    fullNode().incident(Kind.OUTAGE, "a", 10, 92).keeps(Rule.NO_WAIT_FOR_OPERATION);
+    fullNode().incident(Kind.REVOKED, "", 10, 92).breaks(Rule.NO_WAIT_FOR_OPERATION);
+    fullNode().incident(Kind.NO_QUORUM, "", 10, 92).breaks(Rule.NO_WAIT_FOR_OPERATION);
+  }
+
+  private static Run announced() {
+    return run(CLONE).call("probe a n1", 0, 1).call("probe a n2", 0, 1).call("pre-promote a n1", 2, 3).call("pre-promote a n2", 2, 3);
+  }
+
+  private static Run fullNode() {
+    Run run = run(A).call("start a n1", 0, 1);
+    for (int i = 0; i < 4; i++) {
+      run = run.call("start c" + i + " n1", 5, 90);
+    }
+    return run;
+  }
+
+  private static Run run(Service... services) {
+    return new Run(List.of(services), List.of(), List.of());
+  }
+
+  /** Times are seconds. All calls succeed, migrations lead to n2, and n1 is to be promoted. */
+  private record Run(List<Service> services, List<Call> calls, List<Incident> incidents) {
+
+    Run call(String text, long from, long until) {
+      List<String> words = Splitter.on(' ').splitToList(text);
+      Call call = new Call(words.get(2), words.get(2), words.get(1), words.get(0),
+          ImmutableMap.of("CRM_meta_migrate_target", "n2", "CRM_meta_notify_promote_uname", "n1"), new Span(from * 1000, until * 1000), Call.Result.OK);
+      return new Run(services, Stream.concat(calls.stream(), Stream.of(call)).sorted(Comparator.comparingLong(Call::begin)).toList(), incidents);
+    }
+
+    Run incident(Kind kind, String subject, long from, long until) {
+      Incident incident = new Incident(kind, subject, new Span(from * 1000, until * 1000));
+      return new Run(services, calls, Stream.concat(incidents.stream(), Stream.of(incident)).toList());
+    }
+
+    void breaks(Rule rule) {
+      assertFalse(findings(rule).isEmpty(), () -> rule + " does not fire on " + this);
+    }
+
+    void keeps(Rule rule) {
+      assertEquals(List.of(), findings(rule));
+    }
+
+    private List<Finding> findings(Rule rule) {
+      return Rule.check(new Chronicle(services, calls, incidents, END_SECONDS * 1000L)).stream().filter(found -> found.kind().equals(rule.name())).toList();
+    }
+  }
+}
