@@ -47,10 +47,6 @@ public record OperationRecord(Element element) {
     return Element.of(TAG, KEY, key.toString(), STATUS, Integer.toString(PENDING));
   }
 
-  /** The pattern that matches all pending entries of a node. */
-  public static Element pendingOn(NodeName node) {
-    return Element.of(TAG, "on_node", node.value(), STATUS, Integer.toString(PENDING));
-  }
 
   public String operation() {
     return element.attribute("operation", "");

@@ -147,7 +147,8 @@ case ControllerEvent.OperationCancelled done -> MemberOperations.cancelled(step,
           VoteHandover.received(step, sender, Optional.of(moved.report()));
       case ControllerMessage.OperationOrdered order ->
           MemberOperations.ordered(step, sender, order);
-      case ControllerMessage.OrderEnded ended -> ActionResults.orderEnded(step, ended);
+      case ControllerMessage.OrderWitnessed witnessed -> MigrationWitness.delivered(step, sender, witnessed);
+case ControllerMessage.OrderEnded ended -> ActionResults.orderEnded(step, ended);
       case ControllerMessage.ShutdownOrdered order -> NodeShutdown.ordered(step, sender, order);
     }
   }

@@ -43,7 +43,7 @@ public record ControllerConstants(
         watchdogTimeout,
         new EngineTimes(Duration.ZERO, Duration.ZERO).resetTime(watchdogTimeout),
         ImmutableSortedMap.of(),
-        false, NodePlaces.of(0, 2));
+        false, NodePlaces.UNREPORTED);
   }
 
   /** A node without a watchdog. */

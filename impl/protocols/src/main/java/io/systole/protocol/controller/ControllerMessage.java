@@ -43,6 +43,9 @@ public sealed interface ControllerMessage {
   record OperationOrdered(Epoch epoch, NodeName to, TransitionKey key, Element operation)
       implements ControllerMessage {}
 
+  /** The DC asks {@code witness} to confirm an order, or the witness does so. */
+  record OrderWitnessed(NodeName witness, OperationOrdered order) implements ControllerMessage {}
+
   /**
    * An order that leaves no entry in the CIB (a cancelled monitor, a notification, a deleted
    * history) has ended on the sender's node.

@@ -38,6 +38,8 @@ public final class ControllerMessageCodec {
               .attribute("key", order.key().toString())
               .child(order.operation())
               .build();
+      case ControllerMessage.OrderWitnessed witnessed ->
+          Element.of("order-witnessed", "witness", witnessed.witness().value()).plus(encode(witnessed.order()));
       case ControllerMessage.OrderEnded ended ->
           epoch(Element.builder("order-ended"), ended.epoch())
               .attribute("key", ended.key().toString())
@@ -84,9 +86,9 @@ public final class ControllerMessageCodec {
               new JoinMessage.JoinNack(
                   epoch(element), node(element, "to"), element.attribute("reason", "")));
       case "join-confirm" -> said(new JoinMessage.JoinConfirm(epoch(element)));
-      case "order" ->
-          new ControllerMessage.OperationOrdered(
-              epoch(element), node(element, "to"), key(element), operation(element));
+      case "order" -> order(element);
+      case "order-witnessed" ->
+          new ControllerMessage.OrderWitnessed(node(element, "witness"), order(child(element, "order")));
       case "order-ended" ->
           new ControllerMessage.OrderEnded(
               epoch(element), key(element), (int) RequiredAttributes.number(element, "rc"));
@@ -202,10 +204,12 @@ public final class ControllerMessageCodec {
     return nodes.build();
   }
 
-  private static Element operation(Element order) {
-    return order
-        .child("rsc_op")
-        .orElseThrow(() -> new IllegalArgumentException("<order> lacks an <rsc_op>"));
+  private static ControllerMessage.OperationOrdered order(Element element) {
+    return new ControllerMessage.OperationOrdered(epoch(element), node(element, "to"), key(element), child(element, "rsc_op"));
+  }
+
+  private static Element child(Element parent, String name) {
+    return parent.child(name).orElseThrow(() -> new IllegalArgumentException("<" + parent.name() + "> lacks an <" + name + ">"));
   }
 
   private static TransitionKey key(Element element) {

@@ -81,15 +81,15 @@ final class LedgerEffectHandler {
     Intent.Call call = intent.call();
     Element operation = ActionResults.awaiting(step, intent.key()).orElseThrow().element();
     boolean counted = !call.isProbe() || dc.links().limits().placesOf(call.node()).withProbes();
-    step.multicast(
-        new ControllerMessage.OperationOrdered(
+    ControllerMessage.OperationOrdered order = new ControllerMessage.OperationOrdered(
             dc.epoch(),
             call.performer(),
             intent.key(),
             OperationOrder.withParameter(operation, OperationOrder.ADMITTED, Boolean.toString(counted))
                 .without(LedgerMarks.KEPT)
                 .without(LedgerMarks.URGENT).without(LedgerMarks.REPLANS).without(LedgerMarks.PRIORITY)
-                .with("transition-key", intent.key().toString())));
+                .with("transition-key", intent.key().toString()));
+step.multicast(MigrationWitness.firstMessage(dc, intent, order));
     if (call.hasEffect()) {
       SchedulerRequests.progressed(step);
     }

@@ -1,5 +1,6 @@
 package io.systole.protocol.controller;
 
+import java.util.List;
 import io.systole.cib.history.Intent;
 import io.systole.cib.history.LedgerSection;
 import com.google.common.collect.ImmutableList;
@@ -84,7 +85,7 @@ PendingEntries.ordered(step, order);
     Element own = told.withoutChildren(child -> child.is(RemoteNodeWriter.HISTORY));
     CleanedFailures.historyTold(step, step.self(), own);
     Element history = ShutdownLockWriter.kept(CleanedFailures.without(own, known), known);
-    PendingEntries.historyTold(step, told);
+    List<CibEdit> outdated = PendingEntries.historyTold(step, told);
 MemberOrders orders = step.state().orders(); Epoch seen = step.state().seen();
     boolean forRound =
         orders.historyFor().filter(seen::equals).isPresent()
@@ -105,7 +106,7 @@ MemberOrders orders = step.state().orders(); Epoch seen = step.state().seen();
         step,
         forRound ? Purpose.HISTORY : Purpose.RESULTS,
         ImmutableList.<CibEdit>builder()
-            .addAll(HistoryEdits.replace(NodeIds.of(step, step.self()), step.self(), NodePlaces.writtenTo(history, step.constants().places())))
+            .addAll(outdated).addAll(HistoryEdits.replace(NodeIds.of(step, step.self()), step.self(), NodePlaces.writtenTo(history, step.constants().places())))
             .addAll(RemoteNodeWriter.reconciled(step, told))
             .build());
     for (OperationOrdered order : orders.outstanding().values()) {

@@ -30,7 +30,10 @@ public final class NodePlaces {
       new ActionLimits(
           ImmutableSortedSet.of(), false, ImmutableSortedMap.of(), new Places(OF_REMOTE_NODE, false), 0, -1);
 
-  private static final String OWN_LIMIT = "action-limit";
+  /** The places of a node whose processors are not known. */
+static final Places UNREPORTED = of(0, 2);
+
+private static final String OWN_LIMIT = "action-limit";
   private static final String DEFAULT_LIMIT = "default-action-limit";
 
   private NodePlaces() {}
@@ -45,14 +48,12 @@ public final class NodePlaces {
     return history.with(places.withProbes() ? OWN_LIMIT : DEFAULT_LIMIT, Integer.toString(places.count()));
   }
 
-  /** A member of an earlier release reports nothing, and is taken to have two processors. */
+  /** A member of an earlier release reports nothing. */
   static ImmutableSortedMap<NodeName, Places> reported(Cib cib, Set<NodeName> members) {
     ImmutableSortedMap.Builder<NodeName, Places> all = ImmutableSortedMap.naturalOrder();
     for (NodeName node : members) {
       Optional<Element> history = cib.nodeState(node).flatMap(s -> s.at("lrm", "lrm_resources"));
-      all.put(
-          node,
-          read(history, OWN_LIMIT, true).or(() -> read(history, DEFAULT_LIMIT, false)).orElse(of(0, 2)));
+      read(history, OWN_LIMIT, true).or(() -> read(history, DEFAULT_LIMIT, false)).ifPresent(places -> all.put(node, places));
     }
     return all.buildOrThrow();
   }
@@ -67,7 +68,8 @@ public final class NodePlaces {
   /** The limits of a new plan. A limit that an administrator has set covers probes, too. */
   static ActionLimits limits(DcState dc, OptionValues options, TransitionGraph plan) {
     int set = options.integer(ClusterOption.NODE_ACTION_LIMIT);
-    ImmutableSortedMap<NodeName, Places> reported = dc.links().places();
+    ImmutableSortedMap<NodeName, Places> reported =
+        ImmutableSortedMap.copyOf(Maps.toMap(dc.members(), node -> dc.links().places().getOrDefault(node, UNREPORTED)));
     return new ActionLimits(
         dc.members(),
         false,

@@ -65,8 +65,12 @@ final class PendingEntries {
     }
   }
 
-  /** The executor's whole history takes the place of all pending entries. */
-  static void historyTold(StepContext step, Element told) {
+  /**
+   * The executor's whole history takes the place of all pending entries. That of a remote node is
+   * merged, so the returned edits remove the entries that are still on their way into the CIB.
+   */
+  static List<CibEdit> historyTold(StepContext step, Element told) {
+    List<CibEdit> outdated = told.child(RemoteNodeWriter.HISTORY).isEmpty() ? List.of() : step.state().orders().shown().stream().map(PendingEntries::removal).toList();
     List<TransitionKey> pending =
         told.descendants()
             .map(OperationRecord::new)
@@ -74,6 +78,7 @@ final class PendingEntries {
             .flatMap(entry -> entry.key().stream())
             .toList();
     step.set(step.state().withOrders(step.state().orders().showing(ImmutableSortedSet.copyOf(pending))));
+return outdated;
   }
 
   /** An order has ended. Returns the edit that removes its entry, if it has one. */
@@ -86,10 +91,14 @@ final class PendingEntries {
       return ImmutableList.of();
     }
     step.set(step.state().withOrders(orders.showing(SortedCollections.without(orders.shown(), key))));
-    return ImmutableList.of(new CibEdit.Delete("status", OperationRecord.pendingOf(key)));
+    return ImmutableList.of(removal(key));
   }
 
   private static Timer timer(TransitionKey key) {
     return new Timer(Timer.Kind.PENDING_ENTRY, key.toString());
+  }
+
+  private static CibEdit removal(TransitionKey key) {
+    return new CibEdit.Delete("status", OperationRecord.pendingOf(key));
   }
 }

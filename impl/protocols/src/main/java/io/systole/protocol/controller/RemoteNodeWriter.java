@@ -101,7 +101,7 @@ final class RemoteNodeWriter {
     Element state = state(step, node).with(HOST, step.self().value());
     CleanedFailures.historyTold(step, node, history);
     edits.add(modify(state)).addAll(ceased(step, node));
-    edits.add(new CibEdit.Delete("status", OperationRecord.pendingOn(node)));
+    
     for (Element resource :
         CleanedFailures.without(history, step.state().daemons().cib().nodeState(node)).children()) {
       edits.add(HistoryEdits.add(state.id(), node, resource));
@@ -116,11 +116,11 @@ final class RemoteNodeWriter {
         .map(_ -> modify(state(step, node).with("in_ccm", "true").with("node_fenced", "0")));
   }
 
-  /** Monitors end with the executor that repeats them. The scheduler orders what is missing. */
+  /** Monitors and pending entries end with their executor. The scheduler orders what is missing. */
   private static List<CibEdit> ceased(StepContext step, NodeName node) {
     return SeenResult.of(node, step.state().daemons().cib().nodeState(node)).stream()
         .map(SeenResult::operation)
-        .filter(MemberOperations::recurs)
+        .filter(entry -> MemberOperations.recurs(entry) || new OperationRecord(entry).isPending())
         .map(HistoryEdits::remove)
         .toList();
   }

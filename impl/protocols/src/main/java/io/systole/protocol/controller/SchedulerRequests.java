@@ -82,7 +82,8 @@ final class SchedulerRequests {
         progressed(step);
       }
       if (isOver(step.state().dc().orElseThrow(), step.state().transition().run().orElseThrow())) {
-        drop(step);
+drop(step);
+LedgerEffectHandler.dispatch(step);
       }
     }
     if (step.state().dc().filter(dc -> dc.demand().isStarved()).isPresent()) {

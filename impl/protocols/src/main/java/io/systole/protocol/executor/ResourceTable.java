@@ -1,5 +1,6 @@
 package io.systole.protocol.executor;
 
+import java.util.TreeSet;
 import com.google.common.collect.Comparators;
 import com.google.common.collect.ForwardingSortedMap;
 import java.util.ArrayList;
@@ -42,12 +43,13 @@ public final class ResourceTable extends ForwardingSortedMap<String, ManagedReso
    */
   private record Indexes(TreePSet<Place> begun, CallQueues queues) {
     Indexes replacing(String id, Optional<ManagedResource> old, Optional<ManagedResource> now) {
-      return new Indexes(
-          begun.minusAll(begunOf(old)).plusAll(begunOf(now)), queues.replacing(id, old, now));
+      Set<Place> before = begunOf(old);
+Set<Place> after = begunOf(now);
+return new Indexes(before.equals(after) ? begun : begun.minusAll(before).plusAll(after), queues.replacing(id, old, now));
     }
 
-    private static List<Place> begunOf(Optional<ManagedResource> resource) {
-      List<Place> places = new ArrayList<>(2);
+    private static Set<Place> begunOf(Optional<ManagedResource> resource) {
+Set<Place> places = new TreeSet<>();
       resource.ifPresent(known -> {
         known.recurring().values().forEach(again -> places.add(new Place(again.call().id(), known.id())));
         known.running().ifPresent(call -> places.add(new Place(call.id(), known.id())));

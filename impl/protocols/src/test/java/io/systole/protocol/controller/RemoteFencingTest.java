@@ -123,6 +123,6 @@ class RemoteFencingTest {
     StepContext step = dc(remote("node_fenced='" + fenced + "'", ""));
     step.set(step.state().withTransition(new TransitionState(1, Optional.of(run))));
 
-    assertEquals(forbidden, RemoteFencing.forbids(step, graph.synapses().getLast().action()));
+    assertEquals(forbidden, RemoteFencing.holdsBack(step, graph.synapses().getLast().action()));
   }
 }

@@ -1,5 +1,6 @@
 package io.systole.protocol.controller;
 
+import io.systole.protocol.operations.Ledger;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
 import io.systole.cib.Cib;
@@ -51,7 +52,7 @@ final class RemoteSteps {
         new StepContext.Machines(
             new Election(new ElectionConstants(SELF, ImmutableSortedSet.of(SELF))),
             new Join(new JoinConstants(SELF, ControllerConstants.MESSAGE_VERSION)),
-            new Transition()),
+            new Transition(), new Ledger()),
         state.withDaemons(state.daemons().holding(cib, 77)),
         ComposedMachine.Parts.UNHEARD);
   }

@@ -19,10 +19,10 @@ class ResultGatheringTest {
 
   private final TestCluster cluster = new TestCluster(3);
 
-  private void orderStarts(int count) {
+  private void orderProbes(int count) {
     List<Element> synapses = new ArrayList<>();
     for (int i = 1; i <= count; i++) {
-      Element alone = TestGraphs.graph(TestGraphs.operation(i, "r" + i, "start", 2));
+      Element alone = TestGraphs.graph(TestGraphs.operation(i, "r" + i, "monitor", 2));
       synapses.add(alone.children().getFirst().with("id", Integer.toString(i)));
     }
     cluster.executorsAnswer = false;
@@ -45,14 +45,14 @@ class ResultGatheringTest {
 
   @Test
   void aFewResultsDoNotWait() {
-    orderStarts(ResultGathering.MANY_ORDERS);
+    orderProbes(ResultGathering.MANY_ORDERS);
     finish(1, 0);
     assertEquals(1, recorded());
   }
 
   @Test
   void manyResultsShareOneChangeThatFollowsTheLast() {
-    orderStarts(MANY);
+    orderProbes(MANY);
     CibVersion before = cluster.cib.version();
     finish(MANY, 0);
     assertEquals(MANY, recorded());
@@ -62,7 +62,7 @@ class ResultGatheringTest {
 
   @Test
   void slowAgentsHoldResultsOnlyUntilTheTimerFires() {
-    orderStarts(MANY);
+    orderProbes(MANY);
     for (int round = 0; round < 2; round++) {
       finish(3, 0);
       assertEquals(3 * round, recorded());
@@ -73,7 +73,7 @@ class ResultGatheringTest {
 
   @Test
   void aFailureDoesNotWait() {
-    orderStarts(MANY);
+    orderProbes(MANY);
     finish(3, 0);
     finish(1, 1);
     assertEquals(4, recorded());

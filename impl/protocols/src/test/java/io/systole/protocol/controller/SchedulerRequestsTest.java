@@ -97,7 +97,7 @@ class SchedulerRequestsTest {
   }
 
   @Test
-  void whatIsUnderWayWhenItIsTimeToLookAgainIsFinishedFirst() {
+  void aRuleAboutTheTimeDoesNotWaitForWhatIsUnderWay() {
     TestCluster cluster = new TestCluster(3).start(1, 2, 3);
     cluster.executorsAnswer = false;
     cluster.scheduler =
@@ -105,20 +105,9 @@ class SchedulerRequestsTest {
     ControllerTest.change(cluster, "crm_config", options("stop-all-resources", "false"));
     cluster.story.clear();
     cluster.fire(1, Timer.of(Timer.Kind.RECHECK));
-    assertFalse(cluster.story.contains("n1 asks the scheduler"), cluster.story::toString);
-    cluster.scheduler = cib -> graph();
-    finishNext(cluster);
-    assertFalse(cluster.story.contains("n1 asks the scheduler"), cluster.story::toString);
-    assertTrue(cluster.story.contains("n3 executes db_monitor_0"), cluster.story::toString);
-    finishNext(cluster);
     assertTrue(cluster.story.contains("n1 asks the scheduler"), cluster.story::toString);
   }
 
-  private static void finishNext(TestCluster cluster) {
-    TestCluster.Node node = cluster.at(3);
-    cluster.finish(node, (ControllerEffect.Execute) node.heldBack.removeFirst(), 0);
-    cluster.run();
-  }
 
   @Test
   void aTicketIsActedOnAtOnce() {

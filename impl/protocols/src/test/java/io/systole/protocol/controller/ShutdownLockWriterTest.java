@@ -11,14 +11,14 @@ import org.junit.jupiter.api.Test;
 
 class ShutdownLockWriterTest {
 
-  private static final NodeName NODE = new NodeName("n2");
+  
   private static final Element DB = Element.of("lrm_resource", "id", "db");
   private static final Element LOCKED = DB.with("shutdown-lock", "1700000000");
 
   @Test
   void aStopBeforeAShutdownLeavesTheLockThatWasOrdered() {
-    Element stop = Element.of("rsc_op", "operation", "stop", "shutdown-lock", "1700000000");
-    assertEquals(LOCKED, ShutdownLockWriter.written(DB, order(stop), Optional.empty()));
+    
+    assertEquals(LOCKED, ShutdownLockWriter.written(DB, Optional.of("1700000000"), Optional.empty()));
     assertEquals(DB, ShutdownLockWriter.written(DB, Optional.empty(), Optional.of(DB)));
   }
 
@@ -28,10 +28,10 @@ class ShutdownLockWriterTest {
     assertEquals(
         Element.of("lrm_resources").plus(LOCKED).plus(DB.with("id", "web")),
         ShutdownLockWriter.kept(history, state(LOCKED)));
-    Element start = Element.of("rsc_op", "operation", "start");
+    
     assertEquals(
         DB.with("shutdown-lock", "0"),
-        ShutdownLockWriter.written(DB, order(start), Optional.of(LOCKED)));
+        ShutdownLockWriter.written(DB, Optional.empty(), Optional.of(LOCKED)));
   }
 
   @Test
@@ -45,11 +45,6 @@ class ShutdownLockWriterTest {
         ShutdownLockWriter.written(DB.plus(probe), Optional.empty(), Optional.of(LOCKED)));
   }
 
-  private static Optional<ControllerMessage.OperationOrdered> order(Element operation) {
-    return Optional.of(
-        new ControllerMessage.OperationOrdered(
-            new Epoch(1, NODE), NODE, new TransitionKey(1, 1, 0, "x"), operation));
-  }
 
   private static Optional<Element> state(Element resource) {
     return Optional.of(

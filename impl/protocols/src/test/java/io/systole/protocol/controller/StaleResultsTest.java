@@ -1,5 +1,6 @@
 package io.systole.protocol.controller;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -25,7 +26,8 @@ class StaleResultsTest {
         new ControllerEvent.Executed(
             old, 0, TestResults.result(TestCluster.node(2), operation, old, 0)));
 
-    assertTrue(cluster.at(1).state().dc().orElseThrow().wanted().contains("not awaited"));
+    assertTrue(cluster.at(1).state().dc().orElseThrow().ledger().underWay(key).isPresent());
+assertEquals(key.transition() + 1, cluster.at(1).state().transition().number());
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.systole.protocol.controller;
 
+import io.systole.protocol.operations.ActionLimits;
 import com.google.common.base.Joiner;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
@@ -78,6 +79,8 @@ final class TestCluster {
   boolean replicasAnswer = true;
   boolean fencingSucceeds = true;
   boolean fencerDeclines;
+boolean fencerAnswers = true;
+ActionLimits.Places places = NodePlaces.UNREPORTED;
   Function<Element, Element> scheduler = cib -> TestGraphs.graph();
 
   /** One node's controller and its environment. */
@@ -108,7 +111,7 @@ final class TestCluster {
               Duration.ZERO,
               Duration.ZERO,
               ImmutableSortedMap.of(),
-              lastManStanding);
+              lastManStanding, places);
       this.runner =
           new Runner<>(
               "controller",
@@ -260,7 +263,11 @@ final class TestCluster {
     }
   }
 
-  List<String> lastLines(int count) {
+  void runOne() {
+queue.remove().run();
+}
+
+List<String> lastLines(int count) {
     return story.subList(Math.max(0, story.size() - count), story.size());
   }
 
@@ -452,6 +459,11 @@ final class TestCluster {
     tell(node, new ControllerEvent.Executed(execute.key(), rc, result));
   }
 
+  /** The executor's history has an operation as running from now on. */
+  void showAsPending(Node node, ControllerEffect.Execute execute) {
+    histories.put(node.name, history(node).plus(TestResults.pending(node.name, execute)));
+  }
+
   /** An executor's history outlives the controller. */
   private Element history(Node node) {
     return histories.getOrDefault(node.name, Element.of("lrm_resources"));
@@ -459,7 +471,10 @@ final class TestCluster {
 
   private void fence(Node node, ControllerEffect.Fence fence) {
     note(node.name + " has " + fence.target() + " fenced: " + fence.action());
-    boolean succeeded = fencingSucceeds;
+    if (!fencerAnswers) {
+return;
+}
+boolean succeeded = fencingSucceeds;
     queue.add(() ->
         tell(
             node,

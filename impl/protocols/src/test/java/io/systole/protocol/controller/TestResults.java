@@ -45,4 +45,9 @@ final class TestResults {
     }
     return failed ? resource.plus(entry.with("id", primitive.id() + "_last_failure_0")) : resource;
   }
+
+  static Element pending(NodeName node, ControllerEffect.Execute execute) {
+    Element done = result(node, execute.operation(), execute.key(), execute.key().targetRc());
+    return done.withChild(0, done.children().getFirst().with("id", done.id() + "_pending_0").with("op-status", "-1"));
+  }
 }

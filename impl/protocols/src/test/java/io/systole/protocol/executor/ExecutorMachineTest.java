@@ -1,5 +1,7 @@
 package io.systole.protocol.executor;
 
+import io.systole.cib.history.LedgerSection;
+import java.util.List;
 import static com.google.common.collect.MoreCollectors.onlyElement;
 import static io.systole.protocol.executor.Samples.FAILED;
 import static io.systole.protocol.executor.Samples.FIRST;
@@ -328,10 +330,7 @@ final class ExecutorMachineTest {
 
   @Test
   void aNewCoordinatorMayCancelWhatItsComingHasVoided() {
-    step(ordered(1, "b", "start"));
-    step(ordered(2, "c", "start"));
-    step(recurring(3, "a", 10_000));
-    assertEquals(are("tell 3 1:1"), step(new CancelOrdered(SECOND, "a", MONITOR_10S)));
+    step(ordered(1, "b", "start")); step(ordered(2, "c", "start")); step(ordered(3, "a", "start")); step(recurring(4, "a", 10_000)); assertEquals(are("tell 3 1:1", "tell 4 1:1"), step(new CancelOrdered(SECOND, "a", MONITOR_10S)));
     assertTrue(history("a").isEmpty());
   }
 
@@ -417,7 +416,25 @@ final class ExecutorMachineTest {
   void theHistoryShowsWhatIsUnderWay() {
     step(ordered(1, "a", "start"));
     String shown = LrmHistory.resources(runner.state(), NODE).toString();
-    assertTrue(shown.contains("id=\"a_last_0\""), shown);
+    assertTrue(shown.contains("id=\"a_pending_start_0\""), shown);
     assertTrue(shown.contains("transition-magic=\"-1:193;1:1:0:c0ffee\""), shown);
+  }
+
+  @Test
+  void aPendingOperationStandsBesideTheLastResult() {
+    step(ordered(1, "a", "start"));
+    step(ended(1, OK));
+    step(ordered(2, "a", "notify"));
+    step(ended(2, OK));
+    step(ordered(3, "a", "stop"));
+    Element shown = LrmHistory.resources(runner.state(), NODE).children().getFirst();
+    assertEquals(List.of("a_last_0", "a_pending_stop_0"), shown.children().stream().map(Element::id).toList());
+    assertEquals("2:1:0:c0ffee", shown.attribute(LedgerSection.LAST_NOTIFICATION, ""));
+  }
+
+  @Test
+  void aMonitorThatEndsBeforeItsFirstResultIsReported() {
+    step(recurring(1, "a", 10_000));
+    assertEquals(are("tell 1 1:1", "kill 1"), step(ordered(2, "a", "stop")));
   }
 }

@@ -79,7 +79,7 @@ final class ExecutorPropertiesTest {
           all.stream().filter(one -> one.running().isPresent()).count(), runner.state().running());
       assertEquals(
           all.stream().anyMatch(one -> one.running().isEmpty() && !one.waiting().isEmpty()),
-          runner.state().resources().hasReadyCall());
+          runner.state().resources().nextToRun(Integer.MAX_VALUE).isPresent());
     }
 
     /** Through text, as it is really kept. */

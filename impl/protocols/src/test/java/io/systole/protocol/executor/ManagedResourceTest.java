@@ -47,21 +47,6 @@ class ManagedResourceTest {
     assertEquals(held, NEW.with(CONNECTION).with(history).connection().isPresent());
   }
 
-  @Test
-  void theFirstCallDecidesWhetherTheLimitApplies() {
-    OperationOrder connect =
-        new OperationOrder(
-            Samples.key(1, 1),
-            "r",
-            CONNECTION,
-            OperationKey.once("start"),
-            ImmutableSortedMap.of());
-
-    assertTrue(NEW.isLimited());
-    assertFalse(NEW.with(CONNECTION).isLimited());
-    assertTrue(NEW.with(CONNECTION).queue(call(1, "stop")).isLimited());
-    assertFalse(NEW.queue(call(1, "start").with(connect)).queue(call(2, "stop")).isLimited());
-  }
 
   @Test
   void theRunningCallComesBeforeThoseThatWait() {

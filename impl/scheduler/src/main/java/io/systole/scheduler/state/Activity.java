@@ -62,8 +62,9 @@ final class Activity {
 
   /** A resource that was active on an unreachable node may still run there. */
   private void lose(Resource resource, Node node) {
-    if (node.isGuest()) {
-      resource.status.failed = true;
+    if (mayReconnect(node)) {
+node.reconnects = true;
+} else if (node.isGuest()) { resource.status.failed = true;
       resource.status.stopFirst = true;
       cluster.fence(node, FenceCause.RESOURCE_MAY_RUN, resource.id);
     } else if (cluster.options.fencing()) {
@@ -77,6 +78,19 @@ final class Activity {
           revocable ? FenceCause.RESOURCE_ON_LOST_REMOTE : FenceCause.RESOURCE_MAY_RUN,
           resource.id);
     }
+  }
+
+  private boolean mayReconnect(Node node) {
+    Resource connection = node.connection;
+    Resource machine = connection == null ? null : connection.container;
+    Node host = machine == null ? null : machine.status.onlyRunning();
+    return connection != null
+        && host != null
+        && cluster.cib.has(ClusterState.SPARES_GUESTS)
+        && connection.status.role == Role.STOPPED
+        && !node.remoteRequiresReset
+        && host.online
+        && !host.unclean;
   }
 
   private void recover(Resource resource, Node node, OnFail onFail) {

@@ -32,6 +32,7 @@ public final class Node {
   boolean maintenance;
   boolean remoteMaintenance;
   boolean remoteWasFenced;
+boolean reconnects;
   boolean remoteRequiresReset;
   boolean shutdown;
   boolean pending;
@@ -181,6 +182,11 @@ public final class Node {
 
   public boolean coordinator() {
     return coordinator;
+  }
+
+  /** Whether it is a guest that goes on running its resources while its connection is stopped. */
+  public boolean reconnects() {
+    return reconnects;
   }
 
   public boolean probesAllowed() {

@@ -1,5 +1,7 @@
 package io.systole.scheduler.underway;
 
+import io.systole.scheduler.state.ResourceStatus;
+import java.util.stream.Stream;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
@@ -33,6 +35,7 @@ final class Adoption {
   }
 
   GraphDocument graph() {
+Guests.narrowFencings(graph);
     for (Resource clone : graph.plan().cluster().resources()) {
       if (clone.notifies()) {
         new CloneNotifications(underWay, graph, dependents, clone).add();
@@ -44,9 +47,10 @@ final class Adoption {
     underWay.doubts().forEach(this::resolve);
     dependents.conclude();
     migrations.orderStops();
+Guests.awaitConnections(graph);
     releaseTheRest();
-    holdShutdowns();
-    markUrgent();
+    graph.all().stream().filter(Adoption::repeatsDemotion).forEach(Vertex::skip);
+holdShutdowns(); markUrgent();
     return graph.build();
   }
 
@@ -137,6 +141,23 @@ final class Adoption {
         }
       }
     }
+  }
+
+  /**
+   * A deleted clone counts as one resource on several nodes. Each plan would demote it on all of
+   * them while it is promoted on one.
+   */
+  private static boolean repeatsDemotion(Vertex vertex) {
+    Resource resource = vertex.resource();
+    if (resource == null || !resource.orphan() || !vertex.is("demote")) {
+      return false;
+    }
+    ResourceStatus.History history = resource.status().histories().get(vertex.node());
+    return Stream.ofNullable(history)
+        .flatMap(known -> known.entries().reversed().stream())
+        .filter(entry -> entry.intervalMillis() == 0 || entry.rc() != OcfResult.OK)
+        .limit(1)
+        .anyMatch(last -> last.task().equals("demote") && last.rc() == OcfResult.OK);
   }
 
   /** A node that has left counts as empty, so it first has to report all that it runs. */

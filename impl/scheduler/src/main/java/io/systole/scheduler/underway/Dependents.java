@@ -30,7 +30,9 @@ import static java.util.Objects.requireNonNull;
 final class Dependents {
   private static final ImmutableMap<String, String> COMPLETION =
       ImmutableMap.of("start", "running", "stop", "stopped", "promote", "promoted", "demote", "demoted");
-  private static final ImmutableSet<String> ACTIVATIONS = ImmutableSet.of("start", "promote", "migrate_to", "migrate_from");
+  
+/** The tasks after which a node holds more of a resource. */
+static final ImmutableSet<String> ACTIVATIONS = ImmutableSet.of("start", "promote", "migrate_to", "migrate_from");
 
   private final GraphDraft graph;
 
@@ -107,9 +109,9 @@ final class Dependents {
   }
 
   private void ofResource(Begun begun) {
-    graph.of(Subjects.name(begun.resource), begun.node).stream().filter(one -> one.isOrder() || !one.is("notify")).forEach(one -> one.waitFor(begun.end));
+    graph.of(Subjects.name(begun.resource), begun.node).forEach(one -> one.waitFor(begun.end));
     if (!begun.resource.anonymousInstance()) {
-      graph.of(begun.resource).stream().filter(one -> ACTIVATIONS.contains(one.task())).forEach(one -> one.waitFor(begun.end));
+      graph.of(begun.resource).stream().filter(one -> ACTIVATIONS.contains(one.task()) || (one.is("stop") && begun.task.equals("demote"))).forEach(one -> one.waitFor(begun.end));
     }
   }
 

@@ -21,6 +21,11 @@ public record LivePlan(Plan plan, GraphDocument graph) {
    * @param reader reads a CIB at the time of the plan
    */
   public static LivePlan of(Element cib, Function<Element, ClusterState> reader) {
+    LivePlan sparing = once(cib.with(ClusterState.SPARES_GUESTS, "true"), reader);
+    return Guests.areReconnected(sparing.plan) ? sparing : once(cib.without(ClusterState.SPARES_GUESTS), reader);
+  }
+
+  private static LivePlan once(Element cib, Function<Element, ClusterState> reader) {
     ClusterState present = reader.apply(cib);
     UnderWay underWay = UnderWay.in(present);
     Plan plan = plan(underWay, reader);

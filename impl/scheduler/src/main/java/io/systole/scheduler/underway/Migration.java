@@ -88,9 +88,6 @@ record Migration(
     Subjects subjects = new Subjects(plan.cluster());
     Node node = subjects.node(target);
     Resource moved = subjects.on(resource, node).orElseThrow();
-    OrderedActions ordered = plan.ordered();
-    Predicate<String> planned =
-        task -> ordered.actions().table().of(moved, task, 0).stream().anyMatch(action -> !ordered.optional(action) && ordered.runnable(action));
-    return planned.test("stop") && !planned.test("start");
+    return Subjects.isPlanned(plan, moved, "stop") && !Subjects.isPlanned(plan, moved, "start");
   }
 }

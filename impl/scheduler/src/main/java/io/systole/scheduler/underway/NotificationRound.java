@@ -54,7 +54,7 @@ record NotificationRound(Resource owner, String task, List<Intent> entries) {
     Map<Place, String> all = new LinkedHashMap<>();
     for (int i = 0; i < Math.min(ids.size(), nodes.size()); i++) {
       String id = ids.get(i);
-      all.put(new Place(owner.unique() ? id : id.replaceFirst(":\\d+$", ""), nodes.get(i)), id);
+      all.put(new Place(owner.unique() ? id : Subjects.withoutNumber(id), nodes.get(i)), id);
     }
     return all;
   }

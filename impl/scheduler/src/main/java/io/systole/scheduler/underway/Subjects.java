@@ -1,5 +1,7 @@
 package io.systole.scheduler.underway;
 
+import io.systole.scheduler.Plan;
+import io.systole.scheduler.ordering.OrderedActions;
 import com.google.common.collect.ListMultimap;
 import com.google.common.collect.MultimapBuilder;
 import io.systole.kernel.NodeName;
@@ -26,6 +28,15 @@ final class Subjects {
     return primitive.anonymousInstance() ? primitive.configId() : primitive.id();
   }
 
+  static String withoutNumber(String instance) {
+    return instance.replaceFirst(":\\d+$", "");
+  }
+
+  static boolean isPlanned(Plan plan, Resource resource, String task) {
+    OrderedActions ordered = plan.ordered();
+    return ordered.actions().table().of(resource, task, 0).stream().anyMatch(action -> !ordered.optional(action) && ordered.runnable(action));
+  }
+
   /** Whether a node runs orders and reports their results. */
   static boolean isReachable(@Nullable Node node) {
     return node != null && node.online() && !node.unclean() && !node.remoteRequiresReset();
@@ -42,7 +53,8 @@ final class Subjects {
     if (byName.isEmpty()) {
       cluster.resources().stream().filter(Resource::isPrimitive).forEach(one -> byName.put(name(one), one));
     }
-    return byName.get(name);
+    // A clone that was unique has left histories with numbers.
+return byName.get(byName.containsKey(name) ? name : withoutNumber(name));
   }
 
   /** The primitive that has the history of that name on a node, or else any of that name. */

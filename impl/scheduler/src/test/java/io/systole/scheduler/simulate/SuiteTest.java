@@ -82,7 +82,7 @@ class SuiteTest {
     }
   }
 
-  private static Path folder() {
+  static Path folder() {
     String suites = System.getenv().getOrDefault("SYSTOLE_SUITES", "../shared");
     Path here = Path.of("").toAbsolutePath();
     while (here.getParent() != null && !Files.isDirectory(here.resolve("impl/scheduler"))) {

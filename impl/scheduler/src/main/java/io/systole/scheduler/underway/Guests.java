@@ -1,0 +1,69 @@
+package io.systole.scheduler.underway;
+
+import io.systole.scheduler.preferences.Preferences;
+import com.google.common.collect.Iterables;
+import io.systole.scheduler.Plan;
+import io.systole.scheduler.state.Node;
+import io.systole.scheduler.state.Resource;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import static java.util.Objects.requireNonNull;
+/** The two rules about guest nodes in which a live plan differs from Pacemaker's. */
+final class Guests {
+  private Guests() {}
+
+  /**
+   * Whether the plan connects each guest again that it has spared. A guest's connection is stopped
+   * while its machine migrates, and a plan in that time must not fence it.
+   */
+  static boolean areReconnected(Plan plan) {
+    return plan.cluster().nodes().stream()
+        .filter(Node::reconnects)
+        .map(guest -> requireNonNull(guest.connection()))
+        .allMatch(connection -> {
+          Resource machine = requireNonNull(connection.container());
+          return Subjects.isPlanned(plan, connection, "start")
+              && (!Subjects.isPlanned(plan, machine, "stop") || Subjects.isPlanned(plan, machine, "migrate_to"));
+        });
+  }
+
+  /** Lets the orders for such a guest wait for its connection. */
+  static void awaitConnections(GraphDraft graph) {
+    for (Node guest : Iterables.filter(graph.plan().cluster().nodes(), Node::reconnects)) {
+      for (Vertex start : Iterables.filter(graph.of(requireNonNull(guest.connection())), one -> one.is("start"))) {
+        Set<Vertex> before = Vertex.withInputs(List.of(start));
+        graph.on(guest).stream().filter(one -> !before.contains(one)).forEach(one -> one.waitFor(start));
+      }
+    }
+  }
+
+  /**
+   * The fencing of a guest is the stop of its machine, which may take minutes. Only resources wait
+   * for it that may be active in the guest, or that will be.
+   */
+  static void narrowFencings(GraphDraft graph) {
+    for (Vertex vertex : graph.all()) {
+      Resource resource = vertex.resource();
+      if (resource != null && resource.isPrimitive() && Dependents.ACTIVATIONS.contains(vertex.task())) {
+        vertex.inputs.removeIf(input ->
+            input.is("stonith") && input.node() != vertex.node() && isApart(graph.plan(), resource, requireNonNull(input.node())));
+      }
+    }
+  }
+
+  private static boolean isApart(Plan plan, Resource resource, Node node) {
+    Resource connection = node.connection();
+    if (!node.isGuest() || connection == null) {
+      return false;
+    }
+    Resource whole = resource.outermost();
+    boolean known =
+        node.isReplica()
+            || resource.top().status().knownOn(node)
+            || plan.preferences().discovery().mode(resource, node) == Preferences.Discovery.NEVER;
+    return known
+        && Stream.concat(Stream.of(connection, requireNonNull(connection.container())), node.running().stream())
+            .noneMatch(there -> there.isWithin(whole));
+  }
+}

@@ -1,0 +1,78 @@
+package io.systole.scheduler.simulate;
+
+import io.systole.cib.upgrade.EffectiveCib;
+import io.systole.xml.Element;
+import io.systole.xml.Xml;
+import io.systole.xml.XmlLimits;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import org.junit.jupiter.api.Test;
+import static java.util.Objects.requireNonNull;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+import io.systole.cib.graph.GraphDocument.Synapse;
+
+/**
+ * The law of planning beside operations. If a plan is made anew while one of its operations runs,
+ * the new plan can end, does not repeat that operation, and keeps waiting what had waited for it.
+ */
+class InterruptedPlansTest {
+  private static final int CUTS_PER_PLAN = 8;
+
+  @Property(tries = 100)
+  void holdsForDrawnClusters(@ForAll long seed) {
+    assertEquals(List.of(), breaches(RandomCib.of(seed)));
+  }
+
+  @Test
+  void holdsForPacemakersRegressionSuite() throws Exception {
+    Path folder = SuiteTest.folder();
+    assumeTrue(Files.isDirectory(folder), () -> "there is no " + folder + "; see ci/suites");
+    List<String> found = new ArrayList<>();
+    for (Suite.Case one : new Suite(folder, 0).cases()) {
+      byte[] text = Files.readAllBytes(folder.resolve("xml").resolve(one.name() + ".xml"));
+      breaches(EffectiveCib.of(Xml.parse(text, XmlLimits.FILE))).stream().limit(2).forEach(breach -> found.add(one.name() + ": " + breach));
+    }
+    assertEquals("", String.join("\n", found));
+  }
+
+  private static List<String> breaches(Element cib) {
+    InterruptedPlan first = new InterruptedPlan(cib);
+    if (!first.canEnd()) {
+      return List.of("the first plan waits for itself");
+    }
+    List<String> found = new ArrayList<>();
+    List<String> calls = List.copyOf(first.calls().keySet());
+    for (int i = 0; i < calls.size(); i += Math.ceilDiv(calls.size(), CUTS_PER_PLAN)) {
+      String running = calls.get(i);
+      breach(first, running).ifPresent(text -> found.add("during " + running + ", " + text));
+    }
+    return found;
+  }
+
+  private static Optional<String> breach(InterruptedPlan first, String call) {
+    InterruptedPlan second = new InterruptedPlan(first.during(call));
+    if (!second.canEnd()) {
+      return Optional.of("the plan waits for itself");
+    }
+    Map<String, Synapse> planned = first.calls();
+    Synapse running = requireNonNull(planned.get(call));
+    if (second.fencesNodeOf(running)) {
+// The fencing ends the operation, so nothing waits for its result.
+return Optional.empty();
+}
+for (Map.Entry<String, Synapse> again : second.calls().entrySet()) {
+      Synapse earlier = planned.get(again.getKey());
+      if (earlier != null && (again.getKey().equals(call) || first.follows(earlier, running)) && !second.awaits(again.getValue())) {
+        return Optional.of(again.getKey() + " does not wait");
+      }
+    }
+    return Optional.empty();
+  }
+}

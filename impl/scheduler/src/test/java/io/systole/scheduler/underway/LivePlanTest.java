@@ -1,0 +1,203 @@
+package io.systole.scheduler.underway;
+
+import io.systole.cib.graph.LedgerMarks;
+import io.systole.cib.history.LedgerSection;
+import io.systole.scheduler.GraphWords;
+import io.systole.scheduler.TinyCib;
+import io.systole.xml.Element;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import static java.util.Objects.requireNonNull;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static io.systole.scheduler.Constraints.at;
+import static io.systole.scheduler.Constraints.ban;
+import static io.systole.scheduler.Constraints.order;
+import static io.systole.scheduler.Constraints.with;
+import static io.systole.scheduler.TinyCib.cloned;
+import static io.systole.scheduler.TinyCib.group;
+import static io.systole.scheduler.TinyCib.needing;
+import static io.systole.scheduler.TinyCib.primitive;
+import io.systole.scheduler.simulate.InterruptedPlan;
+
+/** Plans beside one running operation. A call that waits for it has a star. */
+class LivePlanTest {
+  private final TinyCib cib = TinyCib.nodes("n1", "n2");
+  private Element status = Element.of("status");
+
+  @Test
+  void onlyDependentsWait() {
+    cib.resources(primitive("base"), primitive("db"), primitive("app"), primitive("sibling"))
+        .constraints(order("base", "db"), order("db", "app"), order("base", "sibling"))
+        .attribute("n2", "standby", "on");
+    during("db start n1");
+    assertEquals("[app start n1*, sibling start n1]", calls());
+  }
+
+  @Test
+  void aStartThatHasLostItsReasonIsUndoneInOrder() {
+    cib.resources(group("g", primitive("fs"), primitive("db")));
+    during("db start n1");
+    cib.set("g", "target-role=Stopped");
+    assertEquals("[db stop n1*, fs stop n1*]", calls());
+  }
+
+  @Test
+  void aSerializedActionWaitsForTheLaterOneThatHasBegun() {
+    cib.resources(primitive("a", "target-role=Stopped"), primitive("b")).constraints(order("a", "b", "kind=Serialize"), at("b", "n2"));
+    during("b start n2");
+    cib.change("Stopped", "Started");
+    assertEquals("[a start n1*]", calls());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"n1, [b start n1*]", "n2, [b start n2]"})
+  void aRivalWaitsOnlyOnTheSameNode(String node, String wanted) {
+    cib.resources(primitive("a")).running().set("a", "target-role=Stopped");
+    during("a stop n1");
+    cib.resources(primitive("b")).constraints(with("b", "a", "-INFINITY"), at("b", node));
+    assertEquals(wanted, calls());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, [b start n1*]", "2, [b start n1]"})
+  void aStopHoldsItsCapacity(int room, String wanted) {
+    cib.option("placement-strategy", "utilization").room("n1", "cpu=" + room);
+    cib.resources(needing(primitive("a"), "cpu=1")).running().set("a", "target-role=Stopped");
+    during("a stop n1");
+    cib.resources(needing(primitive("b"), "cpu=1"));
+    assertEquals(wanted, calls());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, ''", "false, *"})
+  void anInterleavedInstanceWaitsOnlyForItsPartner(boolean interleaved, String star) {
+    cib.resources(cloned("as", primitive("a")), cloned("bs", primitive("b"), "interleave=" + interleaved))
+        .constraints(order("as", "bs"))
+        .ran("n2", "a", "start=0");
+    during("a start n1");
+    assertEquals("[b start n1*, b start n2" + star + "]", calls());
+  }
+
+  @Test
+  void aMigrationGoesOn() {
+    migrating();
+    assertEquals("[vm migrate_from n2*, vm stop n1*]", calls());
+  }
+
+  @Test
+  void aMigrationHaltsInMaintenance() {
+    migrating();
+    cib.option("maintenance-mode", "true");
+    assertEquals("[]", calls());
+  }
+
+  @Test
+  void aMigrationOfADisabledResourceEndsWithTwoStops() {
+    migrating();
+    cib.set("vm", "target-role=Stopped");
+    assertEquals("[vm stop n1*, vm stop n2*]", calls());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"stop_start", "block", "stop_unexpected"})
+  void theTargetIsStoppedAfterTheFencingOfTheSource(String multipleActive) {
+    cib.fencing();
+    migrating();
+    cib.set("vm", "multiple-active=" + multipleActive).lost("n1");
+    GraphWords plan = new GraphWords(new InterruptedPlan(InterruptedPlan.withLedger(cib.build(), LedgerSection.read(status))).graph());
+    assertTrue(plan.waits("vm_stop_0 n2", "stonith-n1-reboot n1"), plan.actions()::toString);
+    assertTrue(plan.waits("vm_start_0 n2", "vm_stop_0 n2"));
+    assertTrue(plan.waits("vm_release_0", "vm_stop_0 n2"));
+  }
+
+  @Test
+  void aGuestIsNotFencedWhileItsMachineMigrates() {
+    cib.fencing().resources(primitive("vm", "remote-node=g", "allow-migrate=true"), primitive("app")).constraints(at("app", "g"), at("vm", "n1", "10"), at("dev", "n1"));
+    cib.running().running().constraints(ban("vm", "n1"));
+    during("g stop n1");
+    assertEquals(List.of(), plan().calls().keySet().stream().filter(call -> call.matches("app .*|vm start.*")).toList());
+  }
+
+  @Test
+  void aNotificationIsNotRepeated() {
+    promoting("db pre-promote n2");
+    assertEquals("[db post-promote n1*, db post-promote n2*, db pre-promote n1, db promote n1*]", calls());
+  }
+
+  @Test
+  void theNotificationAfterAnOperationIsOwed() {
+    promoting("db promote n1");
+    assertEquals("[db post-promote n1*, db post-promote n2*]", calls());
+    Element given = requireNonNull(plan().calls().get("db post-promote n2")).action().child("attributes").orElseThrow();
+    assertEquals("n1", given.attribute("CRM_meta_notify_promote_uname", ""));
+    assertEquals(" ", given.attribute("CRM_meta_notify_promoted_uname", ""));
+  }
+
+  @Test
+  void onlyTheInstancesThatLackItReceiveIt() {
+    promoting("db post-promote n1");
+    assertEquals("[db post-promote n2]", calls());
+  }
+
+  @Test
+  void instancesThatStartInDifferentPlansShareOneRound() {
+    cib.resources(cloned("dbs", primitive("db"), "notify=true"));
+    during("db start n1");
+    assertEquals("[db post-start n1*, db post-start n2*, db start n2]", calls());
+  }
+
+  @Test
+  void aNodeLeavesOnlyAfterItsProbes() {
+    cib.resources(primitive("db")).status("n2", "shutdown", "1");
+    assertTrue(new GraphWords(new InterruptedPlan(cib.build()).graph()).waits("do_shutdown-n2 n2", "db_monitor_0 n2"));
+  }
+
+  @Test
+  void aNodeLeavesOnlyAfterItsStopsAndKeepsTheirLocks() {
+    cib.option("shutdown-lock", "true").resources(primitive("db")).running().status("n1", "shutdown", "1");
+    during("db stop n1");
+    assertEquals("[]", calls());
+    assertTrue(new GraphWords(plan().graph()).waits("do_shutdown-n1 n1", "db_stop_0 n1"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"quorum, 2", "ticket, 2", "standby, 0"})
+  void aProtectiveStopAndThoseBeforeItAreUrgent(String cause, int urgent) {
+    cib.resources(group("g", primitive("fs"), primitive("db"))).running();
+    switch (cause) {
+      case "quorum" -> cib.withoutQuorum("stop");
+      case "ticket" -> cib.constraints("<rsc_ticket id='t' rsc='fs' ticket='site'/>");
+      default -> cib.attribute("n1", "standby", "on");
+    }
+    assertEquals(urgent, new InterruptedPlan(cib.build()).calls().values().stream().filter(one -> one.action().has(LedgerMarks.URGENT)).count());
+  }
+
+  private void migrating() {
+    cib.resources(primitive("vm", "allow-migrate=true")).constraints(at("vm", "n1", "10")).running().constraints(ban("vm", "n1"));
+    during("vm migrate_to n1");
+  }
+
+  private void promoting(String call) {
+    cib.resources(cloned("dbs", primitive("db"), "notify=true", "promotable=true")).running().status("n1", "master-db", "10");
+    during(call);
+  }
+
+  private void during(String call) {
+    status = new InterruptedPlan(cib.build()).during(call).child("status").orElseThrow();
+  }
+
+  /** For the present configuration, and the status of {@link #during}. */
+  private InterruptedPlan plan() {
+    return new InterruptedPlan(cib.build().withoutChildren(part -> part.is("status")).plus(status));
+  }
+
+  private String calls() {
+    InterruptedPlan plan = plan();
+    assertTrue(plan.canEnd());
+    return plan.calls().entrySet().stream().map(call -> call.getKey() + (plan.awaits(call.getValue()) ? "*" : "")).toList().toString();
+  }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.systole.scheduler.underway;
+
+import org.jspecify.annotations.NullMarked;
