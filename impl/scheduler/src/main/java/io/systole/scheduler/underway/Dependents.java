@@ -109,7 +109,9 @@ static final ImmutableSet<String> ACTIVATIONS = ImmutableSet.of("start", "promot
   }
 
   private void ofResource(Begun begun) {
-    graph.of(Subjects.name(begun.resource), begun.node).forEach(one -> one.waitFor(begun.end));
+    graph.of(Subjects.name(begun.resource), begun.node).stream()
+// A notification that is skipped needs no agent.
+.filter(one -> one.isOrder() || !one.is("notify")).forEach(one -> one.waitFor(begun.end));
     if (!begun.resource.anonymousInstance()) {
       graph.of(begun.resource).stream().filter(one -> ACTIVATIONS.contains(one.task()) || (one.is("stop") && begun.task.equals("demote"))).forEach(one -> one.waitFor(begun.end));
     }
