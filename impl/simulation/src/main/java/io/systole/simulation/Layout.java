@@ -43,14 +43,15 @@ record Layout(Subject subject, List<String> nodes, List<Service> services) {
     for (String node : List.of("n1", "n2", "n3")) {
       nodes.add(draws.below(nodes.size() + 1), node);
     }
-    List<Service> services = new ArrayList<>(family(subject, draws));
+    List<Service> services = new ArrayList<>(family(subject, seed % 2 == 0, draws));
     for (String node : nodes) {
       services.add(Service.of(UNRELATED + node, node).withIf(node.equals(nodes.get(1)), Trait.TICKETED));
     }
     return new Layout(subject, List.copyOf(nodes), List.copyOf(services));
   }
 
-  private static List<Service> family(Subject subject, Draws draws) {
+  /** Notifications can hide a missing order, so every second promotable clone has none. */
+private static List<Service> family(Subject subject, boolean even, Draws draws) {
     Service app = member(APP, Trait.TICKETED);
     Service plain = app.withIf(draws.chance(300), Trait.UNPROBED);
     Service clone = app.withIf(true, Trait.CLONED);
@@ -63,13 +64,13 @@ record Layout(Subject subject, List<String> nodes, List<Service> services) {
       case ORDER, FENCING -> List.of(plain, near);
       case GROUP -> List.of(app, front.withIf(true, Trait.GROUPED));
       case MIGRATION -> List.of(plain.withIf(true, Trait.MIGRATES), near).subList(0, size);
-      case CLONE -> List.of(clone, near).subList(0, size);
-      case PROMOTION -> List.of(primary, near).subList(0, size);
+      case CLONE -> List.of(clone.withIf(true, Trait.NOTIFIES), near).subList(0, size);
+      case PROMOTION -> List.of(primary.withIf(even, Trait.NOTIFIES), near).subList(0, size);
       case RELOAD -> List.of(app, near).subList(0, size);
       case CAPACITY -> List.of(app.withIf(true, Trait.HEAVY).withIf(live, Trait.MIGRATES), member("rival", Trait.HEAVY));
       case CROWD -> Stream.concat(Stream.of(app), IntStream.rangeClosed(2, CROWD_SIZE).mapToObj(i -> Service.of(APP + i, APP + i, Trait.TICKETED))).toList();
       case REMOTE -> List.of(plain.withIf(true, Trait.REMOTE), front).subList(0, size);
-      case REMOTE_PROMOTION -> List.of(primary.withIf(true, Trait.REMOTE), front).subList(0, size);
+      case REMOTE_PROMOTION -> List.of(primary.withIf(true, Trait.REMOTE).withIf(!even, Trait.NOTIFIES), front).subList(0, size);
       case GUEST -> List.of(member("vm", Trait.GUEST).withIf(live, Trait.MIGRATES), app.withIf(true, Trait.REMOTE));
       case BUNDLE -> List.of(member(BUNDLE + "-podman-0", Trait.CONTAINER, Trait.TICKETED), member(APP, Trait.BUNDLED, Trait.REMOTE));
     };
@@ -81,7 +82,7 @@ record Layout(Subject subject, List<String> nodes, List<Service> services) {
 
   /** This layout with a second family: a machine that migrates, or a promotable clone. */
   Layout enlarged(Draws draws) {
-    Service second = draws.chance(500) ? Service.of("machine", "machine", Trait.MIGRATES) : Service.of("database", "database", Trait.CLONED, Trait.PROMOTABLE);
+    Service second = draws.chance(500) ? Service.of("machine", "machine", Trait.MIGRATES) : Service.of("database", "database", Trait.CLONED, Trait.NOTIFIES, Trait.PROMOTABLE);
     return new Layout(subject, nodes, Stream.concat(services.stream(), Stream.of(second)).toList());
   }
 

@@ -127,7 +127,7 @@ record LayoutCib(Layout layout) {
     }
     if (service.is(Trait.CLONED)) {
       // A plain clone leaves one node free, so that an instance can move.
-      return Element.of("clone", "id", id).plus(meta(id, "notify=true", service.is(Trait.PROMOTABLE) ? "promotable=true" : "clone-max=2")).plus(primitive(service));
+      return Element.of("clone", "id", id).plus(meta(id, "notify=" + service.is(Trait.NOTIFIES), service.is(Trait.PROMOTABLE) ? "promotable=true" : "clone-max=2")).plus(primitive(service));
     }
     return id.equals(service.id()) ? primitive(service) : Element.of("group", "id", id).plus(primitive(service));
   }

@@ -26,7 +26,16 @@ record Scenario(long seed, boolean bystanderAway) {
     }
   }
 
-  Layout layout() {
+  /** The past of the resource {@code app}. */
+private enum History {
+CLEAN,
+/** A probe has found it running, and it has moved since. */
+REFRESHED,
+/** A monitor has failed, and the resource was recovered. */
+FAILED
+}
+
+Layout layout() {
     return Layout.drawn(seed);
   }
 
@@ -37,17 +46,17 @@ record Scenario(long seed, boolean bystanderAway) {
   /** Starts the resources, and gives them a history: a recovered failure, a refresh, or none. */
   void prepare(RecordedCluster cluster, EventInjector events) {
     Layout layout = cluster.layout();
-    int history = Math.floorMod(seed, 3);
-    if (history == 1) {
+    History history = History.values()[Math.floorMod(seed, History.values().length)];
+    if (history == History.REFRESHED) {
       events.inject(new Event(Type.MOVE, layout.target()));
     }
     events.grant();
     cluster.awaitRest();
-    if (history != 0) {
-      events.inject(new Event(history == 1 ? Type.REFRESH : Type.BREAK, Layout.APP));
+    if (history != History.CLEAN) {
+      events.inject(new Event(history == History.REFRESHED ? Type.REFRESH : Type.BREAK, Layout.APP));
       cluster.awaitRest();
     }
-    if (history == 1 || !cluster.isAtSource()) {events.inject(new Event(Type.MOVE, layout.source()));
+    if (history == History.REFRESHED || !cluster.isAtSource()) {events.inject(new Event(Type.MOVE, layout.source()));
     cluster.awaitRest();}
     if (bystanderAway) {
       events.inject(new Event(Type.LEAVE, layout.bystander()));

@@ -1,5 +1,6 @@
 package io.systole.simulation;
 
+import com.google.common.collect.ImmutableSet;
 import io.systole.simulation.calls.Service;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,7 +22,10 @@ final class Sweep {
     List<Play> plays = new ArrayList<>(List.of(Play.plain(usual)));
     add(plays, usual, step -> events(layout, step));
     add(plays, new Scenario(seed, true), _ -> List.of(new Event(Type.JOIN, layout.bystander())));
-    return plays;
+    if (plays.size() == 1 && plays.getFirst().run(ImmutableSet.of()).findings().isEmpty()) {
+throw new BrokenPromise(Promise.FAULTS_TAKE_EFFECT, "scenario " + seed + " calls no agent");
+}
+return plays;
   }
 
   /** Draws plays of the whole sweep, equally many of each scenario. */

@@ -9,9 +9,10 @@ import io.systole.simulation.calls.Stays.Stay;
 record ConstraintCheck(Chronicle run) {
 
   Stream<Finding> findings() {
-    return Stream.concat(
+    return Stream.of(
         run.services().flatMap(then -> then.first().stream().flatMap(first -> order(run.service(first), then))),
-        run.services().filter(one -> one.is(Trait.HEAVY)).flatMap(this::capacity));
+        run.services().filter(one -> one.is(Trait.HEAVY)).flatMap(this::capacity),
+run.services().filter(one -> one.is(Trait.GUEST) || one.is(Trait.CONTAINER)).flatMap(this::guest)).flatMap(found -> found);
   }
 
   private Stream<Finding> order(Service first, Service then) {
@@ -56,7 +57,21 @@ return !first.is(Trait.CLONED) || then.is(Trait.COLOCATED)
     return ready.equals(List.of(call.node()));
   }
 
-  private Stream<Finding> capacity(Service heavy) {
+  /** The stop of a guest that still holds a resource is a fencing, and needs a failure. */
+private Stream<Finding> guest(Service machine) {
+return run.operations(machine).filter(call -> call.is("stop")).flatMap(stop ->
+run.family(machine).filter(inner -> inner.is(Trait.REMOTE)).flatMap(inner ->
+heldAt(inner, stop.begin()).filter(stay -> stay.span().until() == stop.end() && !hasFailed(machine, stay.span().cutAt(stop.begin())))
+.map(stay -> Rule.STOP_ORDER.broken(stop, "ends " + stay.node() + ", which holds " + inner.id()))));
+}
+
+private boolean hasFailed(Service machine, Span within) {
+return run.any(within.widened(Chronicle.REST_MILLIS, 0), machine.id(), Kind.FAILURE, Kind.DELETED, Kind.TURMOIL)
+ || run.any(within, Kind.DOWN, Kind.EXECUTOR_RESTART)
+ || run.family(machine).flatMap(run::operations).anyMatch(call -> call.result() == Call.Result.FAILED && call.span().overlaps(within));
+}
+
+private Stream<Finding> capacity(Service heavy) {
     return run.operations(heavy).filter(call -> call.is("start", "migrate_to")).flatMap(call -> {
       String node = call.is("start") ? call.node() : call.target();
       return run.services()

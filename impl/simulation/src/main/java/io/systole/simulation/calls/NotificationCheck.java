@@ -15,7 +15,7 @@ record NotificationCheck(Chronicle run) {
   private static final ImmutableList<String> LISTS = ImmutableList.of("start", "stop", "promote", "demote", "active", "promoted");
 
   Stream<Finding> findings() {
-    return run.services().filter(one -> one.is(Service.Trait.CLONED)).flatMap(clone ->
+    return run.services().filter(one -> one.is(Service.Trait.NOTIFIES)).flatMap(clone ->
         Stream.concat(
             run.operations(clone)
                 .filter(call -> call.is("start", "stop", "promote", "demote"))

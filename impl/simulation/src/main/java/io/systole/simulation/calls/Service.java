@@ -16,8 +16,9 @@ public record Service(String id, String family, ImmutableSet<Trait> traits, Opti
   /** The properties of a resource. */
   public enum Trait {
     MIGRATES,
-    /** A clone with notifications. */
     CLONED,
+/** A clone with notifications. */
+NOTIFIES,
     /** A clone with one promoted instance. */
     PROMOTABLE,
     /** It runs on the node of its first resource. */

@@ -16,7 +16,7 @@ class RuleTest {
   private static final Service A = Service.of("a", "a", Trait.TICKETED);
   private static final Service THEN = Service.of("b", "a").after("a");
   private static final Service UNRELATED = Service.of("b", "b");
-  private static final Service CLONE = Service.of("a", "a", Trait.CLONED, Trait.PROMOTABLE);
+  private static final Service CLONE = Service.of("a", "a", Trait.CLONED, Trait.NOTIFIES, Trait.PROMOTABLE);
   private static final int END_SECONDS = 300;
 
   @Test
@@ -42,6 +42,14 @@ class RuleTest {
   }
 
   @Test
+void aHealthyGuestIsEmptiedBeforeItStops() {
+Run run = run(Service.of("a", "a", Trait.GUEST), Service.of("b", "a", Trait.REMOTE)).call("start b g1", 2, 3).call("stop a n1", 60, 61).incident(Kind.DOWN, "g1", 61, 70);
+run.breaks(Rule.STOP_ORDER);
+run.call("stop b g1", 50, 51).keeps(Rule.STOP_ORDER);
+run.incident(Kind.FAILURE, "a", 55, 55).keeps(Rule.STOP_ORDER);
+}
+
+@Test
   void aStoppingResourceStillFillsItsNode() {
     Run run = run(Service.of("a", "a", Trait.HEAVY), Service.of("b", "a", Trait.HEAVY)).call("start a n2", 0, 1).call("stop a n2", 2, 60);
     run.call("start b n2", 30, 31).breaks(Rule.CAPACITY);
