@@ -9,6 +9,7 @@ from contextlib import suppress
 from pathlib import Path
 from typing import NamedTuple
 
+from campaign.corosync_log import ring_times
 from campaign.lab import LAB, POWER_LOG, Failure, run
 from campaign.nodes import state_file
 from services.cluster import Cluster
@@ -138,12 +139,10 @@ class MeasuredCluster(Cluster):
                 if float(row[0]) >= since and row[2] == node and row[1] != "status"]
 
     def ring_formed_at(self, node: str, since: float) -> float:
-        year = time.localtime(since).tm_year
         log = Path(LAB, "nodes", node, "var/log/corosync/corosync.log").read_text()
-        for second, fraction in re.findall(r"^(.{15})(\.\d{3}).*A new membership", log, re.M):
-            moment = time.mktime(time.strptime(f"{year} {second}", "%Y %b %d %H:%M:%S"))
-            if moment + float(fraction) >= since - 0.01:
-                return moment + float(fraction)
+        for moment in ring_times(log, since):
+            if moment >= since - 0.01:
+                return moment
         raise Failure(f"Corosync on {node} has logged no new ring")
 
     def processor_seconds(self, nodes: Sequence[str] = ()) -> float:

@@ -4,7 +4,7 @@
     profile_failover.py FOLDER      the folder has power.log and node*/*.log
 
 Prints per phase its name, how often it occurred, and its median, minimum and maximum in
-milliseconds, separated by tabs.
+milliseconds, separated by tabs. It needs lab/trials in PYTHONPATH.
 """
 import calendar
 import re
@@ -13,6 +13,8 @@ import sys
 import time
 from collections.abc import Iterator
 from pathlib import Path
+
+from campaign.corosync_log import ring_times
 
 Event = tuple[float, str]  # seconds, line
 
@@ -49,18 +51,10 @@ def lines(folder: Path, role: str) -> list[Event]:
     return sorted(seen)
 
 
-def rings(folder: Path) -> list[float]:
+def rings(folder: Path, near: float) -> list[float]:
     """When Corosync formed a ring that a node had left."""
-    found = []
-    start = re.compile(r"(\w{3} \d\d \d\d:\d\d:\d\d)\.(\d{3}) .*A new membership .*Members left")
-    for log in folder.glob("node*/corosync.log"):
-        year = time.localtime(log.stat().st_mtime).tm_year
-        for line in log.read_text(errors="replace").splitlines():
-            at = start.match(line)
-            if at:
-                seconds = time.mktime(time.strptime(f"{year} {at[1]}", "%Y %b %d %H:%M:%S"))
-                found.append(seconds + int(at[2]) / 1e3)
-    return sorted(found)
+    return [at for log in folder.glob("node*/corosync.log")
+            for at in ring_times(log.read_text(errors="replace"), near, "Members left")]
 
 
 def fencings(folder: Path) -> Iterator[tuple[str, float]]:
@@ -91,10 +85,9 @@ def phases(logs: dict[str, list[Event]], node: str, ring: float, fenced: float) 
 def main() -> None:
     folder = Path(sys.argv[1])
     logs = {role: lines(folder, role) for role in ("controller", "fencer", "executor")}
-    formed = rings(folder)
     spans: dict[str, list[float]] = {name: [] for name in [*(name for name, _, _ in STEPS), "all"]}
     for node, fenced in fencings(folder):
-        ring = max((at for at in formed if fenced - 3 < at < fenced), default=None)
+        ring = max((at for at in rings(folder, fenced) if fenced - 3 < at < fenced), default=None)
         if ring is None or not first(logs["controller"], ORDER.format(node=node), ring, fenced):
             continue  # an administrator requested the fencing
         ends = phases(logs, node, ring, fenced)

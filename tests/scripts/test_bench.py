@@ -1,17 +1,20 @@
 """Tests of the scripts that make the page of `ci/bench cluster` and the README's table."""
 import contextlib
 import io
+import os
 import shutil
 import subprocess
 import sys
 import tempfile
 import unittest
+from datetime import datetime
 from pathlib import Path
 from unittest import mock
 
 import cluster_page
 import profile_failover
 import readme_figures
+from campaign import corosync_log
 
 STEPS = [
     ("controller", "00.100", "view 7: [node1, node3]"),
@@ -39,7 +42,8 @@ class BenchTest(unittest.TestCase):
             fenced = 1767323040.3  # 2026-01-02 03:04:00.300 UTC
             (logs / "power.log").write_text(f"{fenced - 0.1}\treboot\tnode2\t100\tOK\n")
             out = subprocess.run([sys.executable, profile_failover.__file__, str(logs)], check=True,
-                                 env={"TZ": "UTC"}, stdout=subprocess.PIPE, text=True).stdout
+                                 env={**os.environ, "TZ": "UTC"},
+                                 stdout=subprocess.PIPE, text=True).stdout
             self.assertEqual("all\t1\t450\t450\t450", out.splitlines()[-1])
             (stack / "profile.tsv").write_text(out)
             (stack / "summary.tsv").write_text("failover\tstarted_s\t5\t2.5\t2.0\t3.0\n")
@@ -49,6 +53,14 @@ class BenchTest(unittest.TestCase):
                 cluster_page.main()
         self.assertIn("| **2.50** (2.00 to 3.00) | not measured |", page.getvalue())
         self.assertIn("| all | **450** (450 to 450) |", page.getvalue())
+
+    def test_a_time_without_a_year_gets_the_nearest(self) -> None:
+        for stamp, near, wanted in (
+                ("Dec 31 23:59:59.500", "2027-01-01 00:00:01", "2026-12-31 23:59:59.500"),
+                ("Jan 01 00:00:01.000", "2026-12-31 23:59:59", "2027-01-01 00:00:01"),
+                ("Feb 29 12:00:00.000", "2028-03-01 00:00:00", "2028-02-29 12:00:00")):
+            self.assertEqual(datetime.fromisoformat(wanted).timestamp(),
+                             corosync_log.moment(stamp, datetime.fromisoformat(near).timestamp()))
 
     def test_the_readme_has_to_follow_the_measurements(self) -> None:
         top = Path(self.enterContext(tempfile.TemporaryDirectory()))

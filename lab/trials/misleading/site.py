@@ -2,10 +2,12 @@
 import os
 import re
 import shutil
+import time
 from datetime import datetime
 from pathlib import Path
 
 from campaign import witness
+from campaign.corosync_log import ring_times
 from campaign.lab import LAB, POWER_LOG, RESOURCES, WITNESS, Failure, wait_until
 from services.cluster import Cluster, must
 from services.configuration import pairs
@@ -89,9 +91,8 @@ class Site(Cluster):
     def has_heartbeats(self, node: str) -> bool:
         """Whether all heartbeats have arrived since the node's last ring."""
         text = "".join(file.read_text(errors="replace") for file in self.logs(node))
-        ring = re.findall(r"^(.{19}).*A new membership", text, re.M)[-1]
-        formed = datetime.strptime(f"{datetime.now().year} {ring}", "%Y %b %d %H:%M:%S.%f")
-        return any(datetime.fromisoformat(moment).timestamp() > formed.timestamp()
+        formed = ring_times(text, time.time())[-1]
+        return any(datetime.fromisoformat(moment).timestamp() > formed
                    for moment in re.findall(rf"^(\S+Z) .*{ALL_ANSWER}", text, re.M))
 
     def rest(self) -> None:
