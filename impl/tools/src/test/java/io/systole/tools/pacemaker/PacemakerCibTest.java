@@ -38,9 +38,9 @@ final class PacemakerCibTest {
       <primitive id="e" class="ocf" provider="pacemaker" type="Dummy"/></resources><constraints>\
       <rsc_location id="l" rsc="d"><rule id="past" score="1"><date_expression id="e1" \
       operation="lt" end="2020-01-01"/></rule></rsc_location><rsc_location id="l2" rsc="d">\
-      <rule id="future" score="1"><date_expression id="e2" operation="gt" start="2040-01-01"/>\
+      <rule id="future" score="1"><date_expression id="e2" operation="gt" start="2999-01-01"/>\
       </rule></rsc_location><rsc_location id="l3" rsc="d"><rule id="now" score="1">\
-      <date_expression id="e3" operation="in_range" start="2020-01-01" end="2040-01-01"/></rule>\
+      <date_expression id="e3" operation="in_range" start="2020-01-01" end="2999-01-01"/></rule>\
       </rsc_location></constraints></configuration><status><node_state id="1" uname="n1">\
       <transient_attributes id="1"><instance_attributes id="status-1"><nvpair id="status-1-p" \
       name="probe" value="7"/></instance_attributes></transient_attributes></node_state></status>\
