@@ -108,8 +108,8 @@ class PromisesTest(unittest.TestCase):
     def test_a_play_counts_until_a_resource_runs_twice(self) -> None:
         first = Outcome(calls=[START_A])
         moved, twice = Outcome(calls=[STOP_A, START_B]), Outcome(calls=[START_B])
-        self.assertEqual([first, moved], while_right(one_step(), [first, moved]))
-        self.assertEqual([first], while_right(one_step(), [first, twice]))
+        self.assertEqual([True, True], [*map(bool, while_right(one_step(), [first, moved]))])
+        self.assertEqual([True, False], [*map(bool, while_right(one_step(), [first, twice]))])
 
 
 class ReductionTest(unittest.TestCase):
@@ -119,7 +119,7 @@ class ReductionTest(unittest.TestCase):
                     for number, step in enumerate(scenario.steps())
                     if step.kind.split()[0] == "start"]
 
-        long = next(each for each in map(draw, range(100))
+        long = next(each for each in (draw(seed, holds=0) for seed in range(100))
                     if search(each) and search(each)[0].step > 10)
         short, found = reduce(long, search(long)[0], search, tries=100)
         self.assertEqual((1, 3, 2), (len(short.parts()), len(short.steps()), found.step))

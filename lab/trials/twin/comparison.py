@@ -6,7 +6,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 from twin.observation import Observation
-from twin.scenario import Scenario
+from twin.scenario import ALIGN, Scenario
 
 LIST = Path(__file__).with_name("differences.txt")
 WHOLE_STEP = "whole step: "
@@ -37,7 +37,8 @@ class Difference(NamedTuple):
 
 class Comparison(NamedTuple):
     unlisted: list[Difference]
-    steps: int  # so many were compared
+    compared: list[int]  # the numbers of these steps, without the load and alignments
+    partings: list[int]  # the steps after which no play was in Systole's state
 
 
 @cache
@@ -51,18 +52,27 @@ def compare(scenario: Scenario, ours: Sequence[Observation],
             plays: Sequence[Sequence[Observation]]) -> Comparison:
     """A step is right if it is as in any play that was in the same state before it."""
     found: dict[tuple[str, ...], Difference] = {}
-    alike: list[tuple[Sequence[Observation], list[Difference]]] = [(play, []) for play in plays]
+    compared, partings = [], []
+    accepted: list[list[Difference]] = [[] for _ in plays]
+    alike = list(range(len(plays)))
     for number, (step, own) in enumerate(zip(scenario.steps(), ours)):
-        candidates = [(play, before, differences(number, step.kind, own, play[number]))
-                      for play, before in alike if number < len(play)]
-        if not candidates:
-            return Comparison(list(found.values()), number)
-        for new in min((unlisted(seen, before) for _, before, seen in candidates), key=len):
+        if step.kind == ALIGN:
+            alike = list(range(len(plays)))
+        if not alike:
+            continue
+        seen = {at: differences(number, step.kind, own, plays[at][number])
+                for at in alike if number < len(plays[at]) and plays[at][number]}
+        refused = {at: unlisted(seen[at], accepted[at]) for at in seen}
+        for new in min(refused.values(), key=len) if seen else []:
             found.setdefault((new.name.rpartition(": ")[2], new.ours, new.theirs), new)
-        alike = [(play, [*{*seen} - {*unlisted(seen, before)}])
-                 for play, before, seen in candidates
-                 if not any(each.name.startswith(LASTING) for each in seen)]
-    return Comparison(list(found.values()), len(ours))
+        for at in seen:
+            accepted[at] = [*{*seen[at]} - {*refused[at]}]
+        alike = [at for at in seen if not any(each.name.startswith(LASTING) for each in seen[at])]
+        if seen and number and step.kind != ALIGN:
+            compared.append(number)
+        if not alike:
+            partings.append(number)
+    return Comparison(list(found.values()), compared, partings)
 
 
 def unlisted(seen: Sequence[Difference], accepted: Sequence[Difference]) -> list[Difference]:
@@ -74,10 +84,15 @@ def unlisted(seen: Sequence[Difference], accepted: Sequence[Difference]) -> list
 
 def differences(number: int, kind: str, ours: Observation, theirs: Observation) -> list[Difference]:
     def comparable(name: str) -> bool:
-        """The environment of a call counts if both have made the call."""
+        """The environment of a call counts if both have made the call. So does the order."""
         call = name.partition(": ")[0]
         if "no" in (ours["rest"], theirs["rest"]):
             return name.startswith(KNOWN_WITHOUT_REST)
+        if name.startswith("order of"):
+            subjects = tuple(f"calls of {word} " for word in name.split()[2::3])
+            return name in ours and name in theirs and all(
+                ours.get(key) == theirs.get(key)
+                for key in {*ours, *theirs} if key.startswith(subjects))
         return not name.startswith("environment") or (call in ours and call in theirs)
 
     return [Difference(number, kind, name, ours.get(name, ABSENT), theirs.get(name, ABSENT))

@@ -84,9 +84,10 @@ def resources(random: Random, nodes: Sequence[str]) -> Iterator[Step]:
 
     def cloned(name: str, more: str = "", **values: str) -> Step:
         options = meta(f"{name}-clone", interleave="true", **values)
+        notified = " notifications" if values.get("notify") == "true" else ""
         return part("resources",
                     f"<clone id='{name}-clone'>{options}{service(name, more=more)}</clone>",
-                    "power", f"has:{name}-clone top:{name}-clone ocf:{name}")
+                    "power", f"has:{name}-clone top:{name}-clone ocf:{name}{notified}")
 
     yield placed("solo", service("solo"), "ocf:solo")
     yield from random.sample([

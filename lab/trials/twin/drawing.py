@@ -5,23 +5,39 @@ from random import Random
 from twin import fault_steps, node_steps, resource_steps
 from twin.configurations import draw_cluster
 from twin.dice import Dice
-from twin.scenario import Scenario
+from twin.held_steps import held
+from twin.scenario import Scenario, Step
 
 STEPS = 15
+HELD = 4
+HELD_ATTEMPTS = 40  # then the hold is put off, for example until a maintenance has ended
 KINDS = resource_steps.KINDS | node_steps.KINDS | fault_steps.KINDS
 # These facts follow the name of a step, so that a difference can be accepted only where they hold.
 CIRCUMSTANCES = {"bare-corosync", "failed-db", "failed-migration", "fatal-failure",
                  "maintenance", "reloaded-db", "reprobed", "unmanaged"}
 
 
-def draw(seed: int) -> Scenario:
+def draw(seed: int, holds: int = HELD) -> Scenario:
+    """At most `holds` of the steps hold an agent."""
     random = Random(seed)
     scenario = draw_cluster(seed, random)
-    length = len(scenario.items) + STEPS
-    while len(scenario.items) < length:
-        kind, = random.choices(list(KINDS), list(KINDS.values()))
-        name = " ".join([kind.__name__.replace("_", "-"),
-                         *(f"({fact})" for fact in sorted(scenario.facts() & CIRCUMSTANCES))])
-        step = replace(kind(Dice(random, scenario)), kind=name)
-        scenario = scenario.with_items([*scenario.items, step])
+    parts = len(scenario.items)
+    due = sorted(random.randrange(STEPS - holds + 1) for _ in range(holds))
+    while (drawn := len(scenario.items) - parts) < STEPS:
+        attempts = range(HELD_ATTEMPTS if due and due[0] <= drawn else 0)
+        step = next(filter(None, (held(Dice(random, scenario)) for _ in attempts)), None)
+        if step:
+            del due[0]
+        else:
+            kind, = random.choices(list(KINDS), list(KINDS.values()))
+            step = replace(kind(Dice(random, scenario)), kind=kind.__name__.replace("_", "-"))
+        scenario = scenario.with_items([*scenario.items, named(step, scenario)])
     return scenario
+
+
+def named(step: Step, before: Scenario) -> Step:
+    """Adds the circumstances to the step's kind."""
+    notes = sorted(before.facts() & CIRCUMSTANCES)
+    if step.held():
+        notes.append(f"during {step.held().replace('.', ' ')}")
+    return replace(step, kind=" ".join([step.kind.split()[0], *(f"({note})" for note in notes)]))

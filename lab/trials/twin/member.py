@@ -13,7 +13,8 @@ class Member:
         self.name, self.machine = name, machine
         self.joined_at: int | None = None  # the number of power cuts when its manager was started
         self.known_cuts = 0
-        self.read_bytes = {"calls": 0, "monitors": 0}
+        self.read_bytes = {"calls": 0, "monitors": 0, "held": 0}
+        self.hold("")
         for log in self.read_bytes:
             self.write(f"var/log/twin/{log}", "")
             (machine.tree / "var/log/twin" / log).chmod(0o666)  # alert agents are not root
@@ -24,6 +25,10 @@ class Member:
 
     def write(self, path: str, text: str) -> None:
         (self.machine.tree / path).write_text(text, encoding="utf-8")
+
+    def hold(self, call: str) -> None:
+        """Holds the calls RESOURCE.ACTION, and releases all others. The node may be off."""
+        self.write("var/log/twin/hold", f"{call}\n")
 
     def should_be_online(self) -> bool:
         return self.joined_at == self.machine.power_cuts

@@ -4,6 +4,7 @@ from collections.abc import Iterator, Sequence
 from xml.etree import ElementTree
 from xml.etree.ElementTree import Element
 
+from twin.orders import orders
 from twin.record import NO_RESOURCES, POWER, Call, Outcome, Places
 from twin.scenario import Impact, Scenario, Step, Verb
 
@@ -35,11 +36,12 @@ def values(step: Step, outcome: Outcome, places: Places) -> Values:
         yield f"state of {resource} on {node}", state
     for monitor in outcome.monitors:
         yield f"monitor {monitor}", "runs"
+    cib = ElementTree.fromstring(outcome.cib)
     if step.impact != Impact.UNORDERED:
+        yield from orders(cib, undisturbed(step, outcome))
         yield from calls([call for call in undisturbed(step, outcome)
                           if not is_alert_of_brief_monitor(call, outcome)
                           and not is_alert_of_late_peer(call, step, outcome)])
-    cib = ElementTree.fromstring(outcome.cib)
     yield from status_values(cib)
     for section in cib.findall("configuration/*"):
         yield from configuration(section, section.tag)
@@ -74,7 +76,14 @@ def calls(made: Sequence[Call]) -> Values:
     sequences: dict[str, list[str]] = {}
     for call in made:
         given = call.environment
-        if call.subject not in NO_RESOURCES:
+        if call.is_notification():
+            # Their number depends on how actions are divided among transitions.
+            name = f"{call.subject} {call.action} on {call.node}"
+            operation = call.action.partition("-")[2]
+            about = given.get(f"OCF_RESKEY_CRM_meta_notify_{operation}_uname", "").split()
+            for node in about or ["no node"]:
+                yield f"notification {name} about {node}", "sent"
+        elif call.subject not in NO_RESOURCES:
             sequences.setdefault(f"calls of {call.subject} on {call.node}", []).append(
                 f"{call.action}={call.status}")
             name = f"{call.subject} {call.action} on {call.node}"

@@ -2,7 +2,7 @@
 import shutil
 import tempfile
 import time
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 from xml.etree import ElementTree
@@ -71,12 +71,30 @@ class Player:
         return outcomes
 
     def perform(self, act: Act) -> None:
-        if act.verb == Verb.REST:
-            self.await_rest()
-            return
-        with ThreadPoolExecutor() as pool:
-            list(pool.map(lambda member: self.perform_on(member, act),
-                          [member for member in self.members if act.place in (ALL, member.name)]))
+        match act.verb:
+            case Verb.REST:
+                self.await_rest()
+            case Verb.HOLD:
+                self.hold(act.text)
+            case Verb.AWAIT_HELD:
+                self.await_rest(unless=self.has_held_call)
+            case Verb.RELEASE:
+                time.sleep(float(act.text))
+                self.hold("")
+            case _:
+                members = [member for member in self.members if act.place in (ALL, member.name)]
+                with ThreadPoolExecutor() as pool:
+                    list(pool.map(lambda member: self.perform_on(member, act), members))
+
+    def hold(self, call: str) -> None:
+        for member in self.members:
+            member.new_lines("held")
+            member.hold(call)
+
+    def has_held_call(self) -> bool:
+        """Also waits for the calls that do not depend on it."""
+        self.outcome.held += [member.name for member in self.members if member.new_lines("held")]
+        return bool(self.outcome.held) and self.stays_quiet(LULL_SECONDS)
 
     def perform_on(self, member: Member, act: Act) -> None:
         machine = member.machine
@@ -103,13 +121,15 @@ class Player:
                 member.write("etc/corosync/corosync.conf",
                              corosync_conf(self.scenario, act.text.split()))
 
-    def await_rest(self) -> None:
+    def await_rest(self, unless: Callable[[], bool] = lambda: False) -> None:
         """The right nodes are members, the DC is idle, and a round of monitors changes nothing."""
         end = time.monotonic() + REST_LIMIT_SECONDS
         why = BUSY
         while time.monotonic() < end:
             if not self.stays_quiet(LULL_SECONDS):
                 continue
+            if unless():
+                return
             try:
                 before, why = self.settled_cib(), BUSY
                 self.monitors()

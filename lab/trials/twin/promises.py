@@ -2,8 +2,9 @@
 from collections.abc import Iterator, Sequence
 
 from twin.comparison import Difference
+from twin.observation import Observation, observe
 from twin.record import Outcome, Places
-from twin.scenario import Impact, Scenario, Step, Verb
+from twin.scenario import ALIGN, Impact, Scenario, Step, Verb
 
 CHANGES = ("start", "stop", "promote", "demote", "migrate_to")
 CLONES = ("net", "db")
@@ -16,10 +17,12 @@ def broken_promises(scenario: Scenario, outcomes: Sequence[Outcome]) -> list[Dif
             for promise, how in dict(breaches(step, outcome, places)).items()]
 
 
-def while_right(scenario: Scenario, outcomes: Sequence[Outcome]) -> Sequence[Outcome]:
-    """Pacemaker is no oracle from the step on in which it runs a resource twice."""
-    wrong = [each.step for each in broken_promises(scenario, outcomes) if each.name == "promise 1"]
-    return outcomes[:min(wrong, default=len(outcomes))]
+def while_right(scenario: Scenario, outcomes: Sequence[Outcome]) -> list[Observation]:
+    """Pacemaker is no oracle in a step in which it runs a resource twice. That step is empty."""
+    wrong = {each.step for each in broken_promises(scenario, outcomes)
+             if each.name == "promise 1" and each.kind != ALIGN}
+    return [{} if number in wrong else seen
+            for number, seen in enumerate(observe(scenario, outcomes))]
 
 
 def breaches(step: Step, outcome: Outcome, places: Places) -> Iterator[tuple[int, str]]:

@@ -18,6 +18,9 @@ class Call(NamedTuple):
     state: str
     environment: dict[str, str]
 
+    def is_notification(self) -> bool:
+        return self.action.startswith(("pre-", "post-"))
+
     @staticmethod
     def parse(node: str, line: str) -> Call:
         time, subject, action, status, state, *variables = line.rstrip("\t\n").split("\t")
@@ -34,6 +37,7 @@ class Outcome:
     monitors: list[str] = field(default_factory=list)  # those that ran at rest
     cib: str = "<cib/>"
     trouble: str = ""
+    held: list[str] = field(default_factory=list)  # the nodes on which a call was held
 
     def fenced(self) -> list[str]:
         return sorted(call.environment["nodename"].lower() for call in self.calls
@@ -51,6 +55,8 @@ class Places(dict[tuple[str, str], str]):
         if call.subject == POWER:
             for place in [place for place in self if place[1] == call.node]:
                 del self[place]
+        elif call.is_notification():
+            return
         elif call.state == "stopped":
             self.pop((call.subject, call.node), None)
         elif call.subject not in NO_RESOURCES:

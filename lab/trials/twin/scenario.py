@@ -4,9 +4,11 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
 from enum import StrEnum
+from functools import cached_property
 from typing import Any, NamedTuple
 
 ALL = "*"  # in place of a node's name
+ALIGN = "align"  # the kind of a step that is not drawn, but added after a difference
 
 
 class Verb(StrEnum):
@@ -20,6 +22,9 @@ class Verb(StrEnum):
     CUT = "cut"  # the node's cable
     LIST_NODES = "list-nodes"  # writes corosync.conf with the nodes that `text` names
     REST = "rest"
+    HOLD = "hold"  # the calls that `text` names as RESOURCE.ACTION
+    AWAIT_HELD = "await-held"  # until such a call waits, or the cluster is at rest without one
+    RELEASE = "release"  # after `text` seconds
 
 
 class Impact(StrEnum):
@@ -54,12 +59,17 @@ class Step:
 
     def after(self, facts: frozenset[str]) -> frozenset[str]:
         words = self.gives.split()
-        return frozenset(fact for fact in (*facts, *words)
-                         if not fact.startswith("!") and f"!{fact}" not in words)
+        return (facts.union(word for word in words if word[0] != "!")
+                - {word[1:] for word in words if word[0] == "!"})
+
+    def held(self) -> str:
+        """RESOURCE.ACTION, or nothing."""
+        return next((act.text for act in self.acts if act.verb == Verb.HOLD), "")
 
     def __str__(self) -> str:
         return f"{self.kind}: " + "; ".join(
-            f"[{act.place}] {act.text or act.verb}" for act in self.acts)
+            f"{act.verb} {act.text}" if act.verb in (Verb.HOLD, Verb.RELEASE)
+            else f"[{act.place}] {act.text or act.verb}" for act in self.acts)
 
     @staticmethod
     def read(data: dict[str, Any]) -> Step:
@@ -81,6 +91,10 @@ class Scenario:
 
     def facts(self) -> frozenset[str]:
         """The facts at the end."""
+        return self._facts
+
+    @cached_property
+    def _facts(self) -> frozenset[str]:
         facts = self.first_facts()
         for item in self.items:
             facts = item.after(facts)

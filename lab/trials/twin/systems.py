@@ -32,19 +32,24 @@ dpkg --force-depends --install /root/systole-pacemaker.deb
 OLD_RELEASE = "mkdir -p /etc/systole; touch /etc/systole/systole.xml"
 
 
-def install(disk: Path, package: Path | None) -> tuple[Path, Path]:
-    """The trees with Pacemaker and with Systole. `package` stands in for this build's."""
-    theirs, ours = disk / "pacemaker", disk / "systole"
+def install_pacemaker(disk: Path) -> Path:
+    theirs = disk / "pacemaker"
     unpack(debian_archive(NEEDED, disk), theirs)
     shutil.copytree(AGENTS, theirs / "usr/lib/twin")
     call(NODE_TOOL, "prepare", str(theirs), "sh", "-euc", COMMON)
+    return theirs
+
+
+def install_systole(theirs: Path, package: Path | None) -> Path:
+    """A tree beside Pacemaker's. `package` stands in for this build's."""
+    ours = theirs.with_name("systole")
     overlay(theirs, ours)
     make_packages(ours / "root")
     if package:
         shutil.copy(package, ours / "root/systole.deb")
     call(NODE_TOOL, "prepare", str(ours), "sh", "-euc", SYSTOLE + (OLD_RELEASE if package else ""),
          seconds=900)
-    return theirs, ours
+    return ours
 
 
 def corosync_conf(scenario: Scenario, listed: Sequence[str]) -> str:
