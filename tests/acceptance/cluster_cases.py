@@ -13,8 +13,8 @@ from pathlib import Path
 from typing import Any
 
 from expectations import check, matching, since
-from short_cib import configuration
-from small_cluster import COMMAND_SECONDS, PAUSE_SECONDS, Cluster, Difference, free_ports
+from short_cib import configuration, repeated
+from small_cluster import COMMAND_SECONDS, PAUSE_SECONDS, Cluster, Difference
 
 JOIN_SECONDS = 120
 
@@ -46,7 +46,7 @@ def run_command(cluster: Cluster, step: Step, node: str) -> None:
 
 def load(cluster: Cluster, sections: dict[str, list[str]], node: str) -> None:
     text = configuration(sections, cluster.all_nodes)
-    text = text.replace("@DIR@", str(cluster.folder)).replace("@PORT@", str(free_ports(1)[0]))
+    text = text.replace("@DIR@", str(cluster.folder)).replace("@PORT@", str(cluster.spare_port))
     (cluster.folder / "load.xml").write_text(text, encoding="utf-8")
     run_command(cluster, {"run": "cibadmin --replace -o configuration -x load.xml",
                           "status": 0, "within": 15}, node)
@@ -65,12 +65,15 @@ def take(cluster: Cluster, step: Step) -> None:
         case "run":
             run_command(cluster, step, node)
         case "until":
-            cluster.wait(f"'{value}'", limit,
-                         lambda: bool(matching(since(cluster.log(), step.get("after")), value)))
+            cluster.wait(f"'{value}'", limit, lambda: int(step.get("times", 1)) <= len(
+                matching(since(cluster.log(), step.get("after")), value)))
+        case "quiet":
+            cluster.wait(f"no call for {value} s", limit, lambda: cluster.is_silent(float(value)))
         case "rest":
             cluster.rest(node, float(value))
         case "tell":
-            (cluster.folder / "tell" / value).write_text("\n".join(step["to"]), encoding="utf-8")
+            for resource in repeated(value):
+                cluster.tell(resource, step["to"])
         case "power-off":
             cluster.cut_power(value)
         case "kill":
@@ -92,7 +95,7 @@ def take(cluster: Cluster, step: Step) -> None:
 def run_case(image: Path, folder: Path, case: dict[str, Any]) -> None:
     cluster = Cluster(image, folder, case)
     try:
-        for node in cluster.nodes:
+        for node in cluster.nodes + cluster.remotes:
             cluster.start(node)
         cluster.wait("all nodes have joined", JOIN_SECONDS, lambda: cluster.joined(cluster.nodes))
         for step in case["steps"]:

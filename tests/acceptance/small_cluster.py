@@ -60,11 +60,15 @@ class Nodes:
         return (tool_environment(self.image / "bin", self.folder)
                 | {"SYSTOLE_CONFIG": str(self.folder / node / "systole.xml")})
 
+    def mode_of(self, node: str) -> str:
+        return self.mode
+
     def start(self, node: str) -> None:
         home = self.folder / node
         with open(home / "console", "ab") as console:
             self.processes[node] = subprocess.Popen(
-                [self.image / "bin/systoled", self.mode, "--config", home / "systole.xml"],
+                [self.image / "bin/systoled", self.mode_of(node),
+                 "--config", home / "systole.xml"],
                 cwd=home, env=self.environment(node), stdin=subprocess.DEVNULL, stdout=console,
                 stderr=console, start_new_session=True)
         self.children.add(self.processes[node].pid)
@@ -139,31 +143,42 @@ class Cluster(Nodes):
         super().__init__(image, folder, case.get("processes", "compact"))
         self.nodes: list[str] = case.get("nodes", ["n1"])
         self.all_nodes: list[str] = self.nodes + case.get("absent", [])
+        self.remotes: list[str] = [case["remote"]] if "remote" in case else []
+        self.spare_port, *ports = free_ports(1 + len(self.nodes))
         for name in ("off", "dark", "tell", "agents"):
             (folder / name).mkdir()
         (folder / "log").touch()
         shutil.copy(AGENTS / "alert", folder / "agents")
-        wiring = {node: [f"power {node}"] for node in self.all_nodes} | case.get("wiring", {})
-        (folder / "wiring").write_text(json.dumps(wiring))
+        wiring = {node: [f"power {node}"] for node in self.all_nodes + self.remotes}
+        (folder / "wiring").write_text(json.dumps(wiring | case.get("wiring", {})))
         (folder / "key").write_text(secrets.token_hex(32))
         (folder / "key").chmod(0o600)
         members = "".join(
             f'<member node="{node}" id="{number}" address="127.0.0.1" port="{port}"/>'
-            for number, (node, port) in enumerate(zip(self.nodes, free_ports(len(self.nodes))), 1))
+            for number, (node, port) in enumerate(zip(self.nodes, ports), 1))
+        votes = len(self.nodes)
         for node in self.nodes:
-            self.configure(node, members)
+            self.configure(node, f'<engine type="jgroups" expected-votes="{votes}"'
+                                 f' two-node="{str(votes == 2).lower()}" key-file="{folder}/key">'
+                                 f'{members}</engine>')
+        for node in self.remotes:
+            self.configure(
+                node, f'<engine type="remote" address="127.0.0.1" port="{self.spare_port}"/>')
 
-    def configure(self, node: str, members: str) -> None:
-        home, votes = self.folder / node, len(self.nodes)
+    def mode_of(self, node: str) -> str:
+        return "remote" if node in self.remotes else self.mode
+
+    def configure(self, node: str, engine: str) -> None:
+        home = self.folder / node
+        key = f'<remote-nodes key-file="{self.folder}/key"/>' if self.remotes else ""
         shutil.copytree(AGENTS, home / "agents", copy_function=shutil.copy)
         for name, original in OTHER_NAMES.items():
             shutil.copy(AGENTS / original, home / "agents" / name)
         (home / "active").mkdir()
         (home / "systole.xml").write_text(
             f'<systole cluster="{self.folder.name}" node="{node}" state="state" run="run"'
-            f' log="log"><engine type="jgroups" expected-votes="{votes}"'
-            f' two-node="{str(votes == 2).lower()}" key-file="{self.folder}/key">{members}</engine>'
-            f'<agents ocf="{home}/agents/ocf" fence="{home}/agents/fence"/></systole>', "utf-8")
+            f' log="log">{engine}<agents ocf="{home}/agents/ocf" fence="{home}/agents/fence"/>'
+            f'{key}</systole>', "utf-8")
         (home / "environment").write_text(
             "".join(f"{name}={value}\n" for name, value in self.environment(node).items()), "utf-8")
 
@@ -179,6 +194,12 @@ class Cluster(Nodes):
             dark.unlink()
         super().supervise()
 
+    def tell(self, resource: str, lines: list[str]) -> None:
+        """An agent that waits never sees half a file."""
+        fresh = self.folder / "tell/.new"
+        fresh.write_text("\n".join(lines), encoding="utf-8")
+        fresh.replace(self.folder / "tell" / resource)
+
     def note(self, text: str) -> None:
         with open(self.folder / "log", "a", encoding="utf-8") as log:
             log.write(f"{time.time():.3f} == {text}\n")
@@ -188,9 +209,9 @@ class Cluster(Nodes):
         parts = (line.partition(" ") for line in lines)
         return [(float(moment), text) for moment, _, text in parts if text]
 
-    def is_silent(self) -> bool:
+    def is_silent(self, seconds: float = SILENCE_SECONDS) -> bool:
         calls = [moment for moment, text in self.log() if " monitor " not in text]
-        return time.time() - max(calls, default=0.0) > SILENCE_SECONDS
+        return time.time() - max(calls, default=0.0) > seconds
 
     def rest(self, node: str, limit: float) -> None:
         """Waits until the cluster has nothing to do, and no agent was called for a while."""
