@@ -1,0 +1,1 @@
+"""Operations that take time, on the nodes of the lab."""
