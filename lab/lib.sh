@@ -70,7 +70,7 @@ lab_deploy() {
   mkdir -p "$lab_stack"/{field,ocf/resource.d/lab}
   cp -a "$1" "$lab_stack/systole"
   cp "$top"/lab/stacks/*.sh "$lab_stack/"
-  cp "$top"/lab/agents/{Witness,Machine,Held} "$lab_stack/ocf/resource.d/lab/"
+  cp "$top"/lab/agents/{Witness,Machine,Held,Slow} "$lab_stack/ocf/resource.d/lab/"
   printf 'JAVA_HOME=%s\nSYSTOLE_MODE=%s\n' "$JAVA_HOME" "${2:-node}" >"$lab_stack/stack.env"
   # A node's configuration is not where the host has one, and a node has no variables.
   # shellcheck disable=SC2016 # the script that is written expands $0 and $@
@@ -82,6 +82,20 @@ lab_deploy() {
   done
   env -u SYSTOLE_ARCHIVE "$lab_stack/systole/bin/systole-archive" --if-missing ||
     say "no class archives: the daemons start more slowly"
+}
+
+# After lab_choose: a node runs an older Systole until it has the file /var/lib/pacemaker/upgraded.
+# $1 is an image, a package, the commit of a release, or empty for the last release.
+lab_deploy_release() {
+  local old=$1
+  [ -e "$old" ] || old=$(python3 -m machines.releases ${old:+"$old"}) || exit
+  if [ -f "$old" ]; then
+    dpkg-deb -x "$old" "$lab_stack/package"
+    mv "$lab_stack/package/usr/lib/systole" "$lab_stack/release"
+  else
+    cp -a "$old/." "$lab_stack/release"
+  fi
+  echo "SYSTOLE_BEFORE_UPGRADE=$lab_stack/release" >>"$lab_stack/stack.env"
 }
 
 # Prepares the cluster manager $1 for lab_up: pacemaker, systole (as it is installed), or systoled's mode supervisor or
