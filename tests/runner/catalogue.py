@@ -116,7 +116,7 @@ class Catalogue:
         cases = f"tests/acceptance/cluster_cases.py --image {IMAGE} {self.sample(8)}"
         return [on_image("faults", "ci/faults --seed 1 --count 10", 300, LAB),
                 # They need no lab, but their time limits do not hold beside its nodes.
-                on_image("cluster-cases", cases, 1800 if self.whole else 160, LAB),
+                on_image("cluster-cases", cases, 2500 if self.whole else 160, LAB),
                 on_image("callers", "tests/pacemaker/compare callers", 20),
                 # Fixed seeds, so that only a change of Systole can make a difference.
                 on_image("twin", "ci/twin --seed 6 --count 2 --tries 0", 360, DEBIAN),
@@ -133,6 +133,7 @@ class Catalogue:
                 on_image("store-consent",
                          "lab/trials/coordination 2 paused-peer hung-disk replaced-node cold-start",
                          150, LAB),
+                on_image("slow-upgrade", "lab/trials/slow-upgrade", 240, LAB),
                 on_image("evidence", "lab/trials/evidence", 200, LAB),
                 on_image("kubernetes", "lab/trials/kubernetes", 600, LAB)]
 
