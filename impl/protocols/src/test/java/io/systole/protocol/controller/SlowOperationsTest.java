@@ -78,6 +78,14 @@ class SlowOperationsTest {
   }
 
   @Test
+  void theResultOfAnEarlierPlanEndsNoActionWithTheSameId() {
+    plan(graph(START));
+    plan(graph(operation(1, "fs", "start", 3), operation(2, "web", "start", 3)));
+    finish(2, 0);
+    assertEquals(List.of(), lines("executes web"));
+  }
+
+  @Test
   void aNewPlanWithdrawsTheOrdersThatWait() {
     plan(sixOf("stop"));
     plan(graph());
