@@ -118,6 +118,7 @@ public final class Acl {
         }
       }
     }
+    LedgerRights.restrict(root, rights);
     return rights;
   }
 

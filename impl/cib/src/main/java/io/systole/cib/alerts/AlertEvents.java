@@ -6,6 +6,7 @@ import com.google.common.collect.Sets;
 import com.google.common.primitives.Longs;
 import io.systole.cib.Cib;
 import io.systole.cib.graph.TransitionKey;
+import io.systole.cib.history.OperationRecord;
 import io.systole.cib.resources.AttributeSets;
 import io.systole.cib.resources.SetKind;
 import io.systole.kernel.NodeName;
@@ -19,9 +20,6 @@ import java.util.stream.Stream;
 public final class AlertEvents {
 
   private static final String MONITOR = "monitor";
-
-  /** The status of an order that was withdrawn before it ran. */
-  private static final int CANCELLED = 1;
 
   private static final String NO_ID = "0";
 
@@ -59,7 +57,10 @@ public final class AlertEvents {
    * @return empty for a probe that found what was expected, and for what no agent was called for
    */
   public static Optional<AlertEvent> operation(Element executed, String node) {
-    if (!executed.has("call-id") || number(executed, "op-status") == CANCELLED) {
+    OperationRecord result = new OperationRecord(executed);
+    if (!executed.has("call-id")
+        || result.isPending()
+        || result.status() == OperationRecord.CANCELLED) {
       return Optional.empty();
     }
     String operation = executed.attribute("reload", executed.attribute("operation", ""));
@@ -84,7 +85,7 @@ public final class AlertEvents {
             operation,
             interval,
             expected,
-            (int) number(executed, "op-status"),
+            Math.max(OperationRecord.DONE, result.status()),
             rc,
             number(executed, "exec-time")));
   }

@@ -1,17 +1,15 @@
 package io.systole.cib.alerts;
 
+import io.systole.cib.history.OperationRecord;
 import io.systole.kernel.OcfResult;
 
 /** Pacemaker's words for the result of an operation, which alert agents compare and forward. */
 final class ResultTexts {
 
-  /** The {@code op-status} of an agent that ended by itself. */
-  private static final int DONE = 0;
-
   private ResultTexts() {}
 
   static String of(int status, int rc) {
-    return status == DONE ? exit(rc) : status(status);
+    return status == OperationRecord.DONE ? exit(rc) : status(status);
   }
 
   private static String exit(int rc) {
@@ -34,17 +32,17 @@ final class ResultTexts {
 
   private static String status(int status) {
     return switch (status) {
-      case -1 -> "Pending";
-      case 1 -> "Cancelled";
-      case 2 -> "Timed Out";
-      case 3 -> "Unsupported";
-      case 5 -> "Hard error";
-      case 6 -> "Fatal error";
-      case 7 -> "Not installed";
-      case 8 -> "Internal communication failure";
-      case 9 -> "Cannot execute now";
-      case 10 -> "No fence device";
-      case 11 -> "CIB secrets unavailable";
+      case OperationRecord.PENDING -> "Pending";
+      case OperationRecord.CANCELLED -> "Cancelled";
+      case OperationRecord.TIMEOUT -> "Timed Out";
+      case OperationRecord.NOT_SUPPORTED -> "Unsupported";
+      case OperationRecord.ERROR_HARD -> "Hard error";
+      case OperationRecord.ERROR_FATAL -> "Fatal error";
+      case OperationRecord.NOT_INSTALLED -> "Not installed";
+      case OperationRecord.NOT_CONNECTED -> "Internal communication failure";
+      case OperationRecord.INVALID -> "Cannot execute now";
+      case OperationRecord.NO_FENCE_DEVICE -> "No fence device";
+      case OperationRecord.NO_SECRETS -> "CIB secrets unavailable";
       default -> "Error";
     };
   }

@@ -1,13 +1,15 @@
 package io.systole.cib.history;
 
-import io.systole.kernel.NodeName;
+import static com.google.common.collect.ImmutableList.toImmutableList;
+
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import io.systole.cib.graph.TransitionKey;
 import io.systole.cib.values.Values;
+import io.systole.kernel.NodeName;
 import io.systole.xml.Element;
 import java.util.Optional;
-import static com.google.common.collect.ImmutableList.toImmutableList;
+
 /**
  * An entry of a resource's history on a node (Pacemaker Explained, "Status").
  *
@@ -22,8 +24,38 @@ public record OperationRecord(Element element) {
   /** The {@link #status} of an operation whose agent has ended by itself. */
   public static final int DONE = 0;
 
+  /** The {@link #status} of an operation that was withdrawn before it ran. */
+  public static final int CANCELLED = 1;
+
+  /** The {@link #status} of an operation that has exceeded its timeout. */
+  public static final int TIMEOUT = 2;
+
+  /** The {@link #status} of an operation that the agent does not have. */
+  public static final int NOT_SUPPORTED = 3;
+
   /** The {@link #status} of an operation that could not be carried out. */
   public static final int ERROR = 4;
+
+  /** The {@link #status} of an operation that cannot work on this node. */
+  public static final int ERROR_HARD = 5;
+
+  /** The {@link #status} of an operation that cannot work on any node. */
+  public static final int ERROR_FATAL = 6;
+
+  /** The {@link #status} of an operation whose agent is missing. */
+  public static final int NOT_INSTALLED = 7;
+
+  /** The {@link #status} of an operation whose executor was not reached. */
+  public static final int NOT_CONNECTED = 8;
+
+  /** The {@link #status} of an operation that cannot be run now. */
+  public static final int INVALID = 9;
+
+  /** The {@link #status} of an operation whose fence device is missing. */
+  public static final int NO_FENCE_DEVICE = 10;
+
+  /** The {@link #status} of an operation whose secrets cannot be read. */
+  public static final int NO_SECRETS = 11;
 
   /** The {@link #status} of an entry that has none. */
   public static final int NO_STATUS = -2;
@@ -72,7 +104,11 @@ public record OperationRecord(Element element) {
 
   /** The agent's exit code. An operation that is done and has none has succeeded. */
   public int rc() {
-    return Values.integer(element.attribute(RC, ""), isDone() ? 0 : -1);
+    int rc = Values.integer(element.attribute(RC, ""), Integer.MIN_VALUE);
+    if (rc != Integer.MIN_VALUE) {
+      return rc;
+    }
+    return isDone() ? 0 : -1;
   }
 
   public Optional<TransitionKey> key() {
@@ -89,6 +125,14 @@ public record OperationRecord(Element element) {
 
   public boolean isDone() {
     return status() == DONE;
+  }
+
+  /** Whether a probe has not found the resource. Most entries are such, so no number is parsed. */
+  public boolean isAbsence() {
+    return element.attribute(RC, "").equals("7")
+        && element.attribute(STATUS, "").equals("0")
+        && operation().equals("monitor")
+        && element.attribute("interval", "").equals("0");
   }
 
   /** Whether it has ended as the plan that ordered it had expected. */

@@ -5,9 +5,11 @@ import io.systole.agents.AgentResult;
 import io.systole.agents.Output;
 import io.systole.cib.CibException;
 import io.systole.cib.EpochCodec;
+import io.systole.cib.history.OperationRecord;
 import io.systole.ipc.IpcError;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
+import io.systole.kernel.OcfResult;
 import io.systole.protocol.executor.Call;
 import io.systole.protocol.executor.Entry;
 import io.systole.protocol.executor.ExecutorEvent;
@@ -82,8 +84,8 @@ final class ExecutorMessages {
     Element.Builder executed =
         executed(order.resource(), order.operation(), order.key().toString())
             .attribute("call-id", entry.callId())
-            .attribute("rc-code", entry.outcome().rcCode())
-            .attribute("op-status", entry.outcome().opStatus())
+            .attributes(
+                OperationRecord.result(entry.outcome().rcCode(), entry.outcome().opStatus()))
             .attribute("exec-time", entry.times().tookMillis())
             .attribute("queue-time", entry.times().queuedMillis())
             .attribute("last-rc-change", entry.times().changedMillis() / 1000)
@@ -103,8 +105,7 @@ final class ExecutorMessages {
   /** Builds the event that confirms an order which leaves no history entry. */
   static Element done(String resource, String operation, String transitionKey) {
     return executed(resource, OperationKey.once(operation), transitionKey)
-        .attribute("rc-code", 0)
-        .attribute("op-status", 0)
+        .attributes(OperationRecord.result(OcfResult.OK, OperationRecord.DONE))
         .attribute("exit-reason", "")
         .build();
   }

@@ -1,0 +1,84 @@
+package io.systole.cib.acl;
+
+import static com.google.common.collect.ImmutableSet.toImmutableSet;
+
+import com.google.common.base.Splitter;
+import com.google.common.collect.Iterables;
+import io.systole.kernel.NodeName;
+import io.systole.xml.Element;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+
+/**
+ * Hides the entries of the ledger that concern a resource whose definition or history is hidden, or
+ * a node whose state is. Access lists that were written for Pacemaker do not name the ledger.
+ */
+final class LedgerRights {
+  private static final Pattern INSTANCE = Pattern.compile(":\\d+$");
+
+  private final Set<String> resources = new TreeSet<>();
+  private final Set<String> nodes = new TreeSet<>();
+
+  private LedgerRights() {}
+
+  /** Adds the denials to the rights that the permissions give. */
+  static void restrict(Element root, Rights rights) {
+    Optional<Element> ledger = root.at("status", "ledger").filter(all -> !all.children().isEmpty());
+    if (ledger.isEmpty()) {
+      return;
+    }
+    LedgerRights hidden = new LedgerRights();
+    hidden.collect(root, rights, Right.DENY);
+    int status = Iterables.indexOf(root.children(), child -> child.is("status"));
+    int place =
+        Iterables.indexOf(root.children().get(status).children(), child -> child.is("ledger"));
+    List<Element> entries = ledger.get().children();
+    Set<String> usedMeta =
+        entries.stream()
+            .filter(hidden::allowsEntry)
+            .map(entry -> entry.attribute("meta", ""))
+            .collect(toImmutableSet());
+    for (int i = 0; i < entries.size(); i++) {
+      Element child = entries.get(i);
+      if (!hidden.allowsEntry(child)
+          && !(usedMeta.contains(child.id()) && hidden.allowsMeta(child))) {
+        rights.add(List.of(status, place, i), Right.DENY);
+      }
+    }
+  }
+
+  private void collect(Element here, Rights rights, Right inherited) {
+    Right right = rights.of(inherited);
+    if (right.reads() && rights.isUniform()) {
+      return;
+    }
+    if (!right.reads() && (here.is("primitive") || here.is("lrm_resource"))) {
+      resources.add(configured(here.id()));
+    } else if (!right.reads() && here.is("node_state")) {
+      nodes.add(NodeName.key(here.attribute("uname", "")));
+    }
+    for (int i = 0; i < here.children().size(); i++) {
+      collect(here.children().get(i), rights.child(i), right);
+    }
+  }
+
+  private boolean allowsEntry(Element entry) {
+    return entry.is("intent")
+        && !resources.contains(configured(entry.attribute("resource", "")))
+        && !nodes.contains(NodeName.key(entry.attribute("node", "")));
+  }
+
+  /** The variables of a notification name all members of a cloned group. */
+  private boolean allowsMeta(Element meta) {
+    return meta.attributes().values().stream()
+        .flatMap(Splitter.on(' ')::splitToStream)
+        .noneMatch(word -> resources.contains(configured(word)));
+  }
+
+  private static String configured(String id) {
+    return INSTANCE.matcher(id).replaceFirst("");
+  }
+}

@@ -1,0 +1,168 @@
+package io.systole.cib.history;
+
+import static com.google.common.collect.ImmutableList.toImmutableList;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.ImmutableSortedMap;
+import com.google.common.collect.Maps;
+import io.systole.cib.graph.TransitionKey;
+import io.systole.cib.values.Values;
+import io.systole.kernel.AgentName;
+import io.systole.kernel.OcfResult;
+import io.systole.xml.Element;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Finds the operations that have been ordered and have no result yet, other than recurring ones.
+ * The ledger has those with an effect. Probes, and the orders of a DC without a ledger, are only
+ * pending entries of the histories. Each method takes a whole CIB.
+ */
+public final class RunningOperations {
+  private static final ImmutableSet<String> ENDS =
+      ImmutableSet.of("migrate_source", "migrate_target");
+
+  private RunningOperations() {}
+
+  /** The operations, also those of lost nodes. One that the ledger lacks has no timeout. */
+  public static ImmutableList<Intent> in(Element cib) {
+    return entries(cib).stream().filter(RunningOperations::runs).collect(toImmutableList());
+  }
+
+  /** Whether an operation runs, or one has ended that further operations must follow. */
+  public static boolean any(Element cib) {
+    return !entries(cib).isEmpty();
+  }
+
+  /** The CIB with the ledger that a DC has once it has read the histories. */
+  public static Element inLedger(Element cib) {
+    return StatusHistories.changed(
+        cib, "status", status -> LedgerSection.with(status, entries(cib)));
+  }
+
+  /** The CIB with a pending entry for each operation, whatever {@code record-pending} is. */
+  public static Element asPending(Element cib) {
+    return withPending(cib, _ -> true);
+  }
+
+  /** The CIB with the pending entries that Pacemaker would have. Members write theirs later. */
+  public static Element asInPacemaker(Element cib) {
+    return withPending(
+        cib,
+        one ->
+            !one.call().is("notify") && Values.strictFlag(one.meta("record_pending")).orElse(true));
+  }
+
+  /** The CIB with results only: without pending entries, and with an empty ledger. */
+  public static Element removed(Element cib) {
+    Element result = cib;
+    for (StatusHistories.Entry one : StatusHistories.pending(cib)) {
+      result =
+          StatusHistories.edit(
+              result, call(one), history -> history.withoutChildren(one.entry().element()::equals));
+    }
+    return StatusHistories.changed(
+        result, "status", status -> LedgerSection.with(status, List.of()));
+  }
+
+  private static boolean runs(Intent intent) {
+    return intent.isOpen() && (intent.call().hasEffect() || intent.call().isProbe());
+  }
+
+  private static Collection<Intent> entries(Element cib) {
+    Map<TransitionKey, Intent> all = new LinkedHashMap<>();
+    ledger(cib).forEach(one -> all.put(one.key(), one));
+    for (StatusHistories.Entry one : StatusHistories.pending(cib)) {
+      one.entry()
+          .key()
+          .map(key -> reported(key, one))
+          .flatMap(intent -> current(intent, one.history()))
+          .filter(RunningOperations::runs)
+          .ifPresent(intent -> all.putIfAbsent(intent.key(), intent));
+    }
+    return all.values();
+  }
+
+  private static Stream<Intent> ledger(Element cib) {
+    return cib.child("status").map(LedgerSection::read).orElse(ImmutableList.of()).stream()
+        .flatMap(one -> current(one, StatusHistories.of(cib, one.call())).stream());
+  }
+
+  /** The DC ends an entry a moment after its result has appeared. */
+  private static Optional<Intent> current(Intent intent, Element history) {
+    Optional<OperationRecord> result =
+        OperationRecord.in(history).stream()
+            .filter(one -> !one.isPending() && one.isOf(intent.key()))
+            .findFirst();
+    boolean notified =
+        history.attribute(LedgerSection.LAST_NOTIFICATION, "").equals(intent.key().toString());
+    if (!intent.isOpen() || (result.isEmpty() && !notified)) {
+      return Optional.of(intent);
+    }
+    boolean done = result.map(OperationRecord::isAsExpected).orElse(true);
+    return Optional.of(intent.at(done ? Intent.Stage.DONE : Intent.Stage.FAILED))
+        .filter(Intent::kept);
+  }
+
+  private static Intent reported(TransitionKey key, StatusHistories.Entry pending) {
+    Element entry = pending.entry().element();
+    Intent.Details details =
+        new Intent.Details(
+            entry.attribute("op-digest", ""),
+            Math.max(0, Values.strictNumber(entry.attribute("last-rc-change", "")).orElse(0L)),
+            Duration.ZERO,
+            ImmutableSortedMap.copyOf(Maps.filterKeys(entry.attributes(), ENDS::contains)));
+    Intent.Call call = call(pending);
+    return new Intent(key, call, Intent.Stage.OPEN, call.changesRole(), details);
+  }
+
+  private static Intent.Call call(StatusHistories.Entry pending) {
+    Element history = pending.history();
+    return new Intent.Call(
+        history.id(),
+        new AgentName(
+            history.attribute("class", ""),
+            history.attribute("provider", ""),
+            history.attribute("type", "")),
+        pending.entry().operation(),
+        pending.entry().intervalMillis(),
+        pending.node(),
+        pending.node());
+  }
+
+  private static Element withPending(Element cib, Predicate<Intent> shown) {
+    Element result = cib;
+    for (Intent intent : ledger(cib).filter(RunningOperations::runs).filter(shown).toList()) {
+      if (OperationRecord.in(StatusHistories.of(cib, intent.call())).stream()
+          .noneMatch(one -> one.isOf(intent.key()))) {
+        result =
+            StatusHistories.edit(result, intent.call(), history -> history.plus(pending(intent)));
+      }
+    }
+    return result;
+  }
+
+  private static Element pending(Intent intent) {
+    Intent.Call call = intent.call();
+    return Element.builder(OperationRecord.TAG)
+        .attribute("id", call.resource() + "_pending_" + call.operation() + "_0")
+        .attribute("operation_key", call.resource() + "_" + call.operation() + "_0")
+        .attribute("operation", call.operation())
+        .attribute("transition-key", intent.key().toString())
+        .attribute("on_node", call.node().value())
+        .attribute("call-id", -1)
+        .attributes(OperationRecord.result(OcfResult.PENDING, OperationRecord.PENDING))
+        .attribute("interval", 0)
+        .attribute("last-rc-change", intent.details().sinceSeconds())
+        .attribute("op-digest", intent.details().digest())
+        .attributes(Maps.filterKeys(intent.details().meta(), ENDS::contains))
+        .build();
+  }
+}

@@ -1,0 +1,97 @@
+package io.systole.cib.history;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Iterables;
+import io.systole.kernel.NodeName;
+import io.systole.xml.Element;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+
+/** Finds and edits the {@code <lrm_resource>} elements of a CIB. */
+public final class StatusHistories {
+  private static final String HISTORY = "lrm_resource";
+
+  /** An entry with its place. */
+  record Entry(NodeName node, Element history, OperationRecord entry) {}
+
+  private StatusHistories() {}
+
+  /** Changes the history to which a call belongs. It is made if the node has a state without it. */
+  public static Element edit(Element cib, Intent.Call call, UnaryOperator<Element> change) {
+    UnaryOperator<Element> ofAll =
+        all -> {
+          int place = all.indexOf(HISTORY, call.resource());
+          return place < 0
+              ? all.plus(change.apply(empty(call)))
+              : all.withChild(place, change.apply(all.children().get(place)));
+        };
+    UnaryOperator<Element> ofState =
+        state ->
+            isOf(state, call.node())
+                ? changed(state, "lrm", lrm -> changed(lrm, "lrm_resources", ofAll))
+                : state;
+    return changed(
+        cib,
+        "status",
+        status -> status.withChildren(status.children().stream().map(ofState).toList()));
+  }
+
+  /** The history to which a call belongs; one without entries if there is none. */
+  static Element of(Element cib, Intent.Call call) {
+    return states(cib).stream()
+        .filter(state -> isOf(state, call.node()))
+        .flatMap(state -> histories(state).stream())
+        .filter(history -> history.id().equals(call.resource()))
+        .findFirst()
+        .orElseGet(() -> empty(call));
+  }
+
+  static List<Entry> pending(Element cib) {
+    List<Entry> found = new ArrayList<>();
+    for (Element state : states(cib)) {
+      String node = state.attribute("uname", "");
+      for (Element history : histories(state)) {
+        for (Element child : history.children()) {
+          OperationRecord entry = new OperationRecord(child);
+          if (entry.isPending() && NodeName.isValid(node)) {
+            found.add(new Entry(new NodeName(node), history, entry));
+          }
+        }
+      }
+    }
+    return found;
+  }
+
+  /** An element with a changed child, which is made if it is missing. */
+  static Element changed(Element parent, String name, UnaryOperator<Element> change) {
+    int place = Iterables.indexOf(parent.children(), child -> child.is(name));
+    return place < 0
+        ? parent.plus(change.apply(Element.of(name)))
+        : parent.withChild(place, change.apply(parent.children().get(place)));
+  }
+
+  private static List<Element> states(Element cib) {
+    return cib.child("status")
+        .map(status -> status.children("node_state"))
+        .orElse(ImmutableList.of());
+  }
+
+  private static List<Element> histories(Element state) {
+    return state.at("lrm", "lrm_resources").map(Element::children).orElse(ImmutableList.of());
+  }
+
+  private static boolean isOf(Element state, NodeName node) {
+    return state.is("node_state") && NodeName.same(state.attribute("uname", ""), node.value());
+  }
+
+  private static Element empty(Intent.Call call) {
+    return Element.builder(HISTORY)
+        .attribute("id", call.resource())
+        .attribute("class", call.agent().standard())
+        .attribute("provider", Optional.of(call.agent().provider()).filter(name -> !name.isEmpty()))
+        .attribute("type", call.agent().type())
+        .build();
+  }
+}
