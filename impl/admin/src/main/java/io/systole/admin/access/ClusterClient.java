@@ -15,6 +15,7 @@ import io.systole.xml.Element;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.BlockingQueue;
@@ -41,6 +42,7 @@ public final class ClusterClient implements AutoCloseable {
 
   private static final String STORE = "coordination";
   private static final Duration STORE_STATUS = Duration.ofSeconds(3);
+  private static final Duration CONTROLLER_STATUS = Duration.ofSeconds(1);
 
   private static final String NOT_SYNCHRONISED = "not-synchronised";
   private static final String AWAITS_FENCING = "awaits-fencing";
@@ -319,6 +321,27 @@ public final class ClusterClient implements AutoCloseable {
           .request(Element.of("controller-state", "confirmed", "true"), timeout);
     } catch (IpcException e) {
       throw failed("controller", e);
+    }
+  }
+
+  /**
+   * The members whose controller is missing. The CIB does not show that during their time to
+   * return.
+   */
+  public List<String> missingControllers() {
+    ClientOptions brief = options("controller").withConnectTimeout(CONTROLLER_STATUS);
+    try (IpcClient client = IpcClient.connect(brief, ClientListener.NONE)) {
+      return client
+          .request(Element.of("controller-state"), CONTROLLER_STATUS)
+          .children("node")
+          .stream()
+          .filter(node -> node.attribute("member", "").equals("false"))
+          .map(node -> node.attribute("name", ""))
+          .toList();
+    } catch (IpcException e) {
+      // This node's controller is away too, or the user may not ask. The rest of the status is
+      // known.
+      return List.of();
     }
   }
 

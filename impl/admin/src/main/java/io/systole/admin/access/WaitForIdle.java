@@ -2,10 +2,16 @@ package io.systole.admin.access;
 
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
+import io.systole.admin.plan.Forecast;
 import io.systole.cib.NodeState;
+import io.systole.cib.history.RunningOperations;
+import io.systole.scheduler.simulate.Services;
+import io.systole.scheduler.state.Node;
 import io.systole.xml.Element;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -31,6 +37,39 @@ public final class WaitForIdle {
   /** The first CIB in which the cluster is idle and a condition holds. */
   public static Element until(ClusterClient cluster, Duration longest, Predicate<Element> condition)
       throws AdminException {
+    return watch(
+        cluster,
+        longest,
+        cib -> condition.test(cib) ? work(cib, cluster.schedule(cib)) : Work.CERTAIN);
+  }
+
+  /**
+   * The first CIB in which nothing is left to do for some primitives. The operations of other
+   * resources may go on.
+   *
+   * @param primitives their ids in the configuration
+   */
+  public static Element untilSettled(
+      ClusterClient cluster, Duration longest, Set<String> primitives) throws AdminException {
+    return watch(
+        cluster,
+        longest,
+        cib -> onlyOthersAreBusy(cib, primitives) ? Work.NONE : work(cib, cluster.schedule(cib)));
+  }
+
+  static boolean onlyOthersAreBusy(Element cib, Set<String> primitives) {
+    return RunningOperations.any(cib)
+        && nobodyIsComing(cib)
+        && Services.present(cib).nodes().stream().noneMatch(Node::unclean)
+        && Collections.disjoint(Forecast.busy(cib, SavedCib.now(cib)), primitives);
+  }
+
+  private interface WorkLeft {
+    Work in(Element cib) throws AdminException;
+  }
+
+  private static Element watch(ClusterClient cluster, Duration longest, WorkLeft workLeft)
+      throws AdminException {
     BlockingQueue<Optional<Element>> changes = new LinkedBlockingQueue<>();
     cluster.watchCib(cib -> changes.add(Optional.of(cib)), () -> changes.add(Optional.empty()));
     long end = System.nanoTime() + longest.toNanos();
@@ -39,7 +78,7 @@ public final class WaitForIdle {
       long left = end - System.nanoTime();
       Optional<Element> cib = latest(changes, Math.min(left, STILL.toNanos()));
       if (cib.isPresent()) {
-        Work work = condition.test(cib.get()) ? work(cluster, cib.get()) : Work.CERTAIN;
+        Work work = workLeft.in(cib.get());
         if (work == Work.NONE) {
           return cib.get();
         }
@@ -53,7 +92,7 @@ public final class WaitForIdle {
   }
 
   public static boolean isIdle(ClusterClient cluster, Element cib) throws AdminException {
-    Work work = work(cluster, cib);
+    Work work = work(cib, cluster.schedule(cib));
     return work == Work.NONE || (work == Work.UNLESS_DC_RESTS && dcRests(cluster, cib));
   }
 
@@ -79,19 +118,21 @@ public final class WaitForIdle {
     }
   }
 
-  private enum Work {
+  enum Work {
     NONE,
     UNLESS_DC_RESTS,
     CERTAIN
   }
 
-  /** Pseudo actions change nothing. A shutdown goes on after the DC has ordered it. */
-  private static Work work(ClusterClient cluster, Element cib) throws AdminException {
-    Element graph = cluster.schedule(cib);
+  /**
+   * Pseudo actions change nothing. A shutdown goes on after the DC has ordered it. The graph lacks
+   * a start, promotion or notification that is under way.
+   */
+  static Work work(Element cib, Element graph) {
     if (!nobodyIsComing(cib) || graph.descendants().anyMatch(action -> action.is("crm_event"))) {
       return Work.CERTAIN;
     }
-    return graph.descendants().anyMatch(action -> action.is("rsc_op"))
+    return RunningOperations.any(cib) || graph.descendants().anyMatch(action -> action.is("rsc_op"))
         ? Work.UNLESS_DC_RESTS
         : Work.NONE;
   }

@@ -13,6 +13,7 @@ import io.systole.admin.access.CibFragments;
 import io.systole.admin.change.Action;
 import io.systole.admin.status.Running;
 import io.systole.cib.FailCountKey;
+import io.systole.cib.history.OperationRecord;
 import io.systole.cib.values.Score;
 import io.systole.cib.xpath.CibXPath;
 import io.systole.kernel.OcfResult;
@@ -175,7 +176,8 @@ public final class Cleanup {
   private boolean hasFailed(Element history) {
     return history.children("lrm_rsc_op").stream()
         .map(HistoryEntry::of)
-        .filter(entry -> entry.status() != HistoryEntry.PENDING && entry.rc() != entry.targetRc())
+        .filter(
+            entry -> entry.status() != OperationRecord.PENDING && entry.rc() != entry.targetRc())
         .filter(entry -> !entry.isProbe() || !FOUND.contains(entry.rc()))
         .anyMatch(
             entry -> isMeant(FailCountKey.of(history.id(), entry.task(), entry.intervalMillis())));

@@ -1,6 +1,6 @@
 package io.systole.admin.actions;
 
-import io.systole.cib.upgrade.EffectiveCib;
+import io.systole.admin.plan.Forecast;
 import io.systole.scheduler.Origin;
 import io.systole.scheduler.Plan;
 import io.systole.scheduler.simulate.PlanDifference;
@@ -45,7 +45,7 @@ public final class MaintenanceEnd {
         after
             .withoutChildren(child -> child.is("status"))
             .plus(before.child("status").orElseGet(() -> Element.of("status")));
-    Plan plan = Plan.of(EffectiveCib.of(handedBack), was.now(), Origin.LIVE);
+    Plan plan = Forecast.plan(handedBack, was.now(), Origin.LIVE);
     boolean ended = !unmanaged(plan.cluster()).containsAll(unmanaged);
     List<String> steps = ended ? PlanDifference.lines(plan, _ -> true) : List.of();
     if (steps.isEmpty()) {

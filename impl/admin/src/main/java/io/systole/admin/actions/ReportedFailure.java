@@ -4,8 +4,9 @@ import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.access.CibAccess;
 import io.systole.cib.FailCountKey;
+import io.systole.cib.history.OperationRecord;
+import io.systole.kernel.OcfResult;
 import io.systole.scheduler.state.ClusterState;
-import io.systole.scheduler.state.HistoryEntry;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 import io.systole.xml.Element;
@@ -23,11 +24,11 @@ public final class ReportedFailure {
   public static void record(CibAccess access, ClusterState cluster, Resource resource, Node node)
       throws AdminException {
     String id = resource.uniqueInstance() ? resource.id() : resource.configId();
-    Element last =
+    OperationRecord last =
         Cleanup.histories(cluster, node).stream()
             .filter(history -> history.id().equals(id))
-            .flatMap(history -> history.children("lrm_rsc_op").stream())
-            .max(Comparator.comparingInt(entry -> HistoryEntry.of(entry).callId()))
+            .flatMap(history -> OperationRecord.in(history).stream())
+            .max(Comparator.comparingInt(OperationRecord::callId))
             .orElseThrow(() ->
                 new AdminException(
                     Kind.NO_SUCH,
@@ -40,9 +41,10 @@ public final class ReportedFailure {
             .attributes("id", id + "_last_failure_0", "operation_key", id + "_" + TASK + "_0")
             .attributes("operation", TASK, "interval", "0", "on_node", node.name())
             .attributes("transition-key", key, "transition-magic", "0:1;" + key)
-            .attributes("rc-code", "1", "op-status", "0", "last-rc-change", now)
+            .attributes(OperationRecord.result(OcfResult.ERROR, OperationRecord.DONE))
+            .attribute("last-rc-change", now)
             .attribute("exit-reason", "reported by crm_resource --fail")
-            .attribute("call-id", HistoryEntry.of(last).callId() + 1)
+            .attribute("call-id", last.callId() + 1)
             .build();
     Element histories =
         Element.of("lrm_resources").plus(Element.of("lrm_resource", "id", id).plus(failure));

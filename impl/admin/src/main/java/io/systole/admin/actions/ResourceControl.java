@@ -5,8 +5,8 @@ import io.systole.admin.access.CibFragments;
 import io.systole.admin.change.Action;
 import io.systole.admin.change.Target;
 import io.systole.admin.edits.Pairs;
+import io.systole.admin.plan.Forecast;
 import io.systole.cib.resources.SetKind;
-import io.systole.cib.upgrade.EffectiveCib;
 import io.systole.scheduler.Origin;
 import io.systole.scheduler.Plan;
 import io.systole.scheduler.state.Node;
@@ -64,9 +64,7 @@ public final class ResourceControl {
       ManualConstraint constraint =
           ManualConstraint.lasting(ban, id, CibFragments.knownNode(target.cib(), node));
       constraint.make(target.access(), target.cib());
-      Plan plan =
-          Plan.explained(
-              EffectiveCib.of(target.access().query("")), now.getEpochSecond(), Origin.LIVE);
+      Plan plan = Forecast.explained(target.access().query(""), now.getEpochSecond(), Origin.LIVE);
       Resource moved = Why.find(plan, id);
       Node wanted = ban ? null : plan.cluster().node(constraint.node());
       return new Placed(

@@ -54,20 +54,37 @@ public record Restart(
     TemporaryBan ban = new TemporaryBan(id, only.filter(_ -> cloned), limit);
     TemporaryBan.make(target.access(), List.of(ban), before.now());
     if (target.isRunning()) {
+      ClusterState stopped;
       try {
         progress.accept("Waiting for " + id + " to stop");
-        if (isActive(TemporaryBan.idle(target, limit), only)) {
+        stopped = TemporaryBan.settled(target, List.of(named.outermost()), limit);
+        if (isActive(stopped, only)) {
           throw TemporaryBan.failed(id, "stop");
         }
       } finally {
         TemporaryBan.lift(target.access(), List.of(ban));
       }
       progress.accept("Waiting for " + id + " to start again");
-      if (places(TemporaryBan.idle(target, limit)).size() < places(before).size()) {
+      ClusterState after = TemporaryBan.settled(target, interrupted(before, stopped), limit);
+      // A migrating primitive is active on two nodes.
+      long primitives =
+          Running.instances(before, resource).stream().flatMap(Running::primitives).count();
+      if (places(after).size() < Math.min(places(before).size(), primitives)) {
         throw TemporaryBan.failed(id, "start");
       }
     }
     return id;
+  }
+
+  /** The primitives that have stopped: those of the resource, and of its dependents. */
+  private static List<Resource> interrupted(ClusterState before, ClusterState stopped) {
+    return before.resources().stream()
+        .filter(Resource::isPrimitive)
+        .filter(one -> {
+          Resource later = stopped.resource(one.id());
+          return later != null && later.status().running().size() < one.status().running().size();
+        })
+        .toList();
   }
 
   private boolean isActive(ClusterState cluster, Optional<String> only) throws AdminException {

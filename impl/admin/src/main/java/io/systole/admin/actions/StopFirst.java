@@ -8,8 +8,10 @@ import io.systole.admin.change.Action;
 import io.systole.admin.change.Target;
 import io.systole.admin.edits.ConfigurationEdit;
 import io.systole.admin.edits.Draft;
+import io.systole.admin.plan.Forecast;
 import io.systole.admin.status.Running;
 import io.systole.cib.CibVersion;
+import io.systole.cib.history.RunningOperations;
 import io.systole.scheduler.simulate.Services;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Resource;
@@ -17,6 +19,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Stops resources before an edit takes their ids out of the configuration. Afterwards the cluster
@@ -36,7 +39,7 @@ public record StopFirst(ConfigurationEdit edit, boolean force, Duration limit)
             Set.copyOf(CibFragments.resourceIds(target.cib())),
             Set.copyOf(CibFragments.resourceIds(draft.cib())));
     ClusterState cluster = Services.present(target.cib());
-    List<Resource> active = force || !target.access().isLive() ? List.of() : active(cluster, gone);
+    List<Resource> active = force || !target.access().isLive() ? List.of() : toStop(cluster, gone);
     for (Resource resource : active) {
       if (!resource.status().managed()) {
         throw new AdminException(
@@ -64,7 +67,7 @@ public record StopFirst(ConfigurationEdit edit, boolean force, Duration limit)
               "Waiting for "
                   + String.join(", ", bans.stream().map(TemporaryBan::resource).toList())
                   + " to stop");
-      List<Resource> left = active(TemporaryBan.idle(target, limit), gone);
+      List<Resource> left = active(TemporaryBan.settled(target, active, limit), gone);
       if (!left.isEmpty()) {
         throw TemporaryBan.failed(left.getFirst().configId(), "stop");
       }
@@ -77,6 +80,20 @@ public record StopFirst(ConfigurationEdit edit, boolean force, Duration limit)
   @Override
   public boolean isRepeatable() {
     return true;
+  }
+
+  /** A start that waits for a running operation may begin at any moment, so it counts too. */
+  static List<Resource> toStop(ClusterState cluster, Set<String> ids) {
+    Set<String> busy =
+        !ids.isEmpty() && RunningOperations.any(cluster.cib())
+            ? Sets.intersection(ids, Forecast.busy(cluster.cib(), cluster.now()))
+            : Set.of();
+    return Stream.concat(
+            active(cluster, ids).stream(),
+            cluster.resources().stream()
+                .filter(one -> busy.contains(one.configId()) && one.status().managed()))
+        .distinct()
+        .toList();
   }
 
   /** The instances of a clone are placed as a whole. */

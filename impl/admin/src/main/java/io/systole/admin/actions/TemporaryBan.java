@@ -1,18 +1,23 @@
 package io.systole.admin.actions;
 
+import static com.google.common.collect.ImmutableSet.toImmutableSet;
+
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.access.CibAccess;
 import io.systole.admin.access.ClusterClient;
 import io.systole.admin.access.WaitForIdle;
 import io.systole.admin.change.Target;
+import io.systole.admin.status.Running;
 import io.systole.scheduler.simulate.Services;
 import io.systole.scheduler.state.ClusterState;
+import io.systole.scheduler.state.Resource;
 import io.systole.xml.Element;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -63,10 +68,16 @@ record TemporaryBan(String resource, Optional<String> node, Duration limit) {
         .plus(Element.of("rsc_location", "id", id(), "rsc", resource).plus(rule.build()));
   }
 
-  /** The state of the cluster once it is idle. */
-  static ClusterState idle(Target target, Duration limit) throws AdminException {
+  /** The state of the cluster once nothing is left to do for these resources. */
+  static ClusterState settled(Target target, List<Resource> resources, Duration limit)
+      throws AdminException {
+    Set<String> ids =
+        resources.stream()
+            .flatMap(Running::primitives)
+            .map(Resource::configId)
+            .collect(toImmutableSet());
     try (ClusterClient client = target.session().cluster()) {
-      return Services.present(WaitForIdle.until(client, limit, _ -> true));
+      return Services.present(WaitForIdle.untilSettled(client, limit, ids));
     }
   }
 

@@ -9,6 +9,7 @@ import io.systole.admin.access.CibFragments;
 import io.systole.admin.access.ClusterClient;
 import io.systole.admin.access.WaitForIdle;
 import io.systole.admin.change.Target;
+import io.systole.admin.plan.Forecast;
 import io.systole.node.config.NodeConfiguration;
 import io.systole.scheduler.simulate.PlanDifference;
 import io.systole.scheduler.simulate.Request;
@@ -61,14 +62,15 @@ public record Drain(Session session, String node, Duration limit) {
       throws AdminException {
     ClusterState now = Services.present(cib);
     Element drained = CibFragments.merged(cib, "nodes", standby);
-    Simulation.Outcome first = Simulation.run(drained, Request.execution(now.now()));
+    Simulation.Outcome first =
+        Simulation.run(Forecast.afterwards(drained, now.now()), Request.execution(now.now()));
     ClusterState then = Services.present(Objects.requireNonNull(first.output()));
     List<String> obstacles = new ArrayList<>();
     lossOfQuorum(now, node, engine, count).ifPresent(obstacles::add);
     now.nodes().stream()
         .filter(Node::unclean)
         .forEach(lost -> obstacles.add(lost.name() + " has to be fenced first"));
-    Services.lost(now, then)
+    Services.lost(Services.present(Forecast.afterwards(cib, now.now())), then)
         .forEach(id -> obstacles.add(id + " would run nowhere; see: systole why " + id));
     held(then, node).forEach(id -> obstacles.add(id + " would stay: it is unmanaged or blocked"));
     return new Outlook(

@@ -4,7 +4,8 @@ import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.access.ClusterClient;
 import io.systole.admin.access.WaitForIdle;
-import io.systole.cib.upgrade.EffectiveCib;
+import io.systole.admin.plan.Forecast;
+import io.systole.admin.status.RunningOperation;
 import io.systole.node.config.NodeConfiguration;
 import io.systole.scheduler.Origin;
 import io.systole.scheduler.Plan;
@@ -22,6 +23,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Waits for a node that leaves the cluster, and reports why that takes long or cannot end. */
 final class LeaveWatch {
@@ -92,7 +94,7 @@ final class LeaveWatch {
         return obstacles(state, name());
       }
       if (print) {
-        print(Plan.of(EffectiveCib.of(cib), state.now(), Origin.LIVE));
+        print(Forecast.plan(cib, state.now(), Origin.LIVE), RunningOperation.in(cib, state));
       }
       return List.of();
     } catch (AdminException e) {
@@ -101,8 +103,13 @@ final class LeaveWatch {
     }
   }
 
-  private void print(Plan plan) {
-    List<String> lines = PlanDifference.lines(plan, _ -> true);
+  private void print(Plan plan, List<RunningOperation> running) {
+    List<String> lines =
+        Stream.concat(
+                running.stream()
+                    .map(one -> one.activity().word() + " " + one.resource() + " on " + one.node()),
+                PlanDifference.lines(plan, _ -> true).stream())
+            .toList();
     if (!lines.isEmpty() && !lines.equals(printed)) {
       printed = lines;
       progress.accept(name() + " waits for: " + String.join("; ", lines));

@@ -122,6 +122,14 @@ public final class ClusterDiagram {
   private static Box.Row row(Resource primitive, Resource top) {
     String own = top.kind().equals("bundle") ? "containers" : "";
     String name = primitive.id().equals(top.id()) ? own : primitive.id();
+    if (primitive.active().isEmpty() && !primitive.states().isEmpty()) {
+      List<String> states =
+          primitive.states().entrySet().stream()
+              .map(one -> one.getValue() + " on " + one.getKey())
+              .toList();
+      return new Box.Row(
+          primitive.id(), name, String.join(", ", brief(states, MAX_NOTES)), Tone.CHANGING);
+    }
     if (primitive.active().isEmpty()) {
       return primitive.wanted().filter("Stopped"::equalsIgnoreCase).isPresent()
           ? new Box.Row(primitive.id(), name, "Stopped (disabled)", Tone.NEUTRAL)

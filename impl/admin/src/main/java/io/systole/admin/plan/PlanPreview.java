@@ -5,7 +5,7 @@ import static com.google.common.collect.ImmutableList.toImmutableList;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Sets;
-import io.systole.cib.upgrade.EffectiveCib;
+import io.systole.admin.status.RunningOperation;
 import io.systole.scheduler.Origin;
 import io.systole.scheduler.Plan;
 import io.systole.scheduler.state.Node;
@@ -20,6 +20,7 @@ import java.util.Optional;
  * The steps that the cluster would take after a change, compared with those without it.
  *
  * @param withChange false if only the present CIB was planned; all steps are then due anyway
+ * @param underWay the running operations; the steps assume that they succeed
  * @param caused the steps that only the change makes necessary
  * @param dueAnyway the steps that the cluster takes with and without the change
  * @param dropped the steps that the change makes unnecessary
@@ -28,6 +29,7 @@ import java.util.Optional;
  */
 public record PlanPreview(
     boolean withChange,
+    ImmutableList<RunningOperation> underWay,
     ImmutableList<Step> caused,
     ImmutableList<Step> dueAnyway,
     ImmutableList<Step> dropped,
@@ -46,8 +48,8 @@ public record PlanPreview(
   public static PlanPreview of(
       Element cibBefore, Element cibAfter, long nowEpochSeconds, Origin origin) {
     return of(
-        Plan.of(EffectiveCib.of(cibBefore), nowEpochSeconds, origin),
-        Plan.of(EffectiveCib.of(cibAfter), nowEpochSeconds, origin));
+        Forecast.plan(cibBefore, nowEpochSeconds, origin),
+        Forecast.plan(cibAfter, nowEpochSeconds, origin));
   }
 
   /** Compares the plans without and with a change. */
@@ -56,6 +58,7 @@ public record PlanPreview(
     ImmutableSet<Step> with = ImmutableSet.copyOf(Step.of(after));
     return new PlanPreview(
         true,
+        underWay(before),
         ImmutableList.copyOf(Sets.difference(with, without)),
         ImmutableList.copyOf(Sets.intersection(with, without)),
         ImmutableList.copyOf(Sets.difference(without, with)),
@@ -67,6 +70,7 @@ public record PlanPreview(
   public static PlanPreview of(Plan plan) {
     return new PlanPreview(
         false,
+        underWay(plan),
         ImmutableList.of(),
         Step.of(plan),
         ImmutableList.of(),
@@ -82,6 +86,10 @@ public record PlanPreview(
   /** The preview for people. */
   public List<String> lines() {
     return PlanText.lines(this);
+  }
+
+  private static ImmutableList<RunningOperation> underWay(Plan plan) {
+    return RunningOperation.in(plan.cluster().cib(), plan.cluster());
   }
 
   private static long operations(Plan plan) {

@@ -1,5 +1,6 @@
 package io.systole.admin.plan;
 
+import io.systole.admin.status.RunningOperation;
 import io.systole.scheduler.display.Bullets;
 import io.systole.scheduler.simulate.Change;
 import java.util.List;
@@ -13,6 +14,7 @@ final class PlanText {
 
   static List<String> lines(PlanPreview preview) {
     PlanText text = new PlanText();
+    text.underWay(preview.underWay());
     if (preview.withChange()) {
       text.list(
           "On account of the change",
@@ -25,10 +27,21 @@ final class PlanText {
       text.list(
           "What the cluster is about to do",
           preview.dueAnyway(),
-          "Nothing is to be done: everything is as it shall be.");
+          preview.underWay().isEmpty()
+              ? "Nothing is to be done: everything is as it shall be."
+              : "Nothing else is to be done.");
     }
     text.size(preview.operations());
     return text.out.toString().lines().toList();
+  }
+
+  private void underWay(List<RunningOperation> running) {
+    if (!running.isEmpty()) {
+      out.begin("Under way");
+      running.forEach(one -> out.item(one.sentence()));
+      out.end();
+      out.blank();
+    }
   }
 
   private void list(String title, List<Step> steps, String none) {

@@ -3,6 +3,7 @@ package io.systole.admin.rehearse;
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.access.CibFragments;
 import io.systole.cib.CibEdit;
+import io.systole.cib.history.RunningOperations;
 import io.systole.cib.upgrade.EffectiveCib;
 import io.systole.cib.values.Values;
 import io.systole.scheduler.Origin;
@@ -39,7 +40,9 @@ final class SettledCluster {
                 .filter(millis -> millis > 0)
                 .forEach(millis ->
                     recorded.merge(entry.attribute("operation_key", ""), millis, Math::max)));
-    ClusterState given = ClusterState.read(withoutPending(EffectiveCib.of(cib)), now, Origin.LIVE);
+    // No executor ends the running operations here. The scheduler plans them anew.
+    ClusterState given =
+        ClusterState.read(RunningOperations.removed(EffectiveCib.of(cib)), now, Origin.LIVE);
     boolean cold = given.nodes().stream().noneMatch(Node::online);
     Injections up =
         new Injections(
@@ -113,16 +116,6 @@ final class SettledCluster {
     Trial trial = new Trial(this, cluster());
     failures.subList(0, failures.size() - 1).forEach(trial::inject);
     return trial.inject(failures.getLast());
-  }
-
-  /** No executor will end these operations here. The scheduler plans them anew. */
-  private static Element withoutPending(Element element) {
-    return element.is("lrm_resource")
-        ? element.withoutChildren(entry -> entry.attribute("op-status", "").equals("-1"))
-        : element.withChildren(
-            element.children().stream()
-                .map(child -> child.is("configuration") ? child : withoutPending(child))
-                .toList());
   }
 
   /** Agents set these. Where none has, each instance may be promoted. */

@@ -2,6 +2,7 @@ package io.systole.admin.status;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
+import com.google.common.collect.Maps;
 import io.systole.agents.AgentResult;
 import io.systole.kernel.OcfResult;
 import io.systole.kernel.PlainText;
@@ -11,6 +12,7 @@ import io.systole.xml.Element;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -77,6 +79,8 @@ public record ClusterStatus(
    * @param agent such as {@code ocf:systole:Dummy}; empty for all but primitives
    * @param active where it is active, with its role there; for a bundle where its containers are;
    *     empty for groups and clones
+   * @param underWay its running operations, or those of its containers. A role counts as {@code
+   *     active} from the end of the operation that leads to it
    * @param wanted the role that its meta-attribute {@code target-role} asks for, if any
    */
   public record Resource(
@@ -84,8 +88,21 @@ public record ClusterStatus(
       String kind,
       String agent,
       ImmutableSortedMap<String, Role> active,
+      ImmutableList<RunningOperation> underWay,
       Optional<String> wanted,
       ImmutableList<Resource> children) {
+
+    /** By node, a word such as "Started" or "Stopping". Empty if it is stopped. */
+    public ImmutableSortedMap<String, String> states() {
+      TreeMap<String, String> states = new TreeMap<>(Maps.transformValues(active, Role::word));
+      for (RunningOperation one : underWay) {
+        if (one.activity().changesRole() && active.get(one.node()) != Role.FAILED) {
+          states.replaceAll((node, word) -> one.concerns(node) ? one.activity().word() : word);
+          states.put(one.node(), one.activity().word());
+        }
+      }
+      return ImmutableSortedMap.copyOfSorted(states);
+    }
 
     /** This resource and all below it. */
     Stream<Resource> all() {

@@ -5,15 +5,18 @@ import static com.google.common.collect.ImmutableList.toImmutableList;
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.access.CibFragments;
+import io.systole.admin.access.SavedCib;
 import io.systole.xml.Element;
+import java.util.List;
 
 /**
  * The configuration of one resource.
  *
  * @param constraints the constraints that name it, directly or in a set
+ * @param progress its running and waiting operations
  */
 public record ResourceDefinition(
-    String id, Element definition, ImmutableList<Element> constraints) {
+    String id, Element definition, ImmutableList<Element> constraints, Progress progress) {
 
   private static final ImmutableList<String> REFERENCES =
       ImmutableList.of("rsc", "with-rsc", "first", "then");
@@ -29,7 +32,18 @@ public record ResourceDefinition(
         cib.at("configuration", "constraints").stream()
             .flatMap(all -> all.children().stream())
             .filter(constraint -> names(constraint, id))
-            .collect(toImmutableList()));
+            .collect(toImmutableList()),
+        cib.child("status").isPresent() ? progress(cib, id) : Progress.NONE);
+  }
+
+  private static Progress progress(Element cib, String id) {
+    StatusSummary summary = new StatusSummary(cib, SavedCib.now(cib));
+    return summary
+        .progress(List.of())
+        .ofResources(
+            summary.cluster().resources().stream()
+                .filter(one -> one.configId().equals(id))
+                .toList());
   }
 
   private static boolean names(Element constraint, String id) {

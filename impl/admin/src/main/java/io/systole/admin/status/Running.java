@@ -8,6 +8,7 @@ import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.state.Role;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Finds the primitives of a resource, and the nodes on which they are active. */
@@ -25,6 +26,20 @@ public final class Running {
       throw AdminException.noSuch("resource", id, CibFragments.resourceIds(cluster.cib()));
     }
     return found;
+  }
+
+  /** The id of a primitive without the number of its instance. */
+  public static String configuredId(String id) {
+    int colon = id.indexOf(':');
+    return colon < 0 ? id : id.substring(0, colon);
+  }
+
+  /** The primitive that nodes know by this id, or its first instance, unless it is an orphan. */
+  static Optional<Resource> configured(ClusterState cluster, String id) {
+    return Stream.of(id, configuredId(id) + ":0")
+        .flatMap(name -> Stream.ofNullable(cluster.resource(name)))
+        .filter(one -> one.isPrimitive() && !one.orphan())
+        .findFirst();
   }
 
   /** A node in any letter case. Fails if there is none. */

@@ -53,6 +53,9 @@ public record ServiceStates(ImmutableList<Service> services, ImmutableList<Step>
     FAILED,
     STOPPING,
     STARTING,
+    MIGRATING,
+    DEMOTING,
+    PROMOTING,
     /** It is not active there yet. */
     PLANNED,
     PROMOTED,
@@ -77,7 +80,13 @@ public record ServiceStates(ImmutableList<Service> services, ImmutableList<Step>
 
   /** The states now, and the steps of the plan. */
   public static ServiceStates of(Plan plan) {
-    ClusterState cluster = plan.cluster();
+    return of(plan.cluster(), plan);
+  }
+
+  /**
+   * The states of a cluster with pending operations, and the steps of the plan that follows them.
+   */
+  public static ServiceStates of(ClusterState cluster, Plan plan) {
     return of(
         cluster,
         Step.of(plan).stream()
@@ -132,7 +141,8 @@ public record ServiceStates(ImmutableList<Service> services, ImmutableList<Step>
   /** {@code works} is empty if an administrator has stopped the service. */
   private static State state(List<Resource> parts, Optional<Boolean> works, List<Step> steps) {
     List<ResourceStatus> all = parts.stream().map(Resource::status).toList();
-    boolean starts = all.stream().anyMatch(one -> !one.pendingTask().isEmpty() && !one.failed());
+    List<Activity> pending = all.stream().flatMap(one -> pending(one).stream()).toList();
+    boolean starts = pending.contains(Activity.STARTING) || pending.contains(Activity.PROMOTING);
     if (works.equals(Optional.of(false))) {
       if (steps.stream().anyMatch(step -> step.kind() != Step.Kind.STOP) || starts) {
         return State.STARTING;
@@ -142,7 +152,7 @@ public record ServiceStates(ImmutableList<Service> services, ImmutableList<Step>
     if (all.stream().anyMatch(ResourceStatus::failed)) {
       return State.DEGRADED;
     }
-    if (!steps.isEmpty()) {
+    if (!steps.isEmpty() || !pending.isEmpty()) {
       return State.CHANGING;
     }
     if (all.stream().anyMatch(one -> !one.managed())) {
@@ -167,16 +177,26 @@ public record ServiceStates(ImmutableList<Service> services, ImmutableList<Step>
     if (!node.online()) {
       return Activity.LOST;
     }
-    return switch (part.status().pendingTask()) {
-      case "start", "promote", "migrate_from" -> Activity.STARTING;
-      case "stop", "demote", "migrate_to" -> Activity.STOPPING;
-      default ->
-          switch (StatusSummary.role(part)) {
-            case FAILED -> Activity.FAILED;
-            case PROMOTED -> Activity.PROMOTED;
-            case UNPROMOTED -> Activity.UNPROMOTED;
-            case STARTED -> Activity.STARTED;
-          };
+    Activity settled =
+        switch (StatusSummary.role(part)) {
+          case FAILED -> Activity.FAILED;
+          case PROMOTED -> Activity.PROMOTED;
+          case UNPROMOTED -> Activity.UNPROMOTED;
+          case STARTED -> Activity.STARTED;
+        };
+    return pending(part.status())
+        .filter(one -> one == Activity.MIGRATING || node.equals(part.status().pendingNode()))
+        .orElse(settled);
+  }
+
+  private static Optional<Activity> pending(ResourceStatus status) {
+    return switch (status.pendingTask()) {
+      case "start" -> Optional.of(Activity.STARTING);
+      case "stop" -> Optional.of(Activity.STOPPING);
+      case "promote" -> Optional.of(Activity.PROMOTING);
+      case "demote" -> Optional.of(Activity.DEMOTING);
+      case "migrate_to", "migrate_from" -> Optional.of(Activity.MIGRATING);
+      default -> Optional.empty();
     };
   }
 }

@@ -26,6 +26,7 @@ import java.util.Optional;
  */
 public record StatusReport(
     ClusterStatus cluster,
+    Progress progress,
     ImmutableList<FailCount> failCounts,
     ImmutableList<ResourceGraph.Location> bans,
     ImmutableList<ClusterState.Ticket> tickets,
@@ -50,6 +51,7 @@ public record StatusReport(
         new StatusSummary(session.cib().query(""), Instant.now().getEpochSecond());
     return of(
         summary,
+        Progress.missingControllers(session),
         session.redirection().isPresent()
             ? Optional.empty()
             : Optional.of(DaemonStatus.of(session, summary.cluster())));
@@ -57,13 +59,15 @@ public record StatusReport(
 
   /** The status as far as a CIB has it. */
   public static StatusReport of(Element cib) {
-    return of(new StatusSummary(cib, Instant.now().getEpochSecond()), Optional.empty());
+    return of(new StatusSummary(cib, Instant.now().getEpochSecond()), List.of(), Optional.empty());
   }
 
-  private static StatusReport of(StatusSummary summary, Optional<DaemonStatus> daemons) {
+  private static StatusReport of(
+      StatusSummary summary, List<String> missingControllers, Optional<DaemonStatus> daemons) {
     ClusterState cluster = summary.cluster();
     return new StatusReport(
         summary.read(),
+        summary.progress(missingControllers),
         failCounts(cluster),
         ResourceGraph.Location.all(cluster).stream()
             .filter(one -> one.score() < 0)

@@ -10,12 +10,14 @@ import io.systole.admin.status.ClusterStatus.Failure;
 import io.systole.admin.status.ClusterStatus.Node;
 import io.systole.admin.status.ClusterStatus.Resource;
 import io.systole.admin.status.ClusterStatus.Role;
+import io.systole.cib.history.RunningOperations;
 import io.systole.cib.options.ClusterOption;
 import io.systole.cib.upgrade.EffectiveCib;
 import io.systole.scheduler.Origin;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.xml.Element;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -24,16 +26,27 @@ import java.util.TreeMap;
 final class StatusSummary {
 
   private final Element cib;
+
+  /** By results only: a starting resource is not active yet. */
   private final ClusterState cluster;
+
+  private final ImmutableList<RunningOperation> running;
 
   /** By the id in the configuration: a resource, or all its instances if it is cloned. */
   private final ImmutableListMultimap<String, io.systole.scheduler.state.Resource> instances;
 
   StatusSummary(Element cib, long nowEpochSeconds) {
     this.cib = cib;
-    this.cluster = ClusterState.readPresent(EffectiveCib.of(cib), nowEpochSeconds, Origin.LIVE);
+    this.cluster =
+        ClusterState.readPresent(
+            RunningOperations.removed(EffectiveCib.of(cib)), nowEpochSeconds, Origin.LIVE);
+    this.running = RunningOperation.in(cib, cluster);
     this.instances =
         Multimaps.index(cluster.resources(), io.systole.scheduler.state.Resource::configId);
+  }
+
+  Progress progress(List<String> missingControllers) {
+    return Progress.of(cib, cluster, running, missingControllers);
   }
 
   ClusterState cluster() {
@@ -119,6 +132,7 @@ final class StatusSummary {
                   "primitive",
                   agent(element.id()),
                   active(element.id()),
+                  underWay(element.id()),
                   wanted(element.id()),
                   ImmutableList.of()));
       case "group", "clone", "bundle", "master" ->
@@ -128,12 +142,26 @@ final class StatusSummary {
                   element.name(),
                   "",
                   element.is("bundle") ? hosts(element.id()) : ImmutableSortedMap.of(),
+                  element.is("bundle") ? ofContainers(element.id()) : ImmutableList.of(),
                   wanted(element.id()),
                   element.children().stream()
                       .flatMap(child -> resource(child).stream())
                       .collect(ImmutableList.toImmutableList())));
       default -> Optional.empty();
     };
+  }
+
+  private ImmutableList<RunningOperation> underWay(String id) {
+    return running.stream()
+        .filter(one -> Running.configuredId(one.resource()).equals(id))
+        .collect(ImmutableList.toImmutableList());
+  }
+
+  private ImmutableList<RunningOperation> ofContainers(String bundle) {
+    return instances.get(bundle).stream()
+        .flatMap(one -> one.instances().stream())
+        .flatMap(container -> underWay(container.configId()).stream())
+        .collect(ImmutableList.toImmutableList());
   }
 
   private String agent(String id) {

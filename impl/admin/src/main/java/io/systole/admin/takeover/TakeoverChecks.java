@@ -1,6 +1,7 @@
 package io.systole.admin.takeover;
 
 import com.google.common.collect.Sets;
+import io.systole.admin.status.RunningOperation;
 import io.systole.admin.verify.Verdict;
 import io.systole.cib.Finding;
 import io.systole.cib.options.ClusterOption;
@@ -39,6 +40,9 @@ public final class TakeoverChecks {
         found.add(node.name() + " is not online; start it or remove it");
       }
     }
+    RunningOperation.in(cib, cluster).stream()
+        .filter(one -> one.activity().changesRole())
+        .forEach(one -> found.add(one.sentence() + "; wait for its end"));
     for (Resource resource : Services.present(thawed(cib)).resources()) {
       if (resource.isConnection()
           && !resource.status().running().isEmpty()

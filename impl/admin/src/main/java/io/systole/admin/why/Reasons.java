@@ -4,8 +4,10 @@ import static com.google.common.collect.ImmutableList.toImmutableList;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
+import io.systole.admin.plan.Forecast;
 import io.systole.admin.plan.Step;
 import io.systole.admin.status.ClusterStatus.Failure;
+import io.systole.admin.status.Progress;
 import io.systole.scheduler.Plan;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
@@ -15,6 +17,7 @@ import io.systole.xml.Element;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,7 +26,8 @@ import org.jspecify.annotations.Nullable;
  * @param resource empty if the question is about a node
  * @param node the node that the question names
  * @param answer one sentence each, the most important first
- * @param steps the planned steps of the resource, or those on the node
+ * @param progress the running and waiting operations of the resource, or those on the node
+ * @param steps the planned steps that follow the running operations
  * @param scores one table for each primitive of the resource
  * @param elements the elements of the configuration that decided
  */
@@ -31,25 +35,35 @@ public record Reasons(
     Optional<String> resource,
     Optional<String> node,
     ImmutableList<String> answer,
+    Progress progress,
     ImmutableList<Step> steps,
     ImmutableList<Failure> failures,
     ImmutableList<ScoreTable> scores,
     ImmutableList<Element> elements) {
 
   /**
-   * Answers from a plan that {@link Plan#explained} has made.
+   * Answers from a plan that {@link Forecast#explained} has made.
    *
    * @param name of a resource, or else of a node
    * @param onNode the node on which the resource is expected
    */
-  public static Reasons of(Plan plan, String name, Optional<String> onNode) throws AdminException {
+  public static Reasons of(Plan plan, Progress all, String name, Optional<String> onNode)
+      throws AdminException {
     Node on = onNode.isPresent() ? node(plan, onNode.get()) : null;
     Resource resource = Why.find(plan, name);
     Explanation explanation = explain(plan, name, resource, on);
+    Progress own =
+        resource == null ? all.onNode(node(plan, name).name()) : all.ofResources(List.of(resource));
     return new Reasons(
         Optional.ofNullable(resource).map(Resource::id),
         resource == null ? Optional.of(name) : Optional.ofNullable(on).map(Node::name),
-        explanation.answer(),
+        Stream.of(
+                new Progress(own.running(), ImmutableList.of()).sentences(),
+                explanation.answer(),
+                new Progress(ImmutableList.of(), own.waiting()).sentences())
+            .flatMap(List::stream)
+            .collect(toImmutableList()),
+        own,
         Step.of(plan).stream()
             .filter(step ->
                 resource == null

@@ -14,6 +14,7 @@ import io.systole.admin.listing.AlertList;
 import io.systole.admin.listing.ConstraintList;
 import io.systole.admin.listing.FenceLevelList;
 import io.systole.admin.options.OptionList;
+import io.systole.admin.plan.Forecast;
 import io.systole.admin.plan.PlanPreview;
 import io.systole.admin.rehearse.Rehearsal;
 import io.systole.admin.rules.RuleCheck;
@@ -22,6 +23,7 @@ import io.systole.admin.status.ClusterStatus;
 import io.systole.admin.status.ConfigurationLog;
 import io.systole.admin.status.FenceHistory;
 import io.systole.admin.status.NodeList;
+import io.systole.admin.status.Progress;
 import io.systole.admin.status.ResourceDefinition;
 import io.systole.admin.status.ResourceGraph;
 import io.systole.admin.status.ResourceList;
@@ -30,11 +32,9 @@ import io.systole.admin.timeline.Selection;
 import io.systole.admin.timeline.TimeSpan;
 import io.systole.admin.timeline.Timeline;
 import io.systole.admin.why.Reasons;
-import io.systole.cib.upgrade.EffectiveCib;
 import io.systole.console.http.Fields;
 import io.systole.console.web.Request;
 import io.systole.scheduler.Origin;
-import io.systole.scheduler.Plan;
 import io.systole.xml.Element;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -138,13 +138,16 @@ final class Questions {
 
   private static Reasons why(Request request) throws AdminException {
     Element cib = cib(request);
-    Plan plan = Plan.explained(EffectiveCib.of(cib), SavedCib.now(cib), origin(request));
-    return Reasons.of(plan, request.segment("id"), request.fields().optional("node"));
+    return Reasons.of(
+        Forecast.explained(cib, SavedCib.now(cib), origin(request)),
+        Progress.of(cib, origin(request), Progress.missingControllers(request.session())),
+        request.segment("id"),
+        request.fields().optional("node"));
   }
 
   private static PlanPreview plan(Request request) throws AdminException {
     Element cib = cib(request);
-    return PlanPreview.of(Plan.of(EffectiveCib.of(cib), SavedCib.now(cib), origin(request)));
+    return PlanPreview.of(Forecast.plan(cib, SavedCib.now(cib), origin(request)));
   }
 
   private static ResourceGraph diagram(Request request) throws AdminException {

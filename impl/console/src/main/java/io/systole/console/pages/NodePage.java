@@ -16,6 +16,7 @@ import io.systole.admin.status.ClusterStatus;
 import io.systole.admin.status.ClusterStatus.Condition;
 import io.systole.admin.status.FenceDeviceTest;
 import io.systole.admin.status.NodeLoad;
+import io.systole.admin.status.Progress;
 import io.systole.admin.status.Running;
 import io.systole.admin.status.ServiceStates;
 import io.systole.admin.why.Reasons;
@@ -58,6 +59,7 @@ final class NodePage {
             !now.isPartial() && status.online() && status.condition() != Condition.UNCLEAN
                 ? outlook()
                 : absent(),
+            Words.progress(now.progress().onNode(name)),
             when(!failures.isEmpty(), Parts.card("Failures", ServicePage.failures(now, failures))),
             tag("div.columns", services(), Parts.card("Fence devices", fencing())),
             tag(
@@ -95,7 +97,8 @@ final class NodePage {
             ? name + " is " + Words.condition(status) + "."
             : name + " has no known state.",
         now.redacted(
-            String.join(" ", Reasons.of(now.explained(), name, Optional.empty()).answer())),
+            String.join(
+                " ", Reasons.of(now.explained(), Progress.NONE, name, Optional.empty()).answer())),
         buttons());
   }
 

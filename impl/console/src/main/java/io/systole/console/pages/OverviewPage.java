@@ -43,6 +43,7 @@ final class OverviewPage {
             answer(problems),
             transition(),
             Problems.card(problems),
+            Words.progress(now.progress()),
             columns ? all(columns(), inactive()) : all(nodes(), table()),
             tag(
                 "div.columns",

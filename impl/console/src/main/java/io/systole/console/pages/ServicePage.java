@@ -13,6 +13,7 @@ import io.systole.admin.listing.ConstraintList;
 import io.systole.admin.pictures.ClusterDiagram;
 import io.systole.admin.pictures.Tone;
 import io.systole.admin.status.ClusterStatus;
+import io.systole.admin.status.Progress;
 import io.systole.admin.status.ResourceDefinition;
 import io.systole.admin.status.ResourceGraph;
 import io.systole.admin.status.ServiceStates.Service;
@@ -48,13 +49,19 @@ final class ServicePage {
   }
 
   Page page() throws AdminException {
-    Reasons reasons = Reasons.of(now.explained(), id, Optional.empty());
+    Reasons reasons = Reasons.of(now.explained(), Progress.NONE, id, Optional.empty());
     Optional<Service> service = now.states().around(members.isEmpty() ? id : members.getFirst());
     List<ClusterStatus.Failure> failures = now.failures(members);
     return Page.live(
         id,
         all(
             answer(service),
+            Words.progress(
+                now.progress()
+                    .ofResources(
+                        now.cluster().resources().stream()
+                            .filter(one -> one.configId().equals(id))
+                            .toList())),
             when(
                 !failures.isEmpty(),
                 Parts.cardWith(

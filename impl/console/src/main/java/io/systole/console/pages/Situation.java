@@ -3,14 +3,18 @@ package io.systole.console.pages;
 import com.google.common.base.Suppliers;
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
+import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.Session;
 import io.systole.admin.access.SavedCib;
+import io.systole.admin.plan.Forecast;
 import io.systole.admin.secrets.Redaction;
 import io.systole.admin.status.ClusterStatus;
 import io.systole.admin.status.DaemonStatus;
+import io.systole.admin.status.Progress;
 import io.systole.admin.status.ServiceStates;
 import io.systole.admin.status.StatusReport;
+import io.systole.cib.history.RunningOperations;
 import io.systole.cib.upgrade.EffectiveCib;
 import io.systole.cib.values.Values;
 import io.systole.console.web.Cluster;
@@ -50,7 +54,7 @@ final class Situation {
   private final Element withoutSecrets;
   private final Supplier<StatusReport> report;
   private final Supplier<ServiceStates> states;
-  private final Supplier<Plan> plan;
+  private final Supplier<ClusterState> cluster;
   private final Supplier<Plan> explained;
 
   private Situation(Element seen, boolean partial) {
@@ -60,13 +64,16 @@ final class Situation {
     cib = partial && quorum.isEmpty() ? seen.with("have-quorum", "1") : seen;
     withoutSecrets = redaction.of(cib.withoutChildren(child -> child.is("status")));
     report = Suppliers.memoize(() -> StatusReport.of(cib));
-    plan = Suppliers.memoize(() -> Plan.of(EffectiveCib.of(cib), SavedCib.now(cib), Origin.LIVE));
+    cluster =
+        Suppliers.memoize(() ->
+            ClusterState.read(
+                RunningOperations.asPending(EffectiveCib.of(cib)), SavedCib.now(cib), Origin.LIVE));
     states =
-        Suppliers.memoize(
-            () -> partial ? ServiceStates.atRest(cluster()) : ServiceStates.of(plan.get()));
-    explained =
-        Suppliers.memoize(
-            () -> Plan.explained(EffectiveCib.of(cib), SavedCib.now(cib), Origin.LIVE));
+        Suppliers.memoize(() ->
+            partial
+                ? ServiceStates.atRest(cluster())
+                : ServiceStates.of(cluster(), Forecast.plan(cib, SavedCib.now(cib), Origin.LIVE)));
+    explained = Suppliers.memoize(() -> Forecast.explained(cib, SavedCib.now(cib), Origin.LIVE));
   }
 
   static Situation of(Cluster.View view) {
@@ -110,12 +117,18 @@ final class Situation {
     return report().cluster();
   }
 
+  /** The waits follow from the plan, so a partial view has none. */
+  Progress progress() {
+    Progress all = report().progress();
+    return partial ? new Progress(all.running(), ImmutableList.of()) : all;
+  }
+
   ServiceStates states() {
     return states.get();
   }
 
   ClusterState cluster() {
-    return plan.get().cluster();
+    return cluster.get();
   }
 
   Plan explained() {

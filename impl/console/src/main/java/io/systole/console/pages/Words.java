@@ -9,6 +9,7 @@ import com.google.common.base.Ascii;
 import io.systole.admin.pictures.Tone;
 import io.systole.admin.plan.Step;
 import io.systole.admin.status.ClusterStatus;
+import io.systole.admin.status.Progress;
 import io.systole.admin.status.ServiceStates.Activity;
 import io.systole.admin.status.ServiceStates.Service;
 import io.systole.admin.status.ServiceStates.State;
@@ -36,7 +37,7 @@ final class Words {
   static Tone tone(Activity activity) {
     return switch (activity) {
       case LOST, FAILED -> Tone.DOWN;
-      case STOPPING, STARTING, PLANNED -> Tone.CHANGING;
+      case STOPPING, STARTING, MIGRATING, DEMOTING, PROMOTING, PLANNED -> Tone.CHANGING;
       case PROMOTED, UNPROMOTED, STARTED -> Tone.GOOD;
     };
   }
@@ -98,6 +99,14 @@ final class Words {
         + step.resource()
         + where
         + (step.blocked() ? " (blocked)" : "");
+  }
+
+  /** The card of the running and waiting operations, if there are any. */
+  static Html progress(Progress progress) {
+    List<String> sentences = progress.sentences();
+    return when(
+        !sentences.isEmpty(),
+        Parts.card("Under way", Parts.rows(sentences, "", line -> tag("p", line))));
   }
 
   static Html steps(List<Step> steps, String ifNone) {

@@ -1,5 +1,6 @@
 package io.systole.scheduler.display;
 
+import io.systole.cib.history.OperationRecord;
 import io.systole.scheduler.state.ClusterState.FailedOperation;
 import io.systole.scheduler.state.HistoryEntry;
 import io.systole.scheduler.state.Node;
@@ -58,7 +59,7 @@ final class FailuresSection {
     }
     line.append(entry.isProbe() ? "probe" : entry.task());
     line.append(" on ").append(failure.node().name());
-    if (entry.status() == HistoryEntry.DONE) {
+    if (entry.status() == OperationRecord.DONE) {
       line.append(" returned '").append(ResultWords.ofExit(entry.rc())).append('\'');
       line.append(reason.isEmpty() ? "" : " (" + reason + ")");
     } else {

@@ -1,7 +1,7 @@
 package io.systole.scheduler.display;
 
+import io.systole.cib.history.OperationRecord;
 import io.systole.kernel.OcfResult;
-import io.systole.scheduler.state.HistoryEntry;
 
 /** The display texts for operation results. */
 public final class ResultWords {
@@ -37,17 +37,17 @@ public final class ResultWords {
   /** How the execution of an operation ended. */
   public static String ofStatus(int status) {
     return switch (status) {
-      case HistoryEntry.PENDING -> "Pending";
-      case HistoryEntry.DONE -> "Done";
-      case HistoryEntry.CANCELLED -> "Cancelled";
-      case HistoryEntry.TIMEOUT -> "Timed out";
-      case HistoryEntry.NOT_SUPPORTED -> "Unsupported";
-      case HistoryEntry.ERROR -> "Error";
-      case HistoryEntry.ERROR_HARD -> "Hard error";
-      case HistoryEntry.ERROR_FATAL -> "Fatal error";
-      case HistoryEntry.NOT_INSTALLED -> "Not installed";
-      case HistoryEntry.NOT_CONNECTED -> "Internal communication failure";
-      case HistoryEntry.INVALID -> "Cannot execute now";
+      case OperationRecord.PENDING -> "Pending";
+      case OperationRecord.DONE -> "Done";
+      case OperationRecord.CANCELLED -> "Cancelled";
+      case OperationRecord.TIMEOUT -> "Timed out";
+      case OperationRecord.NOT_SUPPORTED -> "Unsupported";
+      case OperationRecord.ERROR -> "Error";
+      case OperationRecord.ERROR_HARD -> "Hard error";
+      case OperationRecord.ERROR_FATAL -> "Fatal error";
+      case OperationRecord.NOT_INSTALLED -> "Not installed";
+      case OperationRecord.NOT_CONNECTED -> "Internal communication failure";
+      case OperationRecord.INVALID -> "Cannot execute now";
       case 10 -> "No fence device";
       case 11 -> "CIB secrets unavailable";
       default -> "Unrecognized status";

@@ -1,6 +1,7 @@
 package io.systole.scheduler.simulate;
 
 import com.google.common.collect.ImmutableMap;
+import io.systole.cib.history.OperationRecord;
 import io.systole.kernel.OcfResult;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Digests;
@@ -84,8 +85,7 @@ record OperationResult(
             .attributes("transition-magic", "0:" + rc + ";" + transition)
             .attributes("exit-reason", "", "on_node", node)
             .attribute("call-id", call)
-            .attribute("rc-code", rc)
-            .attribute("op-status", 0)
+            .attributes(OperationRecord.result(rc, OperationRecord.DONE))
             .attribute("interval", intervalMillis)
             .attribute("last-rc-change", nowEpochSeconds)
             .attributes("exec-time", "0", "queue-time", "0")

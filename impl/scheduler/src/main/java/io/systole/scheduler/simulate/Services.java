@@ -1,10 +1,13 @@
 package io.systole.scheduler.simulate;
 
 import com.google.common.collect.ImmutableSortedMap;
+import io.systole.cib.history.RunningOperations;
 import io.systole.cib.upgrade.EffectiveCib;
 import io.systole.scheduler.Origin;
 import io.systole.scheduler.state.ClusterState;
+import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
+import io.systole.scheduler.state.ResourceStatus;
 import io.systole.scheduler.state.Role;
 import io.systole.xml.Element;
 import java.time.Instant;
@@ -16,10 +19,12 @@ import java.util.Optional;
 public final class Services {
   private Services() {}
 
-  /** The state of a running cluster now. */
+  /** The state of a running cluster now. A starting resource is active, but does not work yet. */
   public static ClusterState present(Element cib) {
     return ClusterState.readPresent(
-        EffectiveCib.of(cib), Instant.now().getEpochSecond(), Origin.LIVE);
+        RunningOperations.asPending(EffectiveCib.of(cib)),
+        Instant.now().getEpochSecond(),
+        Origin.LIVE);
   }
 
   /** Whether each service works, of those that an administrator has not stopped. */
@@ -57,15 +62,23 @@ public final class Services {
         : resource.children().stream().allMatch(Services::isDisabled);
   }
 
+  /** A service goes on working during a live migration, a reload and a monitor. */
+  private static boolean changesRole(ResourceStatus status, Node node) {
+    return switch (status.pendingTask()) {
+      case "start", "stop", "promote", "demote" -> node.equals(status.pendingNode());
+      default -> false;
+    };
+  }
+
   /** A group needs all members, a clone one instance, and a promotable one a promoted instance. */
   private static boolean works(Resource resource) {
     Resource content = resource.isBundle() ? resource.content() : null;
     return switch (resource.kind()) {
       case PRIMITIVE ->
           !resource.status().failed()
-              && resource.status().pendingTask().isEmpty()
               && resource.status().running().stream()
-                  .anyMatch(node -> node.online() && !node.unclean())
+                  .anyMatch(node ->
+                      node.online() && !node.unclean() && !changesRole(resource.status(), node))
               && (!resource.top().promotable() || resource.status().role() == Role.PROMOTED);
       case GROUP ->
           resource.children().stream().allMatch(member -> isDisabled(member) || works(member));

@@ -1,5 +1,6 @@
 package io.systole.scheduler.simulate;
 
+import io.systole.cib.history.OperationRecord;
 import io.systole.cib.values.Values;
 import io.systole.kernel.NodeName;
 import io.systole.xml.Element;
@@ -27,7 +28,8 @@ final class StatusDraft {
           for (Element child : status.children()) {
             if (child.is("node_state")) {
               nodes.put(NodeName.key(child.attribute("uname", child.id())), new NodeDraft(child));
-            } else {
+            } else if (!child.is("ledger")) {
+              // No DC would end the entries of the ledger here.
               others.add(child);
             }
           }
@@ -211,7 +213,7 @@ final class StatusDraft {
     HistoryDraft(Element history) {
       this.history = history;
       for (Element entry : history.children("lrm_rsc_op")) {
-        put(entry);
+        keep(entry);
       }
     }
 
@@ -234,8 +236,18 @@ final class StatusDraft {
       return lastCall + 1;
     }
 
-    /** Adds an entry, in the place of one with the same id. */
+    /**
+     * Adds an entry, in the place of one with the same id. In Pacemaker's status a pending
+     * operation has the id of its result. Systole's has another one, and is replaced too.
+     */
     void put(Element entry) {
+      if (new OperationRecord(entry).intervalMillis() == 0) {
+        entries.keySet().removeIf(id -> id.startsWith(resource() + "_pending_"));
+      }
+      keep(entry);
+    }
+
+    private void keep(Element entry) {
       entries.put(entry.id(), entry);
       int call = (int) Values.leadingNumber(entry.attribute("call-id", "0")).orElse(0);
       lastCall = Math.max(lastCall, call);

@@ -1,6 +1,7 @@
 package io.systole.scheduler.state;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.cib.history.OperationRecord;
 import io.systole.kernel.OcfResult;
 import java.util.List;
 
@@ -21,7 +22,7 @@ public record ActiveSpan(int start, int stop, ImmutableList<HistoryEntry> recurr
     for (int i = 0; i < entries.size(); i++) {
       HistoryEntry entry = entries.get(i);
       switch (entry.task()) {
-        case "stop" -> stop = entry.status() == HistoryEntry.DONE ? i : stop;
+        case "stop" -> stop = entry.status() == OperationRecord.DONE ? i : stop;
         case "start", "migrate_from" -> start = i;
         case "promote", "demote" -> promoted = i;
         case "monitor" -> {
@@ -44,7 +45,7 @@ public record ActiveSpan(int start, int stop, ImmutableList<HistoryEntry> recurr
   private static ImmutableList<HistoryEntry> recurringFrom(int first, List<HistoryEntry> entries) {
     ImmutableList.Builder<HistoryEntry> found = ImmutableList.builder();
     for (HistoryEntry entry : entries.subList(first, entries.size())) {
-      if (entry.intervalMillis() > 0 && entry.status() != HistoryEntry.PENDING) {
+      if (entry.intervalMillis() > 0 && entry.status() != OperationRecord.PENDING) {
         found.add(entry);
       }
     }

@@ -72,7 +72,7 @@ public final class Digests {
    * known of the parameters it ran with, so that they must be taken to be others.
    */
   public Change compare(Resource resource, Node node, HistoryEntry entry) {
-    if (entry.xml().has(HistoryEntry.PROJECTED)) {
+    if (entry.xml().has(HistoryEntry.PROJECTED) && !known(entry)) {
       // Only the result shows whether a change needs a restart or a reload.
       return Change.SAME;
     }

@@ -1,5 +1,7 @@
 package io.systole.scheduler.state;
 
+import io.systole.cib.history.OperationRecord;
+
 /** Decides whether a result is so old that it no longer counts as a failure. */
 final class Expiry {
 
@@ -13,7 +15,7 @@ final class Expiry {
 
   /** Whether the entry has expired. A fail count that is to be cleared on that account is noted. */
   boolean expired(Resource resource, Node node, HistoryEntry entry) {
-    if (entry.status() == HistoryEntry.NOT_INSTALLED) {
+    if (entry.status() == OperationRecord.NOT_INSTALLED) {
       return false;
     }
     FailureHistory failures = cluster.failures;

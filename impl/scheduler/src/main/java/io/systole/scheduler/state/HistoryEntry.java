@@ -1,6 +1,7 @@
 package io.systole.scheduler.state;
 
 import io.systole.cib.graph.TransitionKey;
+import io.systole.cib.history.OperationRecord;
 import io.systole.cib.values.Values;
 import io.systole.kernel.OcfResult;
 import io.systole.xml.Element;
@@ -22,18 +23,6 @@ public record HistoryEntry(
     String digest,
     String restartDigest) {
 
-  public static final int PENDING = -1;
-  public static final int DONE = 0;
-  public static final int CANCELLED = 1;
-  public static final int TIMEOUT = 2;
-  public static final int NOT_SUPPORTED = 3;
-  public static final int ERROR = 4;
-  public static final int ERROR_HARD = 5;
-  public static final int ERROR_FATAL = 6;
-  public static final int NOT_INSTALLED = 7;
-  public static final int NOT_CONNECTED = 8;
-  public static final int INVALID = 9;
-
   /** The attribute of an entry that a plan has added for an operation without a result. */
   public static final String PROJECTED = "projected";
 
@@ -45,16 +34,16 @@ public record HistoryEntry(
 
   /** Reads an entry. One that is done and has no result has succeeded. */
   public static HistoryEntry of(Element xml) {
-    int status = Values.integer(xml.attribute("op-status", ""), -2);
+    OperationRecord entry = new OperationRecord(xml);
     return new HistoryEntry(
         xml,
         xml.id(),
         xml.attribute("operation_key", xml.id()),
-        xml.attribute("operation", ""),
-        Values.integer(xml.attribute("interval", ""), 0),
-        Values.integer(xml.attribute("call-id", ""), 0),
-        Values.integer(xml.attribute("rc-code", ""), status == DONE ? 0 : -1),
-        status,
+        entry.operation(),
+        entry.intervalMillis(),
+        entry.callId(),
+        entry.rc(),
+        entry.status(),
         key(xml).map(TransitionKey::targetRc).orElse(-1),
         Values.leadingNumber(xml.attribute("last-rc-change", "")).orElse(-1),
         xml.id().endsWith("_last_failure_0"),
@@ -87,7 +76,7 @@ public record HistoryEntry(
     return isProbe()
         && (rc == OcfResult.INVALID_PARAMETER
             || rc == OcfResult.NOT_INSTALLED
-            || status == NOT_INSTALLED);
+            || status == OperationRecord.NOT_INSTALLED);
   }
 
   /** Whether a look at the resource gave one of the answers that are no failure. */

@@ -1,5 +1,6 @@
 package io.systole.scheduler.state;
 
+import io.systole.cib.history.OperationRecord;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.OcfResult;
 import io.systole.xml.Element;
@@ -35,14 +36,14 @@ final class Migrations {
     if (sourceNewer && targetNewer) {
       return;
     }
-    if (from != null && from.rc() == OcfResult.OK && from.status() == HistoryEntry.DONE) {
+    if (from != null && from.rc() == OcfResult.OK && from.status() == OperationRecord.DONE) {
       outcome.role(Role.STOPPED);
       resource.status.addDanglingMigration(outcome.node);
       return;
     }
     outcome.role(Role.STARTED);
     boolean onTarget = !targetNewer && target.online;
-    if (from != null && from.status() != HistoryEntry.PENDING) {
+    if (from != null && from.status() != OperationRecord.PENDING) {
       if (onTarget) {
         activity.addRunning(resource, target, true);
       } else {
@@ -150,7 +151,7 @@ final class Migrations {
         .anyMatch(e ->
             newer(e, since, node)
                 && (!e.task().equals("monitor")
-                    || (e.rc() == OcfResult.NOT_RUNNING && e.status() == 0)));
+                    || (e.rc() == OcfResult.NOT_RUNNING && e.status() == OperationRecord.DONE)));
   }
 
   private static boolean newer(HistoryEntry entry, HistoryEntry since, Node node) {

@@ -2,6 +2,7 @@ package io.systole.scheduler.state;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.primitives.Ints;
+import io.systole.cib.history.OperationRecord;
 import io.systole.cib.resources.RemoteConnections;
 import io.systole.xml.Element;
 import java.util.function.ToIntFunction;
@@ -52,11 +53,8 @@ final class NodeHistories {
       return false;
     }
     Element entry = history.children().getFirst();
-    return entry.is("lrm_rsc_op")
-        && entry.attribute("rc-code", "").equals("7")
-        && entry.attribute("op-status", "").equals("0")
-        && entry.attribute("operation", "").equals("monitor")
-        && entry.attribute("interval", "").equals("0")
+    return entry.is(OperationRecord.TAG)
+        && new OperationRecord(entry).isAbsence()
         && entry.id().endsWith("_last_0");
   }
 

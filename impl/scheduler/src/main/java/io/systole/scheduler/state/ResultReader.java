@@ -1,7 +1,6 @@
 package io.systole.scheduler.state;
 
 import io.systole.cib.history.OperationRecord;
-import com.google.common.primitives.Longs;
 import io.systole.cib.values.Score;
 import io.systole.kernel.OcfResult;
 import io.systole.scheduler.state.ResourceStatus.Unusable;
@@ -73,9 +72,9 @@ final class ResultReader {
       }
     }
     switch (entry.status()) {
-      case HistoryEntry.PENDING -> pending(outcome, entry);
-      case HistoryEntry.DONE -> succeeded(outcome, entry, entry.rc());
-      case HistoryEntry.NOT_INSTALLED -> {
+      case OperationRecord.PENDING -> pending(outcome, entry);
+      case OperationRecord.DONE -> succeeded(outcome, entry, entry.rc());
+      case OperationRecord.NOT_INSTALLED -> {
         OnFail configured = onFail(outcome, entry);
         if (configured == OnFail.IGNORE) {
           outcome.onFail = OnFail.BAN;
@@ -100,7 +99,7 @@ final class ResultReader {
   private static boolean isInformative(HistoryEntry entry) {
     return switch (entry.task()) {
       case "notify", "meta-data" -> false;
-      default -> entry.status() >= HistoryEntry.PENDING;
+      default -> entry.status() >= OperationRecord.PENDING;
     };
   }
 
@@ -112,16 +111,16 @@ final class ResultReader {
   // Meaning of the result
 
   private HistoryEntry judged(Outcome outcome, HistoryEntry entry, boolean expired) {
-    if (entry.status() != HistoryEntry.DONE && entry.status() != HistoryEntry.ERROR) {
+    if (entry.status() != OperationRecord.DONE && entry.status() != OperationRecord.ERROR) {
       return entry;
     }
     boolean expectedResult = entry.targetRc() >= 0 && entry.rc() == entry.targetRc();
-    HistoryEntry judged = entry.with(expectedResult ? HistoryEntry.DONE : HistoryEntry.ERROR);
+    HistoryEntry judged = entry.with(expectedResult ? OperationRecord.DONE : OperationRecord.ERROR);
     boolean managed = outcome.resource.status.managed;
     return switch (entry.rc()) {
       case OcfResult.OK ->
           entry.isProbe() && entry.targetRc() == OcfResult.NOT_RUNNING
-              ? judged.with(HistoryEntry.DONE)
+              ? judged.with(OperationRecord.DONE)
               : judged;
       case OcfResult.NOT_RUNNING -> {
         if (!entry.isProbe() && !expectedResult && managed) {
@@ -130,31 +129,31 @@ final class ResultReader {
         outcome.role(Role.STOPPED);
         outcome.onFail = OnFail.IGNORE;
         outcome.nextRole(Role.UNKNOWN);
-        yield judged.with(HistoryEntry.DONE);
+        yield judged.with(OperationRecord.DONE);
       }
       case OcfResult.PROMOTED -> {
         if (!expired || expectedResult) {
           outcome.role(Role.PROMOTED);
         }
-        yield entry.isProbe() && !expectedResult ? judged.with(HistoryEntry.DONE) : judged;
+        yield entry.isProbe() && !expectedResult ? judged.with(OperationRecord.DONE) : judged;
       }
       case OcfResult.PROMOTED_FAILED -> {
         if (!expired) {
           outcome.role(Role.PROMOTED);
         }
-        yield judged.with(HistoryEntry.ERROR);
+        yield judged.with(OperationRecord.ERROR);
       }
-      case OcfResult.NOT_CONFIGURED -> judged.with(HistoryEntry.ERROR_FATAL);
+      case OcfResult.NOT_CONFIGURED -> judged.with(OperationRecord.ERROR_FATAL);
       case OcfResult.UNIMPLEMENTED ->
           entry.intervalMillis() > 0
-              ? judged.with(HistoryEntry.NOT_SUPPORTED)
+              ? judged.with(OperationRecord.NOT_SUPPORTED)
               : hard(outcome, judged, expired);
       case OcfResult.INVALID_PARAMETER,
           OcfResult.INSUFFICIENT_PRIVILEGES,
           OcfResult.NOT_INSTALLED ->
           hard(outcome, judged, expired);
       // Only an injected failure has a key that expects it.
-      default -> judged.with(HistoryEntry.ERROR);
+      default -> judged.with(OperationRecord.ERROR);
     };
   }
 
@@ -164,7 +163,7 @@ final class ResultReader {
       outcome.resource.status.managed = false;
       outcome.resource.status.blocked = true;
     }
-    return entry.with(HistoryEntry.ERROR_HARD);
+    return entry.with(OperationRecord.ERROR_HARD);
   }
 
   private void pending(Outcome outcome, HistoryEntry entry) {
@@ -291,12 +290,12 @@ final class ResultReader {
       return;
     }
     failed(outcome, entry, configured);
-    if (entry.status() == HistoryEntry.ERROR_HARD) {
+    if (entry.status() == OperationRecord.ERROR_HARD) {
       ban(
           blamed(outcome.resource),
           outcome.node,
           "its " + entry.task() + " failed there with an error that a retry does not cure");
-    } else if (entry.status() == HistoryEntry.ERROR_FATAL) {
+    } else if (entry.status() == OperationRecord.ERROR_FATAL) {
       ban(blamed(outcome.resource), null, "its configuration cannot work anywhere");
     }
   }

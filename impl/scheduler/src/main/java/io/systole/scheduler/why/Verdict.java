@@ -4,6 +4,7 @@ import io.systole.cib.options.ClusterOption;
 import io.systole.scheduler.Plan;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.ordering.OrderedActions;
+import io.systole.scheduler.state.HistoryEntry;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.state.ResourceStatus;
@@ -33,7 +34,7 @@ final class Verdict {
 
   void give() {
     Node next = ordered.withdrawn(resource) ? null : plan.assignment().node(resource);
-    answer.add(outcome(next));
+    answer.add((isAssumed(resource) ? "After its running operation, " : "") + outcome(next));
     if (!plan.assignment().managed(resource)) {
       answer.add(whyUnmanaged());
       return;
@@ -44,6 +45,14 @@ final class Verdict {
           "There is no instance on its node of the clone that it has to follow, one for one.");
     }
     actions();
+  }
+
+  /** Whether the state of a primitive is the one that a running operation will leave. */
+  static boolean isAssumed(Resource resource) {
+    return resource.status().histories().values().stream()
+        .flatMap(history -> history.entries().stream())
+        .flatMap(entry -> entry.xml().attribute(HistoryEntry.PROJECTED).stream())
+        .anyMatch(value -> !value.equals(HistoryEntry.DOUBT));
   }
 
   private String outcome(@Nullable Node next) {

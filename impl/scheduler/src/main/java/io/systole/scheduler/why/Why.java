@@ -87,7 +87,9 @@ public final class Why {
       evidence.addOption("stonith-enabled");
     }
     List<String> here = node.running().stream().map(Resource::id).toList();
-    answer.add(here.isEmpty() ? "Nothing runs there." : "There run " + ReasonText.list(here) + ".");
+    String run =
+        node.running().stream().anyMatch(Verdict::isAssumed) ? "There will run " : "There run ";
+    answer.add(here.isEmpty() ? "Nothing runs there." : run + ReasonText.list(here) + ".");
   }
 
   private String whyNotFenced() {

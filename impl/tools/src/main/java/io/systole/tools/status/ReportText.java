@@ -38,6 +38,13 @@ final class ReportText {
   static List<String> lines(StatusReport report, Terminal terminal, ZoneId zone) {
     ReportText text = new ReportText(terminal, zone);
     text.lines.addAll(new SummaryText(terminal, zone).lines(report.cluster()));
+    text.section(
+        "Under way",
+        report.progress().running().stream()
+            .map(one -> name(PlainText.line(one.resource())) + one.text()));
+    text.section(
+        "Waiting",
+        report.progress().waiting().stream().map(one -> name(one.resource()) + one.text()));
     text.section("Fail counts", report.failCounts().stream().map(text::failCount));
     // Other bans are part of the design of the cluster. These are easily forgotten.
     text.section(

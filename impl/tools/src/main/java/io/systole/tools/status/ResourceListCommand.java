@@ -44,10 +44,10 @@ public final class ResourceListCommand implements ReadingCommand<ResourceList> {
   }
 
   private static String where(Resource primitive) {
-    return primitive.active().isEmpty()
+    return primitive.states().isEmpty()
         ? "Stopped"
-        : primitive.active().entrySet().stream()
-            .map(place -> place.getValue().word() + " " + place.getKey())
+        : primitive.states().entrySet().stream()
+            .map(place -> place.getValue() + " " + place.getKey())
             .collect(Collectors.joining(", "));
   }
 }

@@ -37,5 +37,7 @@ public final class ResourceShowCommand implements ReadingCommand<ResourceDefinit
   @Override
   public void print(Context context, CommandLine line, ResourceDefinition result) {
     context.terminal().document(Xml.writeIndented(result.definition()));
+    // Standard output stays one document, which can be edited and loaded again.
+    result.progress().sentences().forEach(context.terminal().err()::println);
   }
 }

@@ -14,8 +14,11 @@ import io.systole.tools.ReadingCommand;
 import io.systole.tools.Terminal;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
+import java.time.Duration;
 import java.time.ZoneId;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Option;
@@ -24,6 +27,8 @@ import org.jspecify.annotations.Nullable;
 
 /** {@code systole status}: what runs where. */
 public final class StatusCommand implements ReadingCommand<StatusReport> {
+  /** How often {@code --watch} renews the times of running operations. */
+  private static final Duration REDRAW = Duration.ofSeconds(5);
 
   @Override
   public Usage usage() {
@@ -76,7 +81,8 @@ public final class StatusCommand implements ReadingCommand<StatusReport> {
     if (OutputFormat.isXml(line)) {
       throw AdminException.usage("--watch shows text or JSON", "Leave --output-as=xml out.");
     }
-    return watch(context, cib -> show(context, line, StatusReport.of(cib)));
+    Screen screen = new Screen(context, line);
+    return watch(context, screen, screen::renew);
   }
 
   /** Draws a CIB. */
@@ -86,6 +92,11 @@ public final class StatusCommand implements ReadingCommand<StatusReport> {
 
   /** Draws the CIB at each change, until the process is stopped. */
   public static ExitCode watch(Context context, Drawing drawing) throws AdminException {
+    return watch(context, drawing, () -> {});
+  }
+
+  private static ExitCode watch(Context context, Drawing drawing, Runnable renewal)
+      throws AdminException {
     CountDownLatch closed = new CountDownLatch(1);
     AtomicReference<@Nullable AdminException> failure = new AtomicReference<>();
     try (ClusterClient client = context.cluster()) {
@@ -99,7 +110,9 @@ public final class StatusCommand implements ReadingCommand<StatusReport> {
             }
           },
           closed::countDown);
-      closed.await();
+      while (!closed.await(REDRAW.toMillis(), TimeUnit.MILLISECONDS)) {
+        renewal.run();
+      }
       AdminException failed = failure.get();
       if (failed != null) {
         throw failed;
@@ -114,8 +127,35 @@ public final class StatusCommand implements ReadingCommand<StatusReport> {
     }
   }
 
+  /** The output of {@code --watch}. */
+  private final class Screen implements Drawing {
+    private final Context context;
+    private final CommandLine line;
+
+    /** The last CIB, if its text has times that grow. */
+    private Optional<Element> timed = Optional.empty();
+
+    Screen(Context context, CommandLine line) {
+      this.context = context;
+      this.line = line;
+    }
+
+    @Override
+    public synchronized void draw(Element cib) {
+      StatusReport report = StatusReport.of(cib);
+      timed =
+          Optional.of(cib)
+              .filter(_ -> !JsonOutput.isAsked(line) && !report.progress().running().isEmpty());
+      show(context, line, report);
+    }
+
+    synchronized void renew() {
+      timed.ifPresent(this::draw);
+    }
+  }
+
   /** Text takes the place of the last status. JSON is one more line. */
-  private synchronized void show(Context context, CommandLine line, StatusReport report) {
+  private void show(Context context, CommandLine line, StatusReport report) {
     Terminal terminal = context.terminal();
     if (JsonOutput.isAsked(line)) {
       JsonOutput.print(terminal, usage().words(), report, ExitCode.OK);

@@ -117,19 +117,19 @@ public final class SummaryText {
 
   private String where(Resource resource) {
     String agent = "  " + terminal.faint(resource.agent());
-    if (resource.active().isEmpty()) {
+    if (resource.states().isEmpty()) {
       String asked = resource.wanted().map(role -> " (asked to be " + role + ")").orElse("");
       return terminal.bad("Stopped") + asked + agent;
     }
-    return resource.active().entrySet().stream()
+    return resource.states().entrySet().stream()
             .map(SummaryText::place)
             .map(place -> place.startsWith(Role.FAILED.word()) ? terminal.bad(place) : place)
             .collect(Collectors.joining(", "))
         + agent;
   }
 
-  private static String place(Map.Entry<String, Role> place) {
-    return place.getValue().word() + " " + place.getKey();
+  private static String place(Map.Entry<String, String> place) {
+    return place.getValue() + " " + place.getKey();
   }
 
   private String deviceTest(FenceDeviceTest test) {

@@ -8,6 +8,7 @@ import io.systole.admin.status.ClusterStatus.Resource;
 import io.systole.admin.status.ClusterStatus.Role;
 import io.systole.admin.status.DaemonStatus.AlertResult;
 import io.systole.admin.status.FenceDeviceTest;
+import io.systole.admin.status.RunningOperation;
 import io.systole.xml.Element;
 import java.util.Map;
 
@@ -116,11 +117,23 @@ public final class SummaryXml {
     for (Map.Entry<String, Role> place : resource.active().entrySet()) {
       builder.child(Element.of("node", "name", place.getKey(), "role", place.getValue().word()));
     }
+    for (RunningOperation one : resource.underWay()) {
+      builder.child(
+          Element.builder("operation")
+              .attributes("name", one.operation(), "node", one.node())
+              .attribute("elapsed_seconds", one.elapsedSeconds())
+              .attribute("timeout_ms", one.timeoutMillis())
+              .build());
+    }
     return builder.build();
   }
 
   private static String role(Resource resource) {
-    return resource.active().values().stream().findFirst().map(Role::word).orElse("Stopped");
+    return resource.active().values().stream()
+        .findFirst()
+        .map(Role::word)
+        .or(() -> resource.states().values().stream().findFirst())
+        .orElse("Stopped");
   }
 
   private static Element failures(ClusterStatus status) {

@@ -4,9 +4,9 @@ import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.access.SavedCib;
 import io.systole.admin.pictures.PlanPicture;
+import io.systole.admin.plan.Forecast;
 import io.systole.admin.plan.PlanPreview;
 import io.systole.admin.plan.ProposedChange;
-import io.systole.cib.upgrade.EffectiveCib;
 import io.systole.scheduler.Plan;
 import io.systole.tools.Context;
 import io.systole.tools.PictureFile;
@@ -65,12 +65,10 @@ public final class PlanCommand implements ReadingCommand<PlanPreview> {
     context.noArguments(line);
     Element cib = CibSource.named(context, line);
     long now = SavedCib.now(cib);
-    Plan before = Plan.of(EffectiveCib.of(cib), now, CibSource.origin(line));
+    Plan before = Forecast.plan(cib, now, CibSource.origin(line));
     String file = line.getOptionValue("with");
     Plan after =
-        file == null
-            ? before
-            : Plan.of(EffectiveCib.of(changed(cib, file)), now, CibSource.origin(line));
+        file == null ? before : Forecast.plan(changed(cib, file), now, CibSource.origin(line));
     if (PictureFile.isAsked(line)) {
       PictureFile.write(line, PlanPicture.of(after, file != null));
     }

@@ -3,9 +3,10 @@ package io.systole.tools.why;
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.access.SavedCib;
+import io.systole.admin.plan.Forecast;
+import io.systole.admin.status.Progress;
 import io.systole.admin.why.Reasons;
-import io.systole.cib.upgrade.EffectiveCib;
-import io.systole.scheduler.Plan;
+import io.systole.scheduler.Origin;
 import io.systole.tools.Context;
 import io.systole.tools.ReadingCommand;
 import io.systole.tools.simulate.CibSource;
@@ -60,9 +61,13 @@ public final class WhyCommand implements ReadingCommand<Reasons> {
           "Write: systole why RESOURCE, or: systole why RESOURCE on NODE");
     }
     Element cib = CibSource.named(context, line);
-    Plan plan = Plan.explained(EffectiveCib.of(cib), SavedCib.now(cib), CibSource.origin(line));
+    Origin origin = CibSource.origin(line);
+    List<String> missing = origin == Origin.LIVE ? Progress.missingControllers(context) : List.of();
     return Reasons.of(
-        plan, words.getFirst(), onNode ? Optional.of(words.get(2)) : Optional.empty());
+        Forecast.explained(cib, SavedCib.now(cib), origin),
+        Progress.of(cib, origin, missing),
+        words.getFirst(),
+        onNode ? Optional.of(words.get(2)) : Optional.empty());
   }
 
   @Override

@@ -1,5 +1,7 @@
 package io.systole.tools.pacemaker;
 
+import io.systole.admin.access.SavedCib;
+import io.systole.cib.history.RunningOperations;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -53,7 +55,10 @@ final class SameFactsTest {
       resources(monitor);
       restrictions(status, monitor);
       failures(status, monitor);
-      plan();
+      // Only systole plans for the time after the running operations.
+      if (!RunningOperations.any(SavedCib.read(file.toString()))) {
+        plan();
+      }
     }
     assertEquals("", String.join("\n", differences));
     for (String question :
@@ -213,8 +218,13 @@ final class SameFactsTest {
     return instance.replaceFirst(":\\d+$", "");
   }
 
+  /** Pacemaker counts a starting resource as active. */
   private static Set<String> places(Json resource) {
-    return ((Json.Members) get(resource, "active")).members().keySet();
+    Set<String> nodes = new TreeSet<>(((Json.Members) get(resource, "active")).members().keySet());
+    items(resource, "underWay").stream()
+        .filter(one -> text(one, "activity").equals("STARTING"))
+        .forEach(one -> nodes.add(text(one, "node")));
+    return nodes;
   }
 
   private static Stream<Element> section(Element result, String name) {

@@ -85,6 +85,7 @@ class ReportTextTest {
         text(
             new StatusReport(
                 empty.cluster(),
+                empty.progress(),
                 empty.failCounts(),
                 empty.bans(),
                 empty.tickets(),

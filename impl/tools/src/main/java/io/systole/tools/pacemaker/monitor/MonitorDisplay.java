@@ -3,6 +3,7 @@ package io.systole.tools.pacemaker.monitor;
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.Version;
+import io.systole.cib.history.RunningOperations;
 import io.systole.cib.upgrade.EffectiveCib;
 import io.systole.scheduler.Origin;
 import io.systole.scheduler.display.Bullets;
@@ -55,7 +56,10 @@ record MonitorDisplay(
   ExitCode draw(Terminal terminal, Element cib, Source source) {
     Origin origin = source.live() ? Origin.LIVE : Origin.SAVED;
     ClusterState cluster =
-        ClusterState.readPresent(EffectiveCib.of(cib), System.currentTimeMillis() / 1000, origin);
+        ClusterState.readPresent(
+            RunningOperations.asInPacemaker(EffectiveCib.of(cib)),
+            System.currentTimeMillis() / 1000,
+            origin);
     ClusterDisplay display = new ClusterDisplay(cluster, request, source);
     ExitCode code = ExitCode.OK;
     switch (format) {

@@ -6,6 +6,7 @@ import io.systole.admin.access.CibAccess;
 import io.systole.admin.access.CibFragments;
 import io.systole.admin.change.Target;
 import io.systole.admin.status.Running;
+import io.systole.cib.history.RunningOperations;
 import io.systole.cib.upgrade.EffectiveCib;
 import io.systole.scheduler.Origin;
 import io.systole.scheduler.state.ClusterState;
@@ -40,7 +41,9 @@ record ResourceRequest(
           answer,
           access,
           ClusterState.readPresent(
-              EffectiveCib.of(access.query("")), System.currentTimeMillis() / 1000, origin));
+              RunningOperations.asInPacemaker(EffectiveCib.of(access.query(""))),
+              System.currentTimeMillis() / 1000,
+              origin));
     } catch (AdminException e) {
       if (e.kind() != Kind.NOT_ALLOWED) {
         throw e;

@@ -1,0 +1,90 @@
+package io.systole.admin.status;
+
+import static com.google.common.collect.ImmutableList.toImmutableList;
+import static com.google.common.collect.ImmutableSet.toImmutableSet;
+
+import com.google.common.collect.ImmutableList;
+import io.systole.admin.AdminException;
+import io.systole.admin.Session;
+import io.systole.admin.access.SavedCib;
+import io.systole.admin.plan.Forecast;
+import io.systole.cib.upgrade.EffectiveCib;
+import io.systole.scheduler.Origin;
+import io.systole.scheduler.state.ClusterState;
+import io.systole.scheduler.state.Resource;
+import io.systole.xml.Element;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** The operations that run now, and the planned ones that wait. */
+public record Progress(
+    ImmutableList<RunningOperation> running, ImmutableList<WaitingAction> waiting) {
+  public static final Progress NONE = new Progress(ImmutableList.of(), ImmutableList.of());
+
+  /** The members without a controller, if the session's CIB is that of this node's cluster. */
+  public static List<String> missingControllers(Session session) throws AdminException {
+    return session.redirection().isPresent() ? List.of() : session.cluster().missingControllers();
+  }
+
+  /** Reads a CIB at the time that {@link SavedCib#now} gives. */
+  public static Progress of(Element cib, Origin origin, List<String> missingControllers) {
+    ClusterState cluster =
+        ClusterState.readPresent(EffectiveCib.of(cib), SavedCib.now(cib), origin);
+    return of(cib, cluster, RunningOperation.in(cib, cluster), missingControllers);
+  }
+
+  /**
+   * Plans only if there is something to wait for. Without the quorum's value the plan is unknown.
+   */
+  static Progress of(
+      Element cib,
+      ClusterState cluster,
+      ImmutableList<RunningOperation> running,
+      List<String> missingControllers) {
+    Admission admission = new Admission(cluster, running, missingControllers);
+    boolean fences =
+        cluster.nodes().stream().anyMatch(node -> node.unclean() && cluster.canFence(node));
+    boolean waits =
+        cib.has("have-quorum") && (!running.isEmpty() || fences || admission.lacksController());
+    return new Progress(
+        running,
+        waits
+            ? new Waits(Forecast.live(cib, cluster.now(), cluster.origin()), running, admission)
+                .all()
+            : ImmutableList.of());
+  }
+
+  /** The part that concerns these resources and their members, with all instances of each. */
+  public Progress ofResources(List<Resource> resources) {
+    Set<String> ids =
+        resources.stream()
+            .flatMap(Running::primitives)
+            .map(Resource::configId)
+            .collect(toImmutableSet());
+    return part(
+        one -> ids.contains(Running.configuredId(one.resource())),
+        one -> ids.contains(Running.configuredId(one.resource())));
+  }
+
+  /** The part that concerns a node. */
+  public Progress onNode(String name) {
+    return part(one -> one.concerns(name), one -> one.node().equals(name));
+  }
+
+  /** One sentence per operation, the running ones first. */
+  public List<String> sentences() {
+    return Stream.concat(
+            running.stream().map(RunningOperation::sentence),
+            waiting.stream().map(WaitingAction::sentence))
+        .map(sentence -> sentence + ".")
+        .toList();
+  }
+
+  private Progress part(Predicate<RunningOperation> runs, Predicate<WaitingAction> waits) {
+    return new Progress(
+        running.stream().filter(runs).collect(toImmutableList()),
+        waiting.stream().filter(waits).collect(toImmutableList()));
+  }
+}
