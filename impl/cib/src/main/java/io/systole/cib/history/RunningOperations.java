@@ -9,6 +9,7 @@ import com.google.common.collect.Maps;
 import io.systole.cib.graph.TransitionKey;
 import io.systole.cib.values.Values;
 import io.systole.kernel.AgentName;
+import io.systole.kernel.NodeName;
 import io.systole.kernel.OcfResult;
 import io.systole.xml.Element;
 import java.time.Duration;
@@ -77,17 +78,23 @@ public final class RunningOperations {
   }
 
   private static Collection<Intent> entries(Element cib) {
-    Map<TransitionKey, Intent> all = new LinkedHashMap<>();
-    ledger(cib).forEach(one -> all.put(one.key(), one));
+    Map<String, Intent> all = new LinkedHashMap<>();
+    ledger(cib).forEach(one -> all.put(identity(one), one));
     for (StatusHistories.Entry one : StatusHistories.pending(cib)) {
       one.entry()
           .key()
           .map(key -> reported(key, one))
           .flatMap(intent -> current(intent, one.history()))
           .filter(RunningOperations::runs)
-          .ifPresent(intent -> all.putIfAbsent(intent.key(), intent));
+          .ifPresent(intent -> all.putIfAbsent(identity(intent), intent));
     }
     return all.values();
+  }
+
+  /** In a CIB that was edited or made by a tool, several operations can have one key. */
+  private static String identity(Intent intent) {
+    Intent.Call call = intent.call();
+    return intent.key() + " " + call.resource() + " " + NodeName.key(call.node().value());
   }
 
   private static Stream<Intent> ledger(Element cib) {
