@@ -1,5 +1,7 @@
 package io.systole.admin.status;
 
+import io.systole.cib.history.Intent;
+import io.systole.protocol.operations.ActionLimits;
 import com.google.common.collect.ImmutableListMultimap;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Multimaps;
@@ -23,8 +25,7 @@ import java.util.Optional;
 
 /** Finds why the DC holds back an order whose inputs are complete. */
 final class Admission {
-  private static final ImmutableSet<String> ACTIVATING =
-      ImmutableSet.of("start", "promote", "migrate_to", "migrate_from");
+  
 
   private final ClusterState cluster;
   private final ImmutableListMultimap<String, RunningOperation> byNode;
@@ -71,25 +72,19 @@ final class Admission {
         .map(limit -> Cause.ofLimit(limit, node))
         .or(() ->
             withoutController.stream()
-                .filter(_ -> ACTIVATING.contains(operation))
+                .filter(_ -> Intent.Call.ACTIVATING.contains(operation))
                 .findFirst()
                 .map(name -> Cause.ofNode(Kind.CONTROLLER, name)));
   }
 
-  /** The rule of {@link NodePlaces}. Probes count only against a limit that somebody has set. */
   private Optional<Limit> reachedOn(String node) {
-    List<RunningOperation> there = byNode.get(node);
-    int own = reported(node, "action-limit", 0);
-    Limit set =
-        own > 0 ? new Limit("PCMK_node_action_limit", own) : limit(ClusterOption.NODE_ACTION_LIMIT);
-    if (set.count() > 0) {
-      return reached(set, there.size());
-    }
-    int unreported =
-        reports.containsKey(node) ? NodePlaces.of(0, 2).count() : NodePlaces.OF_REMOTE_NODE;
+    Optional<ActionLimits.Places> own = Optional.ofNullable(reports.get(node)).flatMap(NodePlaces::reportedIn);
+    Limit set = limit(ClusterOption.NODE_ACTION_LIMIT);
+    ActionLimits.Places places = reports.containsKey(node) ? NodePlaces.ofMember(own, set.count()) : NodePlaces.ofRemoteNode(set.count());
+    String option = own.filter(ActionLimits.Places::withProbes).isPresent() ? NodePlaces.VARIABLE : set.option();
     return reached(
-        new Limit(set.option(), reported(node, "default-action-limit", unreported)),
-        there.stream().filter(one -> one.activity() != Activity.PROBING).count());
+        new Limit(option, places.count()),
+        byNode.get(node).stream().filter(one -> places.withProbes() || one.activity() != Activity.PROBING).count());
   }
 
   private Optional<Limit> reachedInCluster() {
@@ -111,9 +106,4 @@ final class Admission {
     return new Limit(option.word(), Values.integer(cluster.options().text(option), -1));
   }
 
-  private int reported(String node, String name, int otherwise) {
-    return Values.integer(
-        Optional.ofNullable(reports.get(node)).flatMap(report -> report.attribute(name)),
-        otherwise);
-  }
 }

@@ -17,7 +17,10 @@ public record Intent(TransitionKey key, Call call, Stage stage, boolean kept, De
   /** The name in {@link Details#meta} of the time since which a stop locks its resource. */
   public static final String LOCK = "shutdown-lock";
 
-  /** How far the operation has come. */
+  /** The names in {@link Details#meta} of the ends of a migration. */
+public static final ImmutableSet<String> ENDS = ImmutableSet.of("migrate_source", "migrate_target");
+
+/** How far the operation has come. */
   public enum Stage {
     /** It may be running. */
     OPEN,
@@ -43,7 +46,8 @@ public record Intent(TransitionKey key, Call call, Stage stage, boolean kept, De
       long intervalMillis,
       NodeName node,
       NodeName performer) {
-    private static final ImmutableSet<String> ACTIVATING =
+    /** The operations after which a node holds more of a resource. */
+public static final ImmutableSet<String> ACTIVATING =
         ImmutableSet.of("start", "promote", "migrate_to", "migrate_from");
 
     public boolean is(String name) {

@@ -27,8 +27,7 @@ import java.util.stream.Stream;
  * pending entries of the histories. Each method takes a whole CIB.
  */
 public final class RunningOperations {
-  private static final ImmutableSet<String> ENDS =
-      ImmutableSet.of("migrate_source", "migrate_target");
+  
 
   private RunningOperations() {}
 
@@ -73,6 +72,16 @@ public final class RunningOperations {
         result, "status", status -> LedgerSection.with(status, List.of()));
   }
 
+  /**
+   * The pending entries without a result, also those of recurring operations. A DC without a ledger
+   * may have ordered them, so they are kept until a plan has decided what must follow.
+   */
+  public static ImmutableList<Intent> reported(Element cib) {
+    return StatusHistories.pending(cib).stream()
+        .flatMap(one -> one.entry().key().filter(key -> StatusHistories.successOf(key, one.history()).isEmpty()).map(key -> intent(key, one)).stream())
+        .collect(toImmutableList());
+  }
+
   private static boolean runs(Intent intent) {
     return intent.isOpen() && (intent.call().hasEffect() || intent.call().isProbe());
   }
@@ -80,14 +89,7 @@ public final class RunningOperations {
   private static Collection<Intent> entries(Element cib) {
     Map<String, Intent> all = new LinkedHashMap<>();
     ledger(cib).forEach(one -> all.put(identity(one), one));
-    for (StatusHistories.Entry one : StatusHistories.pending(cib)) {
-      one.entry()
-          .key()
-          .map(key -> reported(key, one))
-          .flatMap(intent -> current(intent, one.history()))
-          .filter(RunningOperations::runs)
-          .ifPresent(intent -> all.putIfAbsent(identity(intent), intent));
-    }
+    reported(cib).stream().filter(RunningOperations::runs).forEach(intent -> all.putIfAbsent(identity(intent), intent));
     return all.values();
   }
 
@@ -104,28 +106,22 @@ public final class RunningOperations {
 
   /** The DC ends an entry a moment after its result has appeared. */
   private static Optional<Intent> current(Intent intent, Element history) {
-    Optional<OperationRecord> result =
-        OperationRecord.in(history).stream()
-            .filter(one -> !one.isPending() && one.isOf(intent.key()))
-            .findFirst();
-    boolean notified =
-        history.attribute(LedgerSection.LAST_NOTIFICATION, "").equals(intent.key().toString());
-    if (!intent.isOpen() || (result.isEmpty() && !notified)) {
-      return Optional.of(intent);
-    }
-    boolean done = result.map(OperationRecord::isAsExpected).orElse(true);
-    return Optional.of(intent.at(done ? Intent.Stage.DONE : Intent.Stage.FAILED))
+    Optional<Boolean> success = StatusHistories.successOf(intent.key(), history);
+if (!intent.isOpen() || success.isEmpty()) {
+return Optional.of(intent);
+}
+return Optional.of(intent.at(success.get() ? Intent.Stage.DONE : Intent.Stage.FAILED))
         .filter(Intent::kept);
   }
 
-  private static Intent reported(TransitionKey key, StatusHistories.Entry pending) {
+  private static Intent intent(TransitionKey key, StatusHistories.Entry pending) {
     Element entry = pending.entry().element();
     Intent.Details details =
         new Intent.Details(
             entry.attribute("op-digest", ""),
             Math.max(0, Values.strictNumber(entry.attribute("last-rc-change", "")).orElse(0L)),
             Duration.ZERO,
-            ImmutableSortedMap.copyOf(Maps.filterKeys(entry.attributes(), ENDS::contains)));
+            ImmutableSortedMap.copyOf(Maps.filterKeys(entry.attributes(), Intent.ENDS::contains)));
     Intent.Call call = call(pending);
     return new Intent(key, call, Intent.Stage.OPEN, call.changesRole(), details);
   }
@@ -134,14 +130,10 @@ public final class RunningOperations {
     Element history = pending.history();
     return new Intent.Call(
         history.id(),
-        new AgentName(
-            history.attribute("class", ""),
-            history.attribute("provider", ""),
-            history.attribute("type", "")),
+        StatusHistories.agentOf(history),
         pending.entry().operation(),
         pending.entry().intervalMillis(),
-        pending.node(),
-        pending.node());
+        pending.node(), pending.performer());
   }
 
   private static Element withPending(Element cib, Predicate<Intent> shown) {
@@ -169,7 +161,7 @@ public final class RunningOperations {
         .attribute("interval", 0)
         .attribute("last-rc-change", intent.details().sinceSeconds())
         .attribute("op-digest", intent.details().digest())
-        .attributes(Maps.filterKeys(intent.details().meta(), ENDS::contains))
+        .attributes(Maps.filterKeys(intent.details().meta(), Intent.ENDS::contains))
         .build();
   }
 }

@@ -1,5 +1,8 @@
 package io.systole.cib.history;
 
+import io.systole.cib.NodeState;
+import io.systole.cib.graph.TransitionKey;
+import io.systole.kernel.AgentName;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
 import io.systole.kernel.NodeName;
@@ -14,7 +17,7 @@ public final class StatusHistories {
   private static final String HISTORY = "lrm_resource";
 
   /** An entry with its place. */
-  record Entry(NodeName node, Element history, OperationRecord entry) {}
+  record Entry(NodeName node, NodeName performer, Element history, OperationRecord entry) {}
 
   private StatusHistories() {}
 
@@ -52,11 +55,12 @@ public final class StatusHistories {
     List<Entry> found = new ArrayList<>();
     for (Element state : states(cib)) {
       String node = state.attribute("uname", "");
-      for (Element history : histories(state)) {
+String performer = state.attribute(NodeState.HOST).filter(host -> new NodeState(state).isRemote() && NodeName.isValid(host)).orElse(node);
+for (Element history : histories(state)) {
         for (Element child : history.children()) {
           OperationRecord entry = new OperationRecord(child);
           if (entry.isPending() && NodeName.isValid(node)) {
-            found.add(new Entry(new NodeName(node), history, entry));
+            found.add(new Entry(new NodeName(node), new NodeName(performer), history, entry));
           }
         }
       }
@@ -65,7 +69,7 @@ public final class StatusHistories {
   }
 
   /** An element with a changed child, which is made if it is missing. */
-  static Element changed(Element parent, String name, UnaryOperator<Element> change) {
+  public static Element changed(Element parent, String name, UnaryOperator<Element> change) {
     int place = Iterables.indexOf(parent.children(), child -> child.is(name));
     return place < 0
         ? parent.plus(change.apply(Element.of(name)))
@@ -86,7 +90,22 @@ public final class StatusHistories {
     return state.is("node_state") && NodeName.same(state.attribute("uname", ""), node.value());
   }
 
-  private static Element empty(Intent.Call call) {
+  /** The agent that an {@code <lrm_resource>} or a {@code <primitive>} names. */
+  public static AgentName agentOf(Element resource) {
+    return new AgentName(resource.attribute("class", ""), resource.attribute("provider", ""), resource.attribute("type", ""));
+  }
+
+  /** Whether an order has ended as expected; empty if the history has no result of it. */
+  public static Optional<Boolean> successOf(TransitionKey order, Element history) {
+    // An agent that takes no notifications, or fails at one, changes nothing.
+    if (history.attribute(LedgerSection.LAST_NOTIFICATION, "").equals(order.toString())) {
+      return Optional.of(true);
+    }
+    return OperationRecord.in(history).stream().filter(entry -> entry.isOf(order) && !entry.isPending()).map(OperationRecord::isAsExpected).findFirst();
+  }
+
+  /** A history without entries for the resource of a call. */
+  public static Element empty(Intent.Call call) {
     return Element.builder(HISTORY)
         .attribute("id", call.resource())
         .attribute("class", call.agent().standard())

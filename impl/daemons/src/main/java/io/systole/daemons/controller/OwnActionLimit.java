@@ -8,20 +8,20 @@ import io.systole.protocol.operations.ActionLimits;
 import java.util.Optional;
 /** Reads {@code PCMK_node_action_limit} (Pacemaker Explained, "Host-Local Configuration"). */
 final class OwnActionLimit {
-  private static final String VARIABLE = "PCMK_node_action_limit";
+  
 
   private OwnActionLimit() {}
 
   /** A {@code <variable>} in the node's configuration comes before the environment. */
   static ActionLimits.Places of(RoleContext context) {
     String text =
-        Optional.ofNullable(context.configuration().agents().variables().get(VARIABLE))
-            .or(() -> Optional.ofNullable(System.getenv(VARIABLE)))
+        Optional.ofNullable(context.configuration().agents().variables().get(NodePlaces.VARIABLE))
+            .or(() -> Optional.ofNullable(System.getenv(NodePlaces.VARIABLE)))
             .orElse("")
             .strip();
     Optional<Long> limit = Values.strictNumber(text).filter(number -> number >= 0);
     if (limit.isEmpty() && !text.isEmpty()) {
-      context.log().warning(VARIABLE + " is ignored: give a number of actions, not '" + text + "'");
+      context.log().warning(NodePlaces.VARIABLE + " is ignored: give a number of actions, not '" + text + "'");
     }
     return NodePlaces.of(Ints.saturatedCast(limit.orElse(0L)), context.platform().processors());
   }

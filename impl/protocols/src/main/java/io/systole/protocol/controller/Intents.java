@@ -1,5 +1,6 @@
 package io.systole.protocol.controller;
 
+import io.systole.cib.history.StatusHistories;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.Maps;
@@ -17,10 +18,10 @@ import io.systole.xml.XmlNames;
 import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
-/** Makes the entries of the ledger from the actions of a plan and from pending operations. */
+/** Makes the entries of the ledger from the actions of a plan. */
 final class Intents {
   private static final String META = "CRM_meta_";
-  private static final ImmutableSet<String> ENDS = ImmutableSet.of("migrate_source", "migrate_target");
+  
 
   private Intents() {}
 
@@ -30,7 +31,7 @@ final class Intents {
     Intent.Call call =
         new Intent.Call(
             primitive.id(),
-            agent(primitive),
+            StatusHistories.agentOf(primitive),
             action.operation(),
             action.attribute(META + "interval").flatMap(Values::strictNumber).orElse(0L),
             action.node().orElseThrow(),
@@ -57,30 +58,9 @@ final class Intents {
 
   private static boolean isKept(String name) {
     return (name.startsWith("notify_") && XmlNames.isAttributeName(name))
-        || ENDS.contains(name)
+        || Intent.ENDS.contains(name)
         || name.equals("record_pending");
   }
 
-  /**
-   * The entry of an operation that a history shows as pending. A DC without a ledger may have
-   * ordered it, so the next plan decides what has to follow it.
-   */
-  static Intent reported(SeenResult pending, Element history, NodeName performer) {
-    Element entry = pending.operation();
-    Intent.Call call =
-        new Intent.Call(
-            pending.resource(), agent(history), pending.name(), pending.intervalMillis(), pending.node(), performer);
-    Intent.Details details =
-        new Intent.Details(
-            entry.attribute("op-digest", ""),
-            pending.at().flatMap(Values::strictNumber).orElse(0L),
-            Duration.ZERO,
-            ImmutableSortedMap.copyOf(Maps.filterKeys(entry.attributes(), ENDS::contains)));
-    return new Intent(pending.key().orElseThrow(), call, Intent.Stage.OPEN, call.changesRole(), details);
-  }
 
-  private static AgentName agent(Element resource) {
-    return new AgentName(
-        resource.attribute("class", ""), resource.attribute("provider", ""), resource.attribute("type", ""));
-  }
 }

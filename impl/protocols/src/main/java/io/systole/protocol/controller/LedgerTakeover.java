@@ -1,5 +1,7 @@
 package io.systole.protocol.controller;
 
+import io.systole.cib.history.RunningOperations;
+import io.systole.cib.history.StatusHistories;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Sets;
 import io.systole.cib.Cib;
@@ -36,7 +38,7 @@ final class LedgerTakeover {
     Cib cib = step.state().daemons().cib();
     Set<NodeName> members = due.get().members();
     step.changeDc(dc -> dc.with(dc.links().with(NodePlaces.reported(cib, members))));
-    step.stepLedger(new LedgerEvent.LedgerOpened(LedgerSection.read(cib.status()), pending(cib)));
+    step.stepLedger(new LedgerEvent.LedgerOpened(LedgerSection.read(cib.status()), RunningOperations.reported(cib.root())));
     for (Intent intent : step.ledger().underWay()) {
       resultOf(cib, intent)
           .or(() -> members.contains(intent.call().performer()) ? byExecutor(cib, intent) : Optional.empty())
@@ -65,19 +67,9 @@ final class LedgerTakeover {
 
   /** The end of an operation, if the CIB has it. */
   static Optional<Ending> resultOf(Cib cib, Intent intent) {
-    return history(cib, intent).flatMap(history -> resultIn(history, intent.key()));
+    return history(cib, intent).flatMap(history -> StatusHistories.successOf(intent.key(), history)).map(success -> success ? Ending.SUCCEEDED : Ending.FAILED);
   }
 
-  /** An agent that takes no notifications, or fails at one, changes nothing. */
-  static Optional<Ending> resultIn(Element history, TransitionKey key) {
-    if (history.attribute(LedgerSection.LAST_NOTIFICATION, "").equals(key.toString())) {
-      return Optional.of(Ending.SUCCEEDED);
-    }
-    return OperationRecord.in(history).stream()
-        .filter(entry -> entry.isOf(key) && !entry.isPending())
-        .map(entry -> entry.isAsExpected() ? Ending.SUCCEEDED : Ending.FAILED)
-        .findFirst();
-  }
 
   /** Empty if the operation runs. An executor that has lost its memory proves nothing. */
   private static Optional<Ending> byExecutor(Cib cib, Intent intent) {
@@ -108,30 +100,5 @@ final class LedgerTakeover {
     return SeenResult.resource(cib.nodeState(intent.call().node()), intent.call().resource());
   }
 
-  private static ImmutableList<Intent> pending(Cib cib) {
-    ImmutableList.Builder<Intent> found = ImmutableList.builder();
-    for (Element state : cib.status().children("node_state")) {
-      String node = state.attribute("uname", "");
-      String host = new NodeState(state).isRemote() ? state.attribute(RemoteNodeWriter.HOST, "") : node;
-      if (NodeName.isValid(node) && NodeName.isValid(host)) {
-        state
-            .at("lrm", "lrm_resources")
-            .ifPresent(all -> found.addAll(pendingIn(all, new NodeName(node), new NodeName(host))));
-      }
-    }
-    return found.build();
-  }
 
-  private static List<Intent> pendingIn(Element histories, NodeName node, NodeName performer) {
-    List<Intent> found = new ArrayList<>();
-    for (Element history : histories.children()) {
-      for (Element entry : history.children()) {
-        SeenResult seen = new SeenResult(node, history.id(), entry);
-        if (seen.isPending() && seen.key().filter(key -> resultIn(history, key).isEmpty()).isPresent()) {
-          found.add(Intents.reported(seen, history, performer));
-        }
-      }
-    }
-    return found;
-  }
 }

@@ -1,5 +1,6 @@
 package io.systole.protocol.controller;
 
+import io.systole.cib.history.StatusHistories;
 import java.util.List;
 import io.systole.cib.history.Intent;
 import io.systole.cib.history.LedgerSection;
@@ -123,7 +124,7 @@ MemberOrders orders = step.state().orders(); Epoch seen = step.state().seen();
   private static boolean hasEnded(Element told, OperationOrdered order) {
     String resource = resource(order.operation());
     return told.descendants()
-        .anyMatch(history -> history.id().equals(resource) && LedgerTakeover.resultIn(history, order.key()).isPresent());
+        .anyMatch(history -> history.id().equals(resource) && StatusHistories.successOf(order.key(), history).isPresent());
   }
 
   static void executed(StepContext step, ControllerEvent.Executed executed) {

@@ -1,5 +1,6 @@
 package io.systole.protocol.controller;
 
+import java.util.Map;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.collect.Maps;
@@ -20,7 +21,10 @@ import io.systole.protocol.operations.ActionLimits.Places;
  * node-action-limit}, or else two per processor. A member reports its own part with its history.
  */
 public final class NodePlaces {
-  /** Agents wait for others more than they compute. */
+  /** The variable that sets the limit of one node. */
+public static final String VARIABLE = "PCMK_node_action_limit";
+
+/** Agents wait for others more than they compute. */
   public static final int PER_PROCESSOR = 2;
 
   /** The processors of a remote node are not known. */
@@ -52,30 +56,35 @@ private static final String OWN_LIMIT = "action-limit";
   static ImmutableSortedMap<NodeName, Places> reported(Cib cib, Set<NodeName> members) {
     ImmutableSortedMap.Builder<NodeName, Places> all = ImmutableSortedMap.naturalOrder();
     for (NodeName node : members) {
-      Optional<Element> history = cib.nodeState(node).flatMap(s -> s.at("lrm", "lrm_resources"));
-      read(history, OWN_LIMIT, true).or(() -> read(history, DEFAULT_LIMIT, false)).ifPresent(places -> all.put(node, places));
+      cib.nodeState(node).flatMap(state -> state.at("lrm", "lrm_resources")).flatMap(NodePlaces::reportedIn).ifPresent(places -> all.put(node, places));
     }
     return all.buildOrThrow();
   }
 
-  private static Optional<Places> read(Optional<Element> history, String name, boolean own) {
-    return history
-        .map(element -> Values.integer(element.attribute(name, ""), 0))
-        .filter(count -> count > 0)
+  /** The places that a member has written to its {@code <lrm_resources>}. */
+  public static Optional<Places> reportedIn(Element history) {
+    return read(history, OWN_LIMIT, true).or(() -> read(history, DEFAULT_LIMIT, false));
+  }
+
+  private static Optional<Places> read(Element history, String name, boolean own) {
+    return Optional.of(Values.integer(history.attribute(name, ""), 0)).filter(count -> count > 0)
         .map(count -> new Places(count, own));
   }
 
-  /** The limits of a new plan. A limit that an administrator has set covers probes, too. */
+  /** The places of a cluster node. A limit that an administrator has set covers probes, too. */
+  public static Places ofMember(Optional<Places> reported, int nodeActionLimit) {
+    Places own = reported.orElse(UNREPORTED);
+    return nodeActionLimit > 0 && !own.withProbes() ? new Places(nodeActionLimit, true) : own;
+  }
+
+  public static Places ofRemoteNode(int nodeActionLimit) {
+    return ofMember(Optional.of(NO_PLAN.otherPlaces()), nodeActionLimit);
+  }
+
+  /** The limits of a new plan. */
   static ActionLimits limits(DcState dc, OptionValues options, TransitionGraph plan) {
     int set = options.integer(ClusterOption.NODE_ACTION_LIMIT);
-    ImmutableSortedMap<NodeName, Places> reported =
-        ImmutableSortedMap.copyOf(Maps.toMap(dc.members(), node -> dc.links().places().getOrDefault(node, UNREPORTED)));
-    return new ActionLimits(
-        dc.members(),
-        false,
-        set > 0 ? ImmutableSortedMap.copyOf(Maps.filterValues(reported, Places::withProbes)) : reported,
-        set > 0 ? new Places(set, true) : NO_PLAN.otherPlaces(),
-        plan.batchLimit(),
-        plan.migrationLimit());
+    Map<NodeName, Places> members = Maps.toMap(dc.members(), node -> ofMember(Optional.ofNullable(dc.links().places().get(node)), set));
+    return new ActionLimits(dc.members(), false, ImmutableSortedMap.copyOf(members), ofRemoteNode(set), plan.batchLimit(), plan.migrationLimit());
   }
 }

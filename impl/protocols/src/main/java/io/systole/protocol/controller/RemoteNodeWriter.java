@@ -1,5 +1,6 @@
 package io.systole.protocol.controller;
 
+import io.systole.cib.NodeState;
 import io.systole.cib.history.OperationRecord;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
@@ -15,7 +16,7 @@ import java.util.Optional;
 /** Writes a remote node's {@code <node_state>}, on the node that holds the connection. */
 final class RemoteNodeWriter {
   /** The cluster node that has connected last. */
-  static final String HOST = "connection_host";
+  static final String HOST = NodeState.HOST;
 
   /** The transition key of the start that has dropped the history. */
   static final String STARTED_BY = "connection_key";

@@ -1,5 +1,6 @@
 package io.systole.protocol.executor;
 
+import io.systole.cib.history.OperationRecord;
 import com.google.common.collect.ImmutableSortedSet;
 import io.systole.cib.graph.TransitionKey;
 import io.systole.kernel.OcfResult;
@@ -20,22 +21,22 @@ public record Outcome(
     Optional<ImmutableSortedSet<String>> restartParameters) {
 
   /** {@link #opStatus} of an agent that ended by itself. */
-  public static final int DONE = 0;
+  public static final int DONE = OperationRecord.DONE;
 
   /** {@link #opStatus} of what was given up before it began. */
-  public static final int CANCELLED = 1;
+  public static final int CANCELLED = OperationRecord.CANCELLED;
 
   /** {@link #opStatus} of what could not be carried out. */
-  public static final int ERROR = 4;
+  public static final int ERROR = OperationRecord.ERROR;
 
   /** {@link #opStatus} of what has no agent. */
-  static final int NO_AGENT = 7;
+  static final int NO_AGENT = OperationRecord.NOT_INSTALLED;
 
   /** {@link #opStatus} of an operation whose remote node was not reached. */
-  static final int NOT_CONNECTED = 8;
+  static final int NOT_CONNECTED = OperationRecord.NOT_CONNECTED;
 
   /** {@link #opStatus} of what is still under way. */
-  public static final int PENDING = -1;
+  public static final int PENDING = OperationRecord.PENDING;
 
   /** Longer reasons are cut. */
   public static final int MAX_REASON = 1000;

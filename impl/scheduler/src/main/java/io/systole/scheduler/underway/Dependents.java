@@ -1,5 +1,6 @@
 package io.systole.scheduler.underway;
 
+import io.systole.cib.history.Intent;
 import com.google.common.base.Suppliers;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
@@ -31,8 +32,7 @@ final class Dependents {
   private static final ImmutableMap<String, String> COMPLETION =
       ImmutableMap.of("start", "running", "stop", "stopped", "promote", "promoted", "demote", "demoted");
   
-/** The tasks after which a node holds more of a resource. */
-static final ImmutableSet<String> ACTIVATIONS = ImmutableSet.of("start", "promote", "migrate_to", "migrate_from");
+
 
   private final GraphDraft graph;
 
@@ -113,7 +113,7 @@ static final ImmutableSet<String> ACTIVATIONS = ImmutableSet.of("start", "promot
 // A notification that is skipped needs no agent.
 .filter(one -> one.isOrder() || !one.is("notify")).forEach(one -> one.waitFor(begun.end));
     if (!begun.resource.anonymousInstance()) {
-      graph.of(begun.resource).stream().filter(one -> ACTIVATIONS.contains(one.task()) || (one.is("stop") && begun.task.equals("demote"))).forEach(one -> one.waitFor(begun.end));
+      graph.of(begun.resource).stream().filter(one -> Intent.Call.ACTIVATING.contains(one.task()) || (one.is("stop") && begun.task.equals("demote"))).forEach(one -> one.waitFor(begun.end));
     }
   }
 
@@ -214,7 +214,7 @@ static final ImmutableSet<String> ACTIVATIONS = ImmutableSet.of("start", "promot
     for (Vertex start : graph.on(node)) {
       Resource coming = start.resource();
       if (start.is("start") && coming != null && !coming.status().running().contains(node) && needsScarce.test(coming)) {
-        for (Vertex arrival : Iterables.filter(graph.of(coming), one -> ACTIVATIONS.contains(one.task()))) {
+        for (Vertex arrival : Iterables.filter(graph.of(coming), one -> Intent.Call.ACTIVATING.contains(one.task()))) {
           freeing.stream().filter(one -> needsScarce.test(one.resource)).forEach(one -> arrival.waitFor(one.end));
         }
       }

@@ -1,5 +1,6 @@
 package io.systole.scheduler.underway;
 
+import io.systole.cib.history.Intent;
 import io.systole.scheduler.preferences.Preferences;
 import com.google.common.collect.Iterables;
 import io.systole.scheduler.Plan;
@@ -45,7 +46,7 @@ final class Guests {
   static void narrowFencings(GraphDraft graph) {
     for (Vertex vertex : graph.all()) {
       Resource resource = vertex.resource();
-      if (resource != null && resource.isPrimitive() && Dependents.ACTIVATIONS.contains(vertex.task())) {
+      if (resource != null && resource.isPrimitive() && Intent.Call.ACTIVATING.contains(vertex.task())) {
         vertex.inputs.removeIf(input ->
             input.is("stonith") && input.node() != vertex.node() && isApart(graph.plan(), resource, requireNonNull(input.node())));
       }

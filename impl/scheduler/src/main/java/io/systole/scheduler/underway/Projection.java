@@ -1,5 +1,6 @@
 package io.systole.scheduler.underway;
 
+import io.systole.cib.history.StatusHistories;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Table;
 import com.google.common.collect.Tables;
@@ -26,7 +27,7 @@ final class Projection {
   /** By node and resource, the changes of a history in their order. */
   private final Table<String, String, Change> changes = Tables.newCustomTable(new LinkedHashMap<>(), LinkedHashMap::new);
 
-  private record Change(AgentName agent, Function<Element, Element> ofHistory) {}
+  private record Change(Intent.Call call, Function<Element, Element> ofHistory) {}
 
   private Projection(UnderWay underWay) {
     this.underWay = underWay;
@@ -126,11 +127,11 @@ final class Projection {
     Change earlier = changes.get(name, call.resource());
     Function<Element, Element> first =
         earlier == null ? history -> history.withoutChildren(entry -> new OperationRecord(entry).isPending()) : earlier.ofHistory;
-    changes.put(name, call.resource(), new Change(call.agent(), first.andThen(change)));
+    changes.put(name, call.resource(), new Change(call, first.andThen(change)));
   }
 
   private Element cib() {
-    return changed(
+    return StatusHistories.changed(
         underWay.present().cib(),
         "status",
         status -> status.withChildren(status.children().stream().map(this::state).toList()));
@@ -141,7 +142,7 @@ final class Projection {
     if (node == null || !changes.containsRow(node.name())) {
       return state;
     }
-    return changed(state, "lrm", lrm -> changed(lrm, "lrm_resources", all -> histories(all, node)));
+    return StatusHistories.changed(state, "lrm", lrm -> StatusHistories.changed(lrm, "lrm_resources", all -> histories(all, node)));
   }
 
   private Element histories(Element all, Node node) {
@@ -149,7 +150,7 @@ final class Projection {
     changes.row(node.name()).forEach((resource, change) -> {
       int place = all.indexOf("lrm_resource", resource);
       if (place < 0) {
-        histories.add(change.ofHistory.apply(empty(resource, change.agent)));
+        histories.add(change.ofHistory.apply(StatusHistories.empty(change.call)));
       } else {
         histories.set(place, change.ofHistory.apply(histories.get(place)));
       }
@@ -157,20 +158,5 @@ final class Projection {
     return all.withChildren(histories);
   }
 
-  private static Element empty(String resource, AgentName agent) {
-    return Element.builder("lrm_resource")
-        .attribute("id", resource)
-        .attribute("class", agent.standard())
-        .attribute("provider", Optional.of(agent.provider()).filter(name -> !name.isEmpty()))
-        .attribute("type", agent.type())
-        .build();
-  }
 
-  /** An element with a changed child, which is made if it is missing. */
-  private static Element changed(Element parent, String name, UnaryOperator<Element> change) {
-    int place = Iterables.indexOf(parent.children(), child -> child.is(name));
-    return place < 0
-        ? parent.plus(change.apply(Element.of(name)))
-        : parent.withChild(place, change.apply(parent.children().get(place)));
-  }
 }
