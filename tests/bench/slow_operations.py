@@ -1,17 +1,19 @@
 """Measures recoveries beside slow operations on the lab's running cluster.
 
-    slow_operations.py FILE REPEATS       the file gets a line per sample
+    slow_operations.py FILE REPEATS REGEX       replaces the file's samples of the rows that match
 """
 import os
+import re
 import sys
 import time
 from itertools import product
+from pathlib import Path
 
 from campaign.lab import Failure, lab
 from campaign.nodes import state_file
 from measured_cluster import MeasuredCluster, poll
 from slow import agent
-from slow_operations_page import FAULTS, NOTHING, OPERATIONS, SLOW_SECONDS, Sample
+from slow_operations_page import FAULTS, NOTHING, OPERATIONS, SLOW_SECONDS, Sample, read
 
 LEAD_SECONDS = 1  # from the begin of the operation to the fault
 
@@ -68,17 +70,21 @@ def measure(cluster: MeasuredCluster, fault: str, operation: str) -> Sample:
 
 
 def main() -> None:
-    cluster = MeasuredCluster(3)
+    cluster, file = MeasuredCluster(3), Path(sys.argv[1])
+    # The order turns, so that no operation always meets the same node as the DC.
+    rows = [(fault, operation) for fault, repeat in product(FAULTS, range(int(sys.argv[2])))
+            for operation in list(OPERATIONS)[::-1 if repeat % 2 else 1]
+            if re.search(sys.argv[3], f"{fault} {operation}")]
+    if not rows:
+        sys.exit(f"'{sys.argv[3]}' matches none of {', '.join([*FAULTS, *OPERATIONS])}")
+    samples = [each for each in read(file) if (each.fault, each.operation) not in rows]
     agent.prepare()
     try:
         measure(cluster, "monitor", NOTHING)  # the first recovery also loads code
-        with open(sys.argv[1], "w", encoding="utf-8") as file:
-            for fault, repeat in product(FAULTS, range(int(sys.argv[2]))):
-                # The order turns, so that no operation always meets the same node as the DC.
-                for operation in list(OPERATIONS)[::-1 if repeat % 2 else 1]:
-                    sample = measure(cluster, fault, operation)
-                    for out in (file, sys.stdout):
-                        print(*sample, sep="\t", file=out, flush=True)
+        for row in rows:
+            samples.append(measure(cluster, *row))
+            print(*samples[-1], sep="\t", flush=True)
+            file.write_text("".join("\t".join(map(str, each)) + "\n" for each in samples))
     except Failure as failure:
         sys.exit(f"FAILS: {failure}")
 

@@ -37,6 +37,7 @@ with nothing under way.
   to the end of the service's start. It includes the fencing.
 - The operation is released as soon as the service runs again.
 - `--stacks systole` measures only Systole, and takes Pacemaker's samples from the last run.
+  `--only 'dc|nothing'` measures only those rows again.
 """
 
 
