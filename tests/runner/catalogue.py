@@ -119,7 +119,7 @@ class Catalogue:
                 on_image("cluster-cases", cases, 2500 if self.whole else 160, LAB),
                 on_image("callers", "tests/pacemaker/compare callers", 20),
                 # Fixed seeds, so that only a change of Systole can make a difference.
-                on_image("twin", "ci/twin --seed 6 --count 2 --tries 0", 360, DEBIAN),
+                on_image("twin", "ci/twin --seed 201 211 --tries 0", 360, DEBIAN),
                 self.one_of(on_image("front-ends", "lab/front-ends/run", 150), lists)]
 
     def on_request(self) -> list[Stage]:

@@ -25,7 +25,7 @@ def differences(*plays: str) -> list[str]:
     def call(word: str) -> Call:
         resource, action = word.split(".")
         return Call(1, "a", resource, action, "0", "started",
-                    {"OCF_RESKEY_CRM_meta_notify_promote_uname": "b"})
+                    {"OCF_RESKEY_CRM_meta_notify_promote_uname": "a"})
 
     ours, theirs = (observe(scenario(), [Outcome(calls=[*map(call, play.split())], cib=CIB)])
                     for play in plays)
@@ -42,7 +42,7 @@ class HoldsTest(unittest.TestCase):
             self.assertNotIn(Act(Verb.REST), step.acts)
 
     def test_a_lost_notification_differs_but_not_a_repeated_one(self) -> None:
-        self.assertEqual(["notification db post-promote on a about b"],
+        self.assertEqual(["notification db post-promote on a about a"],
                          differences("db.promote", "db.promote db.post-promote"))
         self.assertEqual([], differences("db.pre-promote", "db.pre-promote db.pre-promote"))
 
@@ -57,6 +57,8 @@ class HoldsTest(unittest.TestCase):
         self.assertEqual([], differences("solo.start app.start", "app.start solo.start"))
 
     def test_a_further_call_is_reported_once(self) -> None:
+        self.assertEqual(["calls of db on a"],
+                         differences("db.start", "db.start db.promote db.post-promote"))
         self.assertEqual(["calls of disk on a"],
                          differences("disk.start app.start disk.start", "disk.start app.start"))
 

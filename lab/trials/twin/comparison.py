@@ -14,6 +14,7 @@ ABSENT = "(none)"
 # After a difference in one of these the clusters are in different states, and go different ways.
 LASTING = ("state of", "fenced", "rest", "attribute fail-count")
 CONDITIONS = ("monitor", "attribute", "configuration")  # as opposed to events
+NOTIFICATION = re.compile(r"notification (\S+) \w+-(\w+) on \S+ about (\S+)")
 KNOWN_WITHOUT_REST = ("status of", "calls of", "fenced", "rest")
 
 
@@ -84,15 +85,24 @@ def unlisted(seen: Sequence[Difference], accepted: Sequence[Difference]) -> list
 
 def differences(number: int, kind: str, ours: Observation, theirs: Observation) -> list[Difference]:
     def comparable(name: str) -> bool:
-        """The environment of a call counts if both have made the call. So does the order."""
+        """The environment of a call counts if both have made the call.
+
+        Orders and notifications do not count where they only follow from other calls.
+        """
         call = name.partition(": ")[0]
         if "no" in (ours["rest"], theirs["rest"]):
             return name.startswith(KNOWN_WITHOUT_REST)
         if name.startswith("order of"):
-            subjects = tuple(f"calls of {word} " for word in name.split()[2::3])
+            subjects = tuple(f"{what} {resource} " for resource in name.split()[2::3]
+                             for what in ("calls of", "notification"))
             return name in ours and name in theirs and all(
                 ours.get(key) == theirs.get(key)
                 for key in {*ours, *theirs} if key.startswith(subjects))
+        if notified := NOTIFICATION.fullmatch(name):
+            resource, action, node = notified.groups()
+            own, other = (f"{action}=" in each.get(f"calls of {resource} on {node}", "")
+                          for each in (ours, theirs))
+            return own == other
         return not name.startswith("environment") or (call in ours and call in theirs)
 
     return [Difference(number, kind, name, ours.get(name, ABSENT), theirs.get(name, ABSENT))
