@@ -5,6 +5,7 @@ import io.systole.agents.FenceCall;
 import io.systole.kernel.NodeName;
 import java.time.Duration;
 import java.util.Optional;
+
 /** Decides how long agents take, and whether they succeed. */
 interface AgentScript {
 

@@ -47,9 +47,9 @@ final class ConfigurationClient {
   /** Sends an edit to the node's CIB manager. The answer fails if none runs. */
   CompletableFuture<Element> send(SimNode by, CibEdit edit) {
     return send(by, CibChange.of(edit));
-}
+  }
 
-CompletableFuture<Element> send(SimNode by, CibChange change) {
+  CompletableFuture<Element> send(SimNode by, CibChange change) {
     by.handovers().offer(change);
     return by.connect(Role.CIB)
         .map(

@@ -3,6 +3,7 @@ package io.systole.simulation;
 import com.google.common.base.Splitter;
 import java.util.List;
 import java.util.Locale;
+
 /**
  * Something that happens to a cluster from outside.
  *
@@ -48,11 +49,14 @@ record Event(Type type, String subject) {
 
   static Event parse(String text) {
     List<String> words = Splitter.on(':').limit(2).splitToList(text);
-    return new Event(Type.valueOf(words.getFirst().replace('-', '_').toUpperCase(Locale.ROOT)), words.size() > 1 ? words.getLast() : "");
+    return new Event(
+        Type.valueOf(words.getFirst().replace('-', '_').toUpperCase(Locale.ROOT)),
+        words.size() > 1 ? words.getLast() : "");
   }
 
   @Override
   public String toString() {
-    return type.name().replace('_', '-').toLowerCase(Locale.ROOT) + (subject.isEmpty() ? "" : ":" + subject);
+    return type.name().replace('_', '-').toLowerCase(Locale.ROOT)
+        + (subject.isEmpty() ? "" : ":" + subject);
   }
 }

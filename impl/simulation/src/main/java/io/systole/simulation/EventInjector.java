@@ -3,6 +3,7 @@ package io.systole.simulation;
 import io.systole.cib.CibChange;
 import io.systole.cib.CibEdit;
 import io.systole.cluster.inprocess.InProcessEngine;
+import io.systole.simulation.calls.Incident.Kind;
 import io.systole.simulation.calls.Service;
 import io.systole.simulation.calls.Span;
 import io.systole.xml.Element;
@@ -13,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
-import io.systole.simulation.calls.Incident.Kind;
+
 /** Lets events happen to a recorded cluster, and undoes those that last. */
 final class EventInjector {
 
@@ -49,13 +50,15 @@ final class EventInjector {
       case JOIN -> join(run.node(subject));
       case LEAVE -> leave(run.node(subject));
       case LOSE -> lose(subject);
-      case QUORUM -> layout.nodes().stream().filter(node -> !node.equals(subject)).forEach(this::lose);
+      case QUORUM ->
+          layout.nodes().stream().filter(node -> !node.equals(subject)).forEach(this::lose);
       case KILL_CONTROLLER -> kill(subject, Role.CONTROLLER);
       case KILL_EXECUTOR -> kill(subject, Role.EXECUTOR);
       case KILL_CIB -> kill(subject, Role.CIB);
       case KILL_SCHEDULER -> kill(subject, Role.SCHEDULER);
       case REFRESH -> refresh(layout.service(subject));
-      case ATTRIBUTE -> submit(new Edit(List.of(LayoutCib.attribute(recorder.now())), () -> {}, () -> {}));
+      case ATTRIBUTE ->
+          submit(new Edit(List.of(LayoutCib.attribute(recorder.now())), () -> {}, () -> {}));
       case PARAMETER -> change(layout.service(subject), LayoutCib.NOT_RELOADABLE);
       case RELOAD -> change(layout.service(subject), LayoutCib.RELOADABLE);
       case MOVE -> move(layout.lead(), "eq", subject);
@@ -86,16 +89,21 @@ final class EventInjector {
 
   /** See {@link LayoutCib#move}. A crowd moves with its lead. */
   void move(Service service, String comparison, String node) {
-    List<Service> moved = layout.subject() == Layout.Subject.CROWD && service.equals(layout.lead())
-        ? layout.services().stream().filter(one -> one.id().startsWith(Layout.APP)).toList()
-        : List.of(service);
-    recorder.note(service.id() + " is wanted " + (comparison.equals("eq") ? "on " : "away from ") + node);
+    List<Service> moved =
+        layout.subject() == Layout.Subject.CROWD && service.equals(layout.lead())
+            ? layout.services().stream().filter(one -> one.id().startsWith(Layout.APP)).toList()
+            : List.of(service);
+    recorder.note(
+        service.id() + " is wanted " + (comparison.equals("eq") ? "on " : "away from ") + node);
     edit(Kind.EDIT, moved, moved.stream().map(one -> cib.move(one, comparison, node)).toList());
   }
 
   void kill(String node, Role role) {
     if (run.node(node).isUp()) {
-      recorder.happened(role == Role.EXECUTOR ? Kind.EXECUTOR_RESTART : Kind.DAEMON_RESTART, node, Span.at(recorder.now()));
+      recorder.happened(
+          role == Role.EXECUTOR ? Kind.EXECUTOR_RESTART : Kind.DAEMON_RESTART,
+          node,
+          Span.at(recorder.now()));
       run.node(node).kill(role);
     }
   }
@@ -103,7 +111,8 @@ final class EventInjector {
   private void join(SimNode node) {
     if (node.isUp() && node.hasLeft()) {
       recorder.set(Kind.AWAY, node.name().value(), false);
-      node.startManager(); cluster.countMembers();
+      node.startManager();
+      cluster.countMembers();
     }
   }
 
@@ -126,11 +135,14 @@ final class EventInjector {
   /** Of a clone the promoted instance breaks, or else the first one. */
   private void breakDown(String resource) {
     World world = run.cluster().world();
-    Stream.of(Service.promoted(resource), resource).flatMap(name -> world.runningOn(name).stream()).findFirst().ifPresent(node -> {
-      recorder.happened(Kind.FAILURE, resource, Span.at(recorder.now()));
-      world.runs(node, resource, false);
-      world.runs(node, Service.promoted(resource), false);
-    });
+    Stream.of(Service.promoted(resource), resource)
+        .flatMap(name -> world.runningOn(name).stream())
+        .findFirst()
+        .ifPresent(node -> {
+          recorder.happened(Kind.FAILURE, resource, Span.at(recorder.now()));
+          world.runs(node, resource, false);
+          world.runs(node, Service.promoted(resource), false);
+        });
   }
 
   /** Without probes no cluster could find the resource again, so its history is left alone. */
@@ -141,33 +153,44 @@ final class EventInjector {
   }
 
   private void change(Service service, String parameter) {
-    edit(Kind.EDIT, List.of(service), List.of(LayoutCib.parameter(service, parameter, recorder.now())));
+    edit(
+        Kind.EDIT,
+        List.of(service),
+        List.of(LayoutCib.parameter(service, parameter, recorder.now())));
   }
 
   private void delete(Service service) {
-    List<Service> gone = layout.services().stream().filter(one -> cib.top(one).equals(cib.top(service))).toList();
-    submit(new Edit(List.of(cib.deletion(service)), () -> set(Kind.EDIT, gone, true), () -> {
-      set(Kind.EDIT, gone, false);
-      set(Kind.DELETED, gone, true);
-    }));
+    List<Service> gone =
+        layout.services().stream().filter(one -> cib.top(one).equals(cib.top(service))).toList();
+    submit(
+        new Edit(
+            List.of(cib.deletion(service)),
+            () -> set(Kind.EDIT, gone, true),
+            () -> {
+              set(Kind.EDIT, gone, false);
+              set(Kind.DELETED, gone, true);
+            }));
   }
 
   private void maintenance(boolean on) {
     inMaintenance = on;
-    toggle(Kind.MAINTENANCE, on, ConfigurationClient.option("maintenance-mode", Boolean.toString(on)));
+    toggle(
+        Kind.MAINTENANCE, on, ConfigurationClient.option("maintenance-mode", Boolean.toString(on)));
   }
 
   /** The state counts only while it is certain. */
   private void toggle(Kind state, boolean on, CibEdit edit) {
-    submit(new Edit(List.of(edit),
-        () -> {
-          recorder.set(Kind.EDIT, "", true);
-          recorder.set(state, "", false);
-        },
-        () -> {
-          recorder.set(Kind.EDIT, "", false);
-          recorder.set(state, "", on);
-        }));
+    submit(
+        new Edit(
+            List.of(edit),
+            () -> {
+              recorder.set(Kind.EDIT, "", true);
+              recorder.set(state, "", false);
+            },
+            () -> {
+              recorder.set(Kind.EDIT, "", false);
+              recorder.set(state, "", on);
+            }));
   }
 
   private void edit(Kind kind, List<Service> services, List<CibEdit> parts) {
@@ -194,17 +217,19 @@ final class EventInjector {
       return;
     }
     SimNode node = members.get(attempts++ % members.size());
-    CompletableFuture<Element> answer = run.chaos().client().send(node, CibChange.of(edit.parts().toArray(CibEdit[]::new)));
+    CompletableFuture<Element> answer =
+        run.chaos().client().send(node, CibChange.of(edit.parts().toArray(CibEdit[]::new)));
     cancelAtCrash(node.init(), answer);
-    var _ = answer.whenComplete((_, failure) -> {
-      if (failure == null) {
-        edits.remove().acknowledged().run();
-        Optional.ofNullable(edits.peek()).ifPresent(this::send);
-      } else {
-        run.cluster().story().told("an edit is refused: " + failure.getMessage());
-        run.time().after(RETRY, () -> send(edit));
-      }
-    });
+    var _ =
+        answer.whenComplete((_, failure) -> {
+          if (failure == null) {
+            edits.remove().acknowledged().run();
+            Optional.ofNullable(edits.peek()).ifPresent(this::send);
+          } else {
+            run.cluster().story().told("an edit is refused: " + failure.getMessage());
+            run.time().after(RETRY, () -> send(edit));
+          }
+        });
   }
 
   private void cancelAtCrash(InProcessEngine init, CompletableFuture<Element> answer) {
@@ -218,7 +243,8 @@ final class EventInjector {
   /** Ends the run if an edit was never taken, since its event then had no effect. */
   void checkAllTaken() {
     if (!edits.isEmpty()) {
-      throw new BrokenPromise(Promise.FAULTS_TAKE_EFFECT, "no node takes " + edits.element().parts());
+      throw new BrokenPromise(
+          Promise.FAULTS_TAKE_EFFECT, "no node takes " + edits.element().parts());
     }
   }
 }

@@ -3,12 +3,13 @@ package io.systole.simulation;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedSet;
 import io.systole.simulation.calls.Service;
+import io.systole.simulation.calls.Service.Trait;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import io.systole.simulation.calls.Service.Trait;
+
 /**
  * A drawn configuration of three cluster nodes. The resource {@code app} and its family have work
  * to do. Each node also runs an unrelated resource.
@@ -30,7 +31,19 @@ record Layout(Subject subject, List<String> nodes, List<Service> services) {
 
   /** The feature that a layout is sure to have. */
   enum Subject {
-    ORDER, GROUP, MIGRATION, CLONE, PROMOTION, RELOAD, CAPACITY, CROWD, FENCING, REMOTE, REMOTE_PROMOTION, GUEST, BUNDLE
+    ORDER,
+    GROUP,
+    MIGRATION,
+    CLONE,
+    PROMOTION,
+    RELOAD,
+    CAPACITY,
+    CROWD,
+    FENCING,
+    REMOTE,
+    REMOTE_PROMOTION,
+    GUEST,
+    BUNDLE
   }
 
   static final ImmutableList<Subject> SUBJECTS = ImmutableList.copyOf(Subject.values());
@@ -45,13 +58,14 @@ record Layout(Subject subject, List<String> nodes, List<Service> services) {
     }
     List<Service> services = new ArrayList<>(family(subject, seed % 2 == 0, draws));
     for (String node : nodes) {
-      services.add(Service.of(UNRELATED + node, node).withIf(node.equals(nodes.get(1)), Trait.TICKETED));
+      services.add(
+          Service.of(UNRELATED + node, node).withIf(node.equals(nodes.get(1)), Trait.TICKETED));
     }
     return new Layout(subject, List.copyOf(nodes), List.copyOf(services));
   }
 
   /** Notifications can hide a missing order, so every second promotable clone has none. */
-private static List<Service> family(Subject subject, boolean even, Draws draws) {
+  private static List<Service> family(Subject subject, boolean even, Draws draws) {
     Service app = member(APP, Trait.TICKETED);
     Service plain = app.withIf(draws.chance(300), Trait.UNPROBED);
     Service clone = app.withIf(true, Trait.CLONED);
@@ -67,12 +81,28 @@ private static List<Service> family(Subject subject, boolean even, Draws draws) 
       case CLONE -> List.of(clone.withIf(true, Trait.NOTIFIES), near).subList(0, size);
       case PROMOTION -> List.of(primary.withIf(even, Trait.NOTIFIES), near).subList(0, size);
       case RELOAD -> List.of(app, near).subList(0, size);
-      case CAPACITY -> List.of(app.withIf(true, Trait.HEAVY).withIf(live, Trait.MIGRATES), member("rival", Trait.HEAVY));
-      case CROWD -> Stream.concat(Stream.of(app), IntStream.rangeClosed(2, CROWD_SIZE).mapToObj(i -> Service.of(APP + i, APP + i, Trait.TICKETED))).toList();
+      case CAPACITY ->
+          List.of(
+              app.withIf(true, Trait.HEAVY).withIf(live, Trait.MIGRATES),
+              member("rival", Trait.HEAVY));
+      case CROWD ->
+          Stream.concat(
+                  Stream.of(app),
+                  IntStream.rangeClosed(2, CROWD_SIZE)
+                      .mapToObj(i -> Service.of(APP + i, APP + i, Trait.TICKETED)))
+              .toList();
       case REMOTE -> List.of(plain.withIf(true, Trait.REMOTE), front).subList(0, size);
-      case REMOTE_PROMOTION -> List.of(primary.withIf(true, Trait.REMOTE).withIf(!even, Trait.NOTIFIES), front).subList(0, size);
-      case GUEST -> List.of(member("vm", Trait.GUEST).withIf(live, Trait.MIGRATES), app.withIf(true, Trait.REMOTE));
-      case BUNDLE -> List.of(member(BUNDLE + "-podman-0", Trait.CONTAINER, Trait.TICKETED), member(APP, Trait.BUNDLED, Trait.REMOTE));
+      case REMOTE_PROMOTION ->
+          List.of(primary.withIf(true, Trait.REMOTE).withIf(!even, Trait.NOTIFIES), front)
+              .subList(0, size);
+      case GUEST ->
+          List.of(
+              member("vm", Trait.GUEST).withIf(live, Trait.MIGRATES),
+              app.withIf(true, Trait.REMOTE));
+      case BUNDLE ->
+          List.of(
+              member(BUNDLE + "-podman-0", Trait.CONTAINER, Trait.TICKETED),
+              member(APP, Trait.BUNDLED, Trait.REMOTE));
     };
   }
 
@@ -82,7 +112,10 @@ private static List<Service> family(Subject subject, boolean even, Draws draws) 
 
   /** This layout with a second family: a machine that migrates, or a promotable clone. */
   Layout enlarged(Draws draws) {
-    Service second = draws.chance(500) ? Service.of("machine", "machine", Trait.MIGRATES) : Service.of("database", "database", Trait.CLONED, Trait.NOTIFIES, Trait.PROMOTABLE);
+    Service second =
+        draws.chance(500)
+            ? Service.of("machine", "machine", Trait.MIGRATES)
+            : Service.of("database", "database", Trait.CLONED, Trait.NOTIFIES, Trait.PROMOTABLE);
     return new Layout(subject, nodes, Stream.concat(services.stream(), Stream.of(second)).toList());
   }
 
@@ -92,7 +125,10 @@ private static List<Service> family(Subject subject, boolean even, Draws draws) 
   }
 
   Service service(String id) {
-    return services.stream().filter(one -> one.id().equals(id)).findFirst().orElseThrow(() -> new IllegalArgumentException("no resource is called " + id));
+    return services.stream()
+        .filter(one -> one.id().equals(id))
+        .findFirst()
+        .orElseThrow(() -> new IllegalArgumentException("no resource is called " + id));
   }
 
   static String unrelatedOn(String node) {
@@ -138,6 +174,9 @@ private static List<Service> family(Subject subject, boolean even, Draws draws) 
   }
 
   ImmutableSortedSet<String> runOnce() {
-    return ImmutableSortedSet.copyOf(services.stream().map(one -> one.is(Trait.CLONED) ? Service.promoted(one.id()) : one.id()).toList());
+    return ImmutableSortedSet.copyOf(
+        services.stream()
+            .map(one -> one.is(Trait.CLONED) ? Service.promoted(one.id()) : one.id())
+            .toList());
   }
 }

@@ -4,6 +4,7 @@ import io.systole.cib.Cib;
 import io.systole.cib.CibEdit;
 import io.systole.cib.CibException;
 import io.systole.simulation.calls.Service;
+import io.systole.simulation.calls.Service.Trait;
 import io.systole.xml.Element;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -12,7 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import io.systole.simulation.calls.Service.Trait;
+
 /** Writes a layout as a CIB, and the edits that administrators make to it. */
 record LayoutCib(Layout layout) {
 
@@ -31,18 +32,30 @@ record LayoutCib(Layout layout) {
   private static final String TIMEOUT = "11min";
 
   Cib cib() {
-    Element options = pairs("cluster_property_set", "cib-bootstrap-options",
-        "dc-deadtime=5s", "fencing-enabled=true", "fencing-timeout=" + TIMEOUT, "start-failure-is-fatal=false",
-        "placement-strategy=" + (layout.lead().is(Trait.HEAVY) ? "utilization" : "default"));
-    Element configuration = Element.of("configuration")
-        .plus(Element.of("crm_config").plus(options))
-        .plus(Element.of("nodes").withChildren(machines().map(this::node).toList()))
-        .plus(resources())
-        .plus(constraints())
-        .plus(Element.of("rsc_defaults").plus(meta("defaults", "resource-stickiness=200")))
-        .plus(Element.of("op_defaults").plus(timeoutOf(AGENT)).plus(timeoutOf("podman")));
+    Element options =
+        pairs(
+            "cluster_property_set",
+            "cib-bootstrap-options",
+            "dc-deadtime=5s",
+            "fencing-enabled=true",
+            "fencing-timeout=" + TIMEOUT,
+            "start-failure-is-fatal=false",
+            "placement-strategy=" + (layout.lead().is(Trait.HEAVY) ? "utilization" : "default"));
+    Element configuration =
+        Element.of("configuration")
+            .plus(Element.of("crm_config").plus(options))
+            .plus(Element.of("nodes").withChildren(machines().map(this::node).toList()))
+            .plus(resources())
+            .plus(constraints())
+            .plus(Element.of("rsc_defaults").plus(meta("defaults", "resource-stickiness=200")))
+            .plus(Element.of("op_defaults").plus(timeoutOf(AGENT)).plus(timeoutOf("podman")));
     try {
-      return Cib.of(Element.of("cib", "validate-with", "pacemaker-4.0", "admin_epoch", "0").with("epoch", "1").with("num_updates", "0").plus(configuration).plus(Element.of("status")));
+      return Cib.of(
+          Element.of("cib", "validate-with", "pacemaker-4.0", "admin_epoch", "0")
+              .with("epoch", "1")
+              .with("num_updates", "0")
+              .plus(configuration)
+              .plus(Element.of("status")));
     } catch (CibException e) {
       throw new IllegalStateException("the drawn configuration is wrong: " + layout, e);
     }
@@ -51,13 +64,22 @@ record LayoutCib(Layout layout) {
   /** Prefers one node ({@code eq}) or all others ({@code ne}), in place of the former move. */
   CibEdit move(Service service, String comparison, String node) {
     String id = top(service) + "-move";
-    Element rule = Element.of("rule", "id", id + "-rule", "score", "10000")
-        .plus(Element.of("expression", "id", id + "-node", "attribute", "#uname").with("operation", comparison).with("value", node));
-    return new CibEdit.Modify("constraints", Element.of("rsc_location", "id", id, "rsc", top(service)).plus(inRole(service, "role", rule)), true);
+    Element rule =
+        Element.of("rule", "id", id + "-rule", "score", "10000")
+            .plus(
+                Element.of("expression", "id", id + "-node", "attribute", "#uname")
+                    .with("operation", comparison)
+                    .with("value", node));
+    return new CibEdit.Modify(
+        "constraints",
+        Element.of("rsc_location", "id", id, "rsc", top(service))
+            .plus(inRole(service, "role", rule)),
+        true);
   }
 
   static CibEdit parameter(Service service, String name, long value) {
-    return new CibEdit.Modify("resources", pair(service.id() + "-parameters", name + "=" + value), false);
+    return new CibEdit.Modify(
+        "resources", pair(service.id() + "-parameters", name + "=" + value), false);
   }
 
   static CibEdit ticket(boolean granted) {
@@ -77,7 +99,9 @@ record LayoutCib(Layout layout) {
 
   /** Deletes the resource with its group, clone or bundle, and their constraints. */
   CibEdit deletion(Service service) {
-    return removal("//resources/*[@id='ID'] | //constraints/*[@rsc='ID' or @with-rsc='ID' or @first='ID' or @then='ID']".replace("ID", top(service)));
+    return removal(
+        "//resources/*[@id='ID'] | //constraints/*[@rsc='ID' or @with-rsc='ID' or @first='ID' or @then='ID']"
+            .replace("ID", top(service)));
   }
 
   /** The id of the outermost element of a resource. */
@@ -96,49 +120,93 @@ record LayoutCib(Layout layout) {
   }
 
   private Stream<String> machines() {
-    return Stream.concat(layout.nodes().stream().sorted(), layout.remoteNode().filter(Layout.REMOTE::equals).stream());
+    return Stream.concat(
+        layout.nodes().stream().sorted(),
+        layout.remoteNode().filter(Layout.REMOTE::equals).stream());
   }
 
   private Element node(String name) {
-    Stream<String> scores = layout.services().stream().filter(one -> one.is(Trait.PROMOTABLE)).map(one -> "master-" + one.id() + "=5");
-    Element node = name.equals(Layout.REMOTE) ? Element.of("node", "id", name, "type", "remote") : Element.of("node", "id", name.substring(1));
+    Stream<String> scores =
+        layout.services().stream()
+            .filter(one -> one.is(Trait.PROMOTABLE))
+            .map(one -> "master-" + one.id() + "=5");
+    Element node =
+        name.equals(Layout.REMOTE)
+            ? Element.of("node", "id", name, "type", "remote")
+            : Element.of("node", "id", name.substring(1));
     return node.with("uname", name)
-        .plus(pairs("instance_attributes", name + "-attributes", Stream.concat(Stream.of("rack=0"), scores).toArray(String[]::new)))
+        .plus(
+            pairs(
+                "instance_attributes",
+                name + "-attributes",
+                Stream.concat(Stream.of("rack=0"), scores).toArray(String[]::new)))
         .plus(pairs("utilization", name + "-capacity", "memory=1"));
   }
 
   private Element resources() {
     Map<String, Element> tops = new LinkedHashMap<>();
     for (Service service : layout.services()) {
-      tops.compute(top(service), (_, known) -> known == null ? outermost(service) : known.plus(primitive(service)));
+      tops.compute(
+          top(service),
+          (_, known) -> known == null ? outermost(service) : known.plus(primitive(service)));
     }
     String hosts = machines().collect(Collectors.joining(" "));
-    Element all = Element.of("resources").withChildren(tops.values())
-        .plus(Element.of("primitive", "id", SWITCH, "class", "stonith", "type", "fence_simulated").plus(pairs("instance_attributes", SWITCH + "-parameters", "pcmk_host_list=" + hosts)));
+    Element all =
+        Element.of("resources")
+            .withChildren(tops.values())
+            .plus(
+                Element.of("primitive", "id", SWITCH, "class", "stonith", "type", "fence_simulated")
+                    .plus(
+                        pairs(
+                            "instance_attributes",
+                            SWITCH + "-parameters",
+                            "pcmk_host_list=" + hosts)));
     return layout.lead().is(Trait.REMOTE)
-        ? all.plus(ocf(Layout.REMOTE, "pacemaker", "remote").plus(Element.of("operations").plus(monitor(Layout.REMOTE, Service.MONITOR_MILLIS))))
+        ? all.plus(
+            ocf(Layout.REMOTE, "pacemaker", "remote")
+                .plus(
+                    Element.of("operations").plus(monitor(Layout.REMOTE, Service.MONITOR_MILLIS))))
         : all;
   }
 
   private Element outermost(Service service) {
     String id = top(service);
     if (service.is(Trait.CONTAINER)) {
-      return Element.of("bundle", "id", id).plus(Element.of("podman", "image", "app", "replicas", "1")).plus(Element.of("network", "control-port", "3121"));
+      return Element.of("bundle", "id", id)
+          .plus(Element.of("podman", "image", "app", "replicas", "1"))
+          .plus(Element.of("network", "control-port", "3121"));
     }
     if (service.is(Trait.CLONED)) {
       // A plain clone leaves one node free, so that an instance can move.
-      return Element.of("clone", "id", id).plus(meta(id, "notify=" + service.is(Trait.NOTIFIES), service.is(Trait.PROMOTABLE) ? "promotable=true" : "clone-max=2")).plus(primitive(service));
+      return Element.of("clone", "id", id)
+          .plus(
+              meta(
+                  id,
+                  "notify=" + service.is(Trait.NOTIFIES),
+                  service.is(Trait.PROMOTABLE) ? "promotable=true" : "clone-max=2"))
+          .plus(primitive(service));
     }
-    return id.equals(service.id()) ? primitive(service) : Element.of("group", "id", id).plus(primitive(service));
+    return id.equals(service.id())
+        ? primitive(service)
+        : Element.of("group", "id", id).plus(primitive(service));
   }
 
   private static Element primitive(Service service) {
     String id = service.id();
     Element operations = Element.of("operations").plus(monitor(id, Service.MONITOR_MILLIS));
     if (service.is(Trait.PROMOTABLE)) {
-      operations = operations.plus(monitor(id, Service.MONITOR_MILLIS - 1000).with("role", "Promoted"));
+      operations =
+          operations.plus(monitor(id, Service.MONITOR_MILLIS - 1000).with("role", "Promoted"));
     }
-    Element primitive = ocf(id, "systole", AGENT).plus(operations).plus(pairs("instance_attributes", id + "-parameters", RELOADABLE + "=0", NOT_RELOADABLE + "=0"));
+    Element primitive =
+        ocf(id, "systole", AGENT)
+            .plus(operations)
+            .plus(
+                pairs(
+                    "instance_attributes",
+                    id + "-parameters",
+                    RELOADABLE + "=0",
+                    NOT_RELOADABLE + "=0"));
     if (service.is(Trait.MIGRATES)) {
       primitive = primitive.plus(meta(id, "allow-migrate=true"));
     }
@@ -146,11 +214,13 @@ record LayoutCib(Layout layout) {
       primitive = primitive.plus(meta(id + "-guest", "remote-node=" + Layout.GUEST));
     }
     if (service.is(Trait.HEAVY)) {
-primitive = primitive.plus(pairs("utilization", id + "-load", "memory=1"));
-}
-// Unrelated resources are placed first, so their recovery can change the plan for the others.
-boolean first = id.equals(Layout.unrelatedOn(service.family())) || (service.is(Trait.HEAVY) && id.equals(Layout.APP));
-return first ? primitive.plus(meta(id + "-rank", "priority=1")) : primitive;
+      primitive = primitive.plus(pairs("utilization", id + "-load", "memory=1"));
+    }
+    // Unrelated resources are placed first, so their recovery can change the plan for the others.
+    boolean first =
+        id.equals(Layout.unrelatedOn(service.family()))
+            || (service.is(Trait.HEAVY) && id.equals(Layout.APP));
+    return first ? primitive.plus(meta(id + "-rank", "priority=1")) : primitive;
   }
 
   private Element constraints() {
@@ -167,7 +237,10 @@ return first ? primitive.plus(meta(id + "-rank", "priority=1")) : primitive;
       if (service.is(Trait.UNPROBED)) {
         machines().forEach(node -> all.add(unprobed(id, node, "0")));
       }
-      layout.remoteNode().filter(node -> !service.is(Trait.REMOTE) && !node.equals(Layout.BUNDLE_NODE)).ifPresent(node -> all.add(unprobed(id, node, "-INFINITY")));
+      layout
+          .remoteNode()
+          .filter(node -> !service.is(Trait.REMOTE) && !node.equals(Layout.BUNDLE_NODE))
+          .ifPresent(node -> all.add(unprobed(id, node, "-INFINITY")));
       if (service.is(Trait.REMOTE) && layout.hasGuest()) {
         all.add(location(id, "inside", Layout.GUEST, "1000"));
       }
@@ -181,10 +254,16 @@ return first ? primitive.plus(meta(id + "-rank", "priority=1")) : primitive;
 
   private List<Element> ties(Service first, Service then) {
     String id = top(then);
-    Element order = Element.of("rsc_order", "id", id + "-order", "first", top(first), "then", id)
-        .with("first-action", first.is(Trait.PROMOTABLE) ? "promote" : "start").with("then-action", "start");
-    Element colocation = Element.of("rsc_colocation", "id", id + "-with", "rsc", id, "with-rsc", top(first)).with("score", "INFINITY");
-    return then.is(Trait.COLOCATED) ? List.of(order, inRole(first, "with-rsc-role", colocation)) : List.of(order);
+    Element order =
+        Element.of("rsc_order", "id", id + "-order", "first", top(first), "then", id)
+            .with("first-action", first.is(Trait.PROMOTABLE) ? "promote" : "start")
+            .with("then-action", "start");
+    Element colocation =
+        Element.of("rsc_colocation", "id", id + "-with", "rsc", id, "with-rsc", top(first))
+            .with("score", "INFINITY");
+    return then.is(Trait.COLOCATED)
+        ? List.of(order, inRole(first, "with-rsc-role", colocation))
+        : List.of(order);
   }
 
   private static Element inRole(Service service, String attribute, Element element) {
@@ -196,11 +275,15 @@ return first ? primitive.plus(meta(id + "-rank", "priority=1")) : primitive;
   }
 
   private static Element location(String resource, String name, String node, String score) {
-    return Element.of("rsc_location", "id", resource + "-" + name, "rsc", resource).with("node", node).with("score", score);
+    return Element.of("rsc_location", "id", resource + "-" + name, "rsc", resource)
+        .with("node", node)
+        .with("score", score);
   }
 
   private static Element timeoutOf(String agent) {
-    Element rule = Element.of("rule", "id", agent + "-rule", "score", "INFINITY").plus(Element.of("rsc_expression", "id", agent + "-type", "type", agent));
+    Element rule =
+        Element.of("rule", "id", agent + "-rule", "score", "INFINITY")
+            .plus(Element.of("rsc_expression", "id", agent + "-type", "type", agent));
     return meta(agent).plus(rule).plus(pair(agent, "timeout=" + TIMEOUT));
   }
 
@@ -209,7 +292,8 @@ return first ? primitive.plus(meta(id + "-rank", "priority=1")) : primitive;
   }
 
   private static Element monitor(String resource, long millis) {
-    return Element.of("op", "id", resource + "-" + millis, "name", "monitor").with("interval", millis + "ms");
+    return Element.of("op", "id", resource + "-" + millis, "name", "monitor")
+        .with("interval", millis + "ms");
   }
 
   private static Element meta(String owner, String... settings) {
@@ -217,12 +301,14 @@ return first ? primitive.plus(meta(id + "-rank", "priority=1")) : primitive;
   }
 
   private static Element pairs(String kind, String id, String... settings) {
-    return Element.of(kind, "id", id).withChildren(Stream.of(settings).map(one -> pair(id, one)).toList());
+    return Element.of(kind, "id", id)
+        .withChildren(Stream.of(settings).map(one -> pair(id, one)).toList());
   }
 
   /** A setting has the form {@code name=value}. */
   private static Element pair(String set, String setting) {
     String name = setting.substring(0, setting.indexOf('='));
-    return Element.of("nvpair", "id", set + "-" + name, "name", name).with("value", setting.substring(name.length() + 1));
+    return Element.of("nvpair", "id", set + "-" + name, "name", name)
+        .with("value", setting.substring(name.length() + 1));
   }
 }

@@ -1,6 +1,7 @@
 package io.systole.simulation;
 
 import com.google.common.base.Splitter;
+import io.systole.simulation.RecordedAgents.Pace;
 import io.systole.simulation.calls.Call;
 import io.systole.simulation.calls.Finding;
 import java.time.Duration;
@@ -9,13 +10,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import io.systole.simulation.RecordedAgents.Pace;
+
 /**
  * One run of a scenario in which one step is slow, and one event comes at that step.
  *
  * @param number of the step, from 1; with 0 no step is slow
  */
-record Play(Scenario scenario, int number, Optional<Scenario.Step> step, Moment moment, Event event) {
+record Play(
+    Scenario scenario, int number, Optional<Scenario.Step> step, Moment moment, Event event) {
 
   /** The moments of a step at which an event can come. */
   enum Moment {
@@ -48,27 +50,43 @@ record Play(Scenario scenario, int number, Optional<Scenario.Step> step, Moment 
     if (number < 0 || number > steps.size()) {
       throw new IllegalArgumentException("the scenario has " + steps.size() + " steps");
     }
-    return new Play(scenario, number, Optional.of(steps.get(number - 1)), Moment.valueOf(words.get(2).toUpperCase(Locale.ROOT)), event);
+    return new Play(
+        scenario,
+        number,
+        Optional.of(steps.get(number - 1)),
+        Moment.valueOf(words.get(2).toUpperCase(Locale.ROOT)),
+        event);
   }
 
   String name() {
-    return scenario.seed() + "/" + number + "/" + moment.name().toLowerCase(Locale.ROOT) + "/" + event;
+    return scenario.seed()
+        + "/"
+        + number
+        + "/"
+        + moment.name().toLowerCase(Locale.ROOT)
+        + "/"
+        + event;
   }
 
   Verdict run(Set<Detail> details) {
     RecordedCluster cluster = scenario.cluster();
     cluster.keep(details);
     EventInjector events = new EventInjector(cluster);
-    List<Finding> findings = cluster.judge(() -> {
-      scenario.prepare(cluster, events);
-      step.ifPresent(slow -> arrange(cluster, events, slow));
-      scenario.begin(events);
-      cluster.awaitQuiet();
-      events.mend();
-      cluster.awaitRest();
-      events.checkAllTaken();
-    });
-    return new Verdict("play " + name(), findings, step.isPresent() ? 1 : 0, () -> cluster.story(findings, details));
+    List<Finding> findings =
+        cluster.judge(() -> {
+          scenario.prepare(cluster, events);
+          step.ifPresent(slow -> arrange(cluster, events, slow));
+          scenario.begin(events);
+          cluster.awaitQuiet();
+          events.mend();
+          cluster.awaitRest();
+          events.checkAllTaken();
+        });
+    return new Verdict(
+        "play " + name(),
+        findings,
+        step.isPresent() ? 1 : 0,
+        () -> cluster.story(findings, details));
   }
 
   /** Until the step, the run equals the undisturbed one. So the step's time is known. */
@@ -76,16 +94,26 @@ record Play(Scenario scenario, int number, Optional<Scenario.Step> step, Moment 
     Draws draws = new Draws(name().hashCode()).fork(0);
     Duration takes = draws.chance(100) ? RecordedAgents.LONGEST : draws.seconds(70, 120);
     long begin = slow.first().begin();
-    long at = switch (moment) {
-      case BEFORE -> begin - 1 - draws.below(10);
-      case DURING -> begin + takes.toMillis() / 5;
-      case AFTER -> begin + takes.toMillis() + 1 + draws.below(5);
-    };
-    cluster.run().time().at(Duration.ofMillis(Math.max(at, cluster.recorder().now())), () -> events.inject(event));
+    long at =
+        switch (moment) {
+          case BEFORE -> begin - 1 - draws.below(10);
+          case DURING -> begin + takes.toMillis() / 5;
+          case AFTER -> begin + takes.toMillis() + 1 + draws.below(5);
+        };
+    cluster
+        .run()
+        .time()
+        .at(Duration.ofMillis(Math.max(at, cluster.recorder().now())), () -> events.inject(event));
     List<Call> waiting = new ArrayList<>(slow.calls());
-    cluster.agents().pace(call ->
-        call.begin() >= Math.min(at, begin) && waiting.removeIf(one -> one.is(call.action()) && one.node().equals(call.node()) && one.resource().equals(call.resource()))
-            ? new Pace(takes, event.type() != Event.Type.FAIL)
-            : Pace.QUICK);
+    cluster
+        .agents()
+        .pace(call ->
+            call.begin() >= Math.min(at, begin)
+                    && waiting.removeIf(one ->
+                        one.is(call.action())
+                            && one.node().equals(call.node())
+                            && one.resource().equals(call.resource()))
+                ? new Pace(takes, event.type() != Event.Type.FAIL)
+                : Pace.QUICK);
   }
 }

@@ -59,7 +59,9 @@ final class PowerSupply {
     }
     Machine machine = Objects.requireNonNull(machines.get(name));
     List<String> outlets =
-        device.equals(SimulatedCib.board(name)) || device.equals(LayoutCib.SWITCH) ? SimulatedCib.devices(name) : List.of(device);
+        device.equals(SimulatedCib.board(name)) || device.equals(LayoutCib.SWITCH)
+            ? SimulatedCib.devices(name)
+            : List.of(device);
     if (action != FencingAction.ON) {
       outletsOff.addAll(outlets);
       if (!hasPower(machine)) {
@@ -106,7 +108,7 @@ final class PowerSupply {
   }
 
   /** An administrator switches the machine on. */
-void restore(Machine machine) {
+  void restore(Machine machine) {
     if (!hasPower(machine)) {
       outletsOff.removeAll(SimulatedCib.devices(machine.name()));
     }

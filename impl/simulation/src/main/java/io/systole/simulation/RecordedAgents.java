@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
+
 /** Agents whose calls are recorded, and whose times a play or a storm chooses. */
 final class RecordedAgents implements AgentScript {
 
@@ -44,12 +45,23 @@ final class RecordedAgents implements AgentScript {
     if (order.agent().isFenceDevice()) {
       return actions.begin(order);
     }
-    Call call = new Call(actions.node().value(), host.value(), order.resource(), action(order), order.parameters(), fromNow(), Call.Result.RUNNING);
+    Call call =
+        new Call(
+            actions.node().value(),
+            host.value(),
+            order.resource(),
+            action(order),
+            order.parameters(),
+            fromNow(),
+            Call.Result.RUNNING);
     int number = recorder.begin(call);
     Pace pace = call.is("monitor") ? Pace.QUICK : pacing.apply(call);
     Duration takes = within(order.limits().timeout(), pace.takes());
     actions.claim(order);
-    Supplier<OcfExitCode> effect = call.is("migrate_to") ? migration(actions, order, number, takes) : () -> actions.end(order, pace.works());
+    Supplier<OcfExitCode> effect =
+        call.is("migrate_to")
+            ? migration(actions, order, number, takes)
+            : () -> actions.end(order, pace.works());
     return new ResourceActions.Run(
         takes,
         () -> {
@@ -63,26 +75,43 @@ final class RecordedAgents implements AgentScript {
 
   @Override
   public Optional<Duration> fence(NodeName by, FenceCall order) {
-    Call call = new Call(by.value(), by.value(), order.target().orElseThrow().node(), "fence", ImmutableMap.of(), fromNow(), Call.Result.RUNNING);
+    Call call =
+        new Call(
+            by.value(),
+            by.value(),
+            order.target().orElseThrow().node(),
+            "fence",
+            ImmutableMap.of(),
+            fromNow(),
+            Call.Result.RUNNING);
     int number = recorder.begin(call);
     Duration takes = within(order.timeout(), pacing.apply(call).takes());
-    cluster.get().network().engine(by, "agents").after(takes, () -> recorder.end(number, Call.Result.OK));
+    cluster
+        .get()
+        .network()
+        .engine(by, "agents")
+        .after(takes, () -> recorder.end(number, Call.Result.OK));
     return Optional.of(takes);
   }
 
   /** The machine moves after a tenth of the time, also if the agent fails afterwards. */
-  private Supplier<OcfExitCode> migration(ResourceActions actions, AgentCall order, int number, Duration takes) {
+  private Supplier<OcfExitCode> migration(
+      ResourceActions actions, AgentCall order, int number, Duration takes) {
     CompletableFuture<OcfExitCode> moved = new CompletableFuture<>();
     InProcessNetwork network = cluster.get().network();
     NodeName target = new NodeName(order.parameters().getOrDefault("CRM_meta_migrate_target", ""));
     if (network.isUp(target)) {
       // The timer ends with the target's power, as the stream of a migration does.
-      network.engine(target, "agents").after(takes.dividedBy(10), () -> {
-        if (recorder.isRunning(number) && actions.end(order, true) == OcfExitCode.OK) {
-          recorder.note(order.resource() + " has moved to " + target);
-          moved.complete(OcfExitCode.OK);
-        }
-      });
+      network
+          .engine(target, "agents")
+          .after(
+              takes.dividedBy(10),
+              () -> {
+                if (recorder.isRunning(number) && actions.end(order, true) == OcfExitCode.OK) {
+                  recorder.note(order.resource() + " has moved to " + target);
+                  moved.complete(OcfExitCode.OK);
+                }
+              });
     }
     return () -> moved.getNow(OcfExitCode.ERROR);
   }
@@ -99,8 +128,10 @@ final class RecordedAgents implements AgentScript {
   private static String action(AgentCall call) {
     Map<String, String> given = call.parameters();
     return switch (call.action()) {
-      case "monitor" -> given.getOrDefault("CRM_meta_interval", "0").equals("0") ? "probe" : "monitor";
-      case "notify" -> given.get("CRM_meta_notify_type") + "-" + given.get("CRM_meta_notify_operation");
+      case "monitor" ->
+          given.getOrDefault("CRM_meta_interval", "0").equals("0") ? "probe" : "monitor";
+      case "notify" ->
+          given.get("CRM_meta_notify_type") + "-" + given.get("CRM_meta_notify_operation");
       default -> call.action();
     };
   }

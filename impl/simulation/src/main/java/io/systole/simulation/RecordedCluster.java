@@ -5,6 +5,7 @@ import io.systole.kernel.NodeName;
 import io.systole.protocol.cib.CibState;
 import io.systole.simulation.calls.Chronicle;
 import io.systole.simulation.calls.Finding;
+import io.systole.simulation.calls.Incident.Kind;
 import io.systole.simulation.calls.Rule;
 import io.systole.simulation.calls.Service;
 import io.systole.xml.Element;
@@ -20,7 +21,7 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import io.systole.simulation.calls.Incident.Kind;
+
 /** A simulated cluster with a drawn layout. It records the state of the world for the checks. */
 final class RecordedCluster {
 
@@ -48,7 +49,9 @@ final class RecordedCluster {
   RecordedCluster(Layout layout, SimulationOptions options) {
     this.layout = layout;
     List<NodeName> remotes = layout.remoteNode().map(NodeName::new).stream().toList();
-    this.run = new Simulation(options, new Workload(new LayoutCib(layout).cib(), layout.runOnce(), remotes, agents));
+    this.run =
+        new Simulation(
+            options, new Workload(new LayoutCib(layout).cib(), layout.runOnce(), remotes, agents));
     this.world = run.cluster().world();
     for (Service service : layout.services()) {
       wanted.put(goal(service), service.id());
@@ -84,15 +87,15 @@ final class RecordedCluster {
   }
 
   /** Whether the lead resource works where the scenario expects it. */
-boolean isAtSource() {
-return world.isRunning(new NodeName(layout.source()), goal(layout.lead()));
-}
+  boolean isAtSource() {
+    return world.isRunning(new NodeName(layout.source()), goal(layout.lead()));
+  }
 
-private static String goal(Service service) {
-return service.is(Service.Trait.PROMOTABLE) ? Service.promoted(service.id()) : service.id();
-}
+  private static String goal(Service service) {
+    return service.is(Service.Trait.PROMOTABLE) ? Service.promoted(service.id()) : service.id();
+  }
 
-/** The cluster nodes whose daemons run. */
+  /** The cluster nodes whose daemons run. */
   List<SimNode> members() {
     return run.nodes().values().stream().filter(node -> node.isUp() && !node.hasLeft()).toList();
   }
@@ -105,8 +108,12 @@ return service.is(Service.Trait.PROMOTABLE) ? Service.promoted(service.id()) : s
       script.run();
     } catch (BrokenPromise e) {
       String kind = e.promise().name();
-      found.add(new Finding(kind, recorder.now(), String.valueOf(e.getMessage()).replace(kind + ": ", "")));
-      Optional.ofNullable(e.getCause()).map(Throwables::getStackTraceAsString).ifPresent(recorder::note);
+      found.add(
+          new Finding(
+              kind, recorder.now(), String.valueOf(e.getMessage()).replace(kind + ": ", "")));
+      Optional.ofNullable(e.getCause())
+          .map(Throwables::getStackTraceAsString)
+          .ifPresent(recorder::note);
     }
     found.addAll(Rule.check(recorder.chronicle(layout)));
     return found;
@@ -126,9 +133,13 @@ return service.is(Service.Trait.PROMOTABLE) ? Service.promoted(service.id()) : s
 
   /** Runs until, in addition, all resources work. */
   void awaitRest() {
-    await(() -> wanted.entrySet().stream()
-        .filter(one -> recorder.holds(Kind.OUTAGE, one.getKey()) && !recorder.holds(Kind.DELETED, one.getValue()))
-        .map(one -> one.getKey() + " works nowhere").toList());
+    await(() ->
+        wanted.entrySet().stream()
+            .filter(one ->
+                recorder.holds(Kind.OUTAGE, one.getKey())
+                    && !recorder.holds(Kind.DELETED, one.getValue()))
+            .map(one -> one.getKey() + " works nowhere")
+            .toList());
   }
 
   private void await(Supplier<List<String>> missing) {
@@ -139,17 +150,22 @@ return service.is(Service.Trait.PROMOTABLE) ? Service.promoted(service.id()) : s
       runFor(TICK);
       busySeconds += recorder.lastActivity() == before ? 0 : 1;
       if (recorder.now() > end || busySeconds > MAX_BUSY_SECONDS) {
-        throw new BrokenPromise(Promise.CONVERGES, (busySeconds > MAX_BUSY_SECONDS ? "the calls do not end " : "no rest ") + missing.get());
+        throw new BrokenPromise(
+            Promise.CONVERGES,
+            (busySeconds > MAX_BUSY_SECONDS ? "the calls do not end " : "no rest ")
+                + missing.get());
       }
     } while (recorder.quietMillis() <= Chronicle.REST_MILLIS || !missing.get().isEmpty());
   }
 
   /** Keeps the lines of the daemons if a story may need them. */
-void keep(Set<Detail> details) {
-if (!details.isEmpty()) { run.cluster().story().keepAll(); }
-}
+  void keep(Set<Detail> details) {
+    if (!details.isEmpty()) {
+      run.cluster().story().keepAll();
+    }
+  }
 
-/** Ends the preparation. A short story begins here. */
+  /** Ends the preparation. A short story begins here. */
   void beginStory() {
     storyFrom = recorder.now();
     recorder.note("the DC is " + dc + "; " + placement());
@@ -157,14 +173,23 @@ if (!details.isEmpty()) { run.cluster().story().keepAll(); }
 
   /** The calls and events, with the findings and the wanted details. */
   String story(List<Finding> findings, Set<Detail> details) {
-    boolean whole = details.contains(Detail.PREPARATION) || findings.stream().anyMatch(found -> found.at() < storyFrom);
+    boolean whole =
+        details.contains(Detail.PREPARATION)
+            || findings.stream().anyMatch(found -> found.at() < storyFrom);
     long from = whole ? 0 : storyFrom;
-    Stream<String> daemons = details.contains(Detail.LOGS) || details.contains(Detail.STEPS)
-        ? run.cluster().story().text().lines().filter(line -> line.matches(" *\\d+\\.\\d{4} .*") && millis(line) >= from)
-            .filter(line -> details.contains(Detail.STEPS) || line.contains(" logs: "))
-        : Stream.empty();
+    Stream<String> daemons =
+        details.contains(Detail.LOGS) || details.contains(Detail.STEPS)
+            ? run.cluster()
+                .story()
+                .text()
+                .lines()
+                .filter(line -> line.matches(" *\\d+\\.\\d{4} .*") && millis(line) >= from)
+                .filter(line -> details.contains(Detail.STEPS) || line.contains(" logs: "))
+            : Stream.empty();
     List<String> lines = new ArrayList<>(List.of(layout.toString()));
-    Stream.concat(daemons, recorder.story(from)).sorted(Comparator.comparingLong(RecordedCluster::millis)).forEach(lines::add);
+    Stream.concat(daemons, recorder.story(from))
+        .sorted(Comparator.comparingLong(RecordedCluster::millis))
+        .forEach(lines::add);
     lines.add("at the end: " + placement());
     cib().filter(_ -> details.contains(Detail.CIB)).map(Xml::writeIndented).ifPresent(lines::add);
     findings.forEach(found -> lines.add(found.toString()));
@@ -176,11 +201,16 @@ if (!details.isEmpty()) { run.cluster().story().keepAll(); }
   }
 
   private String placement() {
-    return wanted.keySet().stream().map(name -> name + " on " + world.runningOn(name)).collect(Collectors.joining(", "));
+    return wanted.keySet().stream()
+        .map(name -> name + " on " + world.runningOn(name))
+        .collect(Collectors.joining(", "));
   }
 
   private Optional<Element> cib() {
-    return members().stream().flatMap(node -> node.state(Role.CIB, CibState.class).stream()).findFirst().map(state -> state.copy().cib().root());
+    return members().stream()
+        .flatMap(node -> node.state(Role.CIB, CibState.class).stream())
+        .findFirst()
+        .map(state -> state.copy().cib().root());
   }
 
   private void look() {
@@ -195,18 +225,19 @@ if (!details.isEmpty()) { run.cluster().story().keepAll(); }
   }
 
   /** Records whether a quorum of the nodes takes part. */
-void countMembers() {
-recorder.set(Kind.NO_QUORUM, "", members().size() * 2 <= run.nodes().size());
-}
+  void countMembers() {
+    recorder.set(Kind.NO_QUORUM, "", members().size() * 2 <= run.nodes().size());
+  }
 
-private void stepped(ClusterStep step) {
+  private void stepped(ClusterStep step) {
     switch (step.kind()) {
       case CRASH, FENCE, BOOT -> {
         String node = step.who();
         recorder.set(Kind.DOWN, node, step.kind() != ClusterStep.Kind.BOOT);
         recorder.set(Kind.UNFENCED, node, step.kind() == ClusterStep.Kind.CRASH);
         recorder.set(Kind.AWAY, node, false);
-        recorder.interruptAll(node); run.time().after(Duration.ZERO, this::countMembers);
+        recorder.interruptAll(node);
+        run.time().after(Duration.ZERO, this::countMembers);
         run.time().after(Duration.ZERO, this::powerGuest);
       }
       case STOP -> run.time().after(Duration.ZERO, this::powerGuest);
@@ -215,24 +246,29 @@ private void stepped(ClusterStep step) {
   }
 
   private Optional<RemoteNode> guest() {
-    return layout.hasGuest() ? run.cluster().remotes().values().stream().findFirst() : Optional.empty();
+    return layout.hasGuest()
+        ? run.cluster().remotes().values().stream().findFirst()
+        : Optional.empty();
   }
 
   /** A guest boots when its resource works, and ends with it. It is safe when its host is. */
   private void powerGuest() {
-    guest().ifPresent(guest -> {
-      String container = layout.lead().id();
-      if (!guestHasPower && world.isRunning(container)) {
-        guestHasPower = true;
-        guest.boot();
-      } else if (guestHasPower && !world.isHeld(container)) {
-        guestHasPower = false;
-        guest.crash();
-        world.crashed(guest.name());
-      }
-      if (!guestHasPower && !world.isSuspected(container) && recorder.holds(Kind.UNFENCED, guest.name().value())) {
-        world.fenced(guest.name());
-      }
-    });
+    guest()
+        .ifPresent(guest -> {
+          String container = layout.lead().id();
+          if (!guestHasPower && world.isRunning(container)) {
+            guestHasPower = true;
+            guest.boot();
+          } else if (guestHasPower && !world.isHeld(container)) {
+            guestHasPower = false;
+            guest.crash();
+            world.crashed(guest.name());
+          }
+          if (!guestHasPower
+              && !world.isSuspected(container)
+              && recorder.holds(Kind.UNFENCED, guest.name().value())) {
+            world.fenced(guest.name());
+          }
+        });
   }
 }

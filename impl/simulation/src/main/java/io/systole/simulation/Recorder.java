@@ -3,6 +3,7 @@ package io.systole.simulation;
 import io.systole.simulation.calls.Call;
 import io.systole.simulation.calls.Chronicle;
 import io.systole.simulation.calls.Incident;
+import io.systole.simulation.calls.Incident.Kind;
 import io.systole.simulation.calls.Span;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -14,7 +15,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import io.systole.simulation.calls.Incident.Kind;
+
 /** Records calls and incidents while a run lasts. */
 final class Recorder {
 
@@ -70,7 +71,9 @@ final class Recorder {
   }
 
   void interruptAll(String node) {
-    List.copyOf(running).stream().filter(number -> calls.get(number).node().equals(node)).forEach(number -> end(number, Call.Result.INTERRUPTED));
+    List.copyOf(running).stream()
+        .filter(number -> calls.get(number).node().equals(node))
+        .forEach(number -> end(number, Call.Result.INTERRUPTED));
   }
 
   /** Begins or ends a state, if that is a change. */
@@ -106,12 +109,14 @@ final class Recorder {
 
   /** The time since anything but a recurring monitor happened. */
   long quietMillis() {
-    return running.stream().allMatch(number -> calls.get(number).is("monitor")) ? now() - lastActivity : 0;
+    return running.stream().allMatch(number -> calls.get(number).is("monitor"))
+        ? now() - lastActivity
+        : 0;
   }
 
   long lastActivity() {
-return lastActivity;
-}
+    return lastActivity;
+  }
 
   Chronicle chronicle(Layout layout) {
     return new Chronicle(layout.services(), calls, incidents, now());
@@ -119,7 +124,9 @@ return lastActivity;
 
   /** A line per event from a moment on. Successful recurring monitors are left out. */
   Stream<String> story(long from) {
-    return lines.stream().filter(line -> line.at() >= from).map(line -> String.format(Locale.ROOT, "%10.4f %s", line.at() / 1e3, line.text().get()));
+    return lines.stream()
+        .filter(line -> line.at() >= from)
+        .map(line -> String.format(Locale.ROOT, "%10.4f %s", line.at() / 1e3, line.text().get()));
   }
 
   private void add(Supplier<String> text) {

@@ -1,6 +1,5 @@
 package io.systole.simulation;
 
-import java.util.function.BooleanSupplier;
 import io.systole.agents.AgentCall;
 import io.systole.agents.AgentResult;
 import io.systole.kernel.NodeName;
@@ -10,6 +9,7 @@ import java.util.Deque;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
@@ -28,7 +28,7 @@ final class RemoteNode implements Machine {
   private Duration silentUntil = Duration.ZERO;
   private Duration listensFrom = Duration.ZERO;
   private BooleanSupplier canBoot = () -> true;
-private boolean up;
+  private boolean up;
   private long life;
 
   RemoteNode(Cluster cluster, NodeName name) {
@@ -52,12 +52,15 @@ private boolean up;
   }
 
   /** A guest boots only while its virtual machine or container runs. */
-void bootOnlyIf(BooleanSupplier condition) {
-canBoot = condition;
-}
+  void bootOnlyIf(BooleanSupplier condition) {
+    canBoot = condition;
+  }
 
-@Override
-  public void boot() { if (!canBoot.getAsBoolean()) { return; }
+  @Override
+  public void boot() {
+    if (!canBoot.getAsBoolean()) {
+      return;
+    }
     up = true;
     listensFrom = now().plus(RESTART);
     cluster.world().booted(name);
@@ -112,9 +115,11 @@ canBoot = condition;
     }
   }
 
-  private void run(NodeName host, AgentCall call, Deque<Runnable> queue, Consumer<AgentResult> done) {
+  private void run(
+      NodeName host, AgentCall call, Deque<Runnable> queue, Consumer<AgentResult> done) {
     long begunIn = life;
-    ResourceActions.Run run = cluster.script().begin(new ResourceActions(cluster, this), host, call);
+    ResourceActions.Run run =
+        cluster.script().begin(new ResourceActions(cluster, this), host, call);
     Runnable end =
         () -> {
           if (life == begunIn) {

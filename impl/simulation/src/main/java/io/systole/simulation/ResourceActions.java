@@ -32,19 +32,19 @@ final class ResourceActions {
   }
 
   NodeName node() {
-return node;
-}
+    return node;
+  }
 
-/** A resource is held from the beginning of its start, and the promoted role likewise. */
-void claim(AgentCall call) {
-switch (call.action()) {
-case "start" -> world.startBegun(node, call.resource());
-case "promote" -> world.startBegun(node, World.promoted(call.resource()));
-default -> {}
-}
-}
+  /** A resource is held from the beginning of its start, and the promoted role likewise. */
+  void claim(AgentCall call) {
+    switch (call.action()) {
+      case "start" -> world.startBegun(node, call.resource());
+      case "promote" -> world.startBegun(node, World.promoted(call.resource()));
+      default -> {}
+    }
+  }
 
-/** Begins a call whose time and result are drawn. */
+  /** Begins a call whose time and result are drawn. */
   Run begin(AgentCall call) {
     Draws draws = cluster.draws(RandomStream.AGENTS);
     boolean fails = draws.chance(cluster.conditions().agentFailuresPerMille());
@@ -61,7 +61,8 @@ default -> {}
         () ->
             hangs
                 ? SimulatedAgents.result(OperationStatus.TIMEOUT, OcfExitCode.ERROR, takes)
-                : SimulatedAgents.result(OperationStatus.DONE, end(call, !fails), takes), () -> {});
+                : SimulatedAgents.result(OperationStatus.DONE, end(call, !fails), takes),
+        () -> {});
   }
 
   /** Acts at the end of the agent's time. A start that fails may leave the resource working. */

@@ -1,10 +1,11 @@
 package io.systole.simulation;
 
+import io.systole.simulation.Event.Type;
 import io.systole.simulation.calls.Call;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import io.systole.simulation.Event.Type;
+
 /**
  * A short piece of work for a drawn layout: a move, a reload, or the recovery from a lost node.
  *
@@ -27,15 +28,15 @@ record Scenario(long seed, boolean bystanderAway) {
   }
 
   /** The past of the resource {@code app}. */
-private enum History {
-CLEAN,
-/** A probe has found it running, and it has moved since. */
-REFRESHED,
-/** A monitor has failed, and the resource was recovered. */
-FAILED
-}
+  private enum History {
+    CLEAN,
+    /** A probe has found it running, and it has moved since. */
+    REFRESHED,
+    /** A monitor has failed, and the resource was recovered. */
+    FAILED
+  }
 
-Layout layout() {
+  Layout layout() {
     return Layout.drawn(seed);
   }
 
@@ -53,11 +54,14 @@ Layout layout() {
     events.grant();
     cluster.awaitRest();
     if (history != History.CLEAN) {
-      events.inject(new Event(history == History.REFRESHED ? Type.REFRESH : Type.BREAK, Layout.APP));
+      events.inject(
+          new Event(history == History.REFRESHED ? Type.REFRESH : Type.BREAK, Layout.APP));
       cluster.awaitRest();
     }
-    if (history == History.REFRESHED || !cluster.isAtSource()) {events.inject(new Event(Type.MOVE, layout.source()));
-    cluster.awaitRest();}
+    if (history == History.REFRESHED || !cluster.isAtSource()) {
+      events.inject(new Event(Type.MOVE, layout.source()));
+      cluster.awaitRest();
+    }
     if (bystanderAway) {
       events.inject(new Event(Type.LEAVE, layout.bystander()));
       cluster.awaitRest();
@@ -82,21 +86,29 @@ Layout layout() {
     RecordedCluster cluster = cluster();
     EventInjector events = new EventInjector(cluster);
     List<Step> steps = new ArrayList<>();
-    var _ = cluster.judge(() -> {
-      prepare(cluster, events);
-      String dc = cluster.dc();
-      cluster.agents().pace(call -> {
-        add(steps, call, dc);
-        return RecordedAgents.Pace.QUICK;
-      });
-      begin(events);
-      cluster.awaitQuiet();
-    });
+    var _ =
+        cluster.judge(() -> {
+          prepare(cluster, events);
+          String dc = cluster.dc();
+          cluster
+              .agents()
+              .pace(call -> {
+                add(steps, call, dc);
+                return RecordedAgents.Pace.QUICK;
+              });
+          begin(events);
+          cluster.awaitQuiet();
+        });
     return steps;
   }
 
   private static void add(List<Step> steps, Call call, String dc) {
-    Optional<Step> known = steps.stream().filter(step -> step.first().is(call.action()) && call.begin() - step.first().begin() < TOGETHER_MILLIS).findFirst();
+    Optional<Step> known =
+        steps.stream()
+            .filter(step ->
+                step.first().is(call.action())
+                    && call.begin() - step.first().begin() < TOGETHER_MILLIS)
+            .findFirst();
     if (known.isEmpty()) {
       steps.add(new Step(new ArrayList<>(List.of(call)), dc));
     } else if (known.get().first().node().equals(call.node())) {

@@ -1,10 +1,10 @@
 package io.systole.simulation;
 
-import com.google.common.collect.Iterables;
 import com.google.common.collect.Comparators;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ImmutableSortedMap;
+import com.google.common.collect.Iterables;
 import io.systole.agents.AgentCall;
 import io.systole.agents.AgentMetadata;
 import io.systole.agents.AgentResult;
@@ -57,7 +57,8 @@ final class SimulatedAgents implements Agents {
                       + other));
     }
     observer.agentStarted(starts && !call.agent().isFenceDevice());
-    ResourceActions.Run run = cluster.script().begin(new ResourceActions(cluster, node), node.name(), call);
+    ResourceActions.Run run =
+        cluster.script().begin(new ResourceActions(cluster, node), node.name(), call);
     CompletableFuture<AgentResult> result = new CompletableFuture<>();
     InProcessEngine.Timer end =
         after(
@@ -68,7 +69,8 @@ final class SimulatedAgents implements Agents {
             });
     Runnable kill =
         () -> {
-          end.cancel(); run.killed().run();
+          end.cancel();
+          run.killed().run();
           node.marked().remove(call.mark());
           result.complete(result(OperationStatus.CANCELLED, OcfExitCode.ERROR, Duration.ZERO));
         };
@@ -90,7 +92,7 @@ final class SimulatedAgents implements Agents {
       return ending(call.timeout(), OperationStatus.TIMEOUT, OcfExitCode.ERROR);
     }
     Duration acts = action.flatMap(_ -> cluster.script().fence(node.name(), call)).orElse(drawn);
-if (works && action.isPresent() && !cluster.sabotage().switchesLie()) {
+    if (works && action.isPresent() && !cluster.sabotage().switchesLie()) {
       NodeName target = new NodeName(call.target().orElseThrow().node());
       after(acts, () -> node.power().turn(target, call.device().id(), action.get()));
     }
@@ -106,16 +108,19 @@ if (works && action.isPresent() && !cluster.sabotage().switchesLie()) {
   }
 
   @Override
-  public AgentMetadata metadata(AgentName agent) { AgentMetadata plain = described(
-        agent.type(),
-        "start",
-        "stop",
-        "monitor",
-        "promote",
-        "demote",
-        "notify",
-        "migrate_to",
-        "migrate_from"); return agent.type().equals(LayoutCib.AGENT) ? reloading(plain) : plain;
+  public AgentMetadata metadata(AgentName agent) {
+    AgentMetadata plain =
+        described(
+            agent.type(),
+            "start",
+            "stop",
+            "monitor",
+            "promote",
+            "demote",
+            "notify",
+            "migrate_to",
+            "migrate_from");
+    return agent.type().equals(LayoutCib.AGENT) ? reloading(plain) : plain;
   }
 
   @Override
@@ -156,16 +161,22 @@ if (works && action.isPresent() && !cluster.sabotage().switchesLie()) {
   }
 
   private static AgentMetadata reloading(AgentMetadata plain) {
-return new AgentMetadata(plain.name(), plain.version(), plain.ocfVersion(), "",
-ImmutableList.of(parameter(LayoutCib.RELOADABLE, true), parameter(LayoutCib.NOT_RELOADABLE, false)),
-ImmutableList.copyOf(Iterables.concat(plain.actions(), described(plain.name(), "reload-agent").actions())));
-}
+    return new AgentMetadata(
+        plain.name(),
+        plain.version(),
+        plain.ocfVersion(),
+        "",
+        ImmutableList.of(
+            parameter(LayoutCib.RELOADABLE, true), parameter(LayoutCib.NOT_RELOADABLE, false)),
+        ImmutableList.copyOf(
+            Iterables.concat(plain.actions(), described(plain.name(), "reload-agent").actions())));
+  }
 
-private static AgentMetadata.Parameter parameter(String name, boolean reloadable) {
-return new AgentMetadata.Parameter(name, false, "", reloadable, "string", Optional.empty(), "");
-}
+  private static AgentMetadata.Parameter parameter(String name, boolean reloadable) {
+    return new AgentMetadata.Parameter(name, false, "", reloadable, "string", Optional.empty(), "");
+  }
 
-private static AgentMetadata described(String agent, String... actions) {
+  private static AgentMetadata described(String agent, String... actions) {
     boolean unfences = agent.equals(SimulatedCib.STORAGE_AGENT);
     return new AgentMetadata(
         agent,

@@ -53,7 +53,9 @@ public final class SimulatedCib {
   }
 
   static boolean isRemote(String node) {
-    return node.equals(Layout.GUEST) || node.equals(Layout.BUNDLE_NODE) || REMOTE_NODES.stream().anyMatch(remote -> remote.value().equals(node));
+    return node.equals(Layout.GUEST)
+        || node.equals(Layout.BUNDLE_NODE)
+        || REMOTE_NODES.stream().anyMatch(remote -> remote.value().equals(node));
   }
 
   /** The devices that feed a node; it has power as long as one of them is on. */

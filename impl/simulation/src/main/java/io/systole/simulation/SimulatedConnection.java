@@ -77,7 +77,11 @@ final class SimulatedConnection implements RemoteConnection {
   public AgentRun start(AgentCall call) {
     CompletableFuture<AgentResult> result = failing(OperationStatus.NOT_CONNECTED);
     onceLinked(node -> {
-      send(node, () -> node.execute(process.self(), call, done -> answer(node, () -> result.complete(done))));
+      send(
+          node,
+          () ->
+              node.execute(
+                  process.self(), call, done -> answer(node, () -> result.complete(done))));
       process.after(call.limits().timeout().plus(PATIENCE), () -> overdue(result));
     });
     return new AgentRun(result, () -> {});

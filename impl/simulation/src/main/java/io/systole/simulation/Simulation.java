@@ -9,7 +9,6 @@ import io.systole.cluster.inprocess.InProcessOptions;
 import io.systole.cluster.inprocess.VirtualTime;
 import io.systole.kernel.NodeName;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.TreeMap;
@@ -35,11 +34,11 @@ public final class Simulation {
 
   public Simulation(SimulationOptions options) {
     this(options, Workload.of(options));
-}
+  }
 
-Simulation(SimulationOptions options, Workload workload) {
-this.options = options;
-List<NodeName> names = options.names();
+  Simulation(SimulationOptions options, Workload workload) {
+    this.options = options;
+    List<NodeName> names = options.names();
     InProcessNetwork network = new InProcessNetwork(networkOptions(options), names);
     Story story = new Story(network.time(), LINES_KEPT, options.hashed(), options.nodes());
     Promises promises = new Promises();
@@ -51,7 +50,8 @@ List<NodeName> names = options.names();
             promises,
             story,
             new Chances(options.seed(), options.faults().longestSync()),
-            new Conditions(), workload.script(),
+            new Conditions(),
+            workload.script(),
             options.sabotage(),
             options.trace(),
             options.theme(),
@@ -239,10 +239,10 @@ List<NodeName> names = options.names();
   }
 
   PowerSupply power() {
-return power;
-}
+    return power;
+  }
 
-Chaos chaos() {
+  Chaos chaos() {
     return chaos;
   }
 

@@ -1,12 +1,12 @@
 package io.systole.simulation;
 
-import io.systole.kernel.NodeName;
-import java.util.List;
-import java.util.stream.IntStream;
 import com.google.common.collect.ImmutableSortedSet;
 import io.systole.cluster.group.QuorumPolicy;
+import io.systole.kernel.NodeName;
 import io.systole.kernel.Trace;
 import java.time.Duration;
+import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * One schedule to be run.
@@ -73,10 +73,10 @@ public record SimulationOptions(
   }
 
   List<NodeName> names() {
-return IntStream.rangeClosed(1, nodes).mapToObj(i -> new NodeName("n" + i)).toList();
-}
+    return IntStream.rangeClosed(1, nodes).mapToObj(i -> new NodeName("n" + i)).toList();
+  }
 
-/** When the nodes of a view may act for the whole cluster. */
+  /** When the nodes of a view may act for the whole cluster. */
   QuorumPolicy quorum() {
     return nodes == 2 ? QuorumPolicy.twoNodes() : QuorumPolicy.majority(nodes);
   }

@@ -6,12 +6,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.regex.Pattern;
+
 /** The modes of {@code ci/simulate} in which operations are slow. */
 public final class SlowOperations {
 
@@ -48,8 +49,11 @@ public final class SlowOperations {
   private boolean run() {
     return switch (word(0, "")) {
       case "sweep" -> sweep(number(1, 0), number(2, Sweep.SCENARIOS), Pattern.compile(word(3, "")));
-      case "sample" -> { playAll(Sweep.sample(Integer.parseInt(word(1, "10")), number(2, 0))); yield finish(); }
-case "slow" -> storms(number(1, 100_000), number(2, 0));
+      case "sample" -> {
+        playAll(Sweep.sample(Integer.parseInt(word(1, "10")), number(2, 0)));
+        yield finish();
+      }
+      case "slow" -> storms(number(1, 100_000), number(2, 0));
       case "play" -> show(Play.parse(word(1, "")).run(details()));
       case "storm" -> show(new SlowStorm(number(1, 0)).run(details()));
       default -> throw new IllegalArgumentException("unknown mode '" + word(0, "") + "'");
@@ -59,8 +63,16 @@ case "slow" -> storms(number(1, 100_000), number(2, 0));
   private boolean sweep(long first, long scenarios, Pattern wanted) {
     int played = 0;
     for (long seed = first; seed < first + scenarios; seed++) {
-      List<Play> plays = Sweep.plays(seed).stream().filter(play -> wanted.matcher(play.name()).find()).toList();
-      System.out.println("scenario " + seed + ", " + Layout.drawn(seed).subject() + ": " + plays.size() + " plays");
+      List<Play> plays =
+          Sweep.plays(seed).stream().filter(play -> wanted.matcher(play.name()).find()).toList();
+      System.out.println(
+          "scenario "
+              + seed
+              + ", "
+              + Layout.drawn(seed).subject()
+              + ": "
+              + plays.size()
+              + " plays");
       playAll(plays);
       played += plays.size();
     }
@@ -71,29 +83,34 @@ case "slow" -> storms(number(1, 100_000), number(2, 0));
   }
 
   private void playAll(List<Play> plays) {
-runAll(index -> index < plays.size(), index -> plays.get(index.intValue()).run(ImmutableSet.of()));
-}
+    runAll(
+        index -> index < plays.size(), index -> plays.get(index.intValue()).run(ImmutableSet.of()));
+  }
 
-private boolean storms(long faults, long first) {
-    runAll(index -> tally.faults() < faults && index * MIN_FAULTS_PER_STORM < faults, index -> new SlowStorm(first + index).run(ImmutableSet.of()));
+  private boolean storms(long faults, long first) {
+    runAll(
+        index -> tally.faults() < faults && index * MIN_FAULTS_PER_STORM < faults,
+        index -> new SlowStorm(first + index).run(ImmutableSet.of()));
     return finish();
   }
 
   /** Runs number 0, 1 and so on, one per processor. Each finding's kind is printed at once. */
   private void runAll(Predicate<Long> wanted, Function<Long, Verdict> run) {
     AtomicLong next = new AtomicLong();
-    IntStream.range(0, Runtime.getRuntime().availableProcessors()).parallel().forEach(_ -> {
-      for (long i = next.getAndIncrement(); wanted.test(i); i = next.getAndIncrement()) {
-        Verdict verdict = run.apply(i);
-        tally.add(verdict);
-        Set<String> kinds = new TreeSet<>();
-        for (Finding found : verdict.findings()) {
-          if (kinds.add(found.kind())) {
-            System.out.println(verdict.command() + "  # " + found);
+    IntStream.range(0, Runtime.getRuntime().availableProcessors())
+        .parallel()
+        .forEach(_ -> {
+          for (long i = next.getAndIncrement(); wanted.test(i); i = next.getAndIncrement()) {
+            Verdict verdict = run.apply(i);
+            tally.add(verdict);
+            Set<String> kinds = new TreeSet<>();
+            for (Finding found : verdict.findings()) {
+              if (kinds.add(found.kind())) {
+                System.out.println(verdict.command() + "  # " + found);
+              }
+            }
           }
-        }
-      }
-    });
+        });
   }
 
   private boolean finish() {
@@ -107,7 +124,10 @@ private boolean storms(long faults, long first) {
   }
 
   private Set<Detail> details() {
-    return arguments.stream().skip(2).map(word -> Detail.valueOf(word.toUpperCase(Locale.ROOT))).collect(Collectors.toSet());
+    return arguments.stream()
+        .skip(2)
+        .map(word -> Detail.valueOf(word.toUpperCase(Locale.ROOT)))
+        .collect(Collectors.toSet());
   }
 
   private String word(int index, String otherwise) {

@@ -1,15 +1,16 @@
 package io.systole.simulation;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.simulation.Event.Type;
+import io.systole.simulation.RecordedAgents.Pace;
 import io.systole.simulation.calls.Finding;
+import io.systole.simulation.calls.Incident.Kind;
 import io.systole.simulation.calls.Service;
 import io.systole.simulation.calls.Span;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
-import io.systole.simulation.Event.Type;
-import io.systole.simulation.RecordedAgents.Pace;
-import io.systole.simulation.calls.Incident.Kind;
+
 /**
  * Random faults in a drawn layout, while operations and fencings take up to ten minutes. Faults
  * come in bursts, so that slow operations also get to their end.
@@ -23,7 +24,13 @@ final class SlowStorm {
   private static final Duration TURMOIL = Duration.ofSeconds(90);
 
   /** These faults hold nothing up, so all checks apply beside them. */
-  private static final ImmutableList<FaultKind> CLEAN = ImmutableList.of(FaultKind.NODE_CRASH, FaultKind.DAEMON_KILL, FaultKind.CORE_KILL, FaultKind.RESOURCE_FAILURE, FaultKind.CONFIGURATION_CHANGE);
+  private static final ImmutableList<FaultKind> CLEAN =
+      ImmutableList.of(
+          FaultKind.NODE_CRASH,
+          FaultKind.DAEMON_KILL,
+          FaultKind.CORE_KILL,
+          FaultKind.RESOURCE_FAILURE,
+          FaultKind.CONFIGURATION_CHANGE);
 
   private final long seed;
   private final Draws draws;
@@ -41,9 +48,14 @@ final class SlowStorm {
     this.layout = draws.chance(500) ? Layout.drawn(seed).enlarged(draws) : Layout.drawn(seed);
     FaultOptions drawn = FaultOptions.drawn(seed);
     // The checks rely on acknowledged edits, which a lying disk may lose.
-    this.options = draws.chance(400)
-        ? FaultOptions.of(draws.seconds(3, 25), CLEAN.toArray(FaultKind[]::new))
-        : FaultOptions.of(drawn.between(), drawn.kinds().stream().filter(kind -> kind != FaultKind.DISK_LIES).toArray(FaultKind[]::new));
+    this.options =
+        draws.chance(400)
+            ? FaultOptions.of(draws.seconds(3, 25), CLEAN.toArray(FaultKind[]::new))
+            : FaultOptions.of(
+                drawn.between(),
+                drawn.kinds().stream()
+                    .filter(kind -> kind != FaultKind.DISK_LIES)
+                    .toArray(FaultKind[]::new));
     this.cluster = new RecordedCluster(layout, SimulationOptions.of(seed).quiet());
     this.recorder = cluster.recorder();
     this.events = new EventInjector(cluster);
@@ -52,7 +64,11 @@ final class SlowStorm {
   Verdict run(Set<Detail> details) {
     cluster.keep(details);
     List<Finding> findings = cluster.judge(this::script);
-    return new Verdict("storm " + seed, findings, faults + cluster.run().chaos().faults(), () -> cluster.story(findings, details));
+    return new Verdict(
+        "storm " + seed,
+        findings,
+        faults + cluster.run().chaos().faults(),
+        () -> cluster.story(findings, details));
   }
 
   private void script() {
@@ -60,9 +76,14 @@ final class SlowStorm {
     Draws times = draws.fork(1);
     int slowPerMille = 100 + draws.below(400);
     int failingPerMille = draws.chance(300) ? 40 : 0;
-    cluster.agents().pace(call -> new Pace(
-        time(times, call.is("probe") || call.isNotification() ? slowPerMille / 10 : slowPerMille),
-        call.is("probe") || !times.chance(failingPerMille)));
+    cluster
+        .agents()
+        .pace(call ->
+            new Pace(
+                time(
+                    times,
+                    call.is("probe") || call.isNotification() ? slowPerMille / 10 : slowPerMille),
+                call.is("probe") || !times.chance(failingPerMille)));
     for (int i = 0; i < BURSTS; i++) {
       burst();
       lull();
@@ -79,7 +100,9 @@ final class SlowStorm {
     if (!times.chance(slowPerMille)) {
       return times.between(Duration.ofMillis(10), Duration.ofMillis(1500));
     }
-    return times.chance(200) ? times.between(Duration.ofMinutes(1), RecordedAgents.LONGEST) : times.seconds(5, 90);
+    return times.chance(200)
+        ? times.between(Duration.ofMinutes(1), RecordedAgents.LONGEST)
+        : times.seconds(5, 90);
   }
 
   private void burst() {
@@ -95,7 +118,13 @@ final class SlowStorm {
     cluster.runFor(draws.seconds(10, 120));
     move();
     cluster.runFor(draws.seconds(1, 20));
-    events.inject(pick(List.of(new Event(Type.MAINTENANCE, ""), new Event(Type.REVOKE, ""), new Event(Type.ATTRIBUTE, ""), new Event(Type.BREAK, anyPrimitive()))));
+    events.inject(
+        pick(
+            List.of(
+                new Event(Type.MAINTENANCE, ""),
+                new Event(Type.REVOKE, ""),
+                new Event(Type.ATTRIBUTE, ""),
+                new Event(Type.BREAK, anyPrimitive()))));
     cluster.runFor(draws.seconds(40, 200));
     events.mend();
     cluster.runFor(draws.seconds(1, 20));
@@ -111,13 +140,25 @@ final class SlowStorm {
         events.inject(new Event(Type.BREAK, resource));
       }
       case DAEMON_KILL -> kill(node, List.of(pick(Role.SUPERVISED)));
-      case CORE_KILL -> kill(node, Role.SUPERVISED.stream().filter(role -> role != Role.EXECUTOR).toList());
+      case CORE_KILL ->
+          kill(node, Role.SUPERVISED.stream().filter(role -> role != Role.EXECUTOR).toList());
       default -> {
-        recorder.note("FAULT " + fault.kind() + " of " + node + layout.remoteNode().map(" or "::concat).orElse(""));
+        recorder.note(
+            "FAULT "
+                + fault.kind()
+                + " of "
+                + node
+                + layout.remoteNode().map(" or "::concat).orElse(""));
         if (!CLEAN.contains(fault.kind())) {
-          recorder.happened(Kind.TURMOIL, "", new Span(recorder.now(), recorder.now() + TURMOIL.toMillis()));
+          recorder.happened(
+              Kind.TURMOIL, "", new Span(recorder.now(), recorder.now() + TURMOIL.toMillis()));
         }
-        cluster.run().chaos().begin(List.of(new ScheduledFault(++strikes, Duration.ZERO, fault.kind(), fault.victim())));
+        cluster
+            .run()
+            .chaos()
+            .begin(
+                List.of(
+                    new ScheduledFault(++strikes, Duration.ZERO, fault.kind(), fault.victim())));
       }
     }
   }
@@ -134,17 +175,22 @@ final class SlowStorm {
     if (draws.chance(400)) {
       move();
     } else {
-      events.inject(new Event(pick(List.of(Type.RELOAD, Type.PARAMETER, Type.REFRESH)), anyPrimitive()));
+      events.inject(
+          new Event(pick(List.of(Type.RELOAD, Type.PARAMETER, Type.REFRESH)), anyPrimitive()));
     }
   }
 
   private void move() {
     Service service = draws.chance(600) ? layout.lead() : layout.services().getLast();
-    events.move(service, pick(List.of("eq", "ne")), draws.chance(250) ? layout.source() : pick(layout.nodes()));
+    events.move(
+        service,
+        pick(List.of("eq", "ne")),
+        draws.chance(250) ? layout.source() : pick(layout.nodes()));
   }
 
   private String anyPrimitive() {
-    return pick(layout.services().stream().filter(one -> !one.is(Service.Trait.CONTAINER)).toList()).id();
+    return pick(layout.services().stream().filter(one -> !one.is(Service.Trait.CONTAINER)).toList())
+        .id();
   }
 
   private <T> T pick(List<T> choices) {

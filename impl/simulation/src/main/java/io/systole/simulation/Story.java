@@ -28,13 +28,13 @@ final class Story {
 
   private final VirtualTime time;
   private final long maxPerSecond;
-  
+
   private final boolean hashed;
   private final Deque<Line> lines = new ArrayDeque<>();
   private final Hasher hasher = Hashing.sha256().newHasher();
   private int kept;
-private Level level = Level.WARNING;
-private long count;
+  private Level level = Level.WARNING;
+  private long count;
   private long second;
   private long countAtSecond;
 
@@ -61,12 +61,12 @@ private long count;
   }
 
   /** Keeps every line, and the whole logs of the daemons that start from now on. */
-void keepAll() {
-kept = Integer.MAX_VALUE;
-level = Level.INFO;
-}
+  void keepAll() {
+    kept = Integer.MAX_VALUE;
+    level = Level.INFO;
+  }
 
-/** A machine took a step. */
+  /** A machine took a step. */
   void stepped(String who, Object event, Optional<Refusal> refusal) {
     add(new Line(time.now(), who, event, refusal));
   }

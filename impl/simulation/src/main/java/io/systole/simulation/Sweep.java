@@ -1,13 +1,14 @@
 package io.systole.simulation;
 
 import com.google.common.collect.ImmutableSet;
+import io.systole.simulation.Event.Type;
 import io.systole.simulation.calls.Service;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import io.systole.simulation.Event.Type;
+
 /** Lists the plays of a scenario: each event, at each moment of each step. */
 final class Sweep {
 
@@ -23,23 +24,26 @@ final class Sweep {
     add(plays, usual, step -> events(layout, step));
     add(plays, new Scenario(seed, true), _ -> List.of(new Event(Type.JOIN, layout.bystander())));
     if (plays.size() == 1 && plays.getFirst().run(ImmutableSet.of()).findings().isEmpty()) {
-throw new BrokenPromise(Promise.FAULTS_TAKE_EFFECT, "scenario " + seed + " calls no agent");
-}
-return plays;
+      throw new BrokenPromise(Promise.FAULTS_TAKE_EFFECT, "scenario " + seed + " calls no agent");
+    }
+    return plays;
   }
 
   /** Draws plays of the whole sweep, equally many of each scenario. */
-static List<Play> sample(int perScenario, long seed) {
-Draws draws = new Draws(seed).fork(0);
-List<Play> sample = new ArrayList<>();
-for (int scenario = 0; scenario < SCENARIOS; scenario++) {
-List<Play> left = new ArrayList<>(plays(scenario));
-for (int i = 0; i < perScenario && !left.isEmpty(); i++) { sample.add(left.remove(draws.below(left.size()))); }
-}
-return sample;
-}
+  static List<Play> sample(int perScenario, long seed) {
+    Draws draws = new Draws(seed).fork(0);
+    List<Play> sample = new ArrayList<>();
+    for (int scenario = 0; scenario < SCENARIOS; scenario++) {
+      List<Play> left = new ArrayList<>(plays(scenario));
+      for (int i = 0; i < perScenario && !left.isEmpty(); i++) {
+        sample.add(left.remove(draws.below(left.size())));
+      }
+    }
+    return sample;
+  }
 
-private static void add(List<Play> plays, Scenario scenario, Function<Scenario.Step, List<Event>> events) {
+  private static void add(
+      List<Play> plays, Scenario scenario, Function<Scenario.Step, List<Event>> events) {
     int number = 0;
     for (Scenario.Step step : scenario.steps()) {
       number++;
@@ -66,7 +70,8 @@ private static void add(List<Play> plays, Scenario scenario, Function<Scenario.S
       events.addAll(on(node, Type.LOSE, Type.LEAVE));
     }
     layout.remoteNode().ifPresent(node -> events.addAll(on(node, Type.LOSE)));
-    events.addAll(on(performer, Type.QUORUM, Type.KILL_CONTROLLER, Type.KILL_EXECUTOR, Type.KILL_CIB));
+    events.addAll(
+        on(performer, Type.QUORUM, Type.KILL_CONTROLLER, Type.KILL_EXECUTOR, Type.KILL_CIB));
     events.addAll(on(step.dc(), Type.KILL_CONTROLLER, Type.KILL_SCHEDULER));
     events.addAll(on("", Type.NONE, Type.ATTRIBUTE, Type.MAINTENANCE, Type.REVOKE));
     events.addAll(on(layout.source(), Type.MOVE));

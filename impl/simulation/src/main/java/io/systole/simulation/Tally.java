@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+
 /** Groups the findings of many runs by their kind. Safe for any thread. */
 final class Tally {
 
@@ -22,7 +23,9 @@ final class Tally {
     faults += verdict.faults();
     failed += verdict.findings().isEmpty() ? 0 : 1;
     for (Finding found : verdict.findings()) {
-      byKind.computeIfAbsent(found.kind(), _ -> new TreeMap<>()).putIfAbsent(verdict.command(), found);
+      byKind
+          .computeIfAbsent(found.kind(), _ -> new TreeMap<>())
+          .putIfAbsent(verdict.command(), found);
     }
   }
 

@@ -3,6 +3,7 @@ package io.systole.simulation;
 import io.systole.simulation.calls.Finding;
 import java.util.List;
 import java.util.function.Supplier;
+
 /**
  * The result of a play or of a slow storm.
  *

@@ -1,10 +1,10 @@
 package io.systole.simulation;
 
-import io.systole.simulation.calls.Service;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
 import io.systole.kernel.NodeName;
+import io.systole.simulation.calls.Service;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -119,25 +119,29 @@ final class World {
   }
 
   boolean isRunning(String resource) {
-return anywhere(running, resource);
-}
+    return anywhere(running, resource);
+  }
 
-boolean isHeld(NodeName node, String resource) {
+  boolean isHeld(NodeName node, String resource) {
     return of(held, node).contains(resource);
   }
 
-boolean isHeld(String resource) {
-return anywhere(held, resource);
-}
+  boolean isHeld(String resource) {
+    return anywhere(held, resource);
+  }
 
-boolean isSuspected(String resource) {
-return anywhere(suspected, resource);
-}
+  boolean isSuspected(String resource) {
+    return anywhere(suspected, resource);
+  }
 
-private static boolean anywhere(Map<NodeName, SortedSet<String>> sets, String resource) {
-for (SortedSet<String> ofNode : sets.values()) { if (ofNode.contains(resource)) { return true; } }
-return false;
-}
+  private static boolean anywhere(Map<NodeName, SortedSet<String>> sets, String resource) {
+    for (SortedSet<String> ofNode : sets.values()) {
+      if (ofNode.contains(resource)) {
+        return true;
+      }
+    }
+    return false;
+  }
 
   /** Nothing is left of the resource: a stop has succeeded, or it ended by itself. */
   void stopped(NodeName node, String resource) {

@@ -1,5 +1,9 @@
 package io.systole.simulation;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import com.google.common.collect.ImmutableSet;
 import io.systole.kernel.NodeName;
 import io.systole.simulation.calls.Finding;
@@ -7,9 +11,7 @@ import io.systole.simulation.calls.Service;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
+
 /** The plays themselves: they repeat, their steps are slow, and the world notices double runs. */
 class PlayTest {
 
@@ -20,14 +22,17 @@ class PlayTest {
   void theNameOfAPlayRepeatsIt() {
     List<Play> plays = Sweep.plays(MIGRATION);
     for (Play play : List.of(plays.get(1), plays.getLast())) {
-      assertEquals(play.run(ImmutableSet.of()).report(), Play.parse(play.name()).run(ImmutableSet.of()).report());
+      assertEquals(
+          play.run(ImmutableSet.of()).report(),
+          Play.parse(play.name()).run(ImmutableSet.of()).report());
     }
   }
 
   @Test
   void theEventComesAfterTheMachineHasMovedAndBeforeTheAgentReturns() {
     String story = Play.parse(MIGRATION + "/1/during/attribute").run(ImmutableSet.of()).report();
-    assertTrue(story.matches("(?s).*> migrate_to.*has moved.*EVENT attribute.*< migrate_to.*"), story);
+    assertTrue(
+        story.matches("(?s).*> migrate_to.*has moved.*EVENT attribute.*< migrate_to.*"), story);
   }
 
   @Test
@@ -37,7 +42,8 @@ class PlayTest {
 
   @Test
   void aSecondPrimaryIsFound() {
-    assertEquals(Promise.RUNS_ONCE.name(), activatedOnSource(PROMOTION, Service.promoted(Layout.APP)));
+    assertEquals(
+        Promise.RUNS_ONCE.name(), activatedOnSource(PROMOTION, Service.promoted(Layout.APP)));
   }
 
   @Test
@@ -52,13 +58,23 @@ class PlayTest {
     Scenario scenario = new Scenario(seed, false);
     RecordedCluster cluster = scenario.cluster();
     EventInjector events = new EventInjector(cluster);
-    List<Finding> findings = cluster.judge(() -> {
-      scenario.prepare(cluster, events);
-      cluster.agents().pace(call -> call.is("migrate_to", "promote") ? new RecordedAgents.Pace(RecordedAgents.LONGEST, true) : RecordedAgents.Pace.QUICK);
-      scenario.begin(events);
-      cluster.runFor(Duration.ofMinutes(2));
-      cluster.run().cluster().world().startBegun(new NodeName(scenario.layout().source()), resource);
-    });
+    List<Finding> findings =
+        cluster.judge(() -> {
+          scenario.prepare(cluster, events);
+          cluster
+              .agents()
+              .pace(call ->
+                  call.is("migrate_to", "promote")
+                      ? new RecordedAgents.Pace(RecordedAgents.LONGEST, true)
+                      : RecordedAgents.Pace.QUICK);
+          scenario.begin(events);
+          cluster.runFor(Duration.ofMinutes(2));
+          cluster
+              .run()
+              .cluster()
+              .world()
+              .startBegun(new NodeName(scenario.layout().source()), resource);
+        });
     return findings.getFirst().kind();
   }
 }

@@ -3,6 +3,7 @@ package io.systole.simulation.calls;
 import com.google.common.base.Splitter;
 import java.util.List;
 import java.util.Map;
+
 /**
  * One run of a resource agent or a fence agent.
  *
@@ -11,7 +12,14 @@ import java.util.Map;
  * @param action the agent's action, or {@code probe}, {@code fence}, {@code pre-start} and so on
  * @param parameters as the agent received them
  */
-public record Call(String node, String host, String resource, String action, Map<String, String> parameters, Span span, Result result) {
+public record Call(
+    String node,
+    String host,
+    String resource,
+    String action,
+    Map<String, String> parameters,
+    Span span,
+    Result result) {
 
   /** The ways in which a call ends. */
   public enum Result {
@@ -73,7 +81,11 @@ public record Call(String node, String host, String resource, String action, Map
 
   /** The nodes that a notification lists for an operation or a role. */
   List<String> listed(String list) {
-    return Splitter.on(' ').omitEmptyStrings().splitToStream(meta("notify_" + list + "_uname")).sorted().toList();
+    return Splitter.on(' ')
+        .omitEmptyStrings()
+        .splitToStream(meta("notify_" + list + "_uname"))
+        .sorted()
+        .toList();
   }
 
   private String meta(String name) {
@@ -82,7 +94,13 @@ public record Call(String node, String host, String resource, String action, Map
 
   @Override
   public String toString() {
-    return action + (isNotification() ? listed(announced()).toString() : "") + " of " + resource + " on " + node
-        + (isRemote() ? " via " + host : "") + (is("migrate_to") ? " to " + target() : "");
+    return action
+        + (isNotification() ? listed(announced()).toString() : "")
+        + " of "
+        + resource
+        + " on "
+        + node
+        + (isRemote() ? " via " + host : "")
+        + (is("migrate_to") ? " to " + target() : "");
   }
 }

@@ -6,6 +6,7 @@ import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Multimaps;
+import io.systole.simulation.calls.Incident.Kind;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -13,7 +14,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import io.systole.simulation.calls.Incident.Kind;
+
 /** The calls and incidents of a finished run, and the questions that several checks have. */
 public final class Chronicle {
 
@@ -73,7 +74,10 @@ public final class Chronicle {
 
   /** The calls of a resource, in one list per node. */
   Stream<List<Call>> callsByNode(Service service) {
-    return calls(service).collect(Collectors.groupingBy(Call::node, TreeMap::new, Collectors.toList())).values().stream();
+    return calls(service)
+        .collect(Collectors.groupingBy(Call::node, TreeMap::new, Collectors.toList()))
+        .values()
+        .stream();
   }
 
   Stays stays(Service service) {
@@ -90,7 +94,9 @@ public final class Chronicle {
 
   /** The incidents of one node or resource, with those of the whole cluster. */
   Stream<Span> spans(String subject, Kind... kinds) {
-    return incidents(kinds).filter(one -> one.subject().isEmpty() || one.subject().equals(subject)).map(Incident::span);
+    return incidents(kinds)
+        .filter(one -> one.subject().isEmpty() || one.subject().equals(subject))
+        .map(Incident::span);
   }
 
   boolean any(Span within, Kind... kinds) {
@@ -103,7 +109,11 @@ public final class Chronicle {
 
   /** The first loss of a node's power from a moment on. */
   long nextDown(String node, long moment) {
-    return spans(node, Kind.DOWN).mapToLong(Span::from).filter(from -> from >= moment).min().orElse(Span.OPEN);
+    return spans(node, Kind.DOWN)
+        .mapToLong(Span::from)
+        .filter(from -> from >= moment)
+        .min()
+        .orElse(Span.OPEN);
   }
 
   /** Whether the cluster may have had no way to learn a call's result. */
@@ -116,9 +126,10 @@ public final class Chronicle {
 
   /** Whether a related resource failed, or an administrator changed its goal. */
   boolean hasNewGoal(Service service, Span within) {
-    return family(service).anyMatch(one ->
-        any(within, one.id(), Kind.EDIT, Kind.FAILURE, Kind.DELETED, Kind.MAINTENANCE)
-            || calls(one).anyMatch(call -> call.span().overlaps(within) && hasFailed(call)));
+    return family(service)
+        .anyMatch(one ->
+            any(within, one.id(), Kind.EDIT, Kind.FAILURE, Kind.DELETED, Kind.MAINTENANCE)
+                || calls(one).anyMatch(call -> call.span().overlaps(within) && hasFailed(call)));
   }
 
   private static boolean hasFailed(Call call) {
@@ -132,7 +143,12 @@ public final class Chronicle {
 
   /** The time from a moment until the cluster has rested; empty if the run ends before that. */
   Optional<Span> untilRest(long moment) {
-    Stream<Span> busy = Stream.concat(operations().map(Call::span), spans(Kind.UNFENCED, Kind.TURMOIL, Kind.DAEMON_RESTART, Kind.EXECUTOR_RESTART));
-    return new Span(moment, end).firstGap(busy, REST_MILLIS - 1).map(rest -> new Span(moment, rest.from() + REST_MILLIS - 1));
+    Stream<Span> busy =
+        Stream.concat(
+            operations().map(Call::span),
+            spans(Kind.UNFENCED, Kind.TURMOIL, Kind.DAEMON_RESTART, Kind.EXECUTOR_RESTART));
+    return new Span(moment, end)
+        .firstGap(busy, REST_MILLIS - 1)
+        .map(rest -> new Span(moment, rest.from() + REST_MILLIS - 1));
   }
 }

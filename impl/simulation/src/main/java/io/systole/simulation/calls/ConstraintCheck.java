@@ -1,44 +1,73 @@
 package io.systole.simulation.calls;
 
-import java.util.List;
-import java.util.stream.Stream;
 import io.systole.simulation.calls.Incident.Kind;
 import io.systole.simulation.calls.Service.Trait;
 import io.systole.simulation.calls.Stays.Stay;
+import java.util.List;
+import java.util.stream.Stream;
+
 /** Checks mandatory orders in both directions, and the capacity of nodes. */
 record ConstraintCheck(Chronicle run) {
 
   Stream<Finding> findings() {
     return Stream.of(
-        run.services().flatMap(then -> then.first().stream().flatMap(first -> order(run.service(first), then))),
-        run.services().filter(one -> one.is(Trait.HEAVY)).flatMap(this::capacity),
-run.services().filter(one -> one.is(Trait.GUEST) || one.is(Trait.CONTAINER)).flatMap(this::guest)).flatMap(found -> found);
+            run.services()
+                .flatMap(then ->
+                    then.first().stream().flatMap(first -> order(run.service(first), then))),
+            run.services().filter(one -> one.is(Trait.HEAVY)).flatMap(this::capacity),
+            run.services()
+                .filter(one -> one.is(Trait.GUEST) || one.is(Trait.CONTAINER))
+                .flatMap(this::guest))
+        .flatMap(found -> found);
   }
 
   private Stream<Finding> order(Service first, Service then) {
     String reverse = first.is(Trait.PROMOTABLE) ? "demote" : "stop";
     return Stream.concat(
-            run.operations(then).filter(call -> call.is("start") && !isReady(first, call.begin()))
-                .map(call -> Rule.START_ORDER.broken(call, "begins before " + first.id() + " is ready")),
-            run.operations(first).filter(call -> call.is(reverse) && endsService(first, call)).filter(call -> mustStop(first, then, call))
-                .flatMap(call -> heldAt(then, call.begin()).map(stay -> Rule.STOP_ORDER.broken(call, "begins while " + stay.node() + " holds " + then.id()))))
+            run.operations(then)
+                .filter(call -> call.is("start") && !isReady(first, call.begin()))
+                .map(call ->
+                    Rule.START_ORDER.broken(call, "begins before " + first.id() + " is ready")),
+            run.operations(first)
+                .filter(call -> call.is(reverse) && endsService(first, call))
+                .filter(call -> mustStop(first, then, call))
+                .flatMap(call ->
+                    heldAt(then, call.begin())
+                        .map(stay ->
+                            Rule.STOP_ORDER.broken(
+                                call, "begins while " + stay.node() + " holds " + then.id()))))
         .filter(found -> binds(first, found.at()) && binds(then, found.at()));
   }
 
   /** As in Pacemaker, an instance of a clone restarts only the dependents that it takes along. */
-private boolean mustStop(Service first, Service then, Call call) {
-return !first.is(Trait.CLONED) || then.is(Trait.COLOCATED)
- || run.operations(then).anyMatch(other -> other.is("stop") && other.span().widened(-Chronicle.PROPAGATION_MILLIS, 0).contains(call.begin()));
-}
+  private boolean mustStop(Service first, Service then, Call call) {
+    return !first.is(Trait.CLONED)
+        || then.is(Trait.COLOCATED)
+        || run.operations(then)
+            .anyMatch(other ->
+                other.is("stop")
+                    && other
+                        .span()
+                        .widened(-Chronicle.PROPAGATION_MILLIS, 0)
+                        .contains(call.begin()));
+  }
 
-/** A deletion removes the constraints, and the parts of a split cluster act on their own. */
+  /** A deletion removes the constraints, and the parts of a split cluster act on their own. */
   private boolean binds(Service service, long moment) {
-    return !run.any(Span.at(moment).widened(0, Chronicle.PROPAGATION_MILLIS), service.id(), Kind.DELETED, Kind.TURMOIL);
+    return !run.any(
+        Span.at(moment).widened(0, Chronicle.PROPAGATION_MILLIS),
+        service.id(),
+        Kind.DELETED,
+        Kind.TURMOIL);
   }
 
   private boolean isReady(Service first, long moment) {
     return run.stays(first).ready().anyMatch(stay -> asKnown(stay).contains(moment))
-        && run.operations(first).noneMatch(call -> call.is("post-promote") && call.span().contains(moment) && !run.mayBeUnreported(call));
+        && run.operations(first)
+            .noneMatch(call ->
+                call.is("post-promote")
+                    && call.span().contains(moment)
+                    && !run.mayBeUnreported(call));
   }
 
   /** The cluster may not know of a crash until it has fenced the node. */
@@ -47,43 +76,78 @@ return !first.is(Trait.CLONED) || then.is(Trait.COLOCATED)
     if (run.nextDown(stay.node(), span.from()) != span.until()) {
       return span;
     }
-    long known = run.spans(stay.node(), Kind.UNFENCED).filter(lost -> lost.contains(span.until())).mapToLong(Span::until).max().orElse(span.until());
+    long known =
+        run.spans(stay.node(), Kind.UNFENCED)
+            .filter(lost -> lost.contains(span.until()))
+            .mapToLong(Span::until)
+            .max()
+            .orElse(span.until());
     return new Span(span.from(), known + Chronicle.PROPAGATION_MILLIS);
   }
 
   /** Whether the call takes the last instance away. The stop that ends a migration does not. */
   private boolean endsService(Service first, Call call) {
-    List<String> ready = run.stays(first).ready().filter(stay -> asKnown(stay).contains(call.begin())).map(Stay::node).toList();
+    List<String> ready =
+        run.stays(first)
+            .ready()
+            .filter(stay -> asKnown(stay).contains(call.begin()))
+            .map(Stay::node)
+            .toList();
     return ready.equals(List.of(call.node()));
   }
 
   /** The stop of a guest that still holds a resource is a fencing, and needs a failure. */
-private Stream<Finding> guest(Service machine) {
-return run.operations(machine).filter(call -> call.is("stop")).flatMap(stop ->
-run.family(machine).filter(inner -> inner.is(Trait.REMOTE)).flatMap(inner ->
-heldAt(inner, stop.begin()).filter(stay -> stay.span().until() == stop.end() && !hasFailed(machine, stay.span().cutAt(stop.begin())))
-.map(stay -> Rule.STOP_ORDER.broken(stop, "ends " + stay.node() + ", which holds " + inner.id()))));
-}
+  private Stream<Finding> guest(Service machine) {
+    return run.operations(machine)
+        .filter(call -> call.is("stop"))
+        .flatMap(stop ->
+            run.family(machine)
+                .filter(inner -> inner.is(Trait.REMOTE))
+                .flatMap(inner ->
+                    heldAt(inner, stop.begin())
+                        .filter(stay ->
+                            stay.span().until() == stop.end()
+                                && !hasFailed(machine, stay.span().cutAt(stop.begin())))
+                        .map(stay ->
+                            Rule.STOP_ORDER.broken(
+                                stop, "ends " + stay.node() + ", which holds " + inner.id()))));
+  }
 
-private boolean hasFailed(Service machine, Span within) {
-return run.any(within.widened(Chronicle.REST_MILLIS, 0), machine.id(), Kind.FAILURE, Kind.DELETED, Kind.TURMOIL)
- || run.any(within, Kind.DOWN, Kind.EXECUTOR_RESTART)
- || run.family(machine).flatMap(run::operations).anyMatch(call -> call.result() == Call.Result.FAILED && call.span().overlaps(within));
-}
+  private boolean hasFailed(Service machine, Span within) {
+    return run.any(
+            within.widened(Chronicle.REST_MILLIS, 0),
+            machine.id(),
+            Kind.FAILURE,
+            Kind.DELETED,
+            Kind.TURMOIL)
+        || run.any(within, Kind.DOWN, Kind.EXECUTOR_RESTART)
+        || run.family(machine)
+            .flatMap(run::operations)
+            .anyMatch(call -> call.result() == Call.Result.FAILED && call.span().overlaps(within));
+  }
 
-private Stream<Finding> capacity(Service heavy) {
-    return run.operations(heavy).filter(call -> call.is("start", "migrate_to")).flatMap(call -> {
-      String node = call.is("start") ? call.node() : call.target();
-      return run.services()
-          .filter(other -> other.is(Trait.HEAVY) && !other.equals(heavy) && binds(other, call.begin()))
-          .filter(other -> occupies(other, node, call.begin()))
-          .map(other -> Rule.CAPACITY.broken(call, "begins while " + other.id() + " fills " + node));
-    });
+  private Stream<Finding> capacity(Service heavy) {
+    return run.operations(heavy)
+        .filter(call -> call.is("start", "migrate_to"))
+        .flatMap(call -> {
+          String node = call.is("start") ? call.node() : call.target();
+          return run.services()
+              .filter(other ->
+                  other.is(Trait.HEAVY) && !other.equals(heavy) && binds(other, call.begin()))
+              .filter(other -> occupies(other, node, call.begin()))
+              .map(other ->
+                  Rule.CAPACITY.broken(call, "begins while " + other.id() + " fills " + node));
+        });
   }
 
   private boolean occupies(Service service, String node, long moment) {
     return heldAt(service, moment).anyMatch(stay -> stay.node().equals(node))
-        || run.operations(service).anyMatch(call -> call.is("migrate_to") && call.succeeded() && call.target().equals(node) && call.span().contains(moment));
+        || run.operations(service)
+            .anyMatch(call ->
+                call.is("migrate_to")
+                    && call.succeeded()
+                    && call.target().equals(node)
+                    && call.span().contains(moment));
   }
 
   private Stream<Stay> heldAt(Service service, long moment) {

@@ -1,5 +1,7 @@
 package io.systole.simulation.calls;
 
+import io.systole.simulation.calls.Incident.Kind;
+import io.systole.simulation.calls.Service.Trait;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -7,8 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import io.systole.simulation.calls.Incident.Kind;
-import io.systole.simulation.calls.Service.Trait;
+
 /**
  * Checks promise 9 and the intervals of monitors. It takes each time in which an action is due,
  * removes the parts in which the action has a reason to wait, and limits each part that is left.
@@ -26,34 +27,63 @@ record DelayCheck(Chronicle run) {
 
   Stream<Finding> findings() {
     List<Span> full = fullNodes();
-    return run.services().flatMap(service -> {
-      List<Span> needed = dependencies(service).toList();
-      List<Span> all = Stream.of(needed.stream(), full.stream(), bans(service)).flatMap(spans -> spans).toList();
-      return Stream.of(recoveries(service, all), protectiveStops(service, needed), monitors(service, all)).flatMap(found -> found);
-    });
+    return run.services()
+        .flatMap(service -> {
+          List<Span> needed = dependencies(service).toList();
+          List<Span> all =
+              Stream.of(needed.stream(), full.stream(), bans(service))
+                  .flatMap(spans -> spans)
+                  .toList();
+          return Stream.of(
+                  recoveries(service, all),
+                  protectiveStops(service, needed),
+                  monitors(service, all))
+              .flatMap(found -> found);
+        });
   }
 
   private Stream<Finding> recoveries(Service service, List<Span> reasons) {
     return Stream.of(service.id(), Service.promoted(service.id()))
-        .flatMap(name -> run.spans(name, Kind.OUTAGE).flatMap(outage -> waited("the recovery of " + name, outage, reasons)));
+        .flatMap(name ->
+            run.spans(name, Kind.OUTAGE)
+                .flatMap(outage -> waited("the recovery of " + name, outage, reasons)));
   }
 
   private Stream<Finding> protectiveStops(Service service, List<Span> reasons) {
-    return (service.is(Trait.TICKETED) ? run.incidents(Kind.NO_QUORUM, Kind.REVOKED) : run.incidents(Kind.NO_QUORUM))
-        .flatMap(loss -> run.stays(service).started().flatMap(stay ->
-            waited(
-                "the stop of " + service.id() + " on " + stay.node() + " for " + loss.kind(),
-                new Span(Math.max(loss.span().from(), stay.span().from()), Math.min(loss.span().until(), stay.span().until())),
-                reasons)));
+    return (service.is(Trait.TICKETED)
+            ? run.incidents(Kind.NO_QUORUM, Kind.REVOKED)
+            : run.incidents(Kind.NO_QUORUM))
+        .flatMap(loss ->
+            run.stays(service)
+                .started()
+                .flatMap(stay ->
+                    waited(
+                        "the stop of "
+                            + service.id()
+                            + " on "
+                            + stay.node()
+                            + " for "
+                            + loss.kind(),
+                        new Span(
+                            Math.max(loss.span().from(), stay.span().from()),
+                            Math.min(loss.span().until(), stay.span().until())),
+                        reasons)));
   }
 
   private Stream<Finding> waited(String action, Span due, List<Span> reasons) {
-    return due.cutAt(run.end()).firstGap(reasons.stream(), PATIENCE_MILLIS).stream().map(gap -> {
-      Optional<Call> blocker = run.operations().filter(call -> call.span().contains(gap.from() + PATIENCE_MILLIS / 2)).max(Comparator.comparing(call -> call.is("fence")));
-      return blocker.map(call -> call.is("fence") ? Rule.NO_WAIT_FOR_FENCING : Rule.NO_WAIT_FOR_OPERATION)
-          .orElse(Rule.NO_IDLE_WAIT)
-          .broken(gap.from(), action + " waits " + gap + blocker.map(call -> " beside " + call).orElse(""));
-    });
+    return due.cutAt(run.end()).firstGap(reasons.stream(), PATIENCE_MILLIS).stream()
+        .map(gap -> {
+          Optional<Call> blocker =
+              run.operations()
+                  .filter(call -> call.span().contains(gap.from() + PATIENCE_MILLIS / 2))
+                  .max(Comparator.comparing(call -> call.is("fence")));
+          return blocker
+              .map(call -> call.is("fence") ? Rule.NO_WAIT_FOR_FENCING : Rule.NO_WAIT_FOR_OPERATION)
+              .orElse(Rule.NO_IDLE_WAIT)
+              .broken(
+                  gap.from(),
+                  action + " waits " + gap + blocker.map(call -> " beside " + call).orElse(""));
+        });
   }
 
   private Stream<Finding> monitors(Service service, List<Span> reasons) {
@@ -64,12 +94,20 @@ record DelayCheck(Chronicle run) {
     for (List<Call> calls : run.callsByNode(service).toList()) {
       for (int i = 0; i < calls.size(); i++) {
         Call last = calls.get(i);
-        Span silence = new Span(last.end(), i + 1 < calls.size() ? calls.get(i + 1).begin() : run.end());
+        Span silence =
+            new Span(last.end(), i + 1 < calls.size() ? calls.get(i + 1).begin() : run.end());
         if (silence.length() > PATIENCE_MILLIS && last.succeeded() && isStarted(service, last)) {
           Span due = silence.cutAt(run.nextDown(last.node(), last.end()));
-          Stream<Span> waits = needsOrder(service, last, due) ? Stream.concat(reasons.stream(), fencings().map(Call::span)) : Stream.empty();
-          due.firstGap(waits, PATIENCE_MILLIS).ifPresent(gap ->
-              found.add(Rule.MONITOR_INTERVAL.broken(gap.from(), service.id() + " on " + last.node() + " is not monitored " + gap)));
+          Stream<Span> waits =
+              needsOrder(service, last, due)
+                  ? Stream.concat(reasons.stream(), fencings().map(Call::span))
+                  : Stream.empty();
+          due.firstGap(waits, PATIENCE_MILLIS)
+              .ifPresent(gap ->
+                  found.add(
+                      Rule.MONITOR_INTERVAL.broken(
+                          gap.from(),
+                          service.id() + " on " + last.node() + " is not monitored " + gap)));
         }
       }
     }
@@ -77,13 +115,18 @@ record DelayCheck(Chronicle run) {
   }
 
   private boolean isStarted(Service service, Call last) {
-    return !last.is("migrate_to") && run.stays(service).started().anyMatch(stay -> stay.node().equals(last.node()) && stay.span().contains(last.end()));
+    return !last.is("migrate_to")
+        && run.stays(service)
+            .started()
+            .anyMatch(stay -> stay.node().equals(last.node()) && stay.span().contains(last.end()));
   }
 
   /** Whether the DC may have to order the monitor. Otherwise it recurs, and waits for nothing. */
   private boolean needsOrder(Service service, Call last, Span silence) {
     Span around = silence.widened(PATIENCE_MILLIS, 0);
-    return !last.is("monitor") || last.isRemote() || service.is(Trait.PROMOTABLE)
+    return !last.is("monitor")
+        || last.isRemote()
+        || service.is(Trait.PROMOTABLE)
         || run.any(around, service.id(), Kind.EDIT, Kind.CLEANUP, Kind.DELETED, Kind.MAINTENANCE)
         || run.any(around, last.node(), Kind.EXECUTOR_RESTART, Kind.TURMOIL);
   }
@@ -93,34 +136,53 @@ record DelayCheck(Chronicle run) {
     return Stream.of(
             run.spans(Kind.NO_QUORUM),
             // While two nodes leave or are off, no node may be left that has room.
-            run.spans(Kind.AWAY).filter(away -> run.spans(Kind.AWAY, Kind.DOWN).filter(away::overlaps).count() > 1),
-            run.family(service).flatMap(one -> one.is(Trait.TICKETED) ? run.spans(one.id(), Kind.REVOKED, Kind.DELETED) : run.spans(one.id(), Kind.DELETED)))
+            run.spans(Kind.AWAY)
+                .filter(away -> run.spans(Kind.AWAY, Kind.DOWN).filter(away::overlaps).count() > 1),
+            run.family(service)
+                .flatMap(one ->
+                    one.is(Trait.TICKETED)
+                        ? run.spans(one.id(), Kind.REVOKED, Kind.DELETED)
+                        : run.spans(one.id(), Kind.DELETED)))
         .flatMap(spans -> spans);
   }
 
   /** The times in which any action of the resource may wait. */
   private Stream<Span> dependencies(Service service) {
     boolean remote = run.family(service).anyMatch(one -> one.is(Trait.REMOTE));
-    Stream<Incident> losses = Stream.concat(run.incidents(Kind.UNFENCED), fencings().map(call -> new Incident(Kind.UNFENCED, call.resource(), call.span())));
+    Stream<Incident> losses =
+        Stream.concat(
+            run.incidents(Kind.UNFENCED),
+            fencings().map(call -> new Incident(Kind.UNFENCED, call.resource(), call.span())));
     return Stream.of(
             run.family(service).flatMap(run::operations).map(Call::span),
             run.family(service).flatMap(one -> run.spans(one.id(), Kind.EDIT, Kind.CLEANUP)),
             run.spans(Kind.MAINTENANCE, Kind.TURMOIL, Kind.DAEMON_RESTART, Kind.EXECUTOR_RESTART),
-            run.spans(Kind.DOWN).map(down -> Span.at(down.from()).widened(0, remote ? RECONNECTION_MILLIS : 0)),
-            losses.filter(loss -> remote || run.family(service).anyMatch(one -> mayHold(loss, one))).map(Incident::span))
+            run.spans(Kind.DOWN)
+                .map(down -> Span.at(down.from()).widened(0, remote ? RECONNECTION_MILLIS : 0)),
+            losses
+                .filter(loss -> remote || run.family(service).anyMatch(one -> mayHold(loss, one)))
+                .map(Incident::span))
         .flatMap(spans -> spans);
   }
 
   /** Whether the cluster has to assume that a lost node holds the resource. */
   private boolean mayHold(Incident loss, Service service) {
     String node = loss.subject();
-    long lost = run.spans(node, Kind.DOWN).filter(down -> down.contains(loss.span().from())).mapToLong(Span::from).min().orElse(loss.span().from());
+    long lost =
+        run.spans(node, Kind.DOWN)
+            .filter(down -> down.contains(loss.span().from()))
+            .mapToLong(Span::from)
+            .min()
+            .orElse(loss.span().from());
     Span around = Span.at(lost).widened(PATIENCE_MILLIS, Chronicle.PROPAGATION_MILLIS);
     Span since = new Span(around.from(), loss.span().until());
-    return run.stays(service).held().anyMatch(stay -> stay.node().equals(node) && stay.span().overlaps(since))
+    return run.stays(service)
+            .held()
+            .anyMatch(stay -> stay.node().equals(node) && stay.span().overlaps(since))
         // An order may have been on its way to the node, or its probe's result may be missing.
         || run.operations(service).anyMatch(call -> call.span().overlaps(around))
-        || run.spans(node, Kind.DOWN, Kind.AWAY).anyMatch(gone -> gone.until() < loss.span().until() && since.contains(gone.until()))
+        || run.spans(node, Kind.DOWN, Kind.AWAY)
+            .anyMatch(gone -> gone.until() < loss.span().until() && since.contains(gone.until()))
         || run.any(since, service.id(), Kind.CLEANUP, Kind.TURMOIL, Kind.NO_QUORUM);
   }
 
@@ -133,7 +195,8 @@ record DelayCheck(Chronicle run) {
     List<Span> full = new ArrayList<>();
     Map<String, List<Long>> endsByNode = new TreeMap<>();
     for (Call call : run.operations().filter(one -> !one.is("fence")).toList()) {
-      for (String node : call.is("migrate_to") ? List.of(call.host(), call.target()) : List.of(call.host())) {
+      for (String node :
+          call.is("migrate_to") ? List.of(call.host(), call.target()) : List.of(call.host())) {
         List<Long> ends = endsByNode.computeIfAbsent(node, _ -> new ArrayList<>());
         ends.removeIf(end -> end <= call.begin());
         ends.add(call.end());

@@ -1,22 +1,32 @@
 package io.systole.simulation.calls;
 
+import io.systole.simulation.calls.Incident.Kind;
 import java.util.List;
 import java.util.stream.Stream;
-import io.systole.simulation.calls.Incident.Kind;
+
 /** Checks that nothing begins or stays after its reason has gone. */
 record ReasonCheck(Chronicle run) {
 
   Stream<Finding> findings() {
-    return Stream.of(run.services().flatMap(this::late), run.services().flatMap(this::leftBehind), needlessFencings()).flatMap(found -> found);
+    return Stream.of(
+            run.services().flatMap(this::late),
+            run.services().flatMap(this::leftBehind),
+            needlessFencings())
+        .flatMap(found -> found);
   }
 
   private Stream<Finding> late(Service service) {
     return run.operations(service)
         .filter(call -> call.changesState() && !run.any(Span.at(call.begin()), Kind.TURMOIL))
-        .flatMap(call -> obstacles(service, call).stream().flatMap(kind ->
-            run.spans(service.id(), kind)
-                .filter(span -> span.widened(-Chronicle.PROPAGATION_MILLIS, 0).contains(call.begin()))
-                .map(span -> Rule.REASON_HOLDS.broken(call, "begins despite " + kind + " " + span))));
+        .flatMap(call ->
+            obstacles(service, call).stream()
+                .flatMap(kind ->
+                    run.spans(service.id(), kind)
+                        .filter(span ->
+                            span.widened(-Chronicle.PROPAGATION_MILLIS, 0).contains(call.begin()))
+                        .map(span ->
+                            Rule.REASON_HOLDS.broken(
+                                call, "begins despite " + kind + " " + span))));
   }
 
   private List<Kind> obstacles(Service service, Call call) {
@@ -31,7 +41,10 @@ record ReasonCheck(Chronicle run) {
   private boolean completesMigration(Service service, Call call) {
     return call.is("migrate_from")
         || run.operations(service)
-            .filter(other -> other.changesState() && other.node().equals(call.node()) && other.begin() < call.begin())
+            .filter(other ->
+                other.changesState()
+                    && other.node().equals(call.node())
+                    && other.begin() < call.begin())
             .reduce((_, later) -> later)
             .filter(previous -> previous.is("migrate_to") && previous.succeeded())
             .isPresent();
@@ -39,15 +52,35 @@ record ReasonCheck(Chronicle run) {
 
   private Stream<Finding> leftBehind(Service service) {
     boolean rests = run.untilRest(run.end() - Chronicle.REST_MILLIS).isPresent();
-    return run.spans(service.id(), Kind.DELETED).filter(_ -> rests).flatMap(deleted ->
-        run.stays(service).held().filter(stay -> stay.span().isOpen())
-            .map(stay -> Rule.DELETED_STOPS.broken(deleted.from(), service.id() + " is deleted and stays on " + stay.node())));
+    return run.spans(service.id(), Kind.DELETED)
+        .filter(_ -> rests)
+        .flatMap(deleted ->
+            run.stays(service)
+                .held()
+                .filter(stay -> stay.span().isOpen())
+                .map(stay ->
+                    Rule.DELETED_STOPS.broken(
+                        deleted.from(), service.id() + " is deleted and stays on " + stay.node())));
   }
 
   private Stream<Finding> needlessFencings() {
-    return run.operations().filter(call -> call.is("fence")).limit(1)
-        .filter(fence -> !run.any(new Span(0, fence.begin()), Kind.DOWN, Kind.TURMOIL, Kind.NO_QUORUM, Kind.EXECUTOR_RESTART, Kind.DAEMON_RESTART))
-        .filter(fence -> run.operations().noneMatch(call -> call.is("stop") && call.end() <= fence.begin() && !call.succeeded()))
-        .map(fence -> Rule.FENCING_HAS_REASON.broken(fence, "begins though no node, daemon or stop has failed"));
+    return run.operations()
+        .filter(call -> call.is("fence"))
+        .limit(1)
+        .filter(fence ->
+            !run.any(
+                new Span(0, fence.begin()),
+                Kind.DOWN,
+                Kind.TURMOIL,
+                Kind.NO_QUORUM,
+                Kind.EXECUTOR_RESTART,
+                Kind.DAEMON_RESTART))
+        .filter(fence ->
+            run.operations()
+                .noneMatch(
+                    call -> call.is("stop") && call.end() <= fence.begin() && !call.succeeded()))
+        .map(fence ->
+            Rule.FENCING_HAS_REASON.broken(
+                fence, "begins though no node, daemon or stop has failed"));
   }
 }

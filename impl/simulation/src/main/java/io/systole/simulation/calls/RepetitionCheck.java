@@ -1,10 +1,11 @@
 package io.systole.simulation.calls;
 
+import io.systole.simulation.calls.Incident.Kind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import io.systole.simulation.calls.Incident.Kind;
+
 /** Checks that an agent does not receive the same operation twice in a row. */
 record RepetitionCheck(Chronicle run) {
 
@@ -18,7 +19,8 @@ record RepetitionCheck(Chronicle run) {
     for (Call call : calls) {
       if (call.changesState()) {
         last.filter(earlier -> earlier.is(call.action()) && !hasReason(earlier, call))
-            .ifPresent(earlier -> found.add(Rule.OPERATION_ONCE.broken(call, "repeats the call " + earlier.span())));
+            .ifPresent(earlier ->
+                found.add(Rule.OPERATION_ONCE.broken(call, "repeats the call " + earlier.span())));
         last = Optional.of(call);
       } else if (!call.isNotification()) {
         last = last.filter(earlier -> call.result() == expectedAfter(earlier));
@@ -45,7 +47,8 @@ record RepetitionCheck(Chronicle run) {
       return !earlier.is("start"); // a failed start needs a stop first
     }
     return switch (later.action()) {
-      case "reload-agent" -> run.any(between.widened(Chronicle.PROPAGATION_MILLIS, 0), later.resource(), Kind.EDIT);
+      case "reload-agent" ->
+          run.any(between.widened(Chronicle.PROPAGATION_MILLIS, 0), later.resource(), Kind.EDIT);
       case "stop" -> mayHaveArrived(later, between);
       default -> false;
     };
@@ -54,8 +57,13 @@ record RepetitionCheck(Chronicle run) {
   /** A lost node or executor leaves it open whether an ordered start or migration has begun. */
   private boolean mayHaveArrived(Call stop, Span within) {
     Service service = run.service(stop.resource());
-    return ((service.is(Service.Trait.MIGRATES) || stop.isRemote()) && run.any(within, Kind.DOWN, Kind.EXECUTOR_RESTART))
+    return ((service.is(Service.Trait.MIGRATES) || stop.isRemote())
+            && run.any(within, Kind.DOWN, Kind.EXECUTOR_RESTART))
         || run.any(within, stop.node(), Kind.EXECUTOR_RESTART)
-        || run.operations(service).anyMatch(call -> call.is("migrate_to") && call.target().equals(stop.node()) && call.span().overlaps(within));
+        || run.operations(service)
+            .anyMatch(call ->
+                call.is("migrate_to")
+                    && call.target().equals(stop.node())
+                    && call.span().overlaps(within));
   }
 }

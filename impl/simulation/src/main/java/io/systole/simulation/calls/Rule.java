@@ -3,6 +3,7 @@ package io.systole.simulation.calls;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
+
 /** The rules for the calls of agents. docs/measurements/simulation.md lists their exceptions. */
 public enum Rule {
   /** A resource starts only after the one that it is ordered after. */

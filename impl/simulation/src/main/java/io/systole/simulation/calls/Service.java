@@ -2,13 +2,15 @@ package io.systole.simulation.calls;
 
 import com.google.common.collect.ImmutableSet;
 import java.util.Optional;
+
 /**
  * A configured resource, under the name that its agent receives.
  *
  * @param family resources of one family may wait for each other; all others are unrelated
  * @param first the resource after whose start this one starts; if promotable, after its promotion
  */
-public record Service(String id, String family, ImmutableSet<Trait> traits, Optional<String> first) {
+public record Service(
+    String id, String family, ImmutableSet<Trait> traits, Optional<String> first) {
 
   /** The interval of the monitors. */
   public static final long MONITOR_MILLIS = 10_000;
@@ -17,8 +19,8 @@ public record Service(String id, String family, ImmutableSet<Trait> traits, Opti
   public enum Trait {
     MIGRATES,
     CLONED,
-/** A clone with notifications. */
-NOTIFIES,
+    /** A clone with notifications. */
+    NOTIFIES,
     /** A clone with one promoted instance. */
     PROMOTABLE,
     /** It runs on the node of its first resource. */
@@ -55,7 +57,10 @@ NOTIFIES,
   }
 
   public Service withIf(boolean wanted, Trait trait) {
-    return wanted ? new Service(id, family, ImmutableSet.<Trait>builder().addAll(traits).add(trait).build(), first) : this;
+    return wanted
+        ? new Service(
+            id, family, ImmutableSet.<Trait>builder().addAll(traits).add(trait).build(), first)
+        : this;
   }
 
   public boolean is(Trait trait) {

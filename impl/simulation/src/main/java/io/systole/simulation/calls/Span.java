@@ -4,6 +4,7 @@ import java.util.Comparator;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
+
 /** A stretch of time, with both ends. */
 public record Span(long from, long until) {
 
@@ -41,7 +42,8 @@ public record Span(long from, long until) {
   /** The first part that is longer than {@code least} and that none of the others covers. */
   Optional<Span> firstGap(Stream<Span> others, long least) {
     long free = from;
-    for (Span other : others.filter(this::overlaps).sorted(Comparator.comparingLong(Span::from)).toList()) {
+    for (Span other :
+        others.filter(this::overlaps).sorted(Comparator.comparingLong(Span::from)).toList()) {
       if (other.from - free > least) {
         return Optional.of(new Span(free, other.from));
       }

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
+
 /** The times that a resource has spent on nodes, as its agent's calls show them. */
 final class Stays {
 
@@ -19,15 +20,29 @@ final class Stays {
   Stays(Chronicle run, Service service) {
     this.run = run;
     this.service = service;
-    this.held = collect(
-        call -> call.is("start", "migrate_from") ? call.begin() : endIf(call, call.is("probe") && call.succeeded()),
-        call -> endIf(call, call.result() == Call.Result.NOT_RUNNING || (call.is("stop", "migrate_to") && call.succeeded())));
-    this.started = collect(
-        call -> endIf(call, call.is("start", "migrate_from", "probe") && call.succeeded()),
-        call -> call.is("stop") ? call.begin() : Span.OPEN);
-    this.promoted = collect(
-        call -> endIf(call, call.result() == Call.Result.PROMOTED || (call.is("promote") && call.succeeded())),
-        call -> call.is("stop", "demote") ? call.begin() : Span.OPEN);
+    this.held =
+        collect(
+            call ->
+                call.is("start", "migrate_from")
+                    ? call.begin()
+                    : endIf(call, call.is("probe") && call.succeeded()),
+            call ->
+                endIf(
+                    call,
+                    call.result() == Call.Result.NOT_RUNNING
+                        || (call.is("stop", "migrate_to") && call.succeeded())));
+    this.started =
+        collect(
+            call -> endIf(call, call.is("start", "migrate_from", "probe") && call.succeeded()),
+            call -> call.is("stop") ? call.begin() : Span.OPEN);
+    this.promoted =
+        collect(
+            call ->
+                endIf(
+                    call,
+                    call.result() == Call.Result.PROMOTED
+                        || (call.is("promote") && call.succeeded())),
+            call -> call.is("stop", "demote") ? call.begin() : Span.OPEN);
   }
 
   /** From the beginning of a start until the end of a successful stop. */
@@ -58,7 +73,12 @@ final class Stays {
         Call call = calls.get(i);
         long from = opens.apply(call);
         if (from < Span.OPEN && from >= until) {
-          long closed = calls.subList(i + 1, calls.size()).stream().map(closes).filter(at -> at < Span.OPEN).findFirst().orElse(Span.OPEN);
+          long closed =
+              calls.subList(i + 1, calls.size()).stream()
+                  .map(closes)
+                  .filter(at -> at < Span.OPEN)
+                  .findFirst()
+                  .orElse(Span.OPEN);
           until = Math.min(closed, run.nextDown(call.node(), from));
           all.add(new Stay(call.node(), new Span(from, until)));
         }

@@ -1,22 +1,25 @@
 package io.systole.simulation.calls;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableMap;
+import io.systole.simulation.calls.Incident.Kind;
+import io.systole.simulation.calls.Service.Trait;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import io.systole.simulation.calls.Incident.Kind;
-import io.systole.simulation.calls.Service.Trait;
+
 /** Each rule fires on a short record of calls, and is silent on a similar one that is right. */
 class RuleTest {
 
   private static final Service A = Service.of("a", "a", Trait.TICKETED);
   private static final Service THEN = Service.of("b", "a").after("a");
   private static final Service UNRELATED = Service.of("b", "b");
-  private static final Service CLONE = Service.of("a", "a", Trait.CLONED, Trait.NOTIFIES, Trait.PROMOTABLE);
+  private static final Service CLONE =
+      Service.of("a", "a", Trait.CLONED, Trait.NOTIFIES, Trait.PROMOTABLE);
   private static final int END_SECONDS = 300;
 
   @Test
@@ -35,23 +38,31 @@ class RuleTest {
 
   @Test
   void theFirstWaitsWhileItsDependentStartsOrStops() {
-    Run run = run(A, THEN).call("start a n1", 0, 1).call("start b n2", 2, 60).call("stop b n2", 61, 120);
+    Run run =
+        run(A, THEN).call("start a n1", 0, 1).call("start b n2", 2, 60).call("stop b n2", 61, 120);
     run.call("stop a n1", 30, 31).breaks(Rule.STOP_ORDER);
     run.call("stop a n1", 90, 91).breaks(Rule.STOP_ORDER);
     run.call("stop a n1", 121, 122).keeps(Rule.STOP_ORDER);
   }
 
   @Test
-void aHealthyGuestIsEmptiedBeforeItStops() {
-Run run = run(Service.of("a", "a", Trait.GUEST), Service.of("b", "a", Trait.REMOTE)).call("start b g1", 2, 3).call("stop a n1", 60, 61).incident(Kind.DOWN, "g1", 61, 70);
-run.breaks(Rule.STOP_ORDER);
-run.call("stop b g1", 50, 51).keeps(Rule.STOP_ORDER);
-run.incident(Kind.FAILURE, "a", 55, 55).keeps(Rule.STOP_ORDER);
-}
+  void aHealthyGuestIsEmptiedBeforeItStops() {
+    Run run =
+        run(Service.of("a", "a", Trait.GUEST), Service.of("b", "a", Trait.REMOTE))
+            .call("start b g1", 2, 3)
+            .call("stop a n1", 60, 61)
+            .incident(Kind.DOWN, "g1", 61, 70);
+    run.breaks(Rule.STOP_ORDER);
+    run.call("stop b g1", 50, 51).keeps(Rule.STOP_ORDER);
+    run.incident(Kind.FAILURE, "a", 55, 55).keeps(Rule.STOP_ORDER);
+  }
 
-@Test
+  @Test
   void aStoppingResourceStillFillsItsNode() {
-    Run run = run(Service.of("a", "a", Trait.HEAVY), Service.of("b", "a", Trait.HEAVY)).call("start a n2", 0, 1).call("stop a n2", 2, 60);
+    Run run =
+        run(Service.of("a", "a", Trait.HEAVY), Service.of("b", "a", Trait.HEAVY))
+            .call("start a n2", 0, 1)
+            .call("stop a n2", 2, 60);
     run.call("start b n2", 30, 31).breaks(Rule.CAPACITY);
     run.call("migrate_to b n1", 30, 31).breaks(Rule.CAPACITY);
     run.call("start b n2", 61, 62).keeps(Rule.CAPACITY);
@@ -74,7 +85,11 @@ run.incident(Kind.FAILURE, "a", 55, 55).keeps(Rule.STOP_ORDER);
 
   @Test
   void anOperationNeedsItsPreNotification() {
-    run(CLONE).call("probe a n1", 0, 1).call("promote a n1", 4, 5).call("post-promote a n1", 6, 7).breaks(Rule.NOTIFICATION_SENT);
+    run(CLONE)
+        .call("probe a n1", 0, 1)
+        .call("promote a n1", 4, 5)
+        .call("post-promote a n1", 6, 7)
+        .breaks(Rule.NOTIFICATION_SENT);
   }
 
   @Test
@@ -107,7 +122,9 @@ run.incident(Kind.FAILURE, "a", 55, 55).keeps(Rule.STOP_ORDER);
   void aBystanderDoesNotEndAMigration() {
     Run run = run(A).call("migrate_to a n1", 0, 60);
     Run cold = run.call("stop a n2", 61, 62).call("start a n2", 63, 64);
-    run.call("migrate_from a n2", 61, 62).call("stop a n1", 63, 64).keeps(Rule.MIGRATION_STAYS_LIVE);
+    run.call("migrate_from a n2", 61, 62)
+        .call("stop a n1", 63, 64)
+        .keeps(Rule.MIGRATION_STAYS_LIVE);
     cold.incident(Kind.DOWN, "n3", 30, 40).breaks(Rule.MIGRATION_STAYS_LIVE);
     cold.incident(Kind.DOWN, "n1", 60, 70).keeps(Rule.MIGRATION_STAYS_LIVE);
   }
@@ -128,8 +145,14 @@ run.incident(Kind.FAILURE, "a", 55, 55).keeps(Rule.STOP_ORDER);
 
   @Test
   void aRecoveryWaitsOnlyForRelatedOperations() {
-    run(A, UNRELATED).call("start a n1", 0, 90).incident(Kind.OUTAGE, "b", 10, 92).breaks(Rule.NO_WAIT_FOR_OPERATION);
-    run(A, THEN).call("start a n1", 0, 90).incident(Kind.OUTAGE, "b", 10, 92).keeps(Rule.NO_WAIT_FOR_OPERATION);
+    run(A, UNRELATED)
+        .call("start a n1", 0, 90)
+        .incident(Kind.OUTAGE, "b", 10, 92)
+        .breaks(Rule.NO_WAIT_FOR_OPERATION);
+    run(A, THEN)
+        .call("start a n1", 0, 90)
+        .incident(Kind.OUTAGE, "b", 10, 92)
+        .keeps(Rule.NO_WAIT_FOR_OPERATION);
     run(A).incident(Kind.OUTAGE, "a", 10, 92).breaks(Rule.NO_IDLE_WAIT);
   }
 
@@ -148,7 +171,11 @@ run.incident(Kind.FAILURE, "a", 55, 55).keeps(Rule.STOP_ORDER);
   }
 
   private static Run announced() {
-    return run(CLONE).call("probe a n1", 0, 1).call("probe a n2", 0, 1).call("pre-promote a n1", 2, 3).call("pre-promote a n2", 2, 3);
+    return run(CLONE)
+        .call("probe a n1", 0, 1)
+        .call("probe a n2", 0, 1)
+        .call("pre-promote a n1", 2, 3)
+        .call("pre-promote a n2", 2, 3);
   }
 
   private static Run fullNode() {
@@ -168,14 +195,28 @@ run.incident(Kind.FAILURE, "a", 55, 55).keeps(Rule.STOP_ORDER);
 
     Run call(String text, long from, long until) {
       List<String> words = Splitter.on(' ').splitToList(text);
-      Call call = new Call(words.get(2), words.get(2), words.get(1), words.get(0),
-          ImmutableMap.of("CRM_meta_migrate_target", "n2", "CRM_meta_notify_promote_uname", "n1"), new Span(from * 1000, until * 1000), Call.Result.OK);
-      return new Run(services, Stream.concat(calls.stream(), Stream.of(call)).sorted(Comparator.comparingLong(Call::begin)).toList(), incidents);
+      Call call =
+          new Call(
+              words.get(2),
+              words.get(2),
+              words.get(1),
+              words.get(0),
+              ImmutableMap.of(
+                  "CRM_meta_migrate_target", "n2", "CRM_meta_notify_promote_uname", "n1"),
+              new Span(from * 1000, until * 1000),
+              Call.Result.OK);
+      return new Run(
+          services,
+          Stream.concat(calls.stream(), Stream.of(call))
+              .sorted(Comparator.comparingLong(Call::begin))
+              .toList(),
+          incidents);
     }
 
     Run incident(Kind kind, String subject, long from, long until) {
       Incident incident = new Incident(kind, subject, new Span(from * 1000, until * 1000));
-      return new Run(services, calls, Stream.concat(incidents.stream(), Stream.of(incident)).toList());
+      return new Run(
+          services, calls, Stream.concat(incidents.stream(), Stream.of(incident)).toList());
     }
 
     void breaks(Rule rule) {
@@ -187,7 +228,9 @@ run.incident(Kind.FAILURE, "a", 55, 55).keeps(Rule.STOP_ORDER);
     }
 
     private List<Finding> findings(Rule rule) {
-      return Rule.check(new Chronicle(services, calls, incidents, END_SECONDS * 1000L)).stream().filter(found -> found.kind().equals(rule.name())).toList();
+      return Rule.check(new Chronicle(services, calls, incidents, END_SECONDS * 1000L)).stream()
+          .filter(found -> found.kind().equals(rule.name()))
+          .toList();
     }
   }
 }
