@@ -1,6 +1,5 @@
 package io.systole.simulation;
 
-import io.systole.simulation.Event.Type;
 import io.systole.simulation.calls.Call;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,23 +46,25 @@ record Scenario(long seed, boolean bystanderAway) {
   /** Starts the resources, and gives them a history: a recovered failure, a refresh, or none. */
   void prepare(RecordedCluster cluster, EventInjector events) {
     Layout layout = cluster.layout();
-    History history = History.values()[Math.floorMod(seed, History.values().length)];
+    List<History> histories = List.of(History.values());
+    History history = histories.get(Math.floorMod(seed, histories.size()));
     if (history == History.REFRESHED) {
-      events.inject(new Event(Type.MOVE, layout.target()));
+      events.inject(new Event(Event.Type.MOVE, layout.target()));
     }
     events.grant();
     cluster.awaitRest();
     if (history != History.CLEAN) {
       events.inject(
-          new Event(history == History.REFRESHED ? Type.REFRESH : Type.BREAK, Layout.APP));
+          new Event(
+              history == History.REFRESHED ? Event.Type.REFRESH : Event.Type.BREAK, Layout.APP));
       cluster.awaitRest();
     }
     if (history == History.REFRESHED || !cluster.isAtSource()) {
-      events.inject(new Event(Type.MOVE, layout.source()));
+      events.inject(new Event(Event.Type.MOVE, layout.source()));
       cluster.awaitRest();
     }
     if (bystanderAway) {
-      events.inject(new Event(Type.LEAVE, layout.bystander()));
+      events.inject(new Event(Event.Type.LEAVE, layout.bystander()));
       cluster.awaitRest();
     }
     cluster.beginStory();
@@ -73,11 +74,11 @@ record Scenario(long seed, boolean bystanderAway) {
   void begin(EventInjector events) {
     Layout layout = layout();
     switch (layout.subject()) {
-      case RELOAD -> events.inject(new Event(Type.RELOAD, Layout.APP));
-      case FENCING -> events.inject(new Event(Type.LOSE, layout.source()));
+      case RELOAD -> events.inject(new Event(Event.Type.RELOAD, Layout.APP));
+      case FENCING -> events.inject(new Event(Event.Type.LOSE, layout.source()));
       // The cluster chooses the target, and a later plan may prefer another one.
       case CLONE, MIGRATION, ORDER -> events.move(layout.lead(), "ne", layout.source());
-      default -> events.inject(new Event(Type.MOVE, layout.target()));
+      default -> events.inject(new Event(Event.Type.MOVE, layout.target()));
     }
   }
 

@@ -1,7 +1,6 @@
 package io.systole.simulation;
 
 import com.google.common.collect.ImmutableList;
-import io.systole.simulation.Event.Type;
 import io.systole.simulation.RecordedAgents.Pace;
 import io.systole.simulation.calls.Finding;
 import io.systole.simulation.calls.Incident.Kind;
@@ -121,10 +120,10 @@ final class SlowStorm {
     events.inject(
         pick(
             List.of(
-                new Event(Type.MAINTENANCE, ""),
-                new Event(Type.REVOKE, ""),
-                new Event(Type.ATTRIBUTE, ""),
-                new Event(Type.BREAK, anyPrimitive()))));
+                new Event(Event.Type.MAINTENANCE, ""),
+                new Event(Event.Type.REVOKE, ""),
+                new Event(Event.Type.ATTRIBUTE, ""),
+                new Event(Event.Type.BREAK, anyPrimitive()))));
     cluster.runFor(draws.seconds(40, 200));
     events.mend();
     cluster.runFor(draws.seconds(1, 20));
@@ -137,7 +136,7 @@ final class SlowStorm {
       case RESOURCE_FAILURE -> {
         String resource = anyPrimitive();
         faults += cluster.run().cluster().world().isRunning(resource) ? 1 : 0;
-        events.inject(new Event(Type.BREAK, resource));
+        events.inject(new Event(Event.Type.BREAK, resource));
       }
       case DAEMON_KILL -> kill(node, List.of(pick(Role.SUPERVISED)));
       case CORE_KILL ->
@@ -176,7 +175,9 @@ final class SlowStorm {
       move();
     } else {
       events.inject(
-          new Event(pick(List.of(Type.RELOAD, Type.PARAMETER, Type.REFRESH)), anyPrimitive()));
+          new Event(
+              pick(List.of(Event.Type.RELOAD, Event.Type.PARAMETER, Event.Type.REFRESH)),
+              anyPrimitive()));
     }
   }
 

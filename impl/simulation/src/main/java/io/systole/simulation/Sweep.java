@@ -1,7 +1,6 @@
 package io.systole.simulation;
 
 import com.google.common.collect.ImmutableSet;
-import io.systole.simulation.Event.Type;
 import io.systole.simulation.calls.Service;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,7 +21,10 @@ final class Sweep {
     Layout layout = usual.layout();
     List<Play> plays = new ArrayList<>(List.of(Play.plain(usual)));
     add(plays, usual, step -> events(layout, step));
-    add(plays, new Scenario(seed, true), _ -> List.of(new Event(Type.JOIN, layout.bystander())));
+    add(
+        plays,
+        new Scenario(seed, true),
+        _ -> List.of(new Event(Event.Type.JOIN, layout.bystander())));
     if (plays.size() == 1 && plays.getFirst().run(ImmutableSet.of()).findings().isEmpty()) {
       throw new BrokenPromise(Promise.FAULTS_TAKE_EFFECT, "scenario " + seed + " calls no agent");
     }
@@ -59,7 +61,9 @@ final class Sweep {
 
   /** Only a later monitor notices a broken resource, so milliseconds make no difference. */
   private static boolean hasMoment(Event event) {
-    return event.type() != Type.NONE && event.type() != Type.FAIL && event.type() != Type.BREAK;
+    return event.type() != Event.Type.NONE
+        && event.type() != Event.Type.FAIL
+        && event.type() != Event.Type.BREAK;
   }
 
   /** Each node leaves and is lost, which covers the performer, the target, bystander and DC. */
@@ -67,26 +71,33 @@ final class Sweep {
     String performer = step.first().host();
     List<Event> events = new ArrayList<>();
     for (String node : layout.nodes()) {
-      events.addAll(on(node, Type.LOSE, Type.LEAVE));
+      events.addAll(on(node, Event.Type.LOSE, Event.Type.LEAVE));
     }
-    layout.remoteNode().ifPresent(node -> events.addAll(on(node, Type.LOSE)));
+    layout.remoteNode().ifPresent(node -> events.addAll(on(node, Event.Type.LOSE)));
     events.addAll(
-        on(performer, Type.QUORUM, Type.KILL_CONTROLLER, Type.KILL_EXECUTOR, Type.KILL_CIB));
-    events.addAll(on(step.dc(), Type.KILL_CONTROLLER, Type.KILL_SCHEDULER));
-    events.addAll(on("", Type.NONE, Type.ATTRIBUTE, Type.MAINTENANCE, Type.REVOKE));
-    events.addAll(on(layout.source(), Type.MOVE));
-    events.addAll(on(Layout.APP, Type.PARAMETER, Type.DELETE, Type.BREAK));
-    events.addAll(on(Layout.unrelatedOn(layout.bystander()), Type.BREAK, Type.REFRESH_DELETE));
+        on(
+            performer,
+            Event.Type.QUORUM,
+            Event.Type.KILL_CONTROLLER,
+            Event.Type.KILL_EXECUTOR,
+            Event.Type.KILL_CIB));
+    events.addAll(on(step.dc(), Event.Type.KILL_CONTROLLER, Event.Type.KILL_SCHEDULER));
+    events.addAll(
+        on("", Event.Type.NONE, Event.Type.ATTRIBUTE, Event.Type.MAINTENANCE, Event.Type.REVOKE));
+    events.addAll(on(layout.source(), Event.Type.MOVE));
+    events.addAll(on(Layout.APP, Event.Type.PARAMETER, Event.Type.DELETE, Event.Type.BREAK));
+    events.addAll(
+        on(Layout.unrelatedOn(layout.bystander()), Event.Type.BREAK, Event.Type.REFRESH_DELETE));
     if (!step.first().is("fence")) {
-      events.addAll(on("", Type.FAIL));
+      events.addAll(on("", Event.Type.FAIL));
     }
     if (!layout.service(Layout.APP).is(Service.Trait.UNPROBED)) {
-      events.addAll(on(Layout.APP, Type.REFRESH));
+      events.addAll(on(Layout.APP, Event.Type.REFRESH));
     }
     return events.stream().distinct().toList();
   }
 
-  private static List<Event> on(String subject, Type... types) {
+  private static List<Event> on(String subject, Event.Type... types) {
     return Stream.of(types).map(type -> new Event(type, subject)).toList();
   }
 }
