@@ -4,7 +4,7 @@ import io.systole.simulation.calls.Call;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import io.systole.simulation.Event.Type;
+
 /**
  * A short piece of work for a drawn layout: a move, a reload, or the recovery from a lost node.
  *
@@ -27,15 +27,15 @@ record Scenario(long seed, boolean bystanderAway) {
   }
 
   /** The past of the resource {@code app}. */
-private enum History {
-CLEAN,
-/** A probe has found it running, and it has moved since. */
-REFRESHED,
-/** A monitor has failed, and the resource was recovered. */
-FAILED
-}
+  private enum History {
+    CLEAN,
+    /** A probe has found it running, and it has moved since. */
+    REFRESHED,
+    /** A monitor has failed, and the resource was recovered. */
+    FAILED
+  }
 
-Layout layout() {
+  Layout layout() {
     return Layout.drawn(seed);
   }
 
@@ -46,20 +46,25 @@ Layout layout() {
   /** Starts the resources, and gives them a history: a recovered failure, a refresh, or none. */
   void prepare(RecordedCluster cluster, EventInjector events) {
     Layout layout = cluster.layout();
-    History history = History.values()[Math.floorMod(seed, History.values().length)];
+    List<History> histories = List.of(History.values());
+    History history = histories.get(Math.floorMod(seed, histories.size()));
     if (history == History.REFRESHED) {
-      events.inject(new Event(Type.MOVE, layout.target()));
+      events.inject(new Event(Event.Type.MOVE, layout.target()));
     }
     events.grant();
     cluster.awaitRest();
     if (history != History.CLEAN) {
-      events.inject(new Event(history == History.REFRESHED ? Type.REFRESH : Type.BREAK, Layout.APP));
+      events.inject(
+          new Event(
+              history == History.REFRESHED ? Event.Type.REFRESH : Event.Type.BREAK, Layout.APP));
       cluster.awaitRest();
     }
-    if (history == History.REFRESHED || !cluster.isAtSource()) {events.inject(new Event(Type.MOVE, layout.source()));
-    cluster.awaitRest();}
+    if (history == History.REFRESHED || !cluster.isAtSource()) {
+      events.inject(new Event(Event.Type.MOVE, layout.source()));
+      cluster.awaitRest();
+    }
     if (bystanderAway) {
-      events.inject(new Event(Type.LEAVE, layout.bystander()));
+      events.inject(new Event(Event.Type.LEAVE, layout.bystander()));
       cluster.awaitRest();
     }
     cluster.beginStory();
@@ -69,11 +74,11 @@ Layout layout() {
   void begin(EventInjector events) {
     Layout layout = layout();
     switch (layout.subject()) {
-      case RELOAD -> events.inject(new Event(Type.RELOAD, Layout.APP));
-      case FENCING -> events.inject(new Event(Type.LOSE, layout.source()));
+      case RELOAD -> events.inject(new Event(Event.Type.RELOAD, Layout.APP));
+      case FENCING -> events.inject(new Event(Event.Type.LOSE, layout.source()));
       // The cluster chooses the target, and a later plan may prefer another one.
       case CLONE, MIGRATION, ORDER -> events.move(layout.lead(), "ne", layout.source());
-      default -> events.inject(new Event(Type.MOVE, layout.target()));
+      default -> events.inject(new Event(Event.Type.MOVE, layout.target()));
     }
   }
 
@@ -82,21 +87,29 @@ Layout layout() {
     RecordedCluster cluster = cluster();
     EventInjector events = new EventInjector(cluster);
     List<Step> steps = new ArrayList<>();
-    var _ = cluster.judge(() -> {
-      prepare(cluster, events);
-      String dc = cluster.dc();
-      cluster.agents().pace(call -> {
-        add(steps, call, dc);
-        return RecordedAgents.Pace.QUICK;
-      });
-      begin(events);
-      cluster.awaitQuiet();
-    });
+    var _ =
+        cluster.judge(() -> {
+          prepare(cluster, events);
+          String dc = cluster.dc();
+          cluster
+              .agents()
+              .pace(call -> {
+                add(steps, call, dc);
+                return RecordedAgents.Pace.QUICK;
+              });
+          begin(events);
+          cluster.awaitQuiet();
+        });
     return steps;
   }
 
   private static void add(List<Step> steps, Call call, String dc) {
-    Optional<Step> known = steps.stream().filter(step -> step.first().is(call.action()) && call.begin() - step.first().begin() < TOGETHER_MILLIS).findFirst();
+    Optional<Step> known =
+        steps.stream()
+            .filter(step ->
+                step.first().is(call.action())
+                    && call.begin() - step.first().begin() < TOGETHER_MILLIS)
+            .findFirst();
     if (known.isEmpty()) {
       steps.add(new Step(new ArrayList<>(List.of(call)), dc));
     } else if (known.get().first().node().equals(call.node())) {

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import io.systole.simulation.Event.Type;
+
 /** Lists the plays of a scenario: each event, at each moment of each step. */
 final class Sweep {
 
@@ -21,25 +21,31 @@ final class Sweep {
     Layout layout = usual.layout();
     List<Play> plays = new ArrayList<>(List.of(Play.plain(usual)));
     add(plays, usual, step -> events(layout, step));
-    add(plays, new Scenario(seed, true), _ -> List.of(new Event(Type.JOIN, layout.bystander())));
+    add(
+        plays,
+        new Scenario(seed, true),
+        _ -> List.of(new Event(Event.Type.JOIN, layout.bystander())));
     if (plays.size() == 1 && plays.getFirst().run(ImmutableSet.of()).findings().isEmpty()) {
-throw new BrokenPromise(Promise.FAULTS_TAKE_EFFECT, "scenario " + seed + " calls no agent");
-}
-return plays;
+      throw new BrokenPromise(Promise.FAULTS_TAKE_EFFECT, "scenario " + seed + " calls no agent");
+    }
+    return plays;
   }
 
   /** Draws plays of the whole sweep, equally many of each scenario. */
-static List<Play> sample(int perScenario, long seed) {
-Draws draws = new Draws(seed).fork(0);
-List<Play> sample = new ArrayList<>();
-for (int scenario = 0; scenario < SCENARIOS; scenario++) {
-List<Play> left = new ArrayList<>(plays(scenario));
-for (int i = 0; i < perScenario && !left.isEmpty(); i++) { sample.add(left.remove(draws.below(left.size()))); }
-}
-return sample;
-}
+  static List<Play> sample(int perScenario, long seed) {
+    Draws draws = new Draws(seed).fork(0);
+    List<Play> sample = new ArrayList<>();
+    for (int scenario = 0; scenario < SCENARIOS; scenario++) {
+      List<Play> left = new ArrayList<>(plays(scenario));
+      for (int i = 0; i < perScenario && !left.isEmpty(); i++) {
+        sample.add(left.remove(draws.below(left.size())));
+      }
+    }
+    return sample;
+  }
 
-private static void add(List<Play> plays, Scenario scenario, Function<Scenario.Step, List<Event>> events) {
+  private static void add(
+      List<Play> plays, Scenario scenario, Function<Scenario.Step, List<Event>> events) {
     int number = 0;
     for (Scenario.Step step : scenario.steps()) {
       number++;
@@ -55,7 +61,9 @@ private static void add(List<Play> plays, Scenario scenario, Function<Scenario.S
 
   /** Only a later monitor notices a broken resource, so milliseconds make no difference. */
   private static boolean hasMoment(Event event) {
-    return event.type() != Type.NONE && event.type() != Type.FAIL && event.type() != Type.BREAK;
+    return event.type() != Event.Type.NONE
+        && event.type() != Event.Type.FAIL
+        && event.type() != Event.Type.BREAK;
   }
 
   /** Each node leaves and is lost, which covers the performer, the target, bystander and DC. */
@@ -63,25 +71,33 @@ private static void add(List<Play> plays, Scenario scenario, Function<Scenario.S
     String performer = step.first().host();
     List<Event> events = new ArrayList<>();
     for (String node : layout.nodes()) {
-      events.addAll(on(node, Type.LOSE, Type.LEAVE));
+      events.addAll(on(node, Event.Type.LOSE, Event.Type.LEAVE));
     }
-    layout.remoteNode().ifPresent(node -> events.addAll(on(node, Type.LOSE)));
-    events.addAll(on(performer, Type.QUORUM, Type.KILL_CONTROLLER, Type.KILL_EXECUTOR, Type.KILL_CIB));
-    events.addAll(on(step.dc(), Type.KILL_CONTROLLER, Type.KILL_SCHEDULER));
-    events.addAll(on("", Type.NONE, Type.ATTRIBUTE, Type.MAINTENANCE, Type.REVOKE));
-    events.addAll(on(layout.source(), Type.MOVE));
-    events.addAll(on(Layout.APP, Type.PARAMETER, Type.DELETE, Type.BREAK));
-    events.addAll(on(Layout.unrelatedOn(layout.bystander()), Type.BREAK, Type.REFRESH_DELETE));
+    layout.remoteNode().ifPresent(node -> events.addAll(on(node, Event.Type.LOSE)));
+    events.addAll(
+        on(
+            performer,
+            Event.Type.QUORUM,
+            Event.Type.KILL_CONTROLLER,
+            Event.Type.KILL_EXECUTOR,
+            Event.Type.KILL_CIB));
+    events.addAll(on(step.dc(), Event.Type.KILL_CONTROLLER, Event.Type.KILL_SCHEDULER));
+    events.addAll(
+        on("", Event.Type.NONE, Event.Type.ATTRIBUTE, Event.Type.MAINTENANCE, Event.Type.REVOKE));
+    events.addAll(on(layout.source(), Event.Type.MOVE));
+    events.addAll(on(Layout.APP, Event.Type.PARAMETER, Event.Type.DELETE, Event.Type.BREAK));
+    events.addAll(
+        on(Layout.unrelatedOn(layout.bystander()), Event.Type.BREAK, Event.Type.REFRESH_DELETE));
     if (!step.first().is("fence")) {
-      events.addAll(on("", Type.FAIL));
+      events.addAll(on("", Event.Type.FAIL));
     }
     if (!layout.service(Layout.APP).is(Service.Trait.UNPROBED)) {
-      events.addAll(on(Layout.APP, Type.REFRESH));
+      events.addAll(on(Layout.APP, Event.Type.REFRESH));
     }
     return events.stream().distinct().toList();
   }
 
-  private static List<Event> on(String subject, Type... types) {
+  private static List<Event> on(String subject, Event.Type... types) {
     return Stream.of(types).map(type -> new Event(type, subject)).toList();
   }
 }
