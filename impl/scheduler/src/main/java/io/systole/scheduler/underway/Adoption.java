@@ -90,7 +90,7 @@ holdShutdowns(); markUrgent();
     }
     Optional<Vertex> same =
         planned.stream()
-            .filter(one -> one.isOrder() && one.is(call.operation()))
+            .filter(one -> one.isOrder() && one.is(call.operation()) && !one.element.has(LedgerMarks.REPLANS))
             .filter(one -> requireNonNull(one.action).interval() == call.intervalMillis())
             .filter(one -> Values.integer(one.meta("op_target_rc"), OcfResult.OK) == intent.key().targetRc())
             .findFirst();

@@ -1,5 +1,12 @@
 package io.systole.scheduler.underway;
 
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Iterables;
+import com.google.common.collect.Sets;
+import io.systole.cib.graph.LedgerMarks;
+import java.util.LinkedHashMap;
+import java.util.stream.Stream;
 import io.systole.cib.history.Intent;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.state.Node;
@@ -27,6 +34,9 @@ final class CloneNotifications {
   /** The ends of the rounds that come before the plan. */
   private final List<Vertex> earlier = new ArrayList<>();
 
+  /** The releases of rounds that are the only record of instances that may be lost. */
+  private final List<Vertex> witnesses = new ArrayList<>();
+
   CloneNotifications(UnderWay underWay, GraphDraft graph, Dependents dependents, Resource clone) {
     this.graph = graph;
     this.dependents = dependents;
@@ -37,33 +47,63 @@ final class CloneNotifications {
             .map(Subjects::name)
             .distinct()
             .flatMap(name -> underWay.entriesOf(name).stream())
-            .filter(one -> one.kept() && underWay.succeeds(one))
+            .filter(one -> one.kept() && (underWay.succeeds(one) || hasFailed(one, graph)))
             .sorted(Comparator.comparing(Intent::key))
             .toList();
   }
 
+  /** As in Pacemaker, instances are also notified after an operation whose agent has failed. */
+  private static boolean hasFailed(Intent intent, GraphDraft graph) {
+    Node node = graph.plan().cluster().node(intent.call().node().value());
+    return intent.stage() == Intent.Stage.FAILED && intent.call().changesRole() && node != null && node.online();
+  }
+
   void add() {
-    boolean first = true;
+    Map<Place, String> lost = new LinkedHashMap<>();
+    Stream.of("demote", "start", "promote").forEach(task -> lost.putAll(round(task).lost(graph)));
+    lost.keySet().removeAll(round("stop").listed("stop").keySet());
+    boolean first = lost.isEmpty();
     for (String task : NotificationRound.TASKS) {
-      NotificationRound round =
-          new NotificationRound(clone, task, entries.stream().filter(one -> NotificationRound.taskOf(one).equals(task)).toList());
-      List<Vertex> orders =
-          planned.stream()
-              .filter(one -> one.isOrder() && (one.is(task) || (one.is("notify") && one.meta("notify_operation").equals(task))))
-              .toList();
+      NotificationRound round = round(task);
+      List<Vertex> orders = orders(task);
       Map<Place, String> reached = round.reached(graph);
       Optional<Vertex> end = end(task);
-      boolean goesOn =
-          first && !orders.isEmpty() && round.notifications("post").findAny().isEmpty() && (end.isPresent() || reached.isEmpty());
+      boolean goesOn = first && !orders.isEmpty() && round.isOpen() && (end.isPresent() || reached.isEmpty());
       if (goesOn) {
         join(round, reached, orders);
       } else if (!round.entries().isEmpty()) {
         finish(round, reached);
       }
-      keep(goesOn ? round.entries() : List.of(), orders, end);
+      keep(goesOn ? round.entries() : List.of(), orders, end).filter(_ -> task.equals("demote") && lost.isEmpty()).ifPresent(witnesses::add);
       first &= orders.isEmpty();
     }
+    List<Vertex> announcing = lost.isEmpty() ? orders("stop").stream().filter(one -> isOfType(one, "pre")).toList() : report(lost);
+    witnesses.forEach(release -> announcing.forEach(release::waitFor));
     planned.stream().filter(one -> !one.isProbe()).forEach(one -> earlier.forEach(one::waitFor));
+  }
+
+  private NotificationRound round(String task) {
+    return new NotificationRound(clone, task, entries.stream().filter(one -> NotificationRound.taskOf(one).equals(task)).toList());
+  }
+
+  /** The planned operations of a task, and their notifications. */
+  private List<Vertex> orders(String task) {
+    return planned.stream()
+        .filter(one -> one.isOrder() && (one.is(task) || (one.is("notify") && one.meta("notify_operation").equals(task))))
+        .toList();
+  }
+
+  /**
+   * Reports the stop of instances that were fenced during another task. No plan has that stop any
+   * more. Returns the notifications before it.
+   */
+  private List<Vertex> report(Map<Place, String> lost) {
+    NotificationRound round = new NotificationRound(clone, "stop", round("demote").entries());
+    List<Vertex> before = send(round, "pre", lost, ImmutableSet.of());
+    earlier.add(graph.point(clone.id(), before));
+    List<Vertex> after = send(round, "post", lost, ImmutableSet.of());
+    earlier.add(graph.release(clone.id(), List.of(), ImmutableList.copyOf(Iterables.concat(before, after))));
+    return before;
   }
 
   /** The point at which all instances know that the task is done; empty if it is blocked. */
@@ -73,13 +113,16 @@ final class CloneNotifications {
         .findFirst();
   }
 
-  private void keep(List<Intent> begun, List<Vertex> orders, Optional<Vertex> end) {
-    if (end.isEmpty()) {
+  /** Returns the release of the plan's round, if it has one that can end. */
+  private Optional<Vertex> keep(List<Intent> begun, List<Vertex> orders, Optional<Vertex> end) {
+    if (end.isEmpty() || orders.isEmpty()) {
       graph.keep(begun, orders.stream().filter(one -> isOfType(one, "pre")).toList());
-    } else if (!orders.isEmpty()) {
-      awaitAll(begun, end.get());
-      graph.release(clone.id(), begun, orders).waitFor(end.get());
+      return Optional.empty();
     }
+    awaitAll(begun, end.get());
+    Vertex release = graph.release(clone.id(), begun, orders);
+    release.waitFor(end.get());
+    return Optional.of(release);
   }
 
   private static boolean isOfType(Vertex vertex, String type) {
@@ -101,7 +144,7 @@ final class CloneNotifications {
       } else if (isOfType(order, "post")) {
         announced.putAll(reached);
         if (!reached.isEmpty()) {
-          order.putMeta(round.variables(announced, graph.plan().ordered()));
+          order.putMeta(round.variables("post", announced, graph.plan().ordered()));
         }
         awaitAll(round.entries(), order);
       } else {
@@ -113,14 +156,25 @@ final class CloneNotifications {
   /** Sends the notifications that a round still owes, before all else that concerns the clone. */
   private void finish(NotificationRound round, Map<Place, String> reached) {
     List<Vertex> owed = reached.isEmpty() ? List.of() : owed(round, reached);
-    Vertex end = graph.release(clone.id(), round.entries(), owed);
+    Vertex end = graph.point(clone.id(), owed);
+    Vertex release = graph.release(clone.id(), round.entries(), owed);
+    release.waitFor(end);
+    // The entries of two rounds of one task must not mix.
+    if (!round.task().equals("stop") && (!round.task().equals("demote") || orders("demote").isEmpty())) {
+      witnesses.add(release);
+    }
     awaitAll(round.entries(), end);
     earlier.add(end);
     if (reached.isEmpty()) {
       return;
     }
-    // A probe may find a further instance to notify.
-    planned.stream().filter(one -> one.isProbe() && one.inputs.stream().allMatch(input -> input.action == null)).forEach(end::waitFor);
+    // A probe may find a further instance to notify, or that one was lost.
+    for (Vertex probe : planned) {
+      if (probe.isProbe() && probe.inputs.stream().allMatch(input -> input.action == null)) {
+        probe.mark(LedgerMarks.REPLANS);
+        end.waitFor(probe);
+      }
+    }
     for (Place place : reached.keySet()) {
       Node node = graph.plan().cluster().node(place.node());
       if (node != null) {
@@ -130,26 +184,32 @@ final class CloneNotifications {
   }
 
   private List<Vertex> owed(NotificationRound round, Map<Place, String> reached) {
-    List<Intent> sent = round.notifications("post").toList();
+    Set<Intent> sent = round.notifications("post").collect(toImmutableSet());
     List<Intent> before = round.entries().stream().filter(one -> !sent.contains(one)).toList();
-    Set<Place> notified = sent.stream().map(Place::of).collect(toImmutableSet());
-    Map<String, String> variables = round.variables(reached, graph.plan().ordered());
-    List<Vertex> owed = new ArrayList<>();
+    List<Vertex> owed = send(round, "post", reached, sent.stream().map(Place::of).collect(toImmutableSet()));
+    owed.forEach(post -> awaitAll(before, post));
+    return owed;
+  }
+
+  /** Notifies the active instances, other than those that have it or should have stopped. */
+  private List<Vertex> send(NotificationRound round, String type, Map<Place, String> subjects, Set<Place> notified) {
+    Map<String, String> variables = round.variables(type, subjects, graph.plan().ordered());
+    Set<Place> spared = round.task().equals("stop") ? Sets.union(notified, subjects.keySet()) : notified;
+    List<Vertex> all = new ArrayList<>();
     for (Resource instance : Subjects.primitivesOf(clone).toList()) {
       for (Node node : instance.status().running()) {
-        if (graph.host(node).isPresent() && !notified.contains(new Place(Subjects.name(instance), node.name()))) {
+        if (graph.host(node).isPresent() && !spared.contains(new Place(Subjects.name(instance), node.name()))) {
           Map<String, String> meta = graph.options(instance, "notify");
           meta.putAll(variables);
-          String key = instance.id() + "_post_notify_" + round.task() + "_0";
-          Vertex post = graph.owed(new Action.Name(instance, "notify", 0, key), node, meta);
-          awaitAll(before, post);
-          earlier.forEach(post::waitFor);
-          dependents.uses(node, post);
-          owed.add(post);
+          String key = instance.id() + "_" + type + "_notify_" + round.task() + "_0";
+          Vertex order = graph.owed(new Action.Name(instance, "notify", 0, key), node, meta);
+          earlier.forEach(order::waitFor);
+          dependents.uses(node, order);
+          all.add(order);
         }
       }
     }
-    return owed;
+    return all;
   }
 
   private void awaitAll(List<Intent> begun, Vertex then) {

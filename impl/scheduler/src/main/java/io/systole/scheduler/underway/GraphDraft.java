@@ -174,6 +174,13 @@ final class GraphDraft {
     return release;
   }
 
+  /** Adds a point after these vertices. */
+  Vertex point(String subject, Collection<Vertex> inputs) {
+    Vertex point = add(Element.builder("pseudo_event").attribute("operation", "settled").attribute("operation_key", subject + "_settled_0"));
+    inputs.forEach(point::waitFor);
+    return point;
+  }
+
   boolean isKept(Intent intent) {
     return claimed.contains(intent.key());
   }

@@ -81,8 +81,7 @@ final class MigrationRests {
         next("reload-agent", target).ifPresent(reload -> reload.mark(LedgerMarks.REPLANS));
       }
       graph.keep(migration.entries(), chain);
-      Vertex end = graph.release(resource.id(), complete ? migration.entries() : List.of(), complete ? chain : List.of());
-      chain.forEach(end::waitFor);
+      Vertex end = complete ? graph.release(resource.id(), migration.entries(), chain) : graph.point(resource.id(), chain);
       arrival.ifPresent(from -> dependents.byOrders(new Dependents.Begun(resource, "migrate_from", target, from), _ -> true));
       dependents.addMigrated(new Dependents.Begun(resource, "start", target, end));
       source.ifPresent(node -> dependents.addMigrated(new Dependents.Begun(resource, "stop", node, end)));

@@ -19,7 +19,7 @@ import static java.util.Objects.requireNonNull;
  * The entries of one task of a clone with notifications: those before, the operations, those after.
  *
  * @param owner the clone
- * @param entries those that have succeeded or are expected to
+ * @param entries those that have ended or will end with a result
  */
 record NotificationRound(Resource owner, String task, List<Intent> entries) {
   /** In the order in which a plan has them. */
@@ -49,8 +49,39 @@ record NotificationRound(Resource owner, String task, List<Intent> entries) {
 
   /** The instances for which the variables of a notification announce the task, with their ids. */
   Map<Place, String> announced(UnaryOperator<String> variables) {
-    List<String> ids = WORDS.splitToList(variables.apply("notify_" + task + "_resource"));
-    List<String> nodes = WORDS.splitToList(variables.apply("notify_" + task + "_uname"));
+    return listed(task, variables);
+  }
+
+  /** Whether a plan may add further operations: nothing has failed, and the end is not reported. */
+  boolean isOpen() {
+    return notifications("post").findAny().isEmpty() && entries.stream().noneMatch(one -> one.stage() == Intent.Stage.FAILED);
+  }
+
+  /** The instances that were active when the round began, and whose nodes were fenced since. */
+  Map<Place, String> lost(GraphDraft graph) {
+    Map<Place, String> active = listed("active");
+    if (!task.equals("demote")) {
+      active.keySet().removeAll(listed("stop").keySet());
+    }
+    active.keySet().removeIf(place -> !isGone(place, graph) || hasFailed(place));
+    return active;
+  }
+
+  private boolean hasFailed(Place place) {
+    return entries.stream().anyMatch(one -> one.stage() == Intent.Stage.FAILED && Place.of(one).equals(place));
+  }
+
+  /** The instances that any entry has in one of its lists. */
+  Map<Place, String> listed(String list) {
+    Map<Place, String> all = new LinkedHashMap<>();
+    entries.stream().map(one -> one.details().meta()).distinct()
+        .forEach(meta -> listed(list, name -> meta.getOrDefault(name, "")).forEach(all::putIfAbsent));
+    return all;
+  }
+
+  private Map<Place, String> listed(String list, UnaryOperator<String> variables) {
+    List<String> ids = WORDS.splitToList(variables.apply("notify_" + list + "_resource"));
+    List<String> nodes = WORDS.splitToList(variables.apply("notify_" + list + "_uname"));
     Map<Place, String> all = new LinkedHashMap<>();
     for (int i = 0; i < Math.min(ids.size(), nodes.size()); i++) {
       String id = ids.get(i);
@@ -61,9 +92,7 @@ record NotificationRound(Resource owner, String task, List<Intent> entries) {
 
   /** The instances that the task has reached: by an operation, or by the fencing of their node. */
   Map<Place, String> reached(GraphDraft graph) {
-    Map<Place, String> announced = new LinkedHashMap<>();
-    entries.stream().map(one -> one.details().meta()).distinct()
-        .forEach(meta -> announced(name -> meta.getOrDefault(name, "")).forEach(announced::putIfAbsent));
+    Map<Place, String> announced = listed(task);
     Map<Place, String> reached = new LinkedHashMap<>();
     if (task.equals("stop") || task.equals("demote")) {
       reached.putAll(Maps.filterKeys(announced, place -> isGone(place, graph)));
@@ -86,10 +115,9 @@ record NotificationRound(Resource owner, String task, List<Intent> entries) {
   }
 
   /**
-   * The variables for the notification after the task. As in Pacemaker they show the clone as it
-   * was before. The operations of a DC without a ledger have left none, so they get the present ones.
+   * The variables for a notification about these instances. As in Pacemaker they show the clone as it was before the round. If no entry has them, they show the present.
    */
-  Map<String, String> variables(Map<Place, String> reached, OrderedActions ordered) {
+  Map<String, String> variables(String type, Map<Place, String> reached, OrderedActions ordered) {
     Map<String, String> all =
         new TreeMap<>(
             entries.stream()
@@ -101,10 +129,10 @@ record NotificationRound(Resource owner, String task, List<Intent> entries) {
     List<Map.Entry<Place, String>> sorted = reached.entrySet().stream().sorted(Map.Entry.comparingByValue()).toList();
     all.put("notify_" + task + "_resource", String.join(" ", Lists.transform(sorted, Map.Entry::getValue)));
     all.put("notify_" + task + "_uname", String.join(" ", Lists.transform(sorted, one -> one.getKey().node)));
-    all.put("notify_type", "post");
+    all.put("notify_type", type);
     all.put("notify_operation", task);
-    all.put("notify_key_type", "post");
-    all.put("notify_key_operation", Dependents.completion(task));
+    all.put("notify_key_type", type);
+    all.put("notify_key_operation", type.equals("post") ? Dependents.completion(task) : task);
     return all;
   }
 }

@@ -1,5 +1,7 @@
 package io.systole.scheduler.underway;
 
+import com.google.common.collect.Lists;
+import io.systole.cib.history.Intent;
 import io.systole.cib.graph.LedgerMarks;
 import io.systole.cib.history.LedgerSection;
 import io.systole.scheduler.GraphWords;
@@ -135,6 +137,21 @@ class LivePlanTest {
     Element given = requireNonNull(plan().calls().get("db post-promote n2")).action().child("attributes").orElseThrow();
     assertEquals("n1", given.attribute("CRM_meta_notify_promote_uname", ""));
     assertEquals(" ", given.attribute("CRM_meta_notify_promoted_uname", ""));
+  }
+
+  @Test
+  void aFailedOperationIsReportedToo() {
+    promoting("db promote n1");
+    status = LedgerSection.with(status, Lists.transform(LedgerSection.read(status), one -> one.isOpen() ? one.at(Intent.Stage.FAILED) : one));
+    cib.set("dbs", "target-role=Unpromoted");
+    assertEquals("[db post-promote n1, db post-promote n2]", calls());
+  }
+
+  @Test
+  void anInstanceThatWasFencedMeanwhileIsReportedAsStopped() {
+    promoting("db promote n1");
+    status = status.withChild(1, Element.of("node_state", "id", "2", "uname", "n2", "in_ccm", "false", "expected", "down"));
+    assertEquals("[db post-promote n1*, db post-stop n1*, db pre-stop n1*]", calls());
   }
 
   @Test
