@@ -1,5 +1,6 @@
 package io.systole.scheduler.underway;
 
+import io.systole.scheduler.state.HistoryEntry;
 import com.google.common.collect.ImmutableList;
 import io.systole.cib.history.Intent;
 import io.systole.kernel.NodeName;
@@ -64,8 +65,7 @@ record Migration(
   }
 
   /**
-   * Whether the histories have all that a plan needs: an operation after the arrival has failed, or
-   * an administrator has taken the resource over.
+   * Whether the histories have all that a plan needs: an operation after the arrival has failed, or an administrator or a DC without a ledger has taken the resource over.
    */
   boolean isLeftToHistory(UnderWay underWay) {
     if (entries.stream().anyMatch(one -> one.isOpen() || one.stage() == Intent.Stage.LOST)) {
@@ -73,11 +73,17 @@ record Migration(
     }
     boolean failed = entries.stream().anyMatch(one -> one.stage() == Intent.Stage.FAILED);
     Subjects subjects = underWay.subjects();
-    boolean refreshed =
-        underWay.isReachable(source)
-            && subjects.last(resource, subjects.node(source)).filter(last -> last.task().equals("migrate_to")).isEmpty();
+    Optional<HistoryEntry> last = underWay.isReachable(source) ? subjects.last(resource, subjects.node(source)) : Optional.empty();
+    if (entry("migrate_to").isPresent() && last.filter(this::isForeign).isPresent()) {
+      return true;
+    }
+    boolean refreshed = underWay.isReachable(source) && last.filter(one -> one.task().equals("migrate_to")).isEmpty();
     boolean managed = subjects.named(resource).stream().allMatch(one -> one.status().managed());
     return managed ? failed && canGoOn(underWay) : failed || refreshed;
+  }
+
+  private boolean isForeign(HistoryEntry last) {
+    return !last.isProbe() && entries.stream().noneMatch(one -> one.call().node().equals(source) && one.call().is(last.task()));
   }
 
   /** Whether the plan would stop the resource as soon as it has arrived. */

@@ -91,6 +91,14 @@ class LivePlanTest {
   }
 
   @Test
+  void aMigrationThatAnotherDcHasCompletedIsNotRepeated() {
+    migrating();
+    List<Intent> ledger = Lists.transform(LedgerSection.read(status), one -> one.at(Intent.Stage.DONE));
+    status = LedgerSection.with(cib.running().build().child("status").orElseThrow(), ledger);
+    assertEquals("[]", calls());
+  }
+
+  @Test
   void aMigrationHaltsInMaintenance() {
     migrating();
     cib.option("maintenance-mode", "true");
