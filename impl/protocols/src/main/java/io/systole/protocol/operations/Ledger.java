@@ -29,6 +29,7 @@ import static java.util.Objects.requireNonNull;
  * <p>Spec: LedgerNode.
  */
 public final class Ledger implements Machine<LedgerState, LedgerEvent, LedgerEffect> {
+  /** Spec: LedgerNode!WhenOpen. */
   @Override
   public Step<LedgerState, LedgerEffect> step(LedgerState state, LedgerEvent event) {
     if (!state.open() && !(event instanceof LedgerEvent.LedgerOpened)) {
@@ -52,6 +53,7 @@ public final class Ledger implements Machine<LedgerState, LedgerEvent, LedgerEff
     };
   }
 
+  /** Spec: LedgerNode!LedgerOpened. */
   private static Step<LedgerState, LedgerEffect> opened(
       LedgerState state, LedgerEvent.LedgerOpened opened) {
     if (state.open()) {
@@ -70,6 +72,7 @@ public final class Ledger implements Machine<LedgerState, LedgerEvent, LedgerEff
     return Step.to(next, Lists.transform(next.underWay(), LedgerEffect.StartDeadline::new));
   }
 
+  /** Spec: LedgerNode!PlanDropped. */
   private static Step<LedgerState, LedgerEffect> planDropped(LedgerState state) {
     LedgerState next = state.with(WaitingOrders.NONE);
     for (TransitionKey key : state.writes().unsent()) {
@@ -78,7 +81,11 @@ public final class Ledger implements Machine<LedgerState, LedgerEvent, LedgerEff
     return Step.to(next);
   }
 
-  /** One write is under way at a time. The orders that come meanwhile share the next one. */
+  /**
+   * One write is under way at a time. The orders that come meanwhile share the next one.
+   *
+   * <p>Spec: LedgerNode!DispatchDue.
+   */
   private static Step<LedgerState, LedgerEffect> dispatch(
       LedgerState state, LedgerEvent.DispatchDue due) {
     if (state.writes().underWay() || state.settledFor().filter(due.limits()::equals).isPresent()) {
@@ -96,8 +103,9 @@ public final class Ledger implements Machine<LedgerState, LedgerEvent, LedgerEff
       }
     }
     ImmutableList<Intent> entries = draft.state.recordable();
-    if (!entries.equals(state.writes().last())) {
-      draft.state = draft.state.with(new LedgerState.Writes(entries, true, unsent.build()));
+    ImmutableSet<TransitionKey> held = unsent.build();
+    if (!held.isEmpty() || !entries.equals(state.writes().last())) {
+      draft.state = draft.state.with(new LedgerState.Writes(entries, true, held));
       draft.effects.add(new LedgerEffect.WriteLedger(entries));
     }
     draft.state = draft.state.settled(due.limits());
@@ -125,6 +133,7 @@ public final class Ledger implements Machine<LedgerState, LedgerEvent, LedgerEff
     return admitted;
   }
 
+  /** Spec: LedgerNode!LedgerWritten. */
   private static Step<LedgerState, LedgerEffect> written(LedgerState state) {
     if (!state.writes().underWay()) {
       return Step.refuse(state, LedgerRefusal.NOT_WRITING);
@@ -136,6 +145,7 @@ public final class Ledger implements Machine<LedgerState, LedgerEvent, LedgerEff
     return draft.step();
   }
 
+  /** Spec: LedgerNode!OperationEnded. */
   private static Step<LedgerState, LedgerEffect> ended(
       LedgerState state, LedgerEvent.OperationEnded ended) {
     Optional<Intent> intent = state.underWay(ended.key());
@@ -150,6 +160,8 @@ public final class Ledger implements Machine<LedgerState, LedgerEvent, LedgerEff
   /**
    * An operation that the node has run for a remote node may go on there, and a migration may have
    * reached its target. Each other operation has ended with the node.
+   *
+   * <p>Spec: LedgerNode!NodeFenced.
    */
   private static Step<LedgerState, LedgerEffect> fenced(LedgerState state, NodeName node) {
     Draft draft = new Draft(state);
@@ -170,6 +182,7 @@ public final class Ledger implements Machine<LedgerState, LedgerEvent, LedgerEff
     return draft.step();
   }
 
+  /** Spec: LedgerNode!EntryReleased. */
   private static Step<LedgerState, LedgerEffect> released(LedgerState state, TransitionKey key) {
     Intent intent = state.entries().get(key);
     return intent == null || intent.isOpen()
@@ -177,6 +190,7 @@ public final class Ledger implements Machine<LedgerState, LedgerEvent, LedgerEff
         : Step.to(state.without(key));
   }
 
+  /** Spec: LedgerNode!DeadlinePassed. */
   private static Step<LedgerState, LedgerEffect> overdue(LedgerState state, TransitionKey key) {
     Optional<Intent> intent = state.underWay(key);
     if (intent.isEmpty()) {
