@@ -1,12 +1,14 @@
----------------------------- MODULE UnseenStarts ----------------------------
+------------------------- MODULE MissingControllers -------------------------
 (***************************************************************************)
 (* One resource, a DC on a healthy node, and a member whose executor may   *)
-(* stop answering for good. A start on the member is in the CIB only when  *)
-(* the member has reported it. The member's controller may come and go     *)
-(* without end. The resource never runs twice, and it runs in the end.     *)
+(* stop answering for good. The ledger holds a start on the member until   *)
+(* its result, the executor's report or a fencing. The member may have     *)
+(* been the DC, and its last entry may have reached no other node. Its     *)
+(* controller may come and go without end. The resource never runs twice,  *)
+(* and it runs in the end.                                                 *)
 (*                                                                         *)
-(* The code is UnseenStarts and MissingControllers. A round takes one step *)
-(* here; JoinSick shows that it ends.                                      *)
+(* The code is MissingControllers and the ledger's limit "unheard". A      *)
+(* round takes one step here; JoinSick shows that it ends.                 *)
 (***************************************************************************)
 EXTENDS Integers
 
@@ -18,64 +20,64 @@ VARIABLES
   restarted,  \* whether its controller has had its one routine restart
   left,       \* ticks until it is given up, or Off
   runs,       \* whether the resource runs on the member
-  shown,      \* whether the CIB shows that
-  awaited,    \* whether the DC's transition waits for that start
+  shown,      \* whether its history in the CIB shows that
+  entered,    \* whether the ledger has an open entry for that start
   elsewhere   \* whether the resource runs on the DC
 
-vars == <<place, sick, restarted, left, runs, shown, awaited, elsewhere>>
+vars == <<place, sick, restarted, left, runs, shown, entered, elsewhere>>
 
 Off == -1
 
 Init ==
   /\ place = "confirmed" /\ sick = FALSE /\ restarted = FALSE /\ left = Off
-  /\ runs = FALSE /\ shown = FALSE /\ awaited = FALSE /\ elsewhere = FALSE
+  /\ runs = FALSE /\ shown = FALSE /\ entered = FALSE /\ elsewhere = FALSE
 
 -----------------------------------------------------------------------------
 (* The DC *)
 
-IsStopped == ~shown /\ ~awaited /\ ~elsewhere
+IsStopped == ~shown /\ ~entered /\ ~elsewhere
 
 StartOnMember ==
   /\ place = "confirmed" /\ IsStopped
-  /\ runs' = TRUE /\ awaited' = TRUE
+  /\ runs' = TRUE /\ entered' = TRUE
   /\ UNCHANGED <<place, sick, restarted, left, shown, elsewhere>>
 
 (* The CIB has the history of a node that cannot report. *)
-Forbidden == place = "absent"
+Unheard == place = "absent"
 
 StartOnDc ==
-  /\ place # "joining" /\ IsStopped /\ ~Forbidden
+  /\ place # "joining" /\ IsStopped /\ ~Unheard
   /\ elsewhere' = TRUE
-  /\ UNCHANGED <<place, sick, restarted, left, runs, shown, awaited>>
+  /\ UNCHANGED <<place, sick, restarted, left, runs, shown, entered>>
 
-(* A start without a result is recorded as pending. *)
+(* A deadline ends no entry. It begins a round, which asks the executor. *)
 Overdue ==
-  /\ awaited
-  /\ awaited' = FALSE /\ shown' = TRUE
-  /\ UNCHANGED <<place, sick, restarted, left, runs, elsewhere>>
+  /\ entered /\ place = "confirmed"
+  /\ place' = "joining" /\ entered' = entered
+  /\ UNCHANGED <<sick, restarted, left, runs, shown, elsewhere>>
 
 Tick ==
   /\ left > 0
   /\ left' = left - 1
-  /\ UNCHANGED <<place, sick, restarted, runs, shown, awaited, elsewhere>>
+  /\ UNCHANGED <<place, sick, restarted, runs, shown, entered, elsewhere>>
 
 Fence ==
   /\ left = 0
-  /\ place' = "fenced" /\ left' = Off /\ runs' = FALSE /\ shown' = FALSE
-  /\ UNCHANGED <<sick, restarted, awaited, elsewhere>>
+  /\ place' = "fenced" /\ left' = Off /\ runs' = FALSE /\ shown' = FALSE /\ entered' = FALSE
+  /\ UNCHANGED <<sick, restarted, elsewhere>>
 
 -----------------------------------------------------------------------------
 (* The member *)
 
 Reports ==
-  /\ place = "confirmed" /\ ~sick /\ awaited
-  /\ shown' = runs /\ awaited' = FALSE
+  /\ place = "confirmed" /\ ~sick /\ entered
+  /\ shown' = runs /\ entered' = FALSE
   /\ UNCHANGED <<place, sick, restarted, left, runs, elsewhere>>
 
-(* A new view ends the DC's transition. *)
+(* The entry stays, unless the member was the DC and alone had it. *)
 Goes ==
   /\ place \in {"confirmed", "joining"}
-  /\ place' = "absent" /\ awaited' = FALSE
+  /\ place' = "absent" /\ entered' \in {entered, FALSE}
   /\ left' = IF left = Off THEN Limit ELSE left
   /\ UNCHANGED <<sick, runs, shown, elsewhere>>
 
@@ -86,16 +88,18 @@ StandsAside == sick /\ UNCHANGED restarted /\ Goes
 Returns ==
   /\ place = "absent"
   /\ place' = "joining" /\ left' = left
-  /\ UNCHANGED <<sick, restarted, runs, shown, awaited, elsewhere>>
+  /\ UNCHANGED <<sick, restarted, runs, shown, entered, elsewhere>>
 
+(* The executor reports the start as ended, or as running. *)
 Confirms ==
   /\ place = "joining" /\ ~sick
-  /\ place' = "confirmed" /\ left' = Off /\ shown' = runs
-  /\ UNCHANGED <<sick, restarted, runs, awaited, elsewhere>>
+  /\ place' = "confirmed" /\ left' = Off
+  /\ shown' \in {shown, runs} /\ entered' = (runs /\ ~shown')
+  /\ UNCHANGED <<sick, restarted, runs, elsewhere>>
 
 FallsSick ==
   /\ sick' = TRUE
-  /\ UNCHANGED <<place, restarted, left, runs, shown, awaited, elsewhere>>
+  /\ UNCHANGED <<place, restarted, left, runs, shown, entered, elsewhere>>
 
 -----------------------------------------------------------------------------
 LiveSpec ==
