@@ -16,6 +16,7 @@ import java.util.stream.Stream;
  *
  * @param folder of the protocol
  * @param machine the module that has the machine's guards
+ * @param uses the other protocols whose modules its own modules use
  * @param graphs the models whose graphs the code's are compared with in this build, and how many
  *     labelled edges each has
  * @param unreached what no edge of these graphs takes, with the reason
@@ -27,6 +28,7 @@ import java.util.stream.Stream;
 public record Manifest(
     Path folder,
     String machine,
+    ImmutableList<String> uses,
     ImmutableMap<String, Long> graphs,
     ImmutableMap<String, String> unreached,
     ImmutableMap<String, String> untraced,
@@ -60,6 +62,7 @@ public record Manifest(
       return new Manifest(
           folder,
           top.text("machine"),
+          top.names("uses"),
           ImmutableMap.copyOf(Maps.transformValues(top.fields("graphs").texts(), Long::valueOf)),
           top.optional("unreached"),
           top.optional("untraced"),
@@ -110,9 +113,12 @@ public record Manifest(
     return machine.replace("Node", "");
   }
 
-  /** Where the modules of its models are found: the shared ones and its own. */
+  /** Where the modules of its models are found: the shared ones, its own, and those it uses. */
   public ImmutableList<Path> libraries() {
-    return ImmutableList.of(folder.resolveSibling("lib"), folder);
+    return ImmutableList.<Path>builder()
+        .add(folder.resolveSibling("lib"), folder)
+        .addAll(uses.stream().map(folder::resolveSibling).iterator())
+        .build();
   }
 
   /** A model by its name. */

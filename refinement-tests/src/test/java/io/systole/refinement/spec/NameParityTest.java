@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedSet;
+import io.systole.cib.history.Intent;
 import io.systole.cluster.group.GroupMessage;
 import io.systole.cluster.group.GroupsEffect;
 import io.systole.cluster.group.GroupsEvent;
@@ -28,6 +29,11 @@ import io.systole.protocol.join.JoinMessage;
 import io.systole.protocol.join.JoinRefusal;
 import io.systole.protocol.join.JoinStage;
 import io.systole.protocol.join.MemberPhase;
+import io.systole.protocol.operations.Ending;
+import io.systole.protocol.operations.LedgerEffect;
+import io.systole.protocol.operations.LedgerEvent;
+import io.systole.protocol.operations.LedgerInvariants;
+import io.systole.protocol.operations.LedgerRefusal;
 import io.systole.refinement.manifest.Configuration;
 import io.systole.refinement.manifest.Manifest;
 import io.systole.refinement.manifest.Model;
@@ -105,6 +111,14 @@ class NameParityTest {
                 .filter(name -> !name.equals("PendingIsBounded"))
                 .collect(ImmutableList.toImmutableList()),
             PROTOCOLS.resolve("attributes")),
+        new Code(
+            "recovery",
+            LedgerEvent.class,
+            ImmutableList.of(LedgerEffect.class),
+            names(LedgerRefusal.class),
+            ImmutableList.of(Intent.Stage.class, Ending.class),
+            LedgerInvariants.ALL.names(),
+            PROTOCOLS.resolve("operations")),
         new Code(
             "messaging",
             GroupsEvent.class,

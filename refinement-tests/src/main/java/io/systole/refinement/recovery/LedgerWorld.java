@@ -1,0 +1,79 @@
+package io.systole.refinement.recovery;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Sets;
+import io.systole.cib.graph.TransitionKey;
+import io.systole.cib.history.Intent;
+import io.systole.conformance.tla.Tla;
+import io.systole.kernel.Step;
+import io.systole.protocol.operations.LedgerEffect;
+import io.systole.protocol.operations.LedgerEvent;
+import io.systole.protocol.operations.LedgerState;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/** The variables of {@code spec/recovery/Ledger.tla}. */
+public record LedgerWorld(
+    String scenario,
+    LedgerState node,
+    ImmutableList<LedgerEffect> does,
+    ImmutableSet<TransitionKey> requested,
+    ImmutableSet<TransitionKey> deadlines,
+    LedgerEvent.LedgerOpened handover) {
+
+  Map<String, Tla> variables() {
+    Tla entries =
+        Tla.record(
+            "recorded", LedgerValues.intents(handover.recorded()),
+            "reported", LedgerValues.intents(handover.reported()));
+    return ImmutableMap.of(
+        "scenario", Tla.of(scenario),
+        "node", LedgerValues.state(node),
+        "does", Tla.tuple(does.stream().map(LedgerValues::effect).toList()),
+        "requested", Tla.set(LedgerValues.keys(requested)),
+        "deadlines", Tla.set(LedgerValues.keys(deadlines)),
+        "handover", entries);
+  }
+
+  LedgerWorld after(Step<LedgerState, LedgerEffect> step) {
+    return new LedgerWorld(scenario, step.state(), step.effects(), requested, deadlines, handover);
+  }
+
+  LedgerWorld withRequested(TransitionKey key) {
+    ImmutableSet<TransitionKey> more = Sets.union(requested, ImmutableSet.of(key)).immutableCopy();
+    return new LedgerWorld(scenario, node, does, more, deadlines, handover);
+  }
+
+  LedgerWorld withHandover(LedgerEvent.LedgerOpened next) {
+    return new LedgerWorld(scenario, node, does, requested, deadlines, next);
+  }
+
+  LedgerWorld withEffectsCarriedOut() {
+    Set<TransitionKey> timers = new TreeSet<>(deadlines);
+    for (LedgerEffect effect : does) {
+      if (effect instanceof LedgerEffect.StartDeadline(Intent intent)) {
+        timers.add(intent.key());
+      } else if (effect instanceof LedgerEffect.CancelDeadline(TransitionKey key)) {
+        timers.remove(key);
+      }
+    }
+    return new LedgerWorld(
+        scenario, node, ImmutableList.of(), requested, ImmutableSet.copyOf(timers), handover);
+  }
+
+  /** The machine numbers its requests, but only their order has a meaning. */
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof LedgerWorld world && variables().equals(world.variables());
+  }
+
+  @Override
+  public int hashCode() {
+    return Objects.hash(scenario, node.entries(), node.writes(), does, requested, handover);
+  }
+}

@@ -1,0 +1,182 @@
+------------------------------- MODULE Ledger -------------------------------
+(***************************************************************************)
+(* One ledger that receives its events in any order. LedgerGraphTest       *)
+(* compares this graph with that of the machine. A behaviour first chooses *)
+(* a scenario: a few orders, and the limits under which they compete.      *)
+(***************************************************************************)
+EXTENDS Integers, Sequences, FiniteSets, Steps
+
+CONSTANTS
+  Scenarios,  \* names from Scenario
+  Disturbed   \* FALSE: orders only wait, run and succeed
+
+VARIABLES
+  scenario,
+  node,       \* the ledger
+  does,       \* the effects of the last step, until they are carried out
+  requested,  \* the keys that are used up
+  deadlines,  \* the keys whose timer runs
+  handover    \* while the ledger is closed: the entries in the CIB, and those of the executors
+
+vars == <<scenario, node, does, requested, deadlines, handover>>
+
+N == INSTANCE LedgerNode
+
+Node == 1..3
+Endings == {"SUCCEEDED", "FAILED", "NEVER_BEGUN", "UNKNOWN"}
+
+(* Node 3 is a remote node of node 1. *)
+Order(resource, operation, n, marks) ==
+  [urgent |-> "urgent" \in marks, priority |-> IF "preferred" \in marks THEN 1 ELSE 0,
+   intent |->
+     [key |-> 0, stage |-> "OPEN", kept |-> "kept" \in marks,
+      call |-> [resource |-> resource, operation |-> operation, recurs |-> "recurs" \in marks,
+                agent |-> IF resource \in {"connection", "device"} THEN resource ELSE "service",
+                node |-> n, performer |-> IF n = 3 THEN 1 ELSE n]]]
+
+Plain == [members |-> {1, 2}, unheard |-> FALSE, places |-> 1, withProbes |-> FALSE, batch |-> 0,
+          migrations |-> -1]
+
+Case(orders, limits) == [orders |-> orders, limits |-> limits]
+
+Scenario ==
+  [none |-> Case(<<>>, <<>>),
+   migration |-> Case(<<Order("a", "migrate_to", 1, {"kept"}), Order("b", "stop", 3, {})>>, <<Plain>>),
+   notification |-> Case(<<Order("a", "notify", 3, {"kept"}), Order("a", "monitor", 1, {})>>, <<Plain>>),
+   turns |-> Case(<<Order("a", "monitor", 1, {"preferred"}), Order("b", "start", 1, {}),
+                    Order("c", "start", 1, {"preferred"})>>, <<[Plain EXCEPT !.withProbes = TRUE]>>),
+   urgency |-> Case(<<Order("a", "start", 1, {}), Order("b", "start", 1, {}),
+                      Order("a", "stop", 1, {"urgent"})>>, <<Plain>>),
+   busy |-> Case(<<Order("a", "notify", 1, {}), Order("a", "notify", 1, {}),
+                   Order("b", "notify", 1, {})>>, <<[Plain EXCEPT !.places = 2]>>),
+   lanes |-> Case(<<Order("a", "start", 1, {}), Order("a", "monitor", 1, {"recurs"}),
+                    Order("connection", "start", 1, {})>>, <<Plain, [Plain EXCEPT !.batch = 1]>>),
+   migrations |-> Case(<<Order("a", "migrate_to", 1, {}), Order("b", "migrate_from", 1, {})>>,
+                       <<[Plain EXCEPT !.places = 2, !.migrations = 1]>>),
+   absence |-> Case(<<Order("a", "promote", 2, {}), Order("device", "start", 1, {})>>,
+                    <<[Plain EXCEPT !.batch = 1], [Plain EXCEPT !.batch = 1, !.members = {1}],
+                      [Plain EXCEPT !.unheard = TRUE]>>)]
+
+Orders == Scenario[scenario].orders
+Limits == Scenario[scenario].limits
+NoHandover == [recorded |-> {}, reported |-> {}]
+
+Init ==
+  /\ scenario = "none" /\ node = N!LedgerOpened(N!Closed, {}, {}).to /\ does = <<>>
+  /\ requested = {} /\ deadlines = {} /\ handover = NoHandover
+
+Effects(type) == {effect \in N!Range(does) : effect.type = type}
+IsIdle == does = <<>> /\ scenario # "none"
+
+Take(next, o) ==
+  /\ \E step \in {next} : o = step.outcome /\ node' = step.to /\ does' = step.does
+  /\ UNCHANGED <<scenario, deadlines>>
+
+ScenarioChosen(name) ==
+  /\ scenario = "none" /\ scenario' = name
+  /\ UNCHANGED <<node, does, requested, deadlines, handover>>
+
+EffectsCarriedOut ==
+  /\ does # <<>> /\ does' = <<>>
+  /\ deadlines' = (deadlines \cup {effect.intent.key : effect \in Effects("StartDeadline")})
+                    \ N!Keys(Effects("CancelDeadline"))
+  /\ UNCHANGED <<scenario, node, requested, handover>>
+
+LedgerOpened(o) ==
+  /\ IsIdle /\ Disturbed
+  /\ Take(N!LedgerOpened(node, handover.recorded, handover.reported), o)
+  /\ handover' = NoHandover /\ UNCHANGED requested
+
+(* An executor does not know whether an entry is kept. *)
+LedgerClosed(o) ==
+  /\ IsIdle /\ Disturbed /\ Take(N!LedgerClosed(node), o)
+  /\ handover' = IF o # "Taken" THEN handover
+                 ELSE [recorded |-> node.last,
+                       reported |-> {[e EXCEPT !.kept = FALSE] : e \in N!UnderWay(node)}]
+  /\ UNCHANGED requested
+
+OrderRequested(key, o) ==
+  /\ IsIdle /\ key \in DOMAIN Orders \ requested
+  /\ Take(N!OrderRequested(node, [Orders[key] EXCEPT !.intent.key = key]), o)
+  /\ requested' = requested \cup {key} /\ UNCHANGED handover
+
+PlanDropped(o) ==
+  /\ IsIdle /\ Disturbed /\ Take(N!PlanDropped(node), o)
+  /\ UNCHANGED <<requested, handover>>
+
+DispatchDue(limits, o) ==
+  /\ IsIdle /\ limits \in DOMAIN Limits /\ Take(N!DispatchDue(node, Limits[limits]), o)
+  /\ UNCHANGED <<requested, handover>>
+
+LedgerWritten(o) ==
+  /\ IsIdle /\ Take(N!LedgerWritten(node), o)
+  /\ UNCHANGED <<requested, handover>>
+
+OperationEnded(key, ending, o) ==
+  /\ IsIdle /\ key \in requested /\ (ending # "SUCCEEDED" => Disturbed)
+  /\ Take(N!OperationEnded(node, key, ending), o)
+  /\ UNCHANGED <<requested, handover>>
+
+NodeFenced(n, o) ==
+  /\ IsIdle /\ Disturbed /\ Take(N!NodeFenced(node, n), o)
+  /\ UNCHANGED <<requested, handover>>
+
+EntryReleased(key, o) ==
+  /\ IsIdle /\ Disturbed /\ key \in requested /\ Take(N!EntryReleased(node, key), o)
+  /\ UNCHANGED <<requested, handover>>
+
+DeadlinePassed(key, o) ==
+  /\ IsIdle /\ Disturbed /\ key \in requested /\ Take(N!DeadlinePassed(node, key), o)
+  /\ UNCHANGED <<requested, handover>>
+
+Usual == {"Taken", "CLOSED"}
+
+Next ==
+  \/ \E name \in Scenarios : ScenarioChosen(name)
+  \/ EffectsCarriedOut
+  \/ \E o \in {"Taken", "ALREADY_OPEN"} : LedgerOpened(o)
+  \/ \E o \in Usual : LedgerClosed(o) \/ PlanDropped(o)
+  \/ \E key \in 1..3, o \in Usual : OrderRequested(key, o)
+  \/ \E limits \in 1..3, o \in Usual \cup {"NOTHING_NEW"} : DispatchDue(limits, o)
+  \/ \E o \in Usual \cup {"NOT_WRITING"} : LedgerWritten(o)
+  \/ \E key \in 1..3, o \in Usual \cup {"NOT_UNDER_WAY"} :
+       DeadlinePassed(key, o) \/ \E ending \in Endings : OperationEnded(key, ending, o)
+  \/ \E n \in Node, o \in Usual : NodeFenced(n, o)
+  \/ \E key \in 1..3, o \in Usual \cup {"NOT_ENDED"} : EntryReleased(key, o)
+
+Spec == Init /\ [][Next]_vars
+
+-----------------------------------------------------------------------------
+ClosedIsEmpty == node.open \/ node = N!Closed
+UnsentAwaitAWrite == node.writing \/ node.unsent = <<>>
+UnsentAreEntries == N!Range(node.unsent) \subseteq N!Keys(node.entries)
+
+SentIsRecorded ==
+  \A effect \in Effects("SendOrder") :
+    N!HasEffect(effect.intent.call) => ~node.writing /\ effect.intent \in node.last
+
+UnderWayMeansDeadline == does = <<>> => deadlines = N!Keys(N!UnderWay(node))
+
+OneWriteAtATime == [][node.writing => Effects("WriteLedger")' = {}]_vars
+
+OnlyEvidenceEndsAnEntry ==
+  [][node'.open =>
+       N!UnderWay(node) \ N!UnderWay(node') \subseteq {e.intent : e \in Effects("ReportEnd")'}]_vars
+
+Work(n) == {e \in N!Unended(node) : e.call.node = n /\ N!Lane(Limits[1], e.call) = "WORK"}
+
+PlacesSuffice ==
+  \A n \in Node :
+    Work(n) # {} => Cardinality({e \in Work(n) : ~Orders[e.key].urgent}) <= Limits[1].places
+
+OneOperationPerInstance ==
+  \A a, b \in {e \in N!Unended(node) : N!HasEffect(e.call)} :
+    (a.call.node = b.call.node /\ a.call.resource = b.call.resource) => a = b
+
+LeftWaiting == IF IsSome(node.settledFor) THEN N!Range(node.waiting) ELSE {}
+
+MonitorsDoNotWait == \A request \in LeftWaiting : ~request.intent.call.recurs
+
+UrgentNeedsNoPlace == \A request \in LeftWaiting : request.urgent => N!IsBusy(node, request.intent.call)
+
+=============================================================================
