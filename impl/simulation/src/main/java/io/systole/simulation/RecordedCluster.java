@@ -33,6 +33,9 @@ final class RecordedCluster {
   /** A cluster that calls so many agents without a new event is in a loop. */
   private static final int MAX_BUSY_SECONDS = 400;
 
+  /** So is one whose daemons take so many steps. A whole play has a few thousand. */
+  private static final int MAX_STEPS = 60_000;
+
   private final Layout layout;
   private final Recorder recorder = new Recorder(() -> run().time().now());
   private final RecordedAgents agents = new RecordedAgents(recorder, () -> run().cluster());
@@ -144,11 +147,15 @@ final class RecordedCluster {
 
   private void await(Supplier<List<String>> missing) {
     long end = recorder.now() + TIME_TO_CONVERGE.toMillis();
+    long lastStep = run.cluster().story().count() + MAX_STEPS;
     int busySeconds = 0;
     do {
       long before = recorder.lastActivity();
       runFor(TICK);
       busySeconds += recorder.lastActivity() == before ? 0 : 1;
+      if (run.cluster().story().count() > lastStep) {
+        throw new BrokenPromise(Promise.CONVERGES, "the daemons are in a loop " + missing.get());
+      }
       if (recorder.now() > end || busySeconds > MAX_BUSY_SECONDS) {
         throw new BrokenPromise(
             Promise.CONVERGES,
