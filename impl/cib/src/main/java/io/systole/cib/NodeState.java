@@ -20,8 +20,8 @@ public record NodeState(Element element) {
   /** The attribute of {@code <node_state>} that has {@link #fault}. */
   public static final String FAULT = "systole_fault";
 
-/** The attribute of a remote node that names the cluster node that has connected last. */
-public static final String HOST = "connection_host";
+  /** The attribute of a remote node that names the cluster node that has connected last. */
+  public static final String HOST = "connection_host";
 
   /** The transient attribute by which a node reports why it can't store the CIB. */
   public static final String DISK_FAULT = "#sick-disk";

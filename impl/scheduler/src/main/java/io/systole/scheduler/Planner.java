@@ -1,9 +1,9 @@
 package io.systole.scheduler;
 
-import io.systole.scheduler.underway.LivePlan;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Definitions;
 import io.systole.scheduler.state.RecordedHistories;
+import io.systole.scheduler.underway.LivePlan;
 import io.systole.xml.Element;
 
 /**
@@ -28,6 +28,7 @@ public final class Planner {
 
   /** Plans beside the operations that the CIB's ledger has. */
   public LivePlan planLive(Element cib, long nowEpochSeconds) {
-    return LivePlan.of(cib, read -> ClusterState.read(read, nowEpochSeconds, definitions, histories));
+    return LivePlan.of(
+        cib, read -> ClusterState.read(read, nowEpochSeconds, definitions, histories));
   }
 }

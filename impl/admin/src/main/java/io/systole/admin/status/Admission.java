@@ -1,19 +1,18 @@
 package io.systole.admin.status;
 
-import io.systole.cib.history.Intent;
-import io.systole.protocol.operations.ActionLimits;
 import com.google.common.collect.ImmutableListMultimap;
-import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Multimaps;
 import io.systole.admin.status.RunningOperation.Activity;
 import io.systole.admin.status.WaitingAction.Cause;
 import io.systole.admin.status.WaitingAction.Kind;
 import io.systole.admin.status.WaitingAction.Limit;
 import io.systole.cib.graph.LedgerMarks;
+import io.systole.cib.history.Intent;
 import io.systole.cib.options.ClusterOption;
 import io.systole.cib.values.Values;
 import io.systole.kernel.NodeName;
 import io.systole.protocol.controller.NodePlaces;
+import io.systole.protocol.operations.ActionLimits;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
 import io.systole.xml.Element;
@@ -25,7 +24,6 @@ import java.util.Optional;
 
 /** Finds why the DC holds back an order whose inputs are complete. */
 final class Admission {
-  
 
   private final ClusterState cluster;
   private final ImmutableListMultimap<String, RunningOperation> byNode;
@@ -78,13 +76,22 @@ final class Admission {
   }
 
   private Optional<Limit> reachedOn(String node) {
-    Optional<ActionLimits.Places> own = Optional.ofNullable(reports.get(node)).flatMap(NodePlaces::reportedIn);
+    Optional<ActionLimits.Places> own =
+        Optional.ofNullable(reports.get(node)).flatMap(NodePlaces::reportedIn);
     Limit set = limit(ClusterOption.NODE_ACTION_LIMIT);
-    ActionLimits.Places places = reports.containsKey(node) ? NodePlaces.ofMember(own, set.count()) : NodePlaces.ofRemoteNode(set.count());
-    String option = own.filter(ActionLimits.Places::withProbes).isPresent() ? NodePlaces.VARIABLE : set.option();
+    ActionLimits.Places places =
+        reports.containsKey(node)
+            ? NodePlaces.ofMember(own, set.count())
+            : NodePlaces.ofRemoteNode(set.count());
+    String option =
+        own.filter(ActionLimits.Places::withProbes).isPresent()
+            ? NodePlaces.VARIABLE
+            : set.option();
     return reached(
         new Limit(option, places.count()),
-        byNode.get(node).stream().filter(one -> places.withProbes() || one.activity() != Activity.PROBING).count());
+        byNode.get(node).stream()
+            .filter(one -> places.withProbes() || one.activity() != Activity.PROBING)
+            .count());
   }
 
   private Optional<Limit> reachedInCluster() {
@@ -105,5 +112,4 @@ final class Admission {
   private Limit limit(ClusterOption option) {
     return new Limit(option.word(), Values.integer(cluster.options().text(option), -1));
   }
-
 }

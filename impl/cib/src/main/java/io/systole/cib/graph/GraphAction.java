@@ -55,6 +55,7 @@ public record GraphAction(
 
   /** Whether it cuts a node off. An unfencing does not. */
   public boolean fences() {
-    return operation.equals("stonith") && attribute("CRM_meta_stonith_action").filter("on"::equals).isEmpty();
+    return operation.equals("stonith")
+        && attribute("CRM_meta_stonith_action").filter("on"::equals).isEmpty();
   }
 }

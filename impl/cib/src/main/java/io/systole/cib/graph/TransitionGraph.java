@@ -2,9 +2,6 @@ package io.systole.cib.graph;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
-import com.google.common.collect.ImmutableSortedSet;
-import com.google.common.collect.Maps;
-import com.google.common.collect.Sets;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -43,10 +40,15 @@ public record TransitionGraph(
   /** The same graph without its limits, for a caller that enforces them itself. */
   public TransitionGraph withoutLimits() {
     return new TransitionGraph(
-        clusterDelay, fencingTimeout, 0, -1, failedStartOffset, failedStopOffset, synapses, actions);
+        clusterDelay,
+        fencingTimeout,
+        0,
+        -1,
+        failedStartOffset,
+        failedStopOffset,
+        synapses,
+        actions);
   }
-
-
 
   public Optional<GraphAction> action(int id) {
     return Optional.ofNullable(actions.get(id));

@@ -6,6 +6,7 @@ import io.systole.cib.graph.TransitionKey;
 import io.systole.kernel.AgentName;
 import io.systole.kernel.NodeName;
 import java.time.Duration;
+
 /**
  * An entry of the ledger: an operation that a DC has ordered, or is about to order.
  *
@@ -18,9 +19,10 @@ public record Intent(TransitionKey key, Call call, Stage stage, boolean kept, De
   public static final String LOCK = "shutdown-lock";
 
   /** The names in {@link Details#meta} of the ends of a migration. */
-public static final ImmutableSet<String> ENDS = ImmutableSet.of("migrate_source", "migrate_target");
+  public static final ImmutableSet<String> ENDS =
+      ImmutableSet.of("migrate_source", "migrate_target");
 
-/** How far the operation has come. */
+  /** How far the operation has come. */
   public enum Stage {
     /** It may be running. */
     OPEN,
@@ -47,7 +49,7 @@ public static final ImmutableSet<String> ENDS = ImmutableSet.of("migrate_source"
       NodeName node,
       NodeName performer) {
     /** The operations after which a node holds more of a resource. */
-public static final ImmutableSet<String> ACTIVATING =
+    public static final ImmutableSet<String> ACTIVATING =
         ImmutableSet.of("start", "promote", "migrate_to", "migrate_from");
 
     public boolean is(String name) {
@@ -93,11 +95,14 @@ public static final ImmutableSet<String> ACTIVATING =
    *
    * @param sinceSeconds when it was ordered, since 1970; for display only
    * @param timeout of the agent, with the start delay; zero if it is not known
-   * @param meta the ends of a migration, the variables of a notification, {@code record_pending} and
-   *     {@code shutdown-lock}; without the prefix {@code CRM_meta_}
+   * @param meta the ends of a migration, the variables of a notification, {@code record_pending}
+   *     and {@code shutdown-lock}; without the prefix {@code CRM_meta_}
    */
   public record Details(
-      String digest, long sinceSeconds, Duration timeout, ImmutableSortedMap<String, String> meta) {}
+      String digest,
+      long sinceSeconds,
+      Duration timeout,
+      ImmutableSortedMap<String, String> meta) {}
 
   public boolean isOpen() {
     return stage == Stage.OPEN;
@@ -114,6 +119,10 @@ public static final ImmutableSet<String> ACTIVATING =
 
   public Intent since(long seconds) {
     return new Intent(
-        key, call, stage, kept, new Details(details.digest, seconds, details.timeout, details.meta));
+        key,
+        call,
+        stage,
+        kept,
+        new Details(details.digest, seconds, details.timeout, details.meta));
   }
 }

@@ -1,5 +1,7 @@
 package io.systole.cib.history;
 
+import static com.google.common.collect.ImmutableList.toImmutableList;
+
 import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
@@ -16,7 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import static com.google.common.collect.ImmutableList.toImmutableList;
+
 /** Reads and writes the element {@code <ledger>} of the status section. */
 public final class LedgerSection {
   /** An attribute of {@code <lrm_resource>}: the key of the last notification that has ended. */
@@ -95,7 +97,10 @@ public final class LedgerSection {
             .findFirst();
     String node = entry.attribute("node", "");
     String performer = entry.attribute("performer", "");
-    if (key.isEmpty() || stage.isEmpty() || !NodeName.isValid(node) || !NodeName.isValid(performer)) {
+    if (key.isEmpty()
+        || stage.isEmpty()
+        || !NodeName.isValid(node)
+        || !NodeName.isValid(performer)) {
       return Optional.empty();
     }
     Intent.Call call =

@@ -6,7 +6,6 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import io.systole.cib.graph.TransitionKey;
 import io.systole.cib.values.Values;
-import io.systole.kernel.NodeName;
 import io.systole.xml.Element;
 import java.util.Optional;
 
@@ -78,7 +77,6 @@ public record OperationRecord(Element element) {
   public static Element pendingOf(TransitionKey key) {
     return Element.of(TAG, KEY, key.toString(), STATUS, Integer.toString(PENDING));
   }
-
 
   public String operation() {
     return element.attribute("operation", "");

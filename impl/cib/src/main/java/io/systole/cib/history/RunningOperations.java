@@ -3,12 +3,10 @@ package io.systole.cib.history;
 import static com.google.common.collect.ImmutableList.toImmutableList;
 
 import com.google.common.collect.ImmutableList;
-import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.Maps;
 import io.systole.cib.graph.TransitionKey;
 import io.systole.cib.values.Values;
-import io.systole.kernel.AgentName;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.OcfResult;
 import io.systole.xml.Element;
@@ -27,7 +25,6 @@ import java.util.stream.Stream;
  * pending entries of the histories. Each method takes a whole CIB.
  */
 public final class RunningOperations {
-  
 
   private RunningOperations() {}
 
@@ -78,7 +75,13 @@ public final class RunningOperations {
    */
   public static ImmutableList<Intent> reported(Element cib) {
     return StatusHistories.pending(cib).stream()
-        .flatMap(one -> one.entry().key().filter(key -> StatusHistories.successOf(key, one.history()).isEmpty()).map(key -> intent(key, one)).stream())
+        .flatMap(one ->
+            one
+                .entry()
+                .key()
+                .filter(key -> StatusHistories.successOf(key, one.history()).isEmpty())
+                .map(key -> intent(key, one))
+                .stream())
         .collect(toImmutableList());
   }
 
@@ -89,7 +92,9 @@ public final class RunningOperations {
   private static Collection<Intent> entries(Element cib) {
     Map<String, Intent> all = new LinkedHashMap<>();
     ledger(cib).forEach(one -> all.put(identity(one), one));
-    reported(cib).stream().filter(RunningOperations::runs).forEach(intent -> all.putIfAbsent(identity(intent), intent));
+    reported(cib).stream()
+        .filter(RunningOperations::runs)
+        .forEach(intent -> all.putIfAbsent(identity(intent), intent));
     return all.values();
   }
 
@@ -107,10 +112,10 @@ public final class RunningOperations {
   /** The DC ends an entry a moment after its result has appeared. */
   private static Optional<Intent> current(Intent intent, Element history) {
     Optional<Boolean> success = StatusHistories.successOf(intent.key(), history);
-if (!intent.isOpen() || success.isEmpty()) {
-return Optional.of(intent);
-}
-return Optional.of(intent.at(success.get() ? Intent.Stage.DONE : Intent.Stage.FAILED))
+    if (!intent.isOpen() || success.isEmpty()) {
+      return Optional.of(intent);
+    }
+    return Optional.of(intent.at(success.get() ? Intent.Stage.DONE : Intent.Stage.FAILED))
         .filter(Intent::kept);
   }
 
@@ -133,7 +138,8 @@ return Optional.of(intent.at(success.get() ? Intent.Stage.DONE : Intent.Stage.FA
         StatusHistories.agentOf(history),
         pending.entry().operation(),
         pending.entry().intervalMillis(),
-        pending.node(), pending.performer());
+        pending.node(),
+        pending.performer());
   }
 
   private static Element withPending(Element cib, Predicate<Intent> shown) {

@@ -1,10 +1,10 @@
 package io.systole.cib.history;
 
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Iterables;
 import io.systole.cib.NodeState;
 import io.systole.cib.graph.TransitionKey;
 import io.systole.kernel.AgentName;
-import com.google.common.collect.ImmutableList;
-import com.google.common.collect.Iterables;
 import io.systole.kernel.NodeName;
 import io.systole.xml.Element;
 import java.util.ArrayList;
@@ -55,8 +55,12 @@ public final class StatusHistories {
     List<Entry> found = new ArrayList<>();
     for (Element state : states(cib)) {
       String node = state.attribute("uname", "");
-String performer = state.attribute(NodeState.HOST).filter(host -> new NodeState(state).isRemote() && NodeName.isValid(host)).orElse(node);
-for (Element history : histories(state)) {
+      String performer =
+          state
+              .attribute(NodeState.HOST)
+              .filter(host -> new NodeState(state).isRemote() && NodeName.isValid(host))
+              .orElse(node);
+      for (Element history : histories(state)) {
         for (Element child : history.children()) {
           OperationRecord entry = new OperationRecord(child);
           if (entry.isPending() && NodeName.isValid(node)) {
@@ -92,7 +96,10 @@ for (Element history : histories(state)) {
 
   /** The agent that an {@code <lrm_resource>} or a {@code <primitive>} names. */
   public static AgentName agentOf(Element resource) {
-    return new AgentName(resource.attribute("class", ""), resource.attribute("provider", ""), resource.attribute("type", ""));
+    return new AgentName(
+        resource.attribute("class", ""),
+        resource.attribute("provider", ""),
+        resource.attribute("type", ""));
   }
 
   /** Whether an order has ended as expected; empty if the history has no result of it. */
@@ -101,7 +108,10 @@ for (Element history : histories(state)) {
     if (history.attribute(LedgerSection.LAST_NOTIFICATION, "").equals(order.toString())) {
       return Optional.of(true);
     }
-    return OperationRecord.in(history).stream().filter(entry -> entry.isOf(order) && !entry.isPending()).map(OperationRecord::isAsExpected).findFirst();
+    return OperationRecord.in(history).stream()
+        .filter(entry -> entry.isOf(order) && !entry.isPending())
+        .map(OperationRecord::isAsExpected)
+        .findFirst();
   }
 
   /** A history without entries for the resource of a call. */

@@ -210,7 +210,9 @@ public enum ClusterOption implements CibOption {
           .since("Systole 1.0")
           .means("A reachable node whose controller is missing is fenced after this time.")),
   TRANSITION_DELAY(
-      time("transition-delay", "0s").means("How long the coordinator waits before it acts on a new state, in case more changes"
+      time("transition-delay", "0s")
+          .means(
+              "How long the coordinator waits before it acts on a new state, in case more changes"
                   + " follow.")),
   LOAD_THRESHOLD(
       share("load-threshold", "80%")
@@ -220,7 +222,8 @@ public enum ClusterOption implements CibOption {
               "The load of the coordinator's machine above which it runs fewer actions at once.")),
   NODE_ACTION_LIMIT(
       number("node-action-limit", 0)
-          .since("1.1.11").means("How many actions one node may run at once; 0 is twice its processors.")),
+          .since("1.1.11")
+          .means("How many actions one node may run at once; 0 is twice its processors.")),
   BATCH_LIMIT(
       number("batch-limit", 0)
           .means("How many actions all nodes together may run at once; 0 means no fixed limit.")),

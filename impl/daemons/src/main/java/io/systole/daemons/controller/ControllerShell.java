@@ -80,7 +80,8 @@ final class ControllerShell implements AutoCloseable {
             watchdog,
             context.configuration().engine().quorum().times().resetTime(watchdog),
             facts(context),
-            context.configuration().engine().minorityQuorum(), OwnActionLimit.of(context));
+            context.configuration().engine().minorityQuorum(),
+            OwnActionLimit.of(context));
     this.votes = new VoteFile(context);
     this.machine =
         MachineShell.open(

@@ -1,12 +1,12 @@
 package io.systole.daemons.controller;
 
-import io.systole.kernel.Epoch;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.primitives.Ints;
 import io.systole.cib.graph.TransitionKey;
 import io.systole.cib.resources.RemoteConnections;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.ipc.IpcException;
+import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
 import io.systole.protocol.controller.ControllerEffect;
 import io.systole.protocol.controller.ControllerEvent;
@@ -18,8 +18,6 @@ import java.util.Set;
 
 /** The controller's connection to the executor. */
 final class ExecutorClient implements DaemonLink.Course, AutoCloseable {
-
-  
 
   /** The most clean-ups that wait for an executor; the failures of further ones come back. */
   private static final int MAX_UNCONFIRMED = 10_000;
@@ -146,7 +144,7 @@ final class ExecutorClient implements DaemonLink.Course, AutoCloseable {
   }
 
   /** The executor first drops the orders of earlier epochs that have not begun. */
-void askHistory(Epoch epoch) {
+  void askHistory(Epoch epoch) {
     link.ask(
         DaemonLink.under(epoch, "history").attribute("remote-nodes", "true").build(),
         history -> link.report(new ControllerEvent.HistoryTold(history)),

@@ -6,9 +6,9 @@ import io.systole.daemons.runtime.RoleContext;
 import io.systole.protocol.controller.NodePlaces;
 import io.systole.protocol.operations.ActionLimits;
 import java.util.Optional;
+
 /** Reads {@code PCMK_node_action_limit} (Pacemaker Explained, "Host-Local Configuration"). */
 final class OwnActionLimit {
-  
 
   private OwnActionLimit() {}
 
@@ -21,7 +21,10 @@ final class OwnActionLimit {
             .strip();
     Optional<Long> limit = Values.strictNumber(text).filter(number -> number >= 0);
     if (limit.isEmpty() && !text.isEmpty()) {
-      context.log().warning(NodePlaces.VARIABLE + " is ignored: give a number of actions, not '" + text + "'");
+      context
+          .log()
+          .warning(
+              NodePlaces.VARIABLE + " is ignored: give a number of actions, not '" + text + "'");
     }
     return NodePlaces.of(Ints.saturatedCast(limit.orElse(0L)), context.platform().processors());
   }

@@ -57,7 +57,8 @@ final class SchedulerClient implements DaemonLink.Course, AutoCloseable {
     long now = link.nowSeconds();
     Optional<Cib> before = sent;
     sent = Optional.of(cib);
-    Element.Builder request = Element.builder("schedule").attribute("now", now).attribute("ledger", "true");
+    Element.Builder request =
+        Element.builder("schedule").attribute("now", now).attribute("ledger", "true");
     if (before.isPresent()) {
       request
           .attribute("digest", cib.digest().toString())

@@ -40,7 +40,11 @@ final class AgentDescriptions {
   /** Those that matter for the result of an order. Never completes exceptionally. */
   CompletableFuture<Optional<AgentMetadata>> of(OperationOrder order) {
     OperationKey operation = order.operation();
-    boolean matters = order.activates() || operation.isProbe() || operation.isReload() || operation.name().startsWith("migrate_");
+    boolean matters =
+        order.activates()
+            || operation.isProbe()
+            || operation.isReload()
+            || operation.name().startsWith("migrate_");
     if (!matters || !order.agent().standard().equals("ocf")) {
       return CompletableFuture.completedFuture(Optional.empty());
     }

@@ -1,6 +1,5 @@
 package io.systole.daemons.executor;
 
-import io.systole.protocol.controller.NodePlaces;
 import io.systole.cib.resources.RemoteConnections;
 import io.systole.daemons.runtime.Agents;
 import io.systole.daemons.runtime.EpochGroup;
@@ -16,6 +15,7 @@ import io.systole.ipc.IpcRequest;
 import io.systole.ipc.Peer;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
+import io.systole.protocol.controller.NodePlaces;
 import io.systole.protocol.executor.ExecutorInvariants;
 import io.systole.protocol.executor.ExecutorMachine;
 import io.systole.protocol.executor.ExecutorState;
@@ -38,8 +38,6 @@ public final class ExecutorRole implements Role {
 
   /** The name of the role. */
   public static final String NAME = "executor";
-
-  
 
   /** A probe that hangs must not keep the node out of the cluster. */
   private static final Duration MAX_HISTORY_WAIT = Duration.ofSeconds(10);
@@ -129,9 +127,9 @@ public final class ExecutorRole implements Role {
         case "cancel" -> cancel(request);
         case "forget-failure" -> forgetFailure(request);
         case "history" -> {
-if (body.has("epoch")) {
-epochSeen(ExecutorMessages.epoch(body));
-}
+          if (body.has("epoch")) {
+            epochSeen(ExecutorMessages.epoch(body));
+          }
           controllerSeen();
           awaitingHistory.add(request);
           answerHistory();

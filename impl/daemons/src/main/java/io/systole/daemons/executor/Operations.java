@@ -1,6 +1,5 @@
 package io.systole.daemons.executor;
 
-import io.systole.kernel.SortedCollections;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
 import io.systole.agents.AgentCall;
@@ -12,6 +11,7 @@ import io.systole.agents.OcfExitCode;
 import io.systole.agents.OperationStatus;
 import io.systole.daemons.runtime.Platform;
 import io.systole.daemons.runtime.RoleContext;
+import io.systole.kernel.SortedCollections;
 import io.systole.node.config.NodeConfiguration;
 import io.systole.node.secrets.AgentSecrets;
 import io.systole.node.secrets.Secrets;
@@ -195,7 +195,11 @@ final class Operations {
         order.agent(),
         order.resource(),
         order.operation().name(),
-        SortedCollections.without(order.operation().isStop() ? forStop(secrets, order, log) : secrets.reveal(order.resource(), order.parameters()), OperationOrder.ADMITTED),
+        SortedCollections.without(
+            order.operation().isStop()
+                ? forStop(secrets, order, log)
+                : secrets.reveal(order.resource(), order.parameters()),
+            OperationOrder.ADMITTED),
         Command.Limits.of(Duration.ofMillis(order.timeoutMillis())),
         site.open().map(open -> open.mark(call.id())).orElse(""));
   }

@@ -1,6 +1,5 @@
 package io.systole.daemons.executor;
 
-import io.systole.protocol.controller.NodePlaces;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Sets;
 import io.systole.agents.AgentResult;
@@ -12,6 +11,7 @@ import io.systole.daemons.runtime.RoleException;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.Runner;
 import io.systole.kernel.Trace;
+import io.systole.protocol.controller.NodePlaces;
 import io.systole.protocol.executor.ExecutorInvariants;
 import io.systole.protocol.executor.ExecutorMachine;
 import io.systole.protocol.executor.ExecutorState;
@@ -31,7 +31,6 @@ import java.util.stream.Stream;
  * executor with a journal per connection. For the event loop alone, except {@link #perform}.
  */
 final class RemoteNodes {
-  
 
   private final RoleContext context;
   private final AgentDescriptions descriptions;

@@ -1,13 +1,12 @@
 package io.systole.daemons.scheduler;
 
-import io.systole.scheduler.underway.LivePlan;
 import io.systole.cib.Cib;
 import io.systole.cib.CibException;
 import io.systole.cib.EditResult;
 import io.systole.cib.PatchCodec;
 import io.systole.cib.upgrade.EffectiveCib;
-import io.systole.scheduler.Plan;
 import io.systole.scheduler.Planner;
+import io.systole.scheduler.underway.LivePlan;
 import io.systole.xml.Element;
 
 /**
@@ -44,6 +43,8 @@ final class KeptCib {
   /** Plans for a DC, or else as {@code crm_simulate} does. */
   LivePlan plan(long nowSeconds, boolean forDc) {
     Element effective = EffectiveCib.of(cib.root());
-    return forDc ? planner.planLive(effective, nowSeconds) : LivePlan.plain(planner.plan(effective, nowSeconds));
+    return forDc
+        ? planner.planLive(effective, nowSeconds)
+        : LivePlan.plain(planner.plan(effective, nowSeconds));
   }
 }

@@ -1,6 +1,5 @@
 package io.systole.daemons.scheduler;
 
-import io.systole.scheduler.underway.LivePlan;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Sets;
 import com.google.common.primitives.Longs;
@@ -23,6 +22,7 @@ import io.systole.node.journal.EventJournal;
 import io.systole.scheduler.Origin;
 import io.systole.scheduler.Plan;
 import io.systole.scheduler.simulate.PlanDifference;
+import io.systole.scheduler.underway.LivePlan;
 import io.systole.xml.Digest;
 import io.systole.xml.Element;
 import java.time.Duration;
@@ -154,8 +154,8 @@ public final class SchedulerRole implements Role {
         return;
       }
       LivePlan live = plan(request, given, now);
-plan = live.plan();
-graph = live.graph().toXml();
+      plan = live.plan();
+      graph = live.graph().toXml();
     } catch (CibException e) {
       request.fail(IpcError.badRequest(String.valueOf(e.getMessage())));
       return;

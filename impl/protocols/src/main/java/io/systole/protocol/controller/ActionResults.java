@@ -1,18 +1,18 @@
 package io.systole.protocol.controller;
 
 import com.google.common.collect.Sets;
-import io.systole.cib.graph.GraphAction;
-import io.systole.cib.graph.LedgerMarks;
-import io.systole.cib.history.Intent;
-import io.systole.protocol.operations.Ending;
-import io.systole.protocol.operations.LedgerEvent;
-import java.util.Comparator;
 import io.systole.cib.Cib;
 import io.systole.cib.NodeState;
+import io.systole.cib.graph.GraphAction;
+import io.systole.cib.graph.LedgerMarks;
 import io.systole.cib.graph.TransitionKey;
+import io.systole.cib.history.Intent;
 import io.systole.kernel.NodeName;
+import io.systole.protocol.operations.Ending;
+import io.systole.protocol.operations.LedgerEvent;
 import io.systole.protocol.transition.TransitionEvent;
 import io.systole.protocol.transition.TransitionState;
+import java.util.Comparator;
 import java.util.Optional;
 import java.util.TreeSet;
 
@@ -83,7 +83,9 @@ final class ActionResults {
         .filter(NodeState::isRemote)
         .filter(state ->
             !state.isMember()
-                || step.ledger().underWay().stream().map(Intent::call).anyMatch(call -> call.is("stop") && call.resource().equals(node.value())))
+                || step.ledger().underWay().stream()
+                    .map(Intent::call)
+                    .anyMatch(call -> call.is("stop") && call.resource().equals(node.value())))
         .isPresent();
   }
 
@@ -115,7 +117,10 @@ final class ActionResults {
   private static void ended(StepContext step, Intent intent, Ending ending) {
     boolean assumed =
         ending == Ending.SUCCEEDED
-            && step.state().dc().filter(dc -> dc.stage() == DcState.Stage.ASKED || dc.demand().endsPlan()).isPresent();
+            && step.state()
+                .dc()
+                .filter(dc -> dc.stage() == DcState.Stage.ASKED || dc.demand().endsPlan())
+                .isPresent();
     if (!assumed && awaiting(step, intent.key()).isEmpty()) {
       notAwaited(step, intent.call().resource(), intent.call().node());
     }
@@ -125,10 +130,15 @@ final class ActionResults {
   /** The action of the running plan that waits for an order: its own, or one of an earlier plan. */
   static Optional<GraphAction> awaiting(StepContext step, TransitionKey key) {
     TransitionState transition = step.state().transition();
-    boolean own = key.uuid().equals(step.constants().uuid()) && key.transition() == transition.number();
+    boolean own =
+        key.uuid().equals(step.constants().uuid()) && key.transition() == transition.number();
     Optional<Integer> action =
-        own ? Optional.of(key.action()) : step.state().dc().map(dc -> dc.links().awaited().get(key));
-    return transition.run().flatMap(run -> action.filter(run::isStarted).flatMap(run.graph()::action));
+        own
+            ? Optional.of(key.action())
+            : step.state().dc().map(dc -> dc.links().awaited().get(key));
+    return transition
+        .run()
+        .flatMap(run -> action.filter(run::isStarted).flatMap(run.graph()::action));
   }
 
   /** The plan goes on only if an action has ended as it had foreseen. */
@@ -138,7 +148,8 @@ final class ActionResults {
     } else if (action.element().has(LedgerMarks.REPLANS)) {
       SchedulerRequests.want(step, action.key() + " has ended");
     } else {
-      step.stepTransition(new TransitionEvent.ActionEnded(step.state().transition().number(), action.id(), true));
+      step.stepTransition(
+          new TransitionEvent.ActionEnded(step.state().transition().number(), action.id(), true));
     }
   }
 

@@ -29,7 +29,10 @@ final class CertainFencing {
     Optional<View> view = state.join().view().filter(View::quorate);
     LocalDaemons daemons = state.daemons();
     boolean delayed = daemons.options().duration(ClusterOption.TRANSITION_DELAY).isPositive();
-if (delayed || view.isEmpty() || !daemons.has(Service.FENCER) || !hasNewestCib(state, view.get(), round)) {
+    if (delayed
+        || view.isEmpty()
+        || !daemons.has(Service.FENCER)
+        || !hasNewestCib(state, view.get(), round)) {
       return Optional.empty();
     }
     return lostNode(daemons.cib(), view.get())

@@ -21,8 +21,8 @@ import java.util.stream.IntStream;
  * @param tickets whether the state of a ticket is another
  * @param connected whether the connection to a remote node was started
  * @param attributes nodes whose transient attributes are others
- * @param forgotten nodes of whose history something is gone, other than pending entries and the monitors of a resource
- *     whose role has changed
+ * @param forgotten nodes of whose history something is gone, other than pending entries and the
+ *     monitors of a resource whose role has changed
  * @param results entries of histories that are new or other than they were
  */
 record CibDifference(
@@ -52,7 +52,10 @@ record CibDifference(
       TreeMap<String, SeenResult> had = history(node, resources.before());
       TreeMap<String, SeenResult> has = history(node, resources.after());
       if (had.entrySet().stream()
-          .anyMatch(e -> !has.containsKey(e.getKey()) && !e.getValue().isPending() && !endedByPlan(e.getValue(), had, has))) {
+          .anyMatch(e ->
+              !has.containsKey(e.getKey())
+                  && !e.getValue().isPending()
+                  && !endedByPlan(e.getValue(), had, has))) {
         forgotten.add(node);
       }
       has.forEach((id, result) -> {

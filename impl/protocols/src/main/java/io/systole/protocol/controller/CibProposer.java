@@ -1,6 +1,5 @@
 package io.systole.protocol.controller;
 
-import io.systole.protocol.operations.LedgerEvent;
 import com.google.common.collect.ImmutableList;
 import io.systole.cib.Cib;
 import io.systole.cib.CibEdit;
@@ -9,6 +8,7 @@ import io.systole.kernel.NodeName;
 import io.systole.protocol.controller.ProposalQueue.Batch;
 import io.systole.protocol.controller.ProposalQueue.Purpose;
 import io.systole.protocol.join.JoinEvent;
+import io.systole.protocol.operations.LedgerEvent;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -127,13 +127,14 @@ final class CibProposer {
     if (!batch.round().equals(step.state().seen())) {
       return;
     }
-    if (batch.purpose().precedesPlan() && accepted.version().compareTo(proposals(step).reached()) > 0) {
+    if (batch.purpose().precedesPlan()
+        && accepted.version().compareTo(proposals(step).reached()) > 0) {
       put(step, proposals(step).reaching(accepted.version()));
     }
     switch (batch.purpose()) {
       case HISTORY -> step.stepJoin(new JoinEvent.HistoryWritten(batch.round()));
       case LEDGER -> step.stepLedger(new LedgerEvent.LedgerWritten());
-case STATES -> DcLifecycle.settled(step);
+      case STATES -> DcLifecycle.settled(step);
       case SHUTDOWN -> NodeShutdown.notifyNode(step, new NodeName(batch.subject()));
       case RESULTS, GATHERED, CONFIGURATION, UPKEEP -> {}
     }

@@ -43,7 +43,7 @@ final class CleanedFailures {
   }
 
   /** Whether it is the state of this node, or of a remote node that it holds. */
-static boolean isOwn(StepContext step, Element state) {
+  static boolean isOwn(StepContext step, Element state) {
     return state
         .attribute(RemoteNodeWriter.HOST, state.attribute("uname", ""))
         .equals(step.self().value());

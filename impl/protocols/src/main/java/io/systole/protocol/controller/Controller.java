@@ -1,11 +1,8 @@
 package io.systole.protocol.controller;
 
-import io.systole.cib.graph.TransitionKey;
-import io.systole.protocol.operations.Ledger;
-import io.systole.protocol.operations.LedgerEvent;
 import com.google.common.collect.ImmutableSortedSet;
 import io.systole.cib.Cib;
-import io.systole.cib.graph.GraphAction;
+import io.systole.cib.graph.TransitionKey;
 import io.systole.kernel.ComposedMachine;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
@@ -21,14 +18,16 @@ import io.systole.protocol.join.JoinMessage;
 import io.systole.protocol.join.JoinPhase;
 import io.systole.protocol.join.JoinRound;
 import io.systole.protocol.join.JoinTimer;
+import io.systole.protocol.operations.Ledger;
+import io.systole.protocol.operations.LedgerEvent;
 import io.systole.protocol.transition.Transition;
-import io.systole.protocol.transition.TransitionEvent;
 import java.util.Iterator;
 import java.util.Optional;
 
 /**
  * All that the controller of a node decides. It is composed of the machines of the election, of the
- * join sequence, of the transition and of the ledger; what lies between them has a class for each decision.
+ * join sequence, of the transition and of the ledger; what lies between them has a class for each
+ * decision.
  *
  * <p>After each event everything that should be so by now is made so: the fencer has the newest
  * devices, the CIB has the attributes, what waits is proposed, and the scheduler is asked if there
@@ -48,7 +47,8 @@ public final class Controller
                 new ElectionConstants(
                     constants.self(), ImmutableSortedSet.copyOf(constants.nodes().keySet()))),
             new Join(new JoinConstants(constants.self(), ControllerConstants.MESSAGE_VERSION)),
-            new Transition(), new Ledger());
+            new Transition(),
+            new Ledger());
   }
 
   @Override
@@ -110,7 +110,7 @@ public final class Controller
       case ControllerEvent.Executed executed -> MemberOperations.executed(step, executed);
       case ControllerEvent.ExecuteRefused refused -> MemberOperations.refused(step, refused);
       case ControllerEvent.OrderOutdated late -> MemberOperations.outdated(step, late.key());
-case ControllerEvent.OperationCancelled done -> MemberOperations.cancelled(step, done.key());
+      case ControllerEvent.OperationCancelled done -> MemberOperations.cancelled(step, done.key());
       case ControllerEvent.ResourceForgotten done ->
           MemberOperations.forgotten(step, done.key(), done.resource());
       case ControllerEvent.HistoryTold told -> MemberOperations.historyTold(step, told.history());
@@ -147,8 +147,9 @@ case ControllerEvent.OperationCancelled done -> MemberOperations.cancelled(step,
           VoteHandover.received(step, sender, Optional.of(moved.report()));
       case ControllerMessage.OperationOrdered order ->
           MemberOperations.ordered(step, sender, order);
-      case ControllerMessage.OrderWitnessed witnessed -> MigrationWitness.delivered(step, sender, witnessed);
-case ControllerMessage.OrderEnded ended -> ActionResults.orderEnded(step, ended);
+      case ControllerMessage.OrderWitnessed witnessed ->
+          MigrationWitness.delivered(step, sender, witnessed);
+      case ControllerMessage.OrderEnded ended -> ActionResults.orderEnded(step, ended);
       case ControllerMessage.ShutdownOrdered order -> NodeShutdown.ordered(step, sender, order);
     }
   }

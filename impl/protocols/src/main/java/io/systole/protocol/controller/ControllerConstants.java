@@ -1,9 +1,9 @@
 package io.systole.protocol.controller;
 
-import io.systole.protocol.operations.ActionLimits;
 import com.google.common.collect.ImmutableSortedMap;
 import io.systole.cib.options.ClusterOption;
 import io.systole.kernel.NodeName;
+import io.systole.protocol.operations.ActionLimits;
 import io.systole.protocol.watchdog.EngineTimes;
 import java.time.Duration;
 
@@ -25,7 +25,8 @@ public record ControllerConstants(
     Duration watchdogTimeout,
     Duration watchdogResetTime,
     ImmutableSortedMap<ClusterOption, String> facts,
-    boolean minorityQuorum, ActionLimits.Places places) {
+    boolean minorityQuorum,
+    ActionLimits.Places places) {
 
   /** The version of the controllers' messages that this program speaks. */
   public static final int MESSAGE_VERSION = 1;
@@ -43,7 +44,8 @@ public record ControllerConstants(
         watchdogTimeout,
         new EngineTimes(Duration.ZERO, Duration.ZERO).resetTime(watchdogTimeout),
         ImmutableSortedMap.of(),
-        false, NodePlaces.UNREPORTED);
+        false,
+        NodePlaces.UNREPORTED);
   }
 
   /** A node without a watchdog. */
@@ -54,7 +56,14 @@ public record ControllerConstants(
 
   ControllerConstants with(NodeList list) {
     return new ControllerConstants(
-        self, list.nodes(), uuid, watchdogTimeout, watchdogResetTime, facts, list.minorityQuorum(), places);
+        self,
+        list.nodes(),
+        uuid,
+        watchdogTimeout,
+        watchdogResetTime,
+        facts,
+        list.minorityQuorum(),
+        places);
   }
 
   /** Whether a node that leaves in order hands its vote over. */

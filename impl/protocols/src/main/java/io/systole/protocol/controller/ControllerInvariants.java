@@ -1,6 +1,5 @@
 package io.systole.protocol.controller;
 
-import io.systole.protocol.operations.LedgerInvariants;
 import static io.systole.kernel.Invariants.invariant;
 
 import io.systole.kernel.Invariants;
@@ -9,6 +8,7 @@ import io.systole.protocol.election.ElectionInvariants;
 import io.systole.protocol.join.JoinInvariants;
 import io.systole.protocol.join.JoinRound;
 import io.systole.protocol.join.JoinState;
+import io.systole.protocol.operations.LedgerInvariants;
 import io.systole.protocol.transition.TransitionInvariants;
 import java.util.function.Predicate;
 
@@ -40,7 +40,8 @@ public final class ControllerInvariants {
             "UnsentOrdersAreOfTransition",
             ofDc((s, dc) ->
                 dc.stage() == DcState.Stage.RUNNING
-                    || (dc.ledger().waiting().isEmpty() && dc.ledger().writes().unsent().isEmpty()))),
+                    || (dc.ledger().waiting().isEmpty()
+                        && dc.ledger().writes().unsent().isEmpty()))),
         invariant(
             "OrdersAreForThisNode",
             ControllerState::orders,

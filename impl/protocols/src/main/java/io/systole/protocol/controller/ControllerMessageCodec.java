@@ -39,7 +39,8 @@ public final class ControllerMessageCodec {
               .child(order.operation())
               .build();
       case ControllerMessage.OrderWitnessed witnessed ->
-          Element.of("order-witnessed", "witness", witnessed.witness().value()).plus(encode(witnessed.order()));
+          Element.of("order-witnessed", "witness", witnessed.witness().value())
+              .plus(encode(witnessed.order()));
       case ControllerMessage.OrderEnded ended ->
           epoch(Element.builder("order-ended"), ended.epoch())
               .attribute("key", ended.key().toString())
@@ -88,7 +89,8 @@ public final class ControllerMessageCodec {
       case "join-confirm" -> said(new JoinMessage.JoinConfirm(epoch(element)));
       case "order" -> order(element);
       case "order-witnessed" ->
-          new ControllerMessage.OrderWitnessed(node(element, "witness"), order(child(element, "order")));
+          new ControllerMessage.OrderWitnessed(
+              node(element, "witness"), order(child(element, "order")));
       case "order-ended" ->
           new ControllerMessage.OrderEnded(
               epoch(element), key(element), (int) RequiredAttributes.number(element, "rc"));
@@ -205,11 +207,15 @@ public final class ControllerMessageCodec {
   }
 
   private static ControllerMessage.OperationOrdered order(Element element) {
-    return new ControllerMessage.OperationOrdered(epoch(element), node(element, "to"), key(element), child(element, "rsc_op"));
+    return new ControllerMessage.OperationOrdered(
+        epoch(element), node(element, "to"), key(element), child(element, "rsc_op"));
   }
 
   private static Element child(Element parent, String name) {
-    return parent.child(name).orElseThrow(() -> new IllegalArgumentException("<" + parent.name() + "> lacks an <" + name + ">"));
+    return parent
+        .child(name)
+        .orElseThrow(
+            () -> new IllegalArgumentException("<" + parent.name() + "> lacks an <" + name + ">"));
   }
 
   private static TransitionKey key(Element element) {

@@ -1,6 +1,5 @@
 package io.systole.protocol.controller;
 
-import io.systole.protocol.operations.LedgerEvent;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedSet;
 import io.systole.cib.Cib;
@@ -14,6 +13,7 @@ import io.systole.kernel.NodeName;
 import io.systole.kernel.View;
 import io.systole.protocol.controller.ProposalQueue.Purpose;
 import io.systole.protocol.join.JoinEffect;
+import io.systole.protocol.operations.LedgerEvent;
 import io.systole.protocol.transition.TransitionEvent;
 import io.systole.xml.Element;
 import java.util.Optional;
@@ -68,15 +68,15 @@ final class DcLifecycle {
       return;
     }
     step.stepLedger(new LedgerEvent.LedgerClosed());
-FencingEffectHandler.forgetAll(step);
-step.set(step.state().withoutDc());
+    FencingEffectHandler.forgetAll(step);
+    step.set(step.state().withoutDc());
     step.stepTransition(new TransitionEvent.TransitionDropped());
     CibProposer.dropOfDc(step);
     step.cancel(Timer.Kind.RETURN_HOLD);
     step.cancel(Timer.Kind.FENCING_RETRY);
     step.cancel(Timer.Kind.SCHEDULE_RETRY);
     step.cancel(Timer.Kind.RECHECK);
-step.cancel(Timer.Kind.TRANSITION_DELAY);
+    step.cancel(Timer.Kind.TRANSITION_DELAY);
   }
 
   /** All members have confirmed the join. Records that in the CIB, and then asks the scheduler. */

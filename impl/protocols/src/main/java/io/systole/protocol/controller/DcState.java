@@ -9,6 +9,7 @@ import io.systole.kernel.SortedCollections;
 import io.systole.protocol.operations.LedgerState;
 import java.time.Duration;
 import java.util.function.Consumer;
+
 /**
  * The state of the DC after a complete join round.
  *
@@ -136,8 +137,18 @@ public record DcState(
     Copy copy = new Copy();
     change.accept(copy);
     return new DcState(
-        epoch, copy.members, quorate, copy.stage, copy.demand, copy.asked, copy.held, copy.owed,
-        copy.fencing, copy.fenced, copy.ledger, copy.links);
+        epoch,
+        copy.members,
+        quorate,
+        copy.stage,
+        copy.demand,
+        copy.asked,
+        copy.held,
+        copy.owed,
+        copy.fencing,
+        copy.fenced,
+        copy.ledger,
+        copy.links);
   }
 
   /** The components that can change. */

@@ -1,5 +1,7 @@
 package io.systole.protocol.controller;
 
+import static com.google.common.collect.ImmutableSet.toImmutableSet;
+
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Sets;
 import io.systole.cib.Cib;
@@ -8,7 +10,7 @@ import io.systole.protocol.join.MemberPhase;
 import io.systole.xml.Element;
 import java.util.Optional;
 import java.util.Set;
-import static com.google.common.collect.ImmutableSet.toImmutableSet;
+
 /**
  * A clean-up erases the history of a running resource, and a probe restores it. A resource that is
  * deleted in between is not probed. Its node then reports its history again, so that it is stopped.
@@ -26,7 +28,8 @@ final class DeletedResources {
     if (!deleted.isEmpty()
         && after.status().children("node_state").stream()
             .filter(state -> CleanedFailures.isOwn(step, state))
-            .anyMatch(state -> !SeenResult.resources(Optional.of(state)).keySet().containsAll(deleted))) {
+            .anyMatch(
+                state -> !SeenResult.resources(Optional.of(state)).keySet().containsAll(deleted))) {
       MemberOperations.connected(step);
     }
   }

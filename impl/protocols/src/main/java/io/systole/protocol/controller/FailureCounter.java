@@ -103,7 +103,11 @@ final class FailureCounter {
     }
     return switch (operation) {
       case "start" -> Optional.of(offset(graph.map(TransitionGraph::failedStartOffset), step));
-      case "stop" -> Optional.of(offset(graph.map(TransitionGraph::failedStopOffset).or(() -> Optional.of(INFINITY)), step));
+      case "stop" ->
+          Optional.of(
+              offset(
+                  graph.map(TransitionGraph::failedStopOffset).or(() -> Optional.of(INFINITY)),
+                  step));
       case "promote", "demote" -> Optional.of("value++");
       default -> Optional.empty();
     };

@@ -1,8 +1,5 @@
 package io.systole.protocol.controller;
 
-import io.systole.protocol.operations.Ending;
-import io.systole.protocol.operations.LedgerEvent;
-import io.systole.protocol.transition.TransitionState;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Maps;
 import com.google.common.primitives.Longs;
@@ -11,10 +8,12 @@ import io.systole.cib.graph.GraphAction;
 import io.systole.cib.options.ClusterOption;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
-import io.systole.protocol.controller.ProposalQueue.Purpose;
-import io.systole.protocol.transition.TransitionEvent;
-import io.systole.protocol.transition.TransitionRun;
 import io.systole.protocol.controller.DcState.PlannedFencing;
+import io.systole.protocol.controller.ProposalQueue.Purpose;
+import io.systole.protocol.operations.Ending;
+import io.systole.protocol.operations.LedgerEvent;
+import io.systole.protocol.transition.TransitionEvent;
+import io.systole.protocol.transition.TransitionState;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -34,8 +33,6 @@ final class FencingEffectHandler {
       ImmutableMap.of(
           "#digests-all", "CRM_meta_digests_all", "#digests-secure", "CRM_meta_digests_secure");
 
-  
-
   private FencingEffectHandler() {}
 
   /** The graph wants {@code target} fenced. */
@@ -44,7 +41,9 @@ final class FencingEffectHandler {
     if (dc.isEmpty()) {
       return;
     }
-    if (action.fences() && !isBeingFenced(dc.get(), target) && RemoteFencing.isEmpty(step, dc.get(), target)) {
+    if (action.fences()
+        && !isBeingFenced(dc.get(), target)
+        && RemoteFencing.isEmpty(step, dc.get(), target)) {
       RemoteFencing.succeeded(step, target, dc.get().epoch().number());
       step.stepTransition(
           new TransitionEvent.ActionEnded(step.state().transition().number(), action.id(), true));
@@ -53,7 +52,8 @@ final class FencingEffectHandler {
     boolean underWay = planned(step, target, action.fences()).isPresent();
     TransitionState transition = step.state().transition();
     PlannedFencing fencing =
-        new PlannedFencing(transition.number(), action, transition.run().orElseThrow().graph().fencingTimeout());
+        new PlannedFencing(
+            transition.number(), action, transition.run().orElseThrow().graph().fencingTimeout());
     step.changeDc(known -> known.fencing(target, fencing));
     if (underWay) {
       return;
@@ -73,8 +73,12 @@ final class FencingEffectHandler {
   }
 
   /** The fencing or the unfencing of a node that is under way. */
-  private static Optional<PlannedFencing> planned(StepContext step, NodeName target, boolean fences) {
-    return step.state().dc().map(dc -> dc.fencing().get(target)).filter(one -> one.action().fences() == fences);
+  private static Optional<PlannedFencing> planned(
+      StepContext step, NodeName target, boolean fences) {
+    return step.state()
+        .dc()
+        .map(dc -> dc.fencing().get(target))
+        .filter(one -> one.action().fences() == fences);
   }
 
   private static Timer deadline(NodeName target) {
@@ -101,9 +105,12 @@ final class FencingEffectHandler {
    * Passes the end of a fencing on to the plan. After a failure, the actions that do not depend on
    * it go on. The pauses grow, but the attempts never end.
    */
-  private static void conclude(StepContext step, NodeName target, PlannedFencing fencing, boolean succeeded) {
+  private static void conclude(
+      StepContext step, NodeName target, PlannedFencing fencing, boolean succeeded) {
     forget(step, target);
-    boolean awaited = SchedulerRequests.isRunning(step) && fencing.transition() == step.state().transition().number();
+    boolean awaited =
+        SchedulerRequests.isRunning(step)
+            && fencing.transition() == step.state().transition().number();
     if (!succeeded) {
       if (awaited) {
         SchedulerRequests.stall(step, fencing.action());
@@ -114,7 +121,8 @@ final class FencingEffectHandler {
     } else if (awaited) {
       ActionResults.actionEnded(step, fencing.action(), Ending.SUCCEEDED);
     } else {
-      SchedulerRequests.want(step, target + (fencing.action().fences() ? " was fenced" : " was unfenced"));
+      SchedulerRequests.want(
+          step, target + (fencing.action().fences() ? " was fenced" : " was unfenced"));
     }
   }
 
@@ -136,11 +144,13 @@ final class FencingEffectHandler {
   static void askAgain(StepContext step, Predicate<NodeName> targets) {
     step.state()
         .dc()
-        .ifPresent(dc -> Maps.filterKeys(dc.fencing(), targets::test).forEach((target, fencing) -> ask(step, target, fencing)));
+        .ifPresent(dc ->
+            Maps.filterKeys(dc.fencing(), targets::test)
+                .forEach((target, fencing) -> ask(step, target, fencing)));
   }
 
   private static void ask(StepContext step, NodeName target, PlannedFencing fencing) {
-GraphAction action = fencing.action();
+    GraphAction action = fencing.action();
     if (!step.state().daemons().has(Service.FENCER)) {
       return;
     }
@@ -150,7 +160,9 @@ GraphAction action = fencing.action();
             .orElseGet(() -> step.state().daemons().options().choice(ClusterOption.FENCING_ACTION));
     String how =
         planned.equals("reboot") && RestlessNodes.mustStayOff(step, target) ? "off" : planned;
-    step.emit(new ControllerEffect.Fence(step.state().seen(), target, how, fencing.timeout(), delay(action)));
+    step.emit(
+        new ControllerEffect.Fence(
+            step.state().seen(), target, how, fencing.timeout(), delay(action)));
   }
 
   /** The scheduler delays the fencing of a node that runs something important. */
@@ -179,14 +191,15 @@ GraphAction action = fencing.action();
       LeadershipRules.beginAnew(step);
     } else if (!ended.succeeded() && !isDown(step, target)) {
       step.set(step.state().withNodes(step.state().nodes().fencingFailed(target)));
-if (target.equals(step.self())) {
+      if (target.equals(step.self())) {
         OwnFencing.failed(step);
       }
     }
     boolean own = step.state().dc().filter(dc -> dc.epoch().equals(ended.epoch())).isPresent();
     // An earlier DC's fencing of a cluster node is as good as this DC's own.
     Optional<PlannedFencing> fencing =
-        planned(step, target, !ended.action().equals(ON)).filter(_ -> own || (down && isDown(step, target)));
+        planned(step, target, !ended.action().equals(ON))
+            .filter(_ -> own || (down && isDown(step, target)));
     if (fencing.isPresent()) {
       step.changeDc(dc -> dc.with(dc.links().at(ended.nowSeconds())));
       if (ended.succeeded() && !down) {
@@ -224,7 +237,7 @@ if (target.equals(step.self())) {
     NodeName target = heard.target();
     boolean down = isDown(heard);
     Optional<PlannedFencing> fencing = planned(step, target, true);
-boolean requested = fencing.isPresent() || EarlyFencing.isRequested(step, target);
+    boolean requested = fencing.isPresent() || EarlyFencing.isRequested(step, target);
     // A late second report must not mark a remote node that is connected again.
     boolean awaited =
         (heard.own() && (requested || RemoteFencing.isRemote(step, target)))
@@ -240,8 +253,8 @@ boolean requested = fencing.isPresent() || EarlyFencing.isRequested(step, target
     }
     succeeded(step, target, asOf.get());
     if (fencing.isPresent()) {
-// The DC's own request may take much longer, and is no longer needed.
-conclude(step, target, fencing.get(), true);
+      // The DC's own request may take much longer, and is no longer needed.
+      conclude(step, target, fencing.get(), true);
     } else {
       SchedulerRequests.want(step, target + " was fenced");
     }
@@ -284,9 +297,7 @@ conclude(step, target, fencing.get(), true);
         CibProposer.want(step, Purpose.UPKEEP, NodeStates.fenced(NodeIds.of(step, node), node));
       }
       step.emit(new ControllerEffect.PurgeAttributes(node));
-step.stepLedger(new LedgerEvent.NodeFenced(node));
+      step.stepLedger(new LedgerEvent.NodeFenced(node));
     }
   }
-
-
 }

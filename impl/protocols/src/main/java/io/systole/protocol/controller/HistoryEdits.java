@@ -1,11 +1,11 @@
 package io.systole.protocol.controller;
 
-import io.systole.cib.history.OperationRecord;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterators;
 import com.google.common.collect.PeekingIterator;
 import io.systole.cib.CibEdit;
 import io.systole.cib.graph.GraphAction;
+import io.systole.cib.history.OperationRecord;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.OcfResult;
 import io.systole.protocol.controller.ProposalQueue.Purpose;
@@ -22,7 +22,6 @@ final class HistoryEdits {
 
   private static final String STATUS = "status";
 
-  
   private static final String FEATURE_SET = "3.20.5";
 
   private HistoryEdits() {}
@@ -157,7 +156,9 @@ final class HistoryEdits {
             .attribute("operation", name)
             .attribute("crm_feature_set", FEATURE_SET)
             .attribute("transition-key", order.key().toString())
-            .attribute("transition-magic", OperationRecord.ERROR + ":" + OcfResult.ERROR + ";" + order.key())
+            .attribute(
+                "transition-magic",
+                OperationRecord.ERROR + ":" + OcfResult.ERROR + ";" + order.key())
             .attribute("exit-reason", reason)
             .attribute("on_node", node.value())
             .attribute("call-id", 0)

@@ -1,27 +1,22 @@
 package io.systole.protocol.controller;
 
-import io.systole.cib.history.StatusHistories;
-import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ImmutableSortedMap;
-import com.google.common.collect.Maps;
 import io.systole.cib.graph.GraphAction;
 import io.systole.cib.graph.LedgerMarks;
 import io.systole.cib.graph.TransitionKey;
 import io.systole.cib.history.Intent;
+import io.systole.cib.history.StatusHistories;
 import io.systole.cib.values.Values;
-import io.systole.kernel.AgentName;
-import io.systole.kernel.NodeName;
 import io.systole.protocol.executor.AgentParameters;
 import io.systole.protocol.executor.LrmHistory;
 import io.systole.xml.Element;
 import io.systole.xml.XmlNames;
-import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
+
 /** Makes the entries of the ledger from the actions of a plan. */
 final class Intents {
   private static final String META = "CRM_meta_";
-  
 
   private Intents() {}
 
@@ -38,8 +33,12 @@ final class Intents {
             action.performer().orElseThrow());
     // Most actions of a large plan are probes, and no later plan needs their details.
     Map<String, String> given =
-        action.element().child("attributes").filter(_ -> !call.isProbe())
-            .map(AgentParameters::read).orElse(ImmutableSortedMap.of());
+        action
+            .element()
+            .child("attributes")
+            .filter(_ -> !call.isProbe())
+            .map(AgentParameters::read)
+            .orElse(ImmutableSortedMap.of());
     TreeMap<String, String> meta = new TreeMap<>();
     given.forEach((name, value) -> {
       if (name.startsWith(META) && isKept(name.substring(META.length()))) {
@@ -53,7 +52,8 @@ final class Intents {
             0,
             action.timeout(),
             ImmutableSortedMap.copyOfSorted(meta));
-    return new Intent(key, call, Intent.Stage.OPEN, action.element().has(LedgerMarks.KEPT), details);
+    return new Intent(
+        key, call, Intent.Stage.OPEN, action.element().has(LedgerMarks.KEPT), details);
   }
 
   private static boolean isKept(String name) {
@@ -61,6 +61,4 @@ final class Intents {
         || Intent.ENDS.contains(name)
         || name.equals("record_pending");
   }
-
-
 }

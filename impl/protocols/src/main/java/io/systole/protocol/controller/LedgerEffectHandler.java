@@ -17,6 +17,7 @@ import io.systole.protocol.operations.LedgerEvent;
 import io.systole.xml.Element;
 import java.time.Duration;
 import java.util.Optional;
+
 /** Carries out what the ledger asks for. */
 final class LedgerEffectHandler {
   private LedgerEffectHandler() {}
@@ -31,7 +32,8 @@ final class LedgerEffectHandler {
     ActionLimits planned = dc.links().limits();
     ActionLimits limits =
         new ActionLimits(
-            SortedCollections.only(dc.members(), node -> !FencingEffectHandler.isBeingFenced(dc, node)),
+            SortedCollections.only(
+                dc.members(), node -> !FencingEffectHandler.isBeingFenced(dc, node)),
             MissingControllers.anyCountsAsOnline(step),
             planned.places(),
             planned.otherPlaces(),
@@ -43,10 +45,12 @@ final class LedgerEffectHandler {
   static void carryOut(StepContext step, LedgerEffect effect) {
     switch (effect) {
       case LedgerEffect.WriteLedger write ->
-          CibProposer.want(step, ProposalQueue.Purpose.LEDGER, LedgerSection.replace(write.entries()));
+          CibProposer.want(
+              step, ProposalQueue.Purpose.LEDGER, LedgerSection.replace(write.entries()));
       case LedgerEffect.SendOrder(Intent intent) -> send(step, intent);
       case LedgerEffect.StartDeadline(Intent intent) ->
-          step.emit(new ControllerEffect.StartTimer(deadline(intent.key()), patience(step, intent)));
+          step.emit(
+              new ControllerEffect.StartTimer(deadline(intent.key()), patience(step, intent)));
       case LedgerEffect.CancelDeadline(TransitionKey key) ->
           step.emit(new ControllerEffect.CancelTimer(deadline(key)));
       case LedgerEffect.AskExecutor(NodeName node) ->
@@ -71,7 +75,8 @@ final class LedgerEffectHandler {
             .transition()
             .run()
             .map(run -> run.graph().clusterDelay())
-            .orElseGet(() -> step.state().daemons().options().duration(ClusterOption.CLUSTER_DELAY));
+            .orElseGet(
+                () -> step.state().daemons().options().duration(ClusterOption.CLUSTER_DELAY));
     return Comparators.max(intent.details().timeout().plus(delay), TimerDurations.LEAST_DEADLINE);
   }
 
@@ -81,15 +86,19 @@ final class LedgerEffectHandler {
     Intent.Call call = intent.call();
     Element operation = ActionResults.awaiting(step, intent.key()).orElseThrow().element();
     boolean counted = !call.isProbe() || dc.links().limits().placesOf(call.node()).withProbes();
-    ControllerMessage.OperationOrdered order = new ControllerMessage.OperationOrdered(
+    ControllerMessage.OperationOrdered order =
+        new ControllerMessage.OperationOrdered(
             dc.epoch(),
             call.performer(),
             intent.key(),
-            OperationOrder.withParameter(operation, OperationOrder.ADMITTED, Boolean.toString(counted))
+            OperationOrder.withParameter(
+                    operation, OperationOrder.ADMITTED, Boolean.toString(counted))
                 .without(LedgerMarks.KEPT)
-                .without(LedgerMarks.URGENT).without(LedgerMarks.REPLANS).without(LedgerMarks.PRIORITY)
+                .without(LedgerMarks.URGENT)
+                .without(LedgerMarks.REPLANS)
+                .without(LedgerMarks.PRIORITY)
                 .with("transition-key", intent.key().toString()));
-step.multicast(MigrationWitness.firstMessage(dc, intent, order));
+    step.multicast(MigrationWitness.firstMessage(dc, intent, order));
     if (call.hasEffect()) {
       SchedulerRequests.progressed(step);
     }

@@ -1,26 +1,25 @@
 package io.systole.protocol.controller;
 
-import io.systole.cib.history.RunningOperations;
-import io.systole.cib.history.StatusHistories;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Sets;
 import io.systole.cib.Cib;
 import io.systole.cib.NodeState;
-import io.systole.cib.graph.TransitionKey;
 import io.systole.cib.history.Intent;
 import io.systole.cib.history.LedgerSection;
 import io.systole.cib.history.OperationRecord;
+import io.systole.cib.history.RunningOperations;
+import io.systole.cib.history.StatusHistories;
 import io.systole.cib.options.ClusterOption;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.OcfResult;
 import io.systole.protocol.operations.Ending;
 import io.systole.protocol.operations.LedgerEvent;
 import io.systole.xml.Element;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+
 /**
  * Opens the ledger in a new round. Each member has written its executor's history under the new
  * epoch, so an order that is neither pending nor ended there will never begin.
@@ -38,11 +37,17 @@ final class LedgerTakeover {
     Cib cib = step.state().daemons().cib();
     Set<NodeName> members = due.get().members();
     step.changeDc(dc -> dc.with(dc.links().with(NodePlaces.reported(cib, members))));
-    step.stepLedger(new LedgerEvent.LedgerOpened(LedgerSection.read(cib.status()), RunningOperations.reported(cib.root())));
+    step.stepLedger(
+        new LedgerEvent.LedgerOpened(
+            LedgerSection.read(cib.status()), RunningOperations.reported(cib.root())));
     for (Intent intent : step.ledger().underWay()) {
       resultOf(cib, intent)
-          .or(() -> members.contains(intent.call().performer()) ? byExecutor(cib, intent) : Optional.empty())
-          .ifPresent(ending -> step.stepLedger(new LedgerEvent.OperationEnded(intent.key(), ending)));
+          .or(() ->
+              members.contains(intent.call().performer())
+                  ? byExecutor(cib, intent)
+                  : Optional.empty())
+          .ifPresent(
+              ending -> step.stepLedger(new LedgerEvent.OperationEnded(intent.key(), ending)));
     }
   }
 
@@ -67,9 +72,10 @@ final class LedgerTakeover {
 
   /** The end of an operation, if the CIB has it. */
   static Optional<Ending> resultOf(Cib cib, Intent intent) {
-    return history(cib, intent).flatMap(history -> StatusHistories.successOf(intent.key(), history)).map(success -> success ? Ending.SUCCEEDED : Ending.FAILED);
+    return history(cib, intent)
+        .flatMap(history -> StatusHistories.successOf(intent.key(), history))
+        .map(success -> success ? Ending.SUCCEEDED : Ending.FAILED);
   }
-
 
   /** Empty if the operation runs. An executor that has lost its memory proves nothing. */
   private static Optional<Ending> byExecutor(Cib cib, Intent intent) {
@@ -77,28 +83,33 @@ final class LedgerTakeover {
     if (!call.node().equals(call.performer()) && !holdsConnection(cib, call)) {
       return Optional.of(Ending.UNKNOWN);
     }
-    List<OperationRecord> entries = history(cib, intent).map(OperationRecord::in).orElse(ImmutableList.of());
+    List<OperationRecord> entries =
+        history(cib, intent).map(OperationRecord::in).orElse(ImmutableList.of());
     if (entries.stream().anyMatch(entry -> entry.isOf(intent.key()))) {
       return Optional.empty();
     }
-    boolean active = history(cib, intent).flatMap(RemoteNodeWriter::last).filter(LedgerTakeover::showsActive).isPresent();
+    boolean active =
+        history(cib, intent)
+            .flatMap(RemoteNodeWriter::last)
+            .filter(LedgerTakeover::showsActive)
+            .isPresent();
     return Optional.of(call.is("migrate_to") && !active ? Ending.UNKNOWN : Ending.NEVER_BEGUN);
   }
 
   private static boolean holdsConnection(Cib cib, Intent.Call call) {
     return SeenResult.resource(cib.nodeState(call.performer()), call.node().value())
         .flatMap(RemoteNodeWriter::last)
-        .filter(LedgerTakeover::showsActive).isPresent();
+        .filter(LedgerTakeover::showsActive)
+        .isPresent();
   }
 
   private static boolean showsActive(Element entry) {
     OperationRecord last = new OperationRecord(entry);
-    return OcfResult.withoutDegradation(last.rc()) == OcfResult.OK && !last.operation().equals("stop");
+    return OcfResult.withoutDegradation(last.rc()) == OcfResult.OK
+        && !last.operation().equals("stop");
   }
 
   private static Optional<Element> history(Cib cib, Intent intent) {
     return SeenResult.resource(cib.nodeState(intent.call().node()), intent.call().resource());
   }
-
-
 }

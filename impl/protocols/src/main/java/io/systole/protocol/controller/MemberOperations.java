@@ -1,22 +1,21 @@
 package io.systole.protocol.controller;
 
-import io.systole.cib.history.StatusHistories;
-import java.util.List;
-import io.systole.cib.history.Intent;
-import io.systole.cib.history.LedgerSection;
 import com.google.common.collect.ImmutableList;
 import io.systole.cib.CibEdit;
 import io.systole.cib.graph.GraphAction;
 import io.systole.cib.graph.TransitionKey;
+import io.systole.cib.history.Intent;
+import io.systole.cib.history.LedgerSection;
+import io.systole.cib.history.StatusHistories;
 import io.systole.cib.resources.RemoteConnections;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
-import io.systole.kernel.OcfResult;
 import io.systole.protocol.controller.ControllerMessage.OperationOrdered;
 import io.systole.protocol.controller.ProposalQueue.Purpose;
 import io.systole.protocol.executor.OperationKey;
 import io.systole.protocol.join.MemberPhase;
 import io.systole.xml.Element;
+import java.util.List;
 import java.util.Optional;
 
 /** Runs the DC's orders on a member, and writes their results into the CIB. */
@@ -27,8 +26,8 @@ final class MemberOperations {
   static void ordered(StepContext step, NodeName sender, OperationOrdered order) {
     if (mayOrder(step, sender, order.epoch(), order.to())) {
       step.set(step.state().withOrders(step.state().orders().with(order)));
-pass(step, order);
-PendingEntries.ordered(step, order);
+      pass(step, order);
+      PendingEntries.ordered(step, order);
     }
   }
 
@@ -87,7 +86,8 @@ PendingEntries.ordered(step, order);
     CleanedFailures.historyTold(step, step.self(), own);
     Element history = ShutdownLockWriter.kept(CleanedFailures.without(own, known), known);
     List<CibEdit> outdated = PendingEntries.historyTold(step, told);
-MemberOrders orders = step.state().orders(); Epoch seen = step.state().seen();
+    MemberOrders orders = step.state().orders();
+    Epoch seen = step.state().seen();
     boolean forRound =
         orders.historyFor().filter(seen::equals).isPresent()
             || step.state().proposals().holdsHistoryOf(seen);
@@ -107,7 +107,12 @@ MemberOrders orders = step.state().orders(); Epoch seen = step.state().seen();
         step,
         forRound ? Purpose.HISTORY : Purpose.RESULTS,
         ImmutableList.<CibEdit>builder()
-            .addAll(outdated).addAll(HistoryEdits.replace(NodeIds.of(step, step.self()), step.self(), NodePlaces.writtenTo(history, step.constants().places())))
+            .addAll(outdated)
+            .addAll(
+                HistoryEdits.replace(
+                    NodeIds.of(step, step.self()),
+                    step.self(),
+                    NodePlaces.writtenTo(history, step.constants().places())))
             .addAll(RemoteNodeWriter.reconciled(step, told))
             .build());
     for (OperationOrdered order : orders.outstanding().values()) {
@@ -124,7 +129,9 @@ MemberOrders orders = step.state().orders(); Epoch seen = step.state().seen();
   private static boolean hasEnded(Element told, OperationOrdered order) {
     String resource = resource(order.operation());
     return told.descendants()
-        .anyMatch(history -> history.id().equals(resource) && StatusHistories.successOf(order.key(), history).isPresent());
+        .anyMatch(history ->
+            history.id().equals(resource)
+                && StatusHistories.successOf(order.key(), history).isPresent());
   }
 
   static void executed(StepContext step, ControllerEvent.Executed executed) {
@@ -136,7 +143,13 @@ MemberOrders orders = step.state().orders(); Epoch seen = step.state().seen();
       return;
     }
     NodeName node =
-        executed.result().children().getFirst().attribute("on_node").map(NodeName::new).orElse(step.self());
+        executed
+            .result()
+            .children()
+            .getFirst()
+            .attribute("on_node")
+            .map(NodeName::new)
+            .orElse(step.self());
     if (order.isEmpty() && RemoteFencing.isFenced(step, node)) {
       results(step, unshown);
       step.refuse(ControllerRefusal.NOT_ASKED);
@@ -154,10 +167,12 @@ MemberOrders orders = step.state().orders(); Epoch seen = step.state().seen();
     edits.addAll(RemoteNodeWriter.after(step, result));
     RemoteNodeWriter.alive(step, node, result).ifPresent(edits::add);
     boolean connection = RemoteConnections.isConnection(result);
-    if (result.children("lrm_rsc_op").stream().anyMatch(entry -> endsRecurring(entry, connection))) {
+    if (result.children("lrm_rsc_op").stream()
+        .anyMatch(entry -> endsRecurring(entry, connection))) {
       edits.addAll(HistoryEdits.remove(step, node, result.id(), MemberOperations::recurs));
     }
-    boolean mayWait = order.filter(ResultGathering::holdsNoPlace).isPresent() && key.expects(executed.rc());
+    boolean mayWait =
+        order.filter(ResultGathering::holdsNoPlace).isPresent() && key.expects(executed.rc());
     results(step, mayWait ? ResultGathering.admit(step) : Purpose.RESULTS, edits.build());
   }
 
@@ -166,15 +181,15 @@ MemberOrders orders = step.state().orders(); Epoch seen = step.state().seen();
    * into the CIB, where it also reaches a later DC.
    */
   private static void withoutEntry(
-      StepContext step,
-      ControllerEvent.Executed executed,
-      ImmutableList<CibEdit> unshown) {
+      StepContext step, ControllerEvent.Executed executed, ImmutableList<CibEdit> unshown) {
     Optional<NodeName> node =
         executed.result().has(LedgerSection.LAST_NOTIFICATION)
             ? recorded(step, executed.key()).map(intent -> intent.call().node())
             : Optional.empty();
     node.ifPresent(there ->
-        results(step, ImmutableList.of(HistoryEdits.add(NodeIds.of(step, there), there, executed.result()))));
+        results(
+            step,
+            ImmutableList.of(HistoryEdits.add(NodeIds.of(step, there), there, executed.result()))));
     results(step, unshown);
     if (node.isEmpty()) {
       end(step, executed.key(), executed.rc());
@@ -204,7 +219,6 @@ MemberOrders orders = step.state().orders(); Epoch seen = step.state().seen();
     results(step, over(step, key));
     end(step, key, GraphAction.RC_NOT_DONE);
   }
-
 
   /** Whether the executor has ended the resource's recurring operations before this entry's. */
   static boolean endsRecurring(Element entry, boolean ofConnection) {

@@ -1,7 +1,7 @@
 package io.systole.protocol.controller;
 
-import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.collect.ImmutableSortedMap;
+import com.google.common.collect.ImmutableSortedSet;
 import io.systole.cib.graph.TransitionKey;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.SortedCollections;
@@ -21,18 +21,25 @@ import java.util.OptionalLong;
  */
 public record MemberOrders(
     ImmutableSortedMap<TransitionKey, ControllerMessage.OperationOrdered> outstanding,
-    ImmutableSortedSet<TransitionKey> shown, Optional<Epoch> historyFor,
+    ImmutableSortedSet<TransitionKey> shown,
+    Optional<Epoch> historyFor,
     boolean holding,
     OptionalLong leavingSince,
     boolean left) {
 
   static final MemberOrders NONE =
       new MemberOrders(
-          ImmutableSortedMap.of(), ImmutableSortedSet.of(), Optional.empty(), false, OptionalLong.empty(), false);
+          ImmutableSortedMap.of(),
+          ImmutableSortedSet.of(),
+          Optional.empty(),
+          false,
+          OptionalLong.empty(),
+          false);
 
   MemberOrders with(ControllerMessage.OperationOrdered order) {
     return new MemberOrders(
-        SortedCollections.with(outstanding, order.key(), order), shown,
+        SortedCollections.with(outstanding, order.key(), order),
+        shown,
         historyFor,
         holding,
         leavingSince,
@@ -41,7 +48,12 @@ public record MemberOrders(
 
   MemberOrders without(TransitionKey key) {
     return new MemberOrders(
-        SortedCollections.without(outstanding, key), shown, historyFor, holding, leavingSince, left);
+        SortedCollections.without(outstanding, key),
+        shown,
+        historyFor,
+        holding,
+        leavingSince,
+        left);
   }
 
   MemberOrders awaitingHistory(Optional<Epoch> round) {
@@ -53,7 +65,8 @@ public record MemberOrders(
   }
 
   MemberOrders leaving(long nowSeconds) {
-    return new MemberOrders(outstanding, shown, historyFor, holding, OptionalLong.of(nowSeconds), left);
+    return new MemberOrders(
+        outstanding, shown, historyFor, holding, OptionalLong.of(nowSeconds), left);
   }
 
   MemberOrders gone() {

@@ -1,9 +1,9 @@
 package io.systole.protocol.controller;
 
-import io.systole.cib.NodeState;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Sets;
 import io.systole.cib.Cib;
+import io.systole.cib.NodeState;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.View;
 import java.util.Optional;

@@ -1,6 +1,5 @@
 package io.systole.protocol.controller;
 
-import java.util.Map;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.collect.Maps;
@@ -11,10 +10,11 @@ import io.systole.cib.options.OptionValues;
 import io.systole.cib.values.Values;
 import io.systole.kernel.NodeName;
 import io.systole.protocol.operations.ActionLimits;
+import io.systole.protocol.operations.ActionLimits.Places;
 import io.systole.xml.Element;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import io.systole.protocol.operations.ActionLimits.Places;
 
 /**
  * How many operations each node runs at once: its {@code PCMK_node_action_limit}, or else {@code
@@ -22,9 +22,9 @@ import io.systole.protocol.operations.ActionLimits.Places;
  */
 public final class NodePlaces {
   /** The variable that sets the limit of one node. */
-public static final String VARIABLE = "PCMK_node_action_limit";
+  public static final String VARIABLE = "PCMK_node_action_limit";
 
-/** Agents wait for others more than they compute. */
+  /** Agents wait for others more than they compute. */
   public static final int PER_PROCESSOR = 2;
 
   /** The processors of a remote node are not known. */
@@ -32,31 +32,42 @@ public static final String VARIABLE = "PCMK_node_action_limit";
 
   static final ActionLimits NO_PLAN =
       new ActionLimits(
-          ImmutableSortedSet.of(), false, ImmutableSortedMap.of(), new Places(OF_REMOTE_NODE, false), 0, -1);
+          ImmutableSortedSet.of(),
+          false,
+          ImmutableSortedMap.of(),
+          new Places(OF_REMOTE_NODE, false),
+          0,
+          -1);
 
   /** The places of a node whose processors are not known. */
-static final Places UNREPORTED = of(0, 2);
+  static final Places UNREPORTED = of(0, 2);
 
-private static final String OWN_LIMIT = "action-limit";
+  private static final String OWN_LIMIT = "action-limit";
   private static final String DEFAULT_LIMIT = "default-action-limit";
 
   private NodePlaces() {}
 
   /** The places of a node with this {@code PCMK_node_action_limit}; 0 if it has none. */
   public static Places of(int ownLimit, int processors) {
-    return ownLimit > 0 ? new Places(ownLimit, true) : new Places(PER_PROCESSOR * processors, false);
+    return ownLimit > 0
+        ? new Places(ownLimit, true)
+        : new Places(PER_PROCESSOR * processors, false);
   }
 
   /** Adds a node's places to its {@code <lrm_resources>}. */
   static Element writtenTo(Element history, Places places) {
-    return history.with(places.withProbes() ? OWN_LIMIT : DEFAULT_LIMIT, Integer.toString(places.count()));
+    return history.with(
+        places.withProbes() ? OWN_LIMIT : DEFAULT_LIMIT, Integer.toString(places.count()));
   }
 
   /** A member of an earlier release reports nothing. */
   static ImmutableSortedMap<NodeName, Places> reported(Cib cib, Set<NodeName> members) {
     ImmutableSortedMap.Builder<NodeName, Places> all = ImmutableSortedMap.naturalOrder();
     for (NodeName node : members) {
-      cib.nodeState(node).flatMap(state -> state.at("lrm", "lrm_resources")).flatMap(NodePlaces::reportedIn).ifPresent(places -> all.put(node, places));
+      cib.nodeState(node)
+          .flatMap(state -> state.at("lrm", "lrm_resources"))
+          .flatMap(NodePlaces::reportedIn)
+          .ifPresent(places -> all.put(node, places));
     }
     return all.buildOrThrow();
   }
@@ -67,7 +78,8 @@ private static final String OWN_LIMIT = "action-limit";
   }
 
   private static Optional<Places> read(Element history, String name, boolean own) {
-    return Optional.of(Values.integer(history.attribute(name, ""), 0)).filter(count -> count > 0)
+    return Optional.of(Values.integer(history.attribute(name, ""), 0))
+        .filter(count -> count > 0)
         .map(count -> new Places(count, own));
   }
 
@@ -84,7 +96,16 @@ private static final String OWN_LIMIT = "action-limit";
   /** The limits of a new plan. */
   static ActionLimits limits(DcState dc, OptionValues options, TransitionGraph plan) {
     int set = options.integer(ClusterOption.NODE_ACTION_LIMIT);
-    Map<NodeName, Places> members = Maps.toMap(dc.members(), node -> ofMember(Optional.ofNullable(dc.links().places().get(node)), set));
-    return new ActionLimits(dc.members(), false, ImmutableSortedMap.copyOf(members), ofRemoteNode(set), plan.batchLimit(), plan.migrationLimit());
+    Map<NodeName, Places> members =
+        Maps.toMap(
+            dc.members(),
+            node -> ofMember(Optional.ofNullable(dc.links().places().get(node)), set));
+    return new ActionLimits(
+        dc.members(),
+        false,
+        ImmutableSortedMap.copyOf(members),
+        ofRemoteNode(set),
+        plan.batchLimit(),
+        plan.migrationLimit());
   }
 }

@@ -3,7 +3,6 @@ package io.systole.protocol.controller;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
-import io.systole.cib.graph.ActionKind;
 import io.systole.kernel.NodeName;
 import io.systole.protocol.controller.ProposalQueue.Purpose;
 import io.systole.protocol.election.ElectionPhase;
@@ -77,14 +76,13 @@ final class NodeShutdown {
     if (waitsForItsTurn(step, node)) {
       return;
     }
-    
+
     CibProposer.want(
         step,
         Purpose.SHUTDOWN,
         node,
         ImmutableList.of(NodeStates.mayGo(NodeIds.of(step, node), node)));
   }
-
 
   /**
    * Votes move only in a round of a bare majority, so nodes go one per round while others stay. The

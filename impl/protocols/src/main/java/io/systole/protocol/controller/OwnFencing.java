@@ -1,7 +1,7 @@
 package io.systole.protocol.controller;
 
-import io.systole.cib.history.OperationRecord;
 import com.google.common.collect.ImmutableSet;
+import io.systole.cib.history.OperationRecord;
 import io.systole.cib.options.ClusterOption;
 import io.systole.kernel.Epoch;
 import io.systole.xml.Element;
@@ -76,7 +76,9 @@ final class OwnFencing {
         .filter(resource -> !resource.attribute("class", "").equals("stonith"))
         .flatMap(resource ->
             resource.children("lrm_rsc_op").stream()
-                .filter(entry -> entry.id().equals(resource.id() + "_last_0") || isChanging(new OperationRecord(entry))))
+                .filter(entry ->
+                    entry.id().equals(resource.id() + "_last_0")
+                        || isChanging(new OperationRecord(entry))))
         .anyMatch(entry -> !isStopped(entry));
   }
 

@@ -9,13 +9,13 @@ import io.systole.cib.resources.RemoteConnections;
 import io.systole.cib.values.Values;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.SortedCollections;
+import io.systole.protocol.controller.ControllerMessage.OperationOrdered;
 import io.systole.protocol.executor.LrmHistory;
 import io.systole.protocol.executor.OperationOrder;
 import io.systole.xml.Element;
 import io.systole.xml.XmlException;
 import java.time.Duration;
 import java.util.List;
-import io.systole.protocol.controller.ControllerMessage.OperationOrdered;
 
 /**
  * Shows a member's running operations in its history, where agents and Pacemaker's tools look for
@@ -32,7 +32,8 @@ final class PendingEntries {
     String admitted = MemberOperations.meta(order.operation(), OperationOrder.ADMITTED);
     boolean runsAtOnce =
         admitted.equals("true")
-            || (!admitted.isEmpty() && step.state().orders().outstanding().size() <= step.constants().places().count());
+            || (!admitted.isEmpty()
+                && step.state().orders().outstanding().size() <= step.constants().places().count());
     if (runsAtOnce && isShown(order)) {
       step.emit(new ControllerEffect.StartTimer(timer(order.key()), AFTER));
     }
@@ -42,7 +43,8 @@ final class PendingEntries {
     Element operation = order.operation();
     return Values.integer(MemberOperations.meta(operation, "CRM_meta_interval"), 0) == 0
         && !operation.attribute("operation", "").equals("delete")
-        && Values.strictFlag(MemberOperations.meta(operation, "CRM_meta_record_pending")).orElse(true);
+        && Values.strictFlag(MemberOperations.meta(operation, "CRM_meta_record_pending"))
+            .orElse(true);
   }
 
   static void due(StepContext step, TransitionKey key) {
@@ -56,9 +58,13 @@ final class PendingEntries {
     try {
       Element pending =
           LrmHistory.pending(
-              OperationOrder.parse(order.operation()), node, 1000 * step.state().daemons().cibAtSeconds());
-      step.set(step.state().withOrders(orders.showing(SortedCollections.with(orders.shown(), key))));
-      MemberOperations.results(step, ImmutableList.of(HistoryEdits.add(NodeIds.of(step, node), node, pending)));
+              OperationOrder.parse(order.operation()),
+              node,
+              1000 * step.state().daemons().cibAtSeconds());
+      step.set(
+          step.state().withOrders(orders.showing(SortedCollections.with(orders.shown(), key))));
+      MemberOperations.results(
+          step, ImmutableList.of(HistoryEdits.add(NodeIds.of(step, node), node, pending)));
     } catch (XmlException e) {
       // The executor refuses the same order, and reports the reason.
       step.refuse(ControllerRefusal.NOTHING_TO_DO);
@@ -70,15 +76,19 @@ final class PendingEntries {
    * merged, so the returned edits remove the entries that are still on their way into the CIB.
    */
   static List<CibEdit> historyTold(StepContext step, Element told) {
-    List<CibEdit> outdated = told.child(RemoteNodeWriter.HISTORY).isEmpty() ? List.of() : step.state().orders().shown().stream().map(PendingEntries::removal).toList();
+    List<CibEdit> outdated =
+        told.child(RemoteNodeWriter.HISTORY).isEmpty()
+            ? List.of()
+            : step.state().orders().shown().stream().map(PendingEntries::removal).toList();
     List<TransitionKey> pending =
         told.descendants()
             .map(OperationRecord::new)
             .filter(OperationRecord::isPending)
             .flatMap(entry -> entry.key().stream())
             .toList();
-    step.set(step.state().withOrders(step.state().orders().showing(ImmutableSortedSet.copyOf(pending))));
-return outdated;
+    step.set(
+        step.state().withOrders(step.state().orders().showing(ImmutableSortedSet.copyOf(pending))));
+    return outdated;
   }
 
   /** An order has ended. Returns the edit that removes its entry, if it has one. */
@@ -90,7 +100,8 @@ return outdated;
     if (!orders.shown().contains(key)) {
       return ImmutableList.of();
     }
-    step.set(step.state().withOrders(orders.showing(SortedCollections.without(orders.shown(), key))));
+    step.set(
+        step.state().withOrders(orders.showing(SortedCollections.without(orders.shown(), key))));
     return ImmutableList.of(removal(key));
   }
 

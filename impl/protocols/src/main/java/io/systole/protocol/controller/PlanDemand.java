@@ -1,6 +1,7 @@
 package io.systole.protocol.controller;
 
 import com.google.common.collect.Comparators;
+
 /**
  * Whether and why the DC needs a new plan.
  *

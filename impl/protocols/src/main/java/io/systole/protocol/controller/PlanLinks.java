@@ -6,6 +6,7 @@ import io.systole.kernel.NodeName;
 import io.systole.protocol.operations.ActionLimits;
 import org.pcollections.TreePMap;
 import org.pcollections.TreePSet;
+
 /**
  * Ties the running plan to the ledger.
  *
@@ -23,7 +24,8 @@ public record PlanLinks(
     long nowSeconds) {
 
   static final PlanLinks NONE =
-      new PlanLinks(TreePMap.empty(), TreePSet.empty(), ImmutableSortedMap.of(), NodePlaces.NO_PLAN, 0);
+      new PlanLinks(
+          TreePMap.empty(), TreePSet.empty(), ImmutableSortedMap.of(), NodePlaces.NO_PLAN, 0);
 
   PlanLinks ofNewPlan(ActionLimits next) {
     return new PlanLinks(TreePMap.empty(), TreePSet.empty(), places, next, nowSeconds);

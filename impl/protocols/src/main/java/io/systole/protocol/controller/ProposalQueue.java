@@ -50,8 +50,8 @@ public record ProposalQueue(
      */
     SHUTDOWN(true),
     /** The ledger of operations. No plan waits for it, since the DC has the newest entries. */
- LEDGER(true),
-/** Other status entries that the DC keeps up to date. */
+    LEDGER(true),
+    /** Other status entries that the DC keeps up to date. */
     UPKEEP(true);
 
     private final boolean ofDc;
@@ -63,12 +63,12 @@ public record ProposalQueue(
     /** Whether only the DC of the round may want this. */
     public boolean isOfDc() {
       return ofDc;
-}
+    }
 
-/** Whether the next plan has to see this. */
-boolean precedesPlan() {
-return ofDc && this != LEDGER;
-}
+    /** Whether the next plan has to see this. */
+    boolean precedesPlan() {
+      return ofDc && this != LEDGER;
+    }
   }
 
   /**

@@ -1,18 +1,17 @@
 package io.systole.protocol.controller;
 
-import io.systole.cib.history.Intent;
-import io.systole.protocol.operations.LedgerEvent;
-import io.systole.protocol.transition.ActionStatus;
-import io.systole.protocol.transition.TransitionRun;
 import com.google.common.collect.ImmutableList;
 import io.systole.cib.Cib;
 import io.systole.cib.NodeState;
 import io.systole.cib.graph.ActionKind;
 import io.systole.cib.graph.GraphAction;
-import io.systole.cib.graph.Synapse;
+import io.systole.cib.history.Intent;
 import io.systole.cib.resources.NodeDefinition;
 import io.systole.cib.resources.NodeKind;
 import io.systole.kernel.NodeName;
+import io.systole.protocol.operations.LedgerEvent;
+import io.systole.protocol.transition.ActionStatus;
+import io.systole.protocol.transition.TransitionRun;
 import io.systole.xml.Element;
 import java.util.Optional;
 
@@ -60,7 +59,7 @@ final class RemoteFencing {
         ProposalQueue.Purpose.UPKEEP,
         ImmutableList.of(HistoryEdits.dropAll(NodeIds.of(step, node))));
     step.emit(new ControllerEffect.PurgeAttributes(node));
-step.stepLedger(new LedgerEvent.NodeFenced(node));
+    step.stepLedger(new LedgerEvent.NodeFenced(node));
   }
 
   /**
@@ -69,7 +68,9 @@ step.stepLedger(new LedgerEvent.NodeFenced(node));
    */
   static boolean holdsBack(StepContext step, GraphAction action) {
     Optional<NodeName> node =
-        action.element().child("primitive")
+        action
+            .element()
+            .child("primitive")
             .filter(_ -> action.operation().equals("start"))
             .flatMap(RemoteNodeWriter::nodeOf)
             .filter(remote -> !isFenced(step, remote));
@@ -79,20 +80,20 @@ step.stepLedger(new LedgerEvent.NodeFenced(node));
     TransitionRun run = step.state().transition().run().orElseThrow();
     Optional<GraphAction> planned =
         run.graph().actions().values().stream()
-            .filter(one -> one.kind() != ActionKind.PSEUDO && one.fences() && one.node().equals(node))
+            .filter(
+                one -> one.kind() != ActionKind.PSEUDO && one.fences() && one.node().equals(node))
             .findFirst();
     if (planned.filter(one -> run.status().get(one.id()) == ActionStatus.CONFIRMED).isPresent()) {
       SchedulerRequests.want(step, node.get() + " was fenced");
       return true;
     }
-    if (planned.isEmpty() && !FencingEffectHandler.isBeingFenced(step.state().dc().orElseThrow(), node.get())) {
+    if (planned.isEmpty()
+        && !FencingEffectHandler.isBeingFenced(step.state().dc().orElseThrow(), node.get())) {
       return false;
     }
     SchedulerRequests.stall(step, action);
     return true;
   }
-
-
 
   /**
    * Whether a lost remote node is certain to hold nothing. Its host has reported the loss itself,
@@ -111,7 +112,9 @@ step.stepLedger(new LedgerEvent.NodeFenced(node));
             .filter(RemoteFencing::hasFailedMonitor)
             .isPresent();
     boolean changing =
-        dc.ledger().entries().values().stream().map(Intent::call).anyMatch(call -> call.changesRole() && call.node().equals(node));
+        dc.ledger().entries().values().stream()
+            .map(Intent::call)
+            .anyMatch(call -> call.changesRole() && call.node().equals(node));
     return reported && !changing && StoppedResources.areAllOn(cib, node);
   }
 

@@ -1,11 +1,11 @@
 package io.systole.protocol.controller;
 
-import io.systole.cib.NodeState;
-import io.systole.cib.history.OperationRecord;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Maps;
 import io.systole.cib.CibEdit;
+import io.systole.cib.NodeState;
+import io.systole.cib.history.OperationRecord;
 import io.systole.cib.resources.RemoteConnections;
 import io.systole.kernel.NodeName;
 import io.systole.protocol.executor.OperationOrder;
@@ -37,7 +37,8 @@ final class RemoteNodeWriter {
         SeenResult.of(node.get(), step.state().daemons().cib().nodeState(node.get())).stream()
             .mapToInt(result -> result.record().callId())
             .reduce(0, Math::max);
-    return OperationOrder.withParameter(operation, OperationOrder.LAST_REMOTE_CALL, Integer.toString(last));
+    return OperationOrder.withParameter(
+        operation, OperationOrder.LAST_REMOTE_CALL, Integer.toString(last));
   }
 
   /** The edits that go with a result, if it is that of a connection. */
@@ -102,7 +103,7 @@ final class RemoteNodeWriter {
     Element state = state(step, node).with(HOST, step.self().value());
     CleanedFailures.historyTold(step, node, history);
     edits.add(modify(state)).addAll(ceased(step, node));
-    
+
     for (Element resource :
         CleanedFailures.without(history, step.state().daemons().cib().nodeState(node)).children()) {
       edits.add(HistoryEdits.add(state.id(), node, resource));
@@ -112,8 +113,7 @@ final class RemoteNodeWriter {
   /** A node that counts as fenced has run an agent: its next loss needs a fencing again. */
   static Optional<CibEdit> alive(StepContext step, NodeName node, Element result) {
     return last(result)
-        .filter(entry ->
-            new OperationRecord(entry).isDone() && RemoteFencing.isFenced(step, node))
+        .filter(entry -> new OperationRecord(entry).isDone() && RemoteFencing.isFenced(step, node))
         .map(_ -> modify(state(step, node).with("in_ccm", "true").with("node_fenced", "0")));
   }
 

@@ -1,12 +1,12 @@
 package io.systole.protocol.controller;
 
-import io.systole.cib.values.Values;
-import io.systole.protocol.executor.OperationOrder;
 import com.google.common.collect.Comparators;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
+import io.systole.cib.values.Values;
 import io.systole.protocol.controller.ProposalQueue.Batch;
 import io.systole.protocol.controller.ProposalQueue.Purpose;
+import io.systole.protocol.executor.OperationOrder;
 import java.time.Duration;
 
 /**

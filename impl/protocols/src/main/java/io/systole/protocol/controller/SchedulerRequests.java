@@ -1,32 +1,33 @@
 package io.systole.protocol.controller;
 
+import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
-import io.systole.cib.graph.GraphAction;
-import io.systole.cib.graph.LedgerMarks;
-import io.systole.cib.history.LedgerSection;
-import io.systole.protocol.operations.ActionLimits;
-import io.systole.protocol.operations.LedgerEvent;
-import io.systole.protocol.transition.TransitionOutcome;
-import io.systole.protocol.transition.TransitionRun;
-import java.util.function.IntPredicate;
-import com.google.common.collect.ImmutableSortedSet;
 import io.systole.cib.Cib;
+import io.systole.cib.graph.GraphAction;
 import io.systole.cib.graph.GraphException;
 import io.systole.cib.graph.GraphReader;
+import io.systole.cib.graph.LedgerMarks;
 import io.systole.cib.graph.TransitionGraph;
+import io.systole.cib.history.LedgerSection;
 import io.systole.protocol.controller.DcState.Stage;
+import io.systole.protocol.operations.ActionLimits;
+import io.systole.protocol.operations.LedgerEvent;
 import io.systole.protocol.transition.TransitionEffect;
 import io.systole.protocol.transition.TransitionEvent;
+import io.systole.protocol.transition.TransitionOutcome;
+import io.systole.protocol.transition.TransitionRun;
 import io.systole.xml.Element;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.Optional;
+import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 
 /**
- * When the DC asks the scheduler, and what it does with the answer. Each event ends the running plan
- * at once. The operations that have begun are in the ledger, and the next plan takes them over.
+ * When the DC asks the scheduler, and what it does with the answer. Each event ends the running
+ * plan at once. The operations that have begun are in the ledger, and the next plan takes them
+ * over.
  */
 final class SchedulerRequests {
   private SchedulerRequests() {}
@@ -39,7 +40,8 @@ final class SchedulerRequests {
   /** The configuration or an attribute has changed. */
   static void changed(StepContext step, String reason) {
     // A plan must not overtake an attribute that it has to see.
-    step.changeDc(dc -> dc.with(dc.demand().withChanges(dc.owed().isEmpty() ? dc.demand().changes() + 1 : 0)));
+    step.changeDc(dc ->
+        dc.with(dc.demand().withChanges(dc.owed().isEmpty() ? dc.demand().changes() + 1 : 0)));
     raise(step, PlanDemand.Level.OUTDATED, reason);
   }
 
@@ -82,8 +84,8 @@ final class SchedulerRequests {
         progressed(step);
       }
       if (isOver(step.state().dc().orElseThrow(), step.state().transition().run().orElseThrow())) {
-drop(step);
-LedgerEffectHandler.dispatch(step);
+        drop(step);
+        LedgerEffectHandler.dispatch(step);
       }
     }
     if (step.state().dc().filter(dc -> dc.demand().isStarved()).isPresent()) {
@@ -96,7 +98,8 @@ LedgerEffectHandler.dispatch(step);
         id -> run.graph().action(id).orElseThrow().operation().equals(LedgerMarks.AWAIT);
     return dc.demand().endsPlan()
         || Iterables.all(
-            run.started(), id -> dc.links().stalled().contains(id) || (dc.demand().exists() && awaits.test(id)));
+            run.started(),
+            id -> dc.links().stalled().contains(id) || (dc.demand().exists() && awaits.test(id)));
   }
 
   /**
@@ -121,7 +124,8 @@ LedgerEffectHandler.dispatch(step);
   private static boolean isDelayed(StepContext step, PlanDemand demand) {
     boolean delayed =
         demand.delay() != PlanDemand.Delay.OVER
-            && TimerDurations.of(Timer.Kind.TRANSITION_DELAY, step.state().daemons().options()).isPositive();
+            && TimerDurations.of(Timer.Kind.TRANSITION_DELAY, step.state().daemons().options())
+                .isPositive();
     if (delayed && demand.delay() == PlanDemand.Delay.NOT_BEGUN) {
       step.changeDc(dc -> dc.with(demand.with(PlanDemand.Delay.RUNNING)));
       step.startTimer(Timer.Kind.TRANSITION_DELAY);
@@ -131,16 +135,22 @@ LedgerEffectHandler.dispatch(step);
 
   static void delayPassed(StepContext step) {
     step.changeDc(dc ->
-        dc.demand().delay() == PlanDemand.Delay.RUNNING ? dc.with(dc.demand().with(PlanDemand.Delay.OVER)) : dc);
+        dc.demand().delay() == PlanDemand.Delay.RUNNING
+            ? dc.with(dc.demand().with(PlanDemand.Delay.OVER))
+            : dc);
   }
 
   static boolean rests(ControllerState state) {
-    return state.dc().filter(dc -> !dc.demand().exists() && dc.fencing().isEmpty() && canAsk(state, dc)).isPresent();
+    return state
+        .dc()
+        .filter(dc -> !dc.demand().exists() && dc.fencing().isEmpty() && canAsk(state, dc))
+        .isPresent();
   }
 
   private static boolean canAsk(ControllerState state, DcState dc) {
     return dc.stage() == Stage.IDLE
-        && dc.ledger().open() && !dc.held()
+        && dc.ledger().open()
+        && !dc.held()
         && dc.owed().isEmpty()
         && state.daemons().has(Service.SCHEDULER)
         && !state.proposals().owesOfDc()
@@ -153,14 +163,17 @@ LedgerEffectHandler.dispatch(step);
   }
 
   /**
-   * Returns the CIB for the scheduler, with the DC's own ledger, quorum state and id, whatever the CIB had.
-   * {@code no-quorum-panic} marks a quorum that was lost rather than not yet reached. Only then may
-   * the policy {@code fence} act.
+   * Returns the CIB for the scheduler, with the DC's own ledger, quorum state and id, whatever the
+   * CIB had. {@code no-quorum-panic} marks a quorum that was lost rather than not yet reached. Only
+   * then may the policy {@code fence} act.
    */
   private static Element question(StepContext step, DcState dc) {
     Cib cib = step.state().daemons().cib();
     Element status = LedgerSection.with(cib.status(), step.ledger().entries().values());
-    Element root = cib.root().withChildren(Lists.transform(cib.root().children(), part -> part.is("status") ? status : part))
+    Element root =
+        cib.root()
+            .withChildren(
+                Lists.transform(cib.root().children(), part -> part.is("status") ? status : part))
             .with("have-quorum", dc.quorate() ? "1" : "0")
             .with("dc-uuid", NodeIds.of(step, step.self()));
     boolean lost = !dc.quorate() && step.state().leadership().quorateOnce();
@@ -183,14 +196,15 @@ LedgerEffectHandler.dispatch(step);
       Optional<Duration> recheck = recheckAfter(step, answer);
       ActionLimits limits = NodePlaces.limits(dc.get(), step.state().daemons().options(), graph);
       step.changeDc(known ->
-          known.at(Stage.RUNNING)
+          known
+              .at(Stage.RUNNING)
               .with(known.demand().with(PlanDemand.Delay.NOT_BEGUN))
               .with(known.links().ofNewPlan(limits).at(answer.nowSeconds())));
       recheck.ifPresentOrElse(
           after -> step.emit(new ControllerEffect.StartTimer(Timer.of(Timer.Kind.RECHECK), after)),
           () -> step.cancel(Timer.Kind.RECHECK));
       // The ledger keeps the limits, since it also counts the operations of earlier plans.
-step.stepTransition(new TransitionEvent.TransitionStarted(graph.withoutLimits()));
+      step.stepTransition(new TransitionEvent.TransitionStarted(graph.withoutLimits()));
       EarlyFencing.release(step);
     } catch (GraphException e) {
       later(step, dc.get());

@@ -1,10 +1,9 @@
 package io.systole.protocol.controller;
 
-import io.systole.cib.history.OperationRecord;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
-import com.google.common.primitives.Ints;
 import io.systole.cib.graph.TransitionKey;
+import io.systole.cib.history.OperationRecord;
 import io.systole.kernel.NodeName;
 import io.systole.xml.Element;
 import java.util.Optional;
@@ -16,8 +15,6 @@ import java.util.Optional;
  * @param operation the {@code <lrm_rsc_op>}
  */
 record SeenResult(NodeName node, String resource, Element operation) {
-
-  
 
   /** All entries that a {@code <node_state>} has. */
   static ImmutableList<SeenResult> of(NodeName node, Optional<Element> state) {
@@ -110,6 +107,4 @@ record SeenResult(NodeName node, String resource, Element operation) {
   static int callOf(Element operation) {
     return new OperationRecord(operation).callId();
   }
-
-
 }

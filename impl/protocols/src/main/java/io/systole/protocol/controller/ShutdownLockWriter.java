@@ -1,8 +1,8 @@
 package io.systole.protocol.controller;
 
-import io.systole.cib.history.Intent;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Lists;
+import io.systole.cib.history.Intent;
 import io.systole.xml.Element;
 import java.util.Optional;
 import java.util.Set;
@@ -29,8 +29,7 @@ final class ShutdownLockWriter {
    * @param asked the lock that its order has asked for
    * @param known what the CIB has of the resource on the node
    */
-  static Element written(
-      Element result, Optional<String> asked, Optional<Element> known) {
+  static Element written(Element result, Optional<String> asked, Optional<Element> known) {
     if (asked.isPresent() && !runs(result)) {
       return result.with(LOCK, asked.get());
     }

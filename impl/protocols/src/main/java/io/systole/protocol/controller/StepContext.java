@@ -1,12 +1,5 @@
 package io.systole.protocol.controller;
 
-import io.systole.protocol.operations.Ledger;
-import io.systole.protocol.operations.LedgerEffect;
-import io.systole.protocol.operations.LedgerEvent;
-import io.systole.protocol.operations.LedgerState;
-import java.util.ArrayDeque;
-import java.util.Deque;
-import java.util.function.UnaryOperator;
 import com.google.common.collect.ImmutableList;
 import io.systole.kernel.ComposedMachine;
 import io.systole.kernel.NodeName;
@@ -20,12 +13,19 @@ import io.systole.protocol.join.Join;
 import io.systole.protocol.join.JoinEffect;
 import io.systole.protocol.join.JoinEvent;
 import io.systole.protocol.join.JoinState;
+import io.systole.protocol.operations.Ledger;
+import io.systole.protocol.operations.LedgerEffect;
+import io.systole.protocol.operations.LedgerEvent;
+import io.systole.protocol.operations.LedgerState;
 import io.systole.protocol.transition.Transition;
 import io.systole.protocol.transition.TransitionEffect;
 import io.systole.protocol.transition.TransitionEvent;
 import io.systole.protocol.transition.TransitionState;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * One step of the controller while it is being taken: the state so far and the effects so far. It
@@ -38,7 +38,7 @@ final class StepContext {
   private final ControllerState before;
   private final ComposedMachine.Parts parts;
   private final ImmutableList.Builder<ControllerEffect> effects = ImmutableList.builder();
-  
+
   /** An effect may end an action at once. The effects of that end come after the earlier ones. */
   private final Deque<TransitionEffect> transitionEffects = new ArrayDeque<>();
 

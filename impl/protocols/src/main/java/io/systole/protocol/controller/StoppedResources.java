@@ -1,9 +1,9 @@
 package io.systole.protocol.controller;
 
-import io.systole.cib.history.OperationRecord;
 import com.google.common.collect.Sets;
 import io.systole.cib.Cib;
 import io.systole.cib.CibSection;
+import io.systole.cib.history.OperationRecord;
 import io.systole.cib.resources.RemoteConnections;
 import io.systole.kernel.NodeName;
 import io.systole.xml.Element;

@@ -1,7 +1,7 @@
 package io.systole.protocol.controller;
 
-import io.systole.cib.graph.TransitionGraph;
 import com.google.common.collect.Comparators;
+import io.systole.cib.graph.TransitionGraph;
 import io.systole.cib.options.ClusterOption;
 import io.systole.cib.options.OptionValues;
 import java.time.Duration;
@@ -25,9 +25,9 @@ final class TimerDurations {
   private static final Duration LEAST_ANSWER_LIMIT = Duration.ofSeconds(45);
 
   /** The shortest time after which an executor is asked about an operation. */
- static final Duration LEAST_DEADLINE = Duration.ofSeconds(10);
+  static final Duration LEAST_DEADLINE = Duration.ofSeconds(10);
 
-private static final Duration LAST_CALL = Duration.ofSeconds(5);
+  private static final Duration LAST_CALL = Duration.ofSeconds(5);
   private static final Duration DISK_GRACE = Duration.ofSeconds(20);
 
   /** How many failures in a row double the wait. */

@@ -1,19 +1,19 @@
 package io.systole.protocol.controller;
 
+import io.systole.cib.graph.ActionKind;
+import io.systole.cib.graph.GraphAction;
 import io.systole.cib.graph.LedgerMarks;
+import io.systole.cib.graph.TransitionKey;
 import io.systole.cib.history.Intent;
 import io.systole.cib.values.Values;
+import io.systole.kernel.NodeName;
 import io.systole.kernel.OcfResult;
 import io.systole.protocol.operations.Ending;
 import io.systole.protocol.operations.LedgerEvent;
 import io.systole.protocol.operations.OrderRequest;
-import io.systole.xml.Element;
-import io.systole.cib.graph.ActionKind;
-import io.systole.cib.graph.GraphAction;
-import io.systole.cib.graph.TransitionKey;
-import io.systole.kernel.NodeName;
 import io.systole.protocol.transition.TransitionEffect;
 import io.systole.protocol.transition.TransitionEvent;
+import io.systole.xml.Element;
 import java.util.Optional;
 
 /** Carries out what a transition asks for. */
@@ -59,7 +59,7 @@ final class TransitionEffectHandler {
     switch (action.operation()) {
       case "stonith" -> FencingEffectHandler.fence(step, action, node);
       case LedgerMarks.AWAIT -> await(step, action);
-case "do_shutdown" -> NodeShutdown.order(step, node);
+      case "do_shutdown" -> NodeShutdown.order(step, node);
       case "clear_failcount" -> FailureCounter.clear(step, action, node);
       case "lrm_delete" -> {
         HistoryEdits.forget(step, action, node);
@@ -89,7 +89,11 @@ case "do_shutdown" -> NodeShutdown.order(step, node);
   /** The operation may have succeeded while the scheduler planned. Any other end voids the plan. */
   private static void await(StepContext step, GraphAction action) {
     Optional<Intent> intent =
-        action.element().attribute(LedgerMarks.INTENT).flatMap(TransitionKey::parse).flatMap(step.ledger()::underWay);
+        action
+            .element()
+            .attribute(LedgerMarks.INTENT)
+            .flatMap(TransitionKey::parse)
+            .flatMap(step.ledger()::underWay);
     if (intent.isPresent()) {
       step.changeDc(dc -> dc.with(dc.links().awaiting(intent.get().key(), action.id())));
     } else {
@@ -101,10 +105,12 @@ case "do_shutdown" -> NodeShutdown.order(step, node);
     for (Element entry : action.element().children(LedgerMarks.ENTRY)) {
       int own = Values.integer(entry.attribute(LedgerMarks.ACTION, ""), -1);
       TransitionKey key =
-          entry.attribute(LedgerMarks.INTENT).flatMap(TransitionKey::parse).orElse(key(step, transition, own, OcfResult.OK));
+          entry
+              .attribute(LedgerMarks.INTENT)
+              .flatMap(TransitionKey::parse)
+              .orElse(key(step, transition, own, OcfResult.OK));
       step.stepLedger(new LedgerEvent.EntryReleased(key));
     }
-    
   }
 
   /** No node can run the action. The same plan would follow at once, so the next one waits. */

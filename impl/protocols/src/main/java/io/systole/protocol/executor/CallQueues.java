@@ -3,9 +3,10 @@ package io.systole.protocol.executor;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import org.pcollections.TreePMap;
+
 /**
- * Decides whose turn it is among the resources of an executor. Each lane runs its calls in the order
- * in which they became due, and no lane takes places from another.
+ * Decides whose turn it is among the resources of an executor. Each lane runs its calls in the
+ * order in which they became due, and no lane takes places from another.
  *
  * @param admitted orders that have waited in the DC, and the calls of connections; without a limit
  * @param limited probes, and the orders of a DC without a ledger; up to the executor's limit
@@ -46,7 +47,9 @@ record CallQueues(Lane admitted, Lane limited, Lane recurring) {
     }
 
     private Optional<String> next(int limit) {
-      return running < limit && !due.isEmpty() ? Optional.of(due.firstEntry().getValue()) : Optional.empty();
+      return running < limit && !due.isEmpty()
+          ? Optional.of(due.firstEntry().getValue())
+          : Optional.empty();
     }
   }
 
@@ -67,7 +70,10 @@ record CallQueues(Lane admitted, Lane limited, Lane recurring) {
 
   /** The id of a resource whose first call may run now. */
   Optional<String> next(int limit) {
-    return admitted.next(Integer.MAX_VALUE).or(() -> limited.next(limit)).or(() -> recurring.next(MAX_RECURRING));
+    return admitted
+        .next(Integer.MAX_VALUE)
+        .or(() -> limited.next(limit))
+        .or(() -> recurring.next(MAX_RECURRING));
   }
 
   int running() {

@@ -86,7 +86,8 @@ public record Entry(long callId, OperationOrder order, Outcome outcome, Times ti
   Entry after(Entry replaced) {
     String call = Long.toString(replaced.callId);
     return of(
-        order.operation(), SortedCollections.with(order.parameters(), OperationOrder.REPLACED_CALL, call));
+        order.operation(),
+        SortedCollections.with(order.parameters(), OperationOrder.REPLACED_CALL, call));
   }
 
   /** The same result, of another operation. */

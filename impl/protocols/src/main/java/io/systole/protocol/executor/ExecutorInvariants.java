@@ -18,7 +18,9 @@ public final class ExecutorInvariants {
   /** All of them. */
   public static final Invariants<ExecutorState> ALL =
       Invariants.<ExecutorState>of(
-              invariant("RunningWithinLimit", state -> state.resources().queues().areWithin(state.limit())),
+              invariant(
+                  "RunningWithinLimit",
+                  state -> state.resources().queues().areWithin(state.limit())),
               invariant("NothingWaitsWithoutCause", ExecutorInvariants::nothingWaitsWithoutCause),
               invariant(
                   "ResourcesAreBounded",

@@ -23,7 +23,8 @@ import java.util.Optional;
 
 /**
  * Decides which agent runs when. One call of a resource runs at a time, in the order in which they
- * were ordered; calls of different resources run side by side within the limits of {@link CallQueues}.
+ * were ordered; calls of different resources run side by side within the limits of {@link
+ * CallQueues}.
  *
  * <ul>
  *   <li>An order is taken once, and only from the newest coordinator that is known. Orders of an
@@ -352,6 +353,7 @@ public final class ExecutorMachine
   }
 
   private static Tell withoutResult(Call call, Outcome outcome) {
-    return new Tell(new Entry(call.id(), call.order(), outcome, new Entry.Times(call.orderedMillis(), 0, 0)));
+    return new Tell(
+        new Entry(call.id(), call.order(), outcome, new Entry.Times(call.orderedMillis(), 0, 0)));
   }
 }

@@ -1,7 +1,7 @@
 package io.systole.protocol.executor;
 
-import io.systole.cib.graph.TransitionKey;
 import com.google.common.collect.ImmutableSortedMap;
+import io.systole.cib.graph.TransitionKey;
 import io.systole.kernel.SortedCollections;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -50,7 +50,8 @@ public record History(
     if (entry.isFailure()) {
       return new History(last, recurring, newFailure, notified);
     }
-    return new History(last, SortedCollections.with(recurring, operation, entry), newFailure, notified);
+    return new History(
+        last, SortedCollections.with(recurring, operation, entry), newFailure, notified);
   }
 
   /**

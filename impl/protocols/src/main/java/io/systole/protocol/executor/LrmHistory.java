@@ -1,11 +1,10 @@
 package io.systole.protocol.executor;
 
+import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
+import com.google.common.collect.Maps;
 import io.systole.cib.history.LedgerSection;
 import io.systole.cib.history.OperationRecord;
-import java.util.LinkedHashMap;
-import com.google.common.collect.ImmutableList;
-import com.google.common.collect.Maps;
 import io.systole.kernel.AgentName;
 import io.systole.kernel.NodeName;
 import io.systole.xml.Element;
@@ -13,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -40,7 +40,8 @@ public final class LrmHistory {
     for (ManagedResource resource : state.resources().values()) {
       ImmutableList<Element> operations = operations(resource, node);
       if (!operations.isEmpty()) {
-        Element known = notified(resource(resource.id(), resource.agent(), operations), resource.history());
+        Element known =
+            notified(resource(resource.id(), resource.agent(), operations), resource.history());
         all.child(resource.holdingOrder().map(order -> contained(known, order)).orElse(known));
       }
     }
@@ -59,7 +60,9 @@ public final class LrmHistory {
     return contained(notified(resource(order.resource(), order.agent(), operations), only), order);
   }
 
-  /** The {@code <lrm_resource>} that shows an order as pending. As in Pacemaker, it has no call id. */
+  /**
+   * The {@code <lrm_resource>} that shows an order as pending. As in Pacemaker, it has no call id.
+   */
   public static Element pending(OperationOrder order, NodeName node, long sinceMillis) {
     Entry entry = new Entry(-1, order, Outcome.UNDER_WAY, new Entry.Times(sinceMillis, 0, 0));
     return resource(order.resource(), order.agent(), ImmutableList.of(pendingEntry(entry, node)));
@@ -137,7 +140,8 @@ public final class LrmHistory {
         pending.put(call.operation(), pendingEntry(underWay(call), node));
       }
     }
-    return ImmutableList.copyOf(Iterables.concat(operations(resource.id(), shown, node), pending.values()));
+    return ImmutableList.copyOf(
+        Iterables.concat(operations(resource.id(), shown, node), pending.values()));
   }
 
   /** Returns the calls that have not reported a result yet. */
@@ -183,7 +187,7 @@ public final class LrmHistory {
             .attribute("queue-time", times.queuedMillis())
             .attribute(
                 OperationRecord.replacedCallAttribute(order.operation().name()),
- Optional.ofNullable(order.parameters().get(OperationOrder.REPLACED_CALL)));
+                Optional.ofNullable(order.parameters().get(OperationOrder.REPLACED_CALL)));
     for (String end : ImmutableList.of("migrate_source", "migrate_target")) {
       String value = order.parameters().get(META + end);
       if (value != null) {

@@ -1,9 +1,9 @@
 package io.systole.protocol.executor;
 
-import com.google.common.collect.Iterables;
-import io.systole.cib.graph.TransitionKey;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
+import com.google.common.collect.Iterables;
+import io.systole.cib.graph.TransitionKey;
 import io.systole.kernel.AgentName;
 import io.systole.kernel.OcfResult;
 import io.systole.kernel.SortedCollections;
@@ -166,7 +166,8 @@ public record ManagedResource(
 
   /**
    * Returns the history entry for a result. A reload is recorded as the start or promotion that led
-   * to the current role. A demotion or migration keeps the proof that an older failure was recovered from.
+   * to the current role. A demotion or migration keeps the proof that an older failure was
+   * recovered from.
    */
   Entry recorded(Entry entry) {
     String name = entry.order().operation().name();
@@ -174,7 +175,8 @@ public record ManagedResource(
       return history
           .last()
           .filter(last -> !last.isFailure())
-          .filter(last -> name.equals("demote") ? last.showsPromoted() : last.order().operation().isStart())
+          .filter(last ->
+              name.equals("demote") ? last.showsPromoted() : last.order().operation().isStart())
           .map(entry::after)
           .orElse(entry);
     }
@@ -199,8 +201,7 @@ public record ManagedResource(
 
   /** An operation that still fails reports that again, since its failure is not on record. */
   ManagedResource withoutFailure(Entry failure) {
-    ManagedResource cleaned =
-        with(history.withoutFailure());
+    ManagedResource cleaned = with(history.withoutFailure());
     return Optional.ofNullable(recurring.get(failure.order().operation()))
         .filter(recurrence -> !recurrence.isNews(failure.outcome()))
         .map(recurrence -> cleaned.recur(Recurrence.first(recurrence.call())))

@@ -78,7 +78,9 @@ public record OperationOrder(
   /** An {@code <rsc_op>} with one more parameter. */
   public static Element withParameter(Element operation, String name, String value) {
     Element attributes = operation.child("attributes").orElse(Element.of("attributes"));
-    return operation.withoutChildren(child -> child.is("attributes")).plus(attributes.with(name, value));
+    return operation
+        .withoutChildren(child -> child.is("attributes"))
+        .plus(attributes.with(name, value));
   }
 
   /**

@@ -1,8 +1,8 @@
 package io.systole.protocol.executor;
 
-import io.systole.cib.history.OperationRecord;
 import com.google.common.collect.ImmutableSortedSet;
 import io.systole.cib.graph.TransitionKey;
+import io.systole.cib.history.OperationRecord;
 import io.systole.kernel.OcfResult;
 import java.util.Optional;
 
@@ -50,7 +50,8 @@ public record Outcome(
 
   /** A recurring operation was ended before its first result. */
   static final Outcome CEASED =
-      new Outcome(OcfResult.ERROR, CANCELLED, "a later order has ended this before its first result");
+      new Outcome(
+          OcfResult.ERROR, CANCELLED, "a later order has ended this before its first result");
 
   /** The executor was killed while it ran, so what it achieved is not known. */
   static final Outcome INTERRUPTED =

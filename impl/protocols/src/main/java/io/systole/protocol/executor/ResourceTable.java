@@ -1,7 +1,5 @@
 package io.systole.protocol.executor;
 
-import java.util.TreeSet;
-import com.google.common.collect.Comparators;
 import com.google.common.collect.ForwardingSortedMap;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,6 +7,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeSet;
 import org.pcollections.TreePMap;
 import org.pcollections.TreePSet;
 
@@ -20,9 +19,7 @@ public final class ResourceTable extends ForwardingSortedMap<String, ManagedReso
 
   static final ResourceTable EMPTY =
       new ResourceTable(
-          TreePMap.empty(),
-          new Indexes(TreePSet.empty(), CallQueues.EMPTY),
-          TreePSet.empty());
+          TreePMap.empty(), new Indexes(TreePSet.empty(), CallQueues.EMPTY), TreePSet.empty());
 
   private final TreePMap<String, ManagedResource> byId;
   private final Indexes indexes;
@@ -44,14 +41,19 @@ public final class ResourceTable extends ForwardingSortedMap<String, ManagedReso
   private record Indexes(TreePSet<Place> begun, CallQueues queues) {
     Indexes replacing(String id, Optional<ManagedResource> old, Optional<ManagedResource> now) {
       Set<Place> before = begunOf(old);
-Set<Place> after = begunOf(now);
-return new Indexes(before.equals(after) ? begun : begun.minusAll(before).plusAll(after), queues.replacing(id, old, now));
+      Set<Place> after = begunOf(now);
+      return new Indexes(
+          before.equals(after) ? begun : begun.minusAll(before).plusAll(after),
+          queues.replacing(id, old, now));
     }
 
     private static Set<Place> begunOf(Optional<ManagedResource> resource) {
-Set<Place> places = new TreeSet<>();
+      Set<Place> places = new TreeSet<>();
       resource.ifPresent(known -> {
-        known.recurring().values().forEach(again -> places.add(new Place(again.call().id(), known.id())));
+        known
+            .recurring()
+            .values()
+            .forEach(again -> places.add(new Place(again.call().id(), known.id())));
         known.running().ifPresent(call -> places.add(new Place(call.id(), known.id())));
       });
       return places;
@@ -93,7 +95,6 @@ Set<Place> places = new TreeSet<>();
   CallQueues queues() {
     return indexes.queues();
   }
-
 
   /** An idle resource whose first call may run now. */
   Optional<ManagedResource> nextToRun(int limit) {

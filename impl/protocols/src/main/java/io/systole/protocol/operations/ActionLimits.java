@@ -3,6 +3,7 @@ package io.systole.protocol.operations;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
 import io.systole.kernel.NodeName;
+
 /**
  * The conditions under which the ledger admits orders.
  *

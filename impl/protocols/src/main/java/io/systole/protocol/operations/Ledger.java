@@ -1,5 +1,7 @@
 package io.systole.protocol.operations;
 
+import static java.util.Objects.requireNonNull;
+
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Iterables;
@@ -14,7 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.PriorityQueue;
 import org.pcollections.TreePMap;
-import static java.util.Objects.requireNonNull;
+
 /**
  * The DC's record of the operations that have begun. Every order passes it.
  *

@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableList;
 import io.systole.cib.graph.TransitionKey;
 import io.systole.cib.history.Intent;
 import io.systole.kernel.NodeName;
+
 /** The commands of the ledger. */
 public sealed interface LedgerEffect {
   /** Make these the entries in the CIB; {@link LedgerEvent.LedgerWritten} follows. */

@@ -1,6 +1,7 @@
 package io.systole.protocol.operations;
 
 import io.systole.kernel.Refusal;
+
 /** Why the ledger does not take an event. */
 public enum LedgerRefusal implements Refusal {
   /** No DC has opened it here. */

@@ -1,5 +1,7 @@
 package io.systole.protocol.operations;
 
+import static com.google.common.collect.ImmutableList.toImmutableList;
+
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Sets;
@@ -7,7 +9,7 @@ import io.systole.cib.graph.TransitionKey;
 import io.systole.cib.history.Intent;
 import java.util.Optional;
 import org.pcollections.TreePMap;
-import static com.google.common.collect.ImmutableList.toImmutableList;
+
 /**
  * A DC's ledger.
  *
@@ -26,7 +28,11 @@ public record LedgerState(
 
   public static final LedgerState CLOSED =
       new LedgerState(
-          false, TreePMap.empty(), WaitingOrders.NONE, Writes.done(ImmutableList.of()), Optional.empty());
+          false,
+          TreePMap.empty(),
+          WaitingOrders.NONE,
+          Writes.done(ImmutableList.of()),
+          Optional.empty());
 
   /**
    * The copy of the ledger in the CIB.
@@ -63,7 +69,8 @@ public record LedgerState(
   }
 
   LedgerState with(Intent intent) {
-    return new LedgerState(open, entries.plus(intent.key(), intent), waiting, writes, Optional.empty());
+    return new LedgerState(
+        open, entries.plus(intent.key(), intent), waiting, writes, Optional.empty());
   }
 
   LedgerState with(WaitingOrders next) {

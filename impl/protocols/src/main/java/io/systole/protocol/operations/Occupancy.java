@@ -1,13 +1,14 @@
 package io.systole.protocol.operations;
 
-import com.google.common.collect.LinkedHashMultimap;
 import com.google.common.collect.EnumMultiset;
+import com.google.common.collect.LinkedHashMultimap;
 import com.google.common.collect.LinkedHashMultiset;
 import com.google.common.collect.Multiset;
 import com.google.common.collect.SetMultimap;
 import io.systole.cib.history.Intent;
 import io.systole.kernel.NodeName;
 import java.util.Collection;
+
 /** Counts the places that open operations take, during one dispatch. */
 final class Occupancy {
   /** The most open operations of one lane in the cluster. It bounds the ledger and the queues. */

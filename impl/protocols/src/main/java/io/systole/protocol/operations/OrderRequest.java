@@ -1,6 +1,7 @@
 package io.systole.protocol.operations;
 
 import io.systole.cib.history.Intent;
+
 /**
  * An operation that the present plan wants now.
  *

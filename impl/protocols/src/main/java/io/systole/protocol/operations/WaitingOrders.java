@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import org.pcollections.TreePMap;
 import org.pcollections.TreePSet;
+
 /**
  * The orders that wait for a place. Orders that need the same places share a queue, so a dispatch
  * looks only at the heads of the queues, however many orders wait.

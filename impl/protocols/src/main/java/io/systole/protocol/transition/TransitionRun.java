@@ -1,11 +1,11 @@
 package io.systole.protocol.transition;
 
-import java.util.SortedSet;
 import io.systole.cib.graph.TransitionGraph;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.SortedSet;
 
 /**
  * A transition under way.

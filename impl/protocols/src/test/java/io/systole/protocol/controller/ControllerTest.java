@@ -214,9 +214,12 @@ class ControllerTest {
     changeConfiguration(cluster);
     cluster.story.clear();
     cluster.scheduler = cib -> graph();
-    cluster.at(2).happen(new ControllerEvent.LeaveRequested(77)); cluster.run(); assertTrue(cluster.story.contains("n1 asks the scheduler"), cluster.story::toString);
+    cluster.at(2).happen(new ControllerEvent.LeaveRequested(77));
+    cluster.run();
+    assertTrue(cluster.story.contains("n1 asks the scheduler"), cluster.story::toString);
     ControllerEffect.Execute held = (ControllerEffect.Execute) cluster.at(3).heldBack.get(0);
-    cluster.finish(cluster.at(3), held, 0); cluster.run();
+    cluster.finish(cluster.at(3), held, 0);
+    cluster.run();
     assertFalse(cluster.story.contains("n3 executes db_monitor_0"), cluster.story::toString);
   }
 

@@ -1,6 +1,5 @@
 package io.systole.protocol.controller;
 
-import io.systole.protocol.operations.Ledger;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
 import io.systole.cib.Cib;
@@ -13,6 +12,7 @@ import io.systole.protocol.election.Election;
 import io.systole.protocol.election.ElectionConstants;
 import io.systole.protocol.join.Join;
 import io.systole.protocol.join.JoinConstants;
+import io.systole.protocol.operations.Ledger;
 import io.systole.protocol.transition.Transition;
 import io.systole.xml.Xml;
 import io.systole.xml.XmlException;
@@ -52,7 +52,8 @@ final class RemoteSteps {
         new StepContext.Machines(
             new Election(new ElectionConstants(SELF, ImmutableSortedSet.of(SELF))),
             new Join(new JoinConstants(SELF, ControllerConstants.MESSAGE_VERSION)),
-            new Transition(), new Ledger()),
+            new Transition(),
+            new Ledger()),
         state.withDaemons(state.daemons().holding(cib, 77)),
         ComposedMachine.Parts.UNHEARD);
   }

@@ -3,7 +3,6 @@ package io.systole.protocol.controller;
 import static io.systole.protocol.controller.TestGraphs.graph;
 import static io.systole.protocol.controller.TestGraphs.operation;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.xml.Element;
@@ -107,7 +106,6 @@ class SchedulerRequestsTest {
     cluster.fire(1, Timer.of(Timer.Kind.RECHECK));
     assertTrue(cluster.story.contains("n1 asks the scheduler"), cluster.story::toString);
   }
-
 
   @Test
   void aTicketIsActedOnAtOnce() {

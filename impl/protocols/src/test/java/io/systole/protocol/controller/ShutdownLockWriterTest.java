@@ -2,23 +2,20 @@ package io.systole.protocol.controller;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.systole.cib.graph.TransitionKey;
-import io.systole.kernel.Epoch;
-import io.systole.kernel.NodeName;
 import io.systole.xml.Element;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class ShutdownLockWriterTest {
 
-  
   private static final Element DB = Element.of("lrm_resource", "id", "db");
   private static final Element LOCKED = DB.with("shutdown-lock", "1700000000");
 
   @Test
   void aStopBeforeAShutdownLeavesTheLockThatWasOrdered() {
-    
-    assertEquals(LOCKED, ShutdownLockWriter.written(DB, Optional.of("1700000000"), Optional.empty()));
+
+    assertEquals(
+        LOCKED, ShutdownLockWriter.written(DB, Optional.of("1700000000"), Optional.empty()));
     assertEquals(DB, ShutdownLockWriter.written(DB, Optional.empty(), Optional.of(DB)));
   }
 
@@ -28,7 +25,7 @@ class ShutdownLockWriterTest {
     assertEquals(
         Element.of("lrm_resources").plus(LOCKED).plus(DB.with("id", "web")),
         ShutdownLockWriter.kept(history, state(LOCKED)));
-    
+
     assertEquals(
         DB.with("shutdown-lock", "0"),
         ShutdownLockWriter.written(DB, Optional.empty(), Optional.of(LOCKED)));
@@ -44,7 +41,6 @@ class ShutdownLockWriterTest {
         DB.plus(probe),
         ShutdownLockWriter.written(DB.plus(probe), Optional.empty(), Optional.of(LOCKED)));
   }
-
 
   private static Optional<Element> state(Element resource) {
     return Optional.of(

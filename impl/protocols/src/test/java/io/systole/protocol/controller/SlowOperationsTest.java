@@ -1,5 +1,13 @@
 package io.systole.protocol.controller;
 
+import static io.systole.protocol.controller.TestCluster.node;
+import static io.systole.protocol.controller.TestGraphs.event;
+import static io.systole.protocol.controller.TestGraphs.graph;
+import static io.systole.protocol.controller.TestGraphs.operation;
+import static io.systole.protocol.controller.TestGraphs.unordered;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import io.systole.cib.CibChange;
 import io.systole.cib.CibEdit;
 import io.systole.cib.EditResult;
@@ -17,20 +25,20 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import static io.systole.protocol.controller.TestCluster.node;
-import static io.systole.protocol.controller.TestGraphs.event;
-import static io.systole.protocol.controller.TestGraphs.graph;
-import static io.systole.protocol.controller.TestGraphs.operation;
-import static io.systole.protocol.controller.TestGraphs.unordered;
-import static java.util.stream.Collectors.toList;
 
 /** The DC n1 beside operations that do not end until the test ends them. */
 class SlowOperationsTest {
   private static final Element START = operation(1, "db", "start", 2);
   private static final Element MIGRATION =
-      operation(1, "vm", "migrate_to", 2, "CRM_meta_migrate_source", "n2", "CRM_meta_migrate_target", "n3");
+      operation(
+          1,
+          "vm",
+          "migrate_to",
+          2,
+          "CRM_meta_migrate_source",
+          "n2",
+          "CRM_meta_migrate_target",
+          "n3");
 
   private final TestCluster cluster = new TestCluster(3).start(1, 2, 3);
   private int changes;
@@ -60,8 +68,12 @@ class SlowOperationsTest {
   @CsvSource({"0, false, 1", "1, false, 0", "0, true, 0"})
   void aLaterPlanGoesOnOnlyAfterTheEndThatItHasForeseen(int rc, boolean replans, int starts) {
     plan(graph(START));
-    Element await = event(1, LedgerMarks.AWAIT, 2).with(LedgerMarks.INTENT, held(2).key().toString());
-    plan(graph(replans ? await.with(LedgerMarks.REPLANS, "true") : await, operation(2, "web", "start", 3)));
+    Element await =
+        event(1, LedgerMarks.AWAIT, 2).with(LedgerMarks.INTENT, held(2).key().toString());
+    plan(
+        graph(
+            replans ? await.with(LedgerMarks.REPLANS, "true") : await,
+            operation(2, "web", "start", 3)));
     assertEquals(List.of(), lines("executes web"));
     finish(2, rc);
     assertEquals(starts, lines("executes web").size());
@@ -158,7 +170,8 @@ class SlowOperationsTest {
 
   @Test
   void nothingStartsUntilAMissingControllerHasReported() {
-    cluster.scheduler = _ -> unordered(operation(1, "web", "start", 3), operation(2, "db", "stop", 3));
+    cluster.scheduler =
+        _ -> unordered(operation(1, "web", "start", 3), operation(2, "db", "stop", 3));
     cluster.killController(2);
     cluster.fire(1, Timer.of(Timer.Kind.RETURN_HOLD));
     assertEquals(List.of("n3 executes db_stop_0"), lines("executes"));
@@ -169,12 +182,16 @@ class SlowOperationsTest {
   @Test
   void aFencingOutlastsItsPlanAndIsRequestedOnce() {
     cluster.fencerAnswers = false;
-    Element recovery = graph(event(1, "stonith", 2, "CRM_meta_stonith_action", "off"), operation(2, "db", "start", 3));
+    Element recovery =
+        graph(
+            event(1, "stonith", 2, "CRM_meta_stonith_action", "off"),
+            operation(2, "db", "start", 3));
     plan(recovery);
     plan(recovery);
     assertEquals(1, lines("has n2 fenced").size());
     assertEquals(List.of(), lines("executes"));
-    cluster.happen(1, new ControllerEvent.FenceEnded(cluster.dc().state().seen(), node(2), "off", true, ""));
+    cluster.happen(
+        1, new ControllerEvent.FenceEnded(cluster.dc().state().seen(), node(2), "off", true, ""));
     assertEquals(List.of("n3 executes db_start_0"), lines("executes"));
   }
 
@@ -189,7 +206,8 @@ class SlowOperationsTest {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void theHistoryShowsASlowOperationIfThatIsWanted(boolean wanted) {
-    Element start = operation(1, "db", "start", 2, "CRM_meta_record_pending", Boolean.toString(wanted));
+    Element start =
+        operation(1, "db", "start", 2, "CRM_meta_record_pending", Boolean.toString(wanted));
     plan(graph(start.withChild(0, start.children().getFirst().with("type", "Dummy"))));
     Timer timer = new Timer(Timer.Kind.PENDING_ENTRY, held(2).key().toString());
     assertEquals(wanted, cluster.at(2).timers.containsKey(timer));
@@ -209,7 +227,8 @@ class SlowOperationsTest {
     set("transition-delay", "5s");
     plan(graph(START));
     assertEquals(plans, lines("asks the scheduler").size());
-    assertEquals(Duration.ofSeconds(5), cluster.at(1).timers.get(Timer.of(Timer.Kind.TRANSITION_DELAY)));
+    assertEquals(
+        Duration.ofSeconds(5), cluster.at(1).timers.get(Timer.of(Timer.Kind.TRANSITION_DELAY)));
     cluster.fire(1, Timer.of(Timer.Kind.TRANSITION_DELAY));
     assertEquals(plans + 1, lines("asks the scheduler").size());
     assertEquals(1, lines("executes").size());
@@ -227,7 +246,8 @@ class SlowOperationsTest {
 
   @Test
   void aResourceThatIsDeletedAfterACleanUpGetsItsHistoryBack() {
-    Element db = Element.of("primitive", "id", "db", "class", "lsb", "type", "db"); edit(new CibEdit.Create("resources", db));
+    Element db = Element.of("primitive", "id", "db", "class", "lsb", "type", "db");
+    edit(new CibEdit.Create("resources", db));
     plan(graph(START));
     finish(2, 0);
     edit(new CibEdit.Delete("status", Element.of("lrm_resource", "id", "db")));
@@ -237,7 +257,10 @@ class SlowOperationsTest {
   }
 
   private static Element sixOf(String task) {
-    return unordered(IntStream.rangeClosed(1, 6).mapToObj(i -> operation(i, "r" + i, task, 2)).toArray(Element[]::new));
+    return unordered(
+        IntStream.rangeClosed(1, 6)
+            .mapToObj(i -> operation(i, "r" + i, task, 2))
+            .toArray(Element[]::new));
   }
 
   /** An attribute changes. The next plan is this one, and later ones are empty. */
@@ -253,7 +276,9 @@ class SlowOperationsTest {
 
   private void set(String option, String value) {
     Element pair = Element.of("nvpair", "id", option, "name", option, "value", value);
-    edit(new CibEdit.Create("crm_config", Element.of("cluster_property_set", "id", "set").plus(pair)));
+    edit(
+        new CibEdit.Create(
+            "crm_config", Element.of("cluster_property_set", "id", "set").plus(pair)));
   }
 
   private void edit(CibEdit edit) {
@@ -281,6 +306,12 @@ class SlowOperationsTest {
   }
 
   private long pendingEntries() {
-    return cluster.cib.status().descendants().map(OperationRecord::new).filter(OperationRecord::isPending).count();
+    return cluster
+        .cib
+        .status()
+        .descendants()
+        .map(OperationRecord::new)
+        .filter(OperationRecord::isPending)
+        .count();
   }
 }

@@ -27,7 +27,7 @@ class StaleResultsTest {
             old, 0, TestResults.result(TestCluster.node(2), operation, old, 0)));
 
     assertTrue(cluster.at(1).state().dc().orElseThrow().ledger().underWay(key).isPresent());
-assertEquals(key.transition() + 1, cluster.at(1).state().transition().number());
+    assertEquals(key.transition() + 1, cluster.at(1).state().transition().number());
   }
 
   @Test

@@ -20,8 +20,9 @@ final class Story {
               + ": "
               + order.operation().attribute("operation_key", "");
       case ControllerMessage.OrderEnded ended -> "ended " + ended.key() + " rc " + ended.rc();
-      case ControllerMessage.OrderWitnessed seen -> seen.witness() + " witnesses " + seen.order().key();
-case ControllerMessage.VotesMoved _ -> "votes moved";
+      case ControllerMessage.OrderWitnessed seen ->
+          seen.witness() + " witnesses " + seen.order().key();
+      case ControllerMessage.VotesMoved _ -> "votes moved";
       case ControllerMessage.ShutdownOrdered order -> "shutdown " + order.to();
     };
   }

@@ -1,6 +1,5 @@
 package io.systole.protocol.controller;
 
-import io.systole.protocol.operations.ActionLimits;
 import com.google.common.base.Joiner;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
@@ -18,6 +17,7 @@ import io.systole.kernel.View;
 import io.systole.kernel.ViewId;
 import io.systole.protocol.cib.CibSummary;
 import io.systole.protocol.join.HeldCib;
+import io.systole.protocol.operations.ActionLimits;
 import io.systole.xml.Element;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -79,8 +79,8 @@ final class TestCluster {
   boolean replicasAnswer = true;
   boolean fencingSucceeds = true;
   boolean fencerDeclines;
-boolean fencerAnswers = true;
-ActionLimits.Places places = NodePlaces.UNREPORTED;
+  boolean fencerAnswers = true;
+  ActionLimits.Places places = NodePlaces.UNREPORTED;
   Function<Element, Element> scheduler = cib -> TestGraphs.graph();
 
   /** One node's controller and its environment. */
@@ -111,7 +111,8 @@ ActionLimits.Places places = NodePlaces.UNREPORTED;
               Duration.ZERO,
               Duration.ZERO,
               ImmutableSortedMap.of(),
-              lastManStanding, places);
+              lastManStanding,
+              places);
       this.runner =
           new Runner<>(
               "controller",
@@ -264,10 +265,10 @@ ActionLimits.Places places = NodePlaces.UNREPORTED;
   }
 
   void runOne() {
-queue.remove().run();
-}
+    queue.remove().run();
+  }
 
-List<String> lastLines(int count) {
+  List<String> lastLines(int count) {
     return story.subList(Math.max(0, story.size() - count), story.size());
   }
 
@@ -472,9 +473,9 @@ List<String> lastLines(int count) {
   private void fence(Node node, ControllerEffect.Fence fence) {
     note(node.name + " has " + fence.target() + " fenced: " + fence.action());
     if (!fencerAnswers) {
-return;
-}
-boolean succeeded = fencingSucceeds;
+      return;
+    }
+    boolean succeeded = fencingSucceeds;
     queue.add(() ->
         tell(
             node,

@@ -32,7 +32,10 @@ final class TestGraphs {
   /** A graph whose actions wait for nothing. */
   static Element unordered(Element... actions) {
     Element graph = graph(actions);
-    return graph.withChildren(graph.children().stream().map(one -> one.withoutChildren(part -> part.is("inputs"))).toList());
+    return graph.withChildren(
+        graph.children().stream()
+            .map(one -> one.withoutChildren(part -> part.is("inputs")))
+            .toList());
   }
 
   static Element operation(int id, String resource, String operation, int node, String... meta) {

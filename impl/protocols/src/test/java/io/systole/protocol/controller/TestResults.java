@@ -48,6 +48,7 @@ final class TestResults {
 
   static Element pending(NodeName node, ControllerEffect.Execute execute) {
     Element done = result(node, execute.operation(), execute.key(), execute.key().targetRc());
-    return done.withChild(0, done.children().getFirst().with("id", done.id() + "_pending_0").with("op-status", "-1"));
+    return done.withChild(
+        0, done.children().getFirst().with("id", done.id() + "_pending_0").with("op-status", "-1"));
   }
 }

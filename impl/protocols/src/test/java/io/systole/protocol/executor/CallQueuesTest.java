@@ -1,5 +1,12 @@
 package io.systole.protocol.executor;
 
+import static io.systole.protocol.executor.Samples.FIRST;
+import static io.systole.protocol.executor.Samples.OK;
+import static io.systole.protocol.executor.Samples.ended;
+import static io.systole.protocol.executor.Samples.ordered;
+import static io.systole.protocol.executor.Samples.recurring;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import com.google.common.collect.ImmutableSortedMap;
 import io.systole.kernel.AgentName;
 import io.systole.kernel.Runner;
@@ -7,16 +14,11 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static io.systole.protocol.executor.Samples.FIRST;
-import static io.systole.protocol.executor.Samples.OK;
-import static io.systole.protocol.executor.Samples.ended;
-import static io.systole.protocol.executor.Samples.ordered;
-import static io.systole.protocol.executor.Samples.recurring;
 
 /** An executor with one place. */
 class CallQueuesTest {
-  private final Runner<ExecutorState, ExecutorEvent, ExecutorEffect> runner = Samples.runner(ExecutorState.initial(FIRST, 1));
+  private final Runner<ExecutorState, ExecutorEvent, ExecutorEffect> runner =
+      Samples.runner(ExecutorState.initial(FIRST, 1));
 
   @Test
   void aMonitorRunsBesideASlowStart() {
@@ -48,7 +50,11 @@ class CallQueuesTest {
     begun(ordered(1, "db", "start"));
     OperationOrder order =
         new OperationOrder(
-            Samples.key(2, 1), "r", AgentName.ocf("pacemaker", type), OperationKey.once("start"), ImmutableSortedMap.of(OperationOrder.ADMITTED, admitted));
+            Samples.key(2, 1),
+            "r",
+            AgentName.ocf("pacemaker", type),
+            OperationKey.once("start"),
+            ImmutableSortedMap.of(OperationOrder.ADMITTED, admitted));
     assertEquals(runs, begun(new ExecutorEvent.Ordered(FIRST, order, 100)).size());
   }
 

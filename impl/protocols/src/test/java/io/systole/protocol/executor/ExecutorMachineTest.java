@@ -1,7 +1,5 @@
 package io.systole.protocol.executor;
 
-import io.systole.cib.history.LedgerSection;
-import java.util.List;
 import static com.google.common.collect.MoreCollectors.onlyElement;
 import static io.systole.protocol.executor.Samples.FAILED;
 import static io.systole.protocol.executor.Samples.FIRST;
@@ -20,6 +18,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Maps;
+import io.systole.cib.history.LedgerSection;
 import io.systole.kernel.AgentName;
 import io.systole.kernel.Durable;
 import io.systole.kernel.OcfResult;
@@ -41,6 +40,7 @@ import io.systole.protocol.executor.ExecutorEvent.Restarted;
 import io.systole.protocol.executor.ExecutorEvent.TimerFired;
 import io.systole.xml.Element;
 import io.systole.xml.XmlException;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -330,7 +330,12 @@ final class ExecutorMachineTest {
 
   @Test
   void aNewCoordinatorMayCancelWhatItsComingHasVoided() {
-    step(ordered(1, "b", "start")); step(ordered(2, "c", "start")); step(ordered(3, "a", "start")); step(recurring(4, "a", 10_000)); assertEquals(are("tell 3 1:1", "tell 4 1:1"), step(new CancelOrdered(SECOND, "a", MONITOR_10S)));
+    step(ordered(1, "b", "start"));
+    step(ordered(2, "c", "start"));
+    step(ordered(3, "a", "start"));
+    step(recurring(4, "a", 10_000));
+    assertEquals(
+        are("tell 3 1:1", "tell 4 1:1"), step(new CancelOrdered(SECOND, "a", MONITOR_10S)));
     assertTrue(history("a").isEmpty());
   }
 
@@ -428,7 +433,9 @@ final class ExecutorMachineTest {
     step(ended(2, OK));
     step(ordered(3, "a", "stop"));
     Element shown = LrmHistory.resources(runner.state(), NODE).children().getFirst();
-    assertEquals(List.of("a_last_0", "a_pending_stop_0"), shown.children().stream().map(Element::id).toList());
+    assertEquals(
+        List.of("a_last_0", "a_pending_stop_0"),
+        shown.children().stream().map(Element::id).toList());
     assertEquals("2:1:0:c0ffee", shown.attribute(LedgerSection.LAST_NOTIFICATION, ""));
   }
 

@@ -47,7 +47,6 @@ class ManagedResourceTest {
     assertEquals(held, NEW.with(CONNECTION).with(history).connection().isPresent());
   }
 
-
   @Test
   void theRunningCallComesBeforeThoseThatWait() {
     Call first = call(1, "start");

@@ -104,8 +104,7 @@ class TransitionTest {
   @Test
   void aLargeGraphEnds() throws Exception {
     int count = 50_000;
-    Deque<Integer> underWay =
-        new ArrayDeque<>(start(loose(count, "batch-limit='3'", "start")));
+    Deque<Integer> underWay = new ArrayDeque<>(start(loose(count, "batch-limit='3'", "start")));
     assertEquals(List.of(count, count - 1, count - 2), List.copyOf(underWay));
     int ended = 0;
     for (; !underWay.isEmpty(); ended++) {

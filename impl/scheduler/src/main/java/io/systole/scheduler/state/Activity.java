@@ -63,8 +63,9 @@ final class Activity {
   /** A resource that was active on an unreachable node may still run there. */
   private void lose(Resource resource, Node node) {
     if (mayReconnect(node)) {
-node.reconnects = true;
-} else if (node.isGuest()) { resource.status.failed = true;
+      node.reconnects = true;
+    } else if (node.isGuest()) {
+      resource.status.failed = true;
       resource.status.stopFirst = true;
       cluster.fence(node, FenceCause.RESOURCE_MAY_RUN, resource.id);
     } else if (cluster.options.fencing()) {

@@ -17,9 +17,10 @@ import org.jspecify.annotations.Nullable;
 
 /** The parsed content of the CIB. The result of the first phase. */
 public final class ClusterState {
-  /** An attribute of a CIB: a guest whose connection was stopped in order is not fenced for that. */
+  /**
+   * An attribute of a CIB: a guest whose connection was stopped in order is not fenced for that.
+   */
   public static final String SPARES_GUESTS = "spares-guests";
-
 
   final Element cib;
   final long now;

@@ -32,7 +32,7 @@ public final class Node {
   boolean maintenance;
   boolean remoteMaintenance;
   boolean remoteWasFenced;
-boolean reconnects;
+  boolean reconnects;
   boolean remoteRequiresReset;
   boolean shutdown;
   boolean pending;

@@ -342,9 +342,9 @@ public final class Resource {
   }
 
   public MultipleActive multipleActive() {
-if (status.doubted) {
-return MultipleActive.STOP_START;
-}
+    if (status.doubted) {
+      return MultipleActive.STOP_START;
+    }
     return switch (options.choice(ResourceOption.MULTIPLE_ACTIVE)) {
       case "block" -> MultipleActive.BLOCK;
       case "stop_only" -> MultipleActive.STOP_ONLY;

@@ -23,8 +23,8 @@ public final class ResourceStatus {
   boolean failed;
   boolean stopFirst;
   boolean startPending;
-boolean doubted;
-boolean lacksTicket;
+  boolean doubted;
+  boolean lacksTicket;
   boolean ignoresFailure;
   boolean unmigratable;
 

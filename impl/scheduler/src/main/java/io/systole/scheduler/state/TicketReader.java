@@ -112,7 +112,7 @@ final class TicketReader {
       return;
     }
     resource.status.lacksTicket |= !need.ticket.granted() || need.ticket.standby();
-boolean stops = need.role != Role.PROMOTED || need.policy == LossPolicy.STOP;
+    boolean stops = need.role != Role.PROMOTED || need.policy == LossPolicy.STOP;
     String name = "ticket '" + need.ticket.id() + "'";
     if (!need.ticket.granted() && !resource.status.running.isEmpty()) {
       lose(resource, need, name);

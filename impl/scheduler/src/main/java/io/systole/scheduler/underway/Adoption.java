@@ -1,7 +1,7 @@
 package io.systole.scheduler.underway;
 
-import io.systole.scheduler.state.ResourceStatus;
-import java.util.stream.Stream;
+import static java.util.Objects.requireNonNull;
+
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
@@ -16,13 +16,16 @@ import io.systole.scheduler.state.Digests;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Options;
 import io.systole.scheduler.state.Resource;
+import io.systole.scheduler.state.ResourceStatus;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import static java.util.Objects.requireNonNull;
+import java.util.stream.Stream;
+
 /** Ties the graph of a plan to the entries of the ledger. */
 final class Adoption {
-  private static final ImmutableSet<String> ENDING_MONITORS = ImmutableSet.of("start", "stop", "promote", "demote", "reload-agent");
+  private static final ImmutableSet<String> ENDING_MONITORS =
+      ImmutableSet.of("start", "stop", "promote", "demote", "reload-agent");
 
   private final UnderWay underWay;
   private final GraphDraft graph;
@@ -35,7 +38,7 @@ final class Adoption {
   }
 
   GraphDocument graph() {
-Guests.narrowFencings(graph);
+    Guests.narrowFencings(graph);
     for (Resource clone : graph.plan().cluster().resources()) {
       if (clone.notifies()) {
         new CloneNotifications(underWay, graph, dependents, clone).add();
@@ -47,10 +50,11 @@ Guests.narrowFencings(graph);
     underWay.doubts().forEach(this::resolve);
     dependents.conclude();
     migrations.orderStops();
-Guests.awaitConnections(graph);
+    Guests.awaitConnections(graph);
     releaseTheRest();
     graph.all().stream().filter(Adoption::repeatsDemotion).forEach(Vertex::skip);
-holdShutdowns(); markUrgent();
+    holdShutdowns();
+    markUrgent();
     return graph.build();
   }
 
@@ -60,9 +64,14 @@ holdShutdowns(); markUrgent();
     Vertex end = graph.await(intent);
     boolean foreseen;
     if (call.hasEffect()) {
-      graph.subjects().on(call.resource(), node)
-          .ifPresent(resource -> dependents.add(new Dependents.Begun(resource, call.operation(), node, end)));
-      foreseen = underWay.isForeseen(intent) && (call.is("stop") || call.is("notify") || hasSameParameters(intent));
+      graph
+          .subjects()
+          .on(call.resource(), node)
+          .ifPresent(resource ->
+              dependents.add(new Dependents.Begun(resource, call.operation(), node, end)));
+      foreseen =
+          underWay.isForeseen(intent)
+              && (call.is("stop") || call.is("notify") || hasSameParameters(intent));
     } else {
       foreseen = takeOver(intent, node, end);
     }
@@ -85,14 +94,17 @@ holdShutdowns(); markUrgent();
     List<Vertex> planned = graph.of(call.resource(), node);
     if (!call.recurs()) {
       planned.forEach(one -> one.waitFor(end));
-    } else if (!hasSameParameters(intent) || planned.stream().anyMatch(one -> ENDING_MONITORS.contains(one.task()))) {
+    } else if (!hasSameParameters(intent)
+        || planned.stream().anyMatch(one -> ENDING_MONITORS.contains(one.task()))) {
       return false;
     }
     Optional<Vertex> same =
         planned.stream()
-            .filter(one -> one.isOrder() && one.is(call.operation()) && !one.element.has(LedgerMarks.REPLANS))
+            .filter(one ->
+                one.isOrder() && one.is(call.operation()) && !one.element.has(LedgerMarks.REPLANS))
             .filter(one -> requireNonNull(one.action).interval() == call.intervalMillis())
-            .filter(one -> Values.integer(one.meta("op_target_rc"), OcfResult.OK) == intent.key().targetRc())
+            .filter(one ->
+                Values.integer(one.meta("op_target_rc"), OcfResult.OK) == intent.key().targetRc())
             .findFirst();
     same.ifPresent(one -> {
       one.waitFor(end);
@@ -113,7 +125,10 @@ holdShutdowns(); markUrgent();
       stops.addAll(there);
     }
     for (Vertex stop : Iterables.filter(stops, Vertex::isOrder)) {
-      open.stream().filter(one -> !(one.call().is("stop") && underWay.runs(one))).map(this::endOf).forEach(stop::waitFor);
+      open.stream()
+          .filter(one -> !(one.call().is("stop") && underWay.runs(one)))
+          .map(this::endOf)
+          .forEach(stop::waitFor);
     }
     graph.keep(doubt.entries(), stops);
     if (ends) {
@@ -128,7 +143,10 @@ holdShutdowns(); markUrgent();
   }
 
   private Vertex endOf(Intent intent) {
-    return graph.fencingOf(intent).filter(_ -> !underWay.runs(intent)).orElseGet(() -> graph.await(intent));
+    return graph
+        .fencingOf(intent)
+        .filter(_ -> !underWay.runs(intent))
+        .orElseGet(() -> graph.await(intent));
   }
 
   /** Nothing has to follow these entries any more. */
@@ -165,11 +183,17 @@ holdShutdowns(); markUrgent();
     for (Vertex shutdown : graph.all().stream().filter(one -> one.is("do_shutdown")).toList()) {
       String node = requireNonNull(shutdown.node()).name();
       graph.all().stream()
-          .filter(one -> one.isOrder() && !one.is("notify") && one.element.attribute("on_node", "").equals(node))
+          .filter(one ->
+              one.isOrder()
+                  && !one.is("notify")
+                  && one.element.attribute("on_node", "").equals(node))
           .filter(one -> requireNonNull(one.action).interval() == 0)
           .forEach(shutdown::waitFor);
       underWay.entries().stream()
-          .filter(one -> underWay.runs(one) && !one.call().recurs() && one.call().performer().value().equals(node))
+          .filter(one ->
+              underWay.runs(one)
+                  && !one.call().recurs()
+                  && one.call().performer().value().equals(node))
           .map(graph::await)
           .forEach(shutdown::waitFor);
     }
@@ -179,12 +203,17 @@ holdShutdowns(); markUrgent();
   private void markUrgent() {
     ClusterState cluster = graph.plan().cluster();
     Options.NoQuorumPolicy policy = cluster.noQuorumPolicy();
-    boolean all = !cluster.quorate() && policy != Options.NoQuorumPolicy.IGNORE && policy != Options.NoQuorumPolicy.FREEZE;
+    boolean all =
+        !cluster.quorate()
+            && policy != Options.NoQuorumPolicy.IGNORE
+            && policy != Options.NoQuorumPolicy.FREEZE;
     List<Vertex> protective =
         graph.all().stream()
             .filter(one -> one.isOrder() && (one.is("stop") || one.is("demote")))
             .filter(one -> all || requireNonNull(one.resource()).status().lacksTicket())
             .toList();
-    Vertex.withInputs(protective).stream().filter(Vertex::isOrder).forEach(one -> one.mark(LedgerMarks.URGENT));
+    Vertex.withInputs(protective).stream()
+        .filter(Vertex::isOrder)
+        .forEach(one -> one.mark(LedgerMarks.URGENT));
   }
 }

@@ -1,24 +1,25 @@
 package io.systole.scheduler.underway;
 
+import static com.google.common.collect.ImmutableSet.toImmutableSet;
+
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Sets;
 import io.systole.cib.graph.LedgerMarks;
-import java.util.LinkedHashMap;
-import java.util.stream.Stream;
 import io.systole.cib.history.Intent;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
+import io.systole.scheduler.underway.NotificationRound.Place;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import static com.google.common.collect.ImmutableSet.toImmutableSet;
-import io.systole.scheduler.underway.NotificationRound.Place;
+import java.util.stream.Stream;
 
 /**
  * Keeps the notifications of one clone whole across plans. A plan that goes on with the same task
@@ -55,7 +56,10 @@ final class CloneNotifications {
   /** As in Pacemaker, instances are also notified after an operation whose agent has failed. */
   private static boolean hasFailed(Intent intent, GraphDraft graph) {
     Node node = graph.plan().cluster().node(intent.call().node().value());
-    return intent.stage() == Intent.Stage.FAILED && intent.call().changesRole() && node != null && node.online();
+    return intent.stage() == Intent.Stage.FAILED
+        && intent.call().changesRole()
+        && node != null
+        && node.online();
   }
 
   void add() {
@@ -68,28 +72,40 @@ final class CloneNotifications {
       List<Vertex> orders = orders(task);
       Map<Place, String> reached = round.reached(graph);
       Optional<Vertex> end = end(task);
-      boolean goesOn = first && !orders.isEmpty() && round.isOpen() && (end.isPresent() || reached.isEmpty());
+      boolean goesOn =
+          first && !orders.isEmpty() && round.isOpen() && (end.isPresent() || reached.isEmpty());
       if (goesOn) {
         join(round, reached, orders);
       } else if (!round.entries().isEmpty()) {
         finish(round, reached);
       }
-      keep(goesOn ? round.entries() : List.of(), orders, end).filter(_ -> task.equals("demote") && lost.isEmpty()).ifPresent(witnesses::add);
+      keep(goesOn ? round.entries() : List.of(), orders, end)
+          .filter(_ -> task.equals("demote") && lost.isEmpty())
+          .ifPresent(witnesses::add);
       first &= orders.isEmpty();
     }
-    List<Vertex> announcing = lost.isEmpty() ? orders("stop").stream().filter(one -> isOfType(one, "pre")).toList() : report(lost);
+    List<Vertex> announcing =
+        lost.isEmpty()
+            ? orders("stop").stream().filter(one -> isOfType(one, "pre")).toList()
+            : report(lost);
     witnesses.forEach(release -> announcing.forEach(release::waitFor));
     planned.stream().filter(one -> !one.isProbe()).forEach(one -> earlier.forEach(one::waitFor));
   }
 
   private NotificationRound round(String task) {
-    return new NotificationRound(clone, task, entries.stream().filter(one -> NotificationRound.taskOf(one).equals(task)).toList());
+    return new NotificationRound(
+        clone,
+        task,
+        entries.stream().filter(one -> NotificationRound.taskOf(one).equals(task)).toList());
   }
 
   /** The planned operations of a task, and their notifications. */
   private List<Vertex> orders(String task) {
     return planned.stream()
-        .filter(one -> one.isOrder() && (one.is(task) || (one.is("notify") && one.meta("notify_operation").equals(task))))
+        .filter(one ->
+            one.isOrder()
+                && (one.is(task)
+                    || (one.is("notify") && one.meta("notify_operation").equals(task))))
         .toList();
   }
 
@@ -102,14 +118,18 @@ final class CloneNotifications {
     List<Vertex> before = send(round, "pre", lost, ImmutableSet.of());
     earlier.add(graph.point(clone.id(), before));
     List<Vertex> after = send(round, "post", lost, ImmutableSet.of());
-    earlier.add(graph.release(clone.id(), List.of(), ImmutableList.copyOf(Iterables.concat(before, after))));
+    earlier.add(
+        graph.release(
+            clone.id(), List.of(), ImmutableList.copyOf(Iterables.concat(before, after))));
     return before;
   }
 
   /** The point at which all instances know that the task is done; empty if it is blocked. */
   private Optional<Vertex> end(String task) {
     return graph.of(clone).stream()
-        .filter(one -> one.meta("notify_key_type").equals("confirmed-post") && one.meta("notify_operation").equals(task))
+        .filter(one ->
+            one.meta("notify_key_type").equals("confirmed-post")
+                && one.meta("notify_operation").equals(task))
         .findFirst();
   }
 
@@ -137,8 +157,11 @@ final class CloneNotifications {
       if (isOfType(order, "pre")) {
         // Instances that start together are not notified before.
         if ((round.task().equals("start") && reached.containsKey(place))
-            || round.notifications("pre")
-                .anyMatch(sent -> Place.of(sent).equals(place) && round.announced(sent::meta).keySet().containsAll(announced.keySet()))) {
+            || round
+                .notifications("pre")
+                .anyMatch(sent ->
+                    Place.of(sent).equals(place)
+                        && round.announced(sent::meta).keySet().containsAll(announced.keySet()))) {
           order.skip();
         }
       } else if (isOfType(order, "post")) {
@@ -160,7 +183,8 @@ final class CloneNotifications {
     Vertex release = graph.release(clone.id(), round.entries(), owed);
     release.waitFor(end);
     // The entries of two rounds of one task must not mix.
-    if (!round.task().equals("stop") && (!round.task().equals("demote") || orders("demote").isEmpty())) {
+    if (!round.task().equals("stop")
+        && (!round.task().equals("demote") || orders("demote").isEmpty())) {
       witnesses.add(release);
     }
     awaitAll(round.entries(), end);
@@ -186,19 +210,23 @@ final class CloneNotifications {
   private List<Vertex> owed(NotificationRound round, Map<Place, String> reached) {
     Set<Intent> sent = round.notifications("post").collect(toImmutableSet());
     List<Intent> before = round.entries().stream().filter(one -> !sent.contains(one)).toList();
-    List<Vertex> owed = send(round, "post", reached, sent.stream().map(Place::of).collect(toImmutableSet()));
+    List<Vertex> owed =
+        send(round, "post", reached, sent.stream().map(Place::of).collect(toImmutableSet()));
     owed.forEach(post -> awaitAll(before, post));
     return owed;
   }
 
   /** Notifies the active instances, other than those that have it or should have stopped. */
-  private List<Vertex> send(NotificationRound round, String type, Map<Place, String> subjects, Set<Place> notified) {
+  private List<Vertex> send(
+      NotificationRound round, String type, Map<Place, String> subjects, Set<Place> notified) {
     Map<String, String> variables = round.variables(type, subjects, graph.plan().ordered());
-    Set<Place> spared = round.task().equals("stop") ? Sets.union(notified, subjects.keySet()) : notified;
+    Set<Place> spared =
+        round.task().equals("stop") ? Sets.union(notified, subjects.keySet()) : notified;
     List<Vertex> all = new ArrayList<>();
     for (Resource instance : Subjects.primitivesOf(clone).toList()) {
       for (Node node : instance.status().running()) {
-        if (graph.host(node).isPresent() && !spared.contains(new Place(Subjects.name(instance), node.name()))) {
+        if (graph.host(node).isPresent()
+            && !spared.contains(new Place(Subjects.name(instance), node.name()))) {
           Map<String, String> meta = graph.options(instance, "notify");
           meta.putAll(variables);
           String key = instance.id() + "_" + type + "_notify_" + round.task() + "_0";

@@ -1,13 +1,14 @@
 package io.systole.scheduler.underway;
 
-import io.systole.cib.history.Intent;
+import static java.util.Objects.requireNonNull;
+
 import com.google.common.base.Suppliers;
 import com.google.common.collect.ImmutableMap;
-import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.ListMultimap;
 import com.google.common.collect.Maps;
 import com.google.common.collect.MultimapBuilder;
+import io.systole.cib.history.Intent;
 import io.systole.cib.options.ResourceOption;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.actions.Order;
@@ -23,25 +24,27 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import static java.util.Objects.requireNonNull;
+
 /**
  * Lets the actions of a plan wait that depend on an operation which the plan takes for done. They
  * are those that would follow it if it were part of the plan.
  */
 final class Dependents {
   private static final ImmutableMap<String, String> COMPLETION =
-      ImmutableMap.of("start", "running", "stop", "stopped", "promote", "promoted", "demote", "demoted");
-  
-
+      ImmutableMap.of(
+          "start", "running", "stop", "stopped", "promote", "promoted", "demote", "demoted");
 
   private final GraphDraft graph;
 
   /** By the resource or the point that comes first. */
   private final Supplier<ListMultimap<Object, Order>> orders = Suppliers.memoize(this::index);
 
-  private final ListMultimap<Node, Begun> stops = MultimapBuilder.linkedHashKeys().arrayListValues().build();
-  private final ListMultimap<Node, Vertex> onRemoteNodes = MultimapBuilder.linkedHashKeys().arrayListValues().build();
-  private final ListMultimap<Node, Vertex> ofAccess = MultimapBuilder.linkedHashKeys().arrayListValues().build();
+  private final ListMultimap<Node, Begun> stops =
+      MultimapBuilder.linkedHashKeys().arrayListValues().build();
+  private final ListMultimap<Node, Vertex> onRemoteNodes =
+      MultimapBuilder.linkedHashKeys().arrayListValues().build();
+  private final ListMultimap<Node, Vertex> ofAccess =
+      MultimapBuilder.linkedHashKeys().arrayListValues().build();
 
   /**
    * An operation that the plan takes for done.
@@ -61,9 +64,15 @@ final class Dependents {
     besideOrders(begun);
   }
 
-  /** The same for the start or stop that a migration stands for. Its dependents may migrate, too. */
+  /**
+   * The same for the start or stop that a migration stands for. Its dependents may migrate, too.
+   */
   void addMigrated(Begun begun) {
-    byOrders(begun, order -> !Order.has(order.flags(), Relation.IF_FIRST_UNMIGRATABLE) && !isOfOwnCollective(begun, order));
+    byOrders(
+        begun,
+        order ->
+            !Order.has(order.flags(), Relation.IF_FIRST_UNMIGRATABLE)
+                && !isOfOwnCollective(begun, order));
     besideOrders(begun);
   }
 
@@ -110,10 +119,15 @@ final class Dependents {
 
   private void ofResource(Begun begun) {
     graph.of(Subjects.name(begun.resource), begun.node).stream()
-// A notification that is skipped needs no agent.
-.filter(one -> one.isOrder() || !one.is("notify")).forEach(one -> one.waitFor(begun.end));
+        // A notification that is skipped needs no agent.
+        .filter(one -> one.isOrder() || !one.is("notify"))
+        .forEach(one -> one.waitFor(begun.end));
     if (!begun.resource.anonymousInstance()) {
-      graph.of(begun.resource).stream().filter(one -> Intent.Call.ACTIVATING.contains(one.task()) || (one.is("stop") && begun.task.equals("demote"))).forEach(one -> one.waitFor(begun.end));
+      graph.of(begun.resource).stream()
+          .filter(one ->
+              Intent.Call.ACTIVATING.contains(one.task())
+                  || (one.is("stop") && begun.task.equals("demote")))
+          .forEach(one -> one.waitFor(begun.end));
     }
   }
 
@@ -132,7 +146,9 @@ final class Dependents {
   private static boolean comesAfter(Begun begun, Resource first, Order order) {
     String task = order.first().task();
     Resource then = order.then().resource();
-    return task.equals(begun.task) ? then == null || !then.isWithin(first) : task.equals(COMPLETION.get(begun.task));
+    return task.equals(begun.task)
+        ? then == null || !then.isWithin(first)
+        : task.equals(COMPLETION.get(begun.task));
   }
 
   private void follow(Begun begun, Order order) {
@@ -141,8 +157,12 @@ final class Dependents {
     Stream<Vertex> found =
         known != null
             ? graph.of(known).stream()
-            : graph.within(requireNonNull(then.resource()))
-                .filter(one -> one.is(then.task()) && (one.resource() == then.resource() || COMPLETION.containsKey(then.task())));
+            : graph
+                .within(requireNonNull(then.resource()))
+                .filter(one ->
+                    one.is(then.task())
+                        && (one.resource() == then.resource()
+                            || COMPLETION.containsKey(then.task())));
     boolean local = holdsOnOneNode(order);
     found.filter(one -> !local || one.node() == begun.node).forEach(one -> one.waitFor(begun.end));
     if (known != null && known.pseudo() && known.resource() == null) {
@@ -154,12 +174,14 @@ final class Dependents {
     Resource first = order.first().resource();
     Resource then = order.then().resource();
     if (first != null && then != null && first != then && first.isClone() && then.isClone()) {
-      boolean down = order.first().task().startsWith("stop") || order.first().task().startsWith("demote");
+      boolean down =
+          order.first().task().startsWith("stop") || order.first().task().startsWith("demote");
       if ((down ? first : then).interleave() && !Order.has(order.flags(), Relation.SERIALIZE)) {
         return true;
       }
     }
-    return Order.has(order.flags(), Relation.IF_ON_SAME_NODE) || Order.has(order.flags(), Relation.IF_REQUIRED_ON_SAME_NODE);
+    return Order.has(order.flags(), Relation.IF_ON_SAME_NODE)
+        || Order.has(order.flags(), Relation.IF_REQUIRED_ON_SAME_NODE);
   }
 
   /** The orderings that come after a resource. */
@@ -188,10 +210,15 @@ final class Dependents {
     return index;
   }
 
-  /** The members before one that stops wait for it, also across members that are stopped already. */
+  /**
+   * The members before one that stops wait for it, also across members that are stopped already.
+   */
   private void inGroup(Begun begun) {
     Resource group = begun.resource.parent();
-    if (begun.task.equals("stop") && group != null && group.isGroup() && group.metaIs(ResourceOption.ORDERED, true)) {
+    if (begun.task.equals("stop")
+        && group != null
+        && group.isGroup()
+        && group.metaIs(ResourceOption.ORDERED, true)) {
       group.children().stream()
           .takeWhile(member -> member != begun.resource)
           .flatMap(member -> graph.of(Subjects.name(member), begun.node).stream())
@@ -206,16 +233,28 @@ final class Dependents {
     if (graph.plan().cluster().options().placementStrategy().equals("default")) {
       return;
     }
-    List<Begun> freeing = leaving.stream().filter(one -> assignment.node(one.resource) != node).toList();
+    List<Begun> freeing =
+        leaving.stream().filter(one -> assignment.node(one.resource) != node).toList();
     Map<String, Integer> left = new TreeMap<>(assignment.left(node));
-    freeing.forEach(one -> assignment.needs(one.resource).forEach((name, need) -> left.computeIfPresent(name, (_, has) -> has - need)));
+    freeing.forEach(one ->
+        assignment
+            .needs(one.resource)
+            .forEach((name, need) -> left.computeIfPresent(name, (_, has) -> has - need)));
     Set<String> scarce = Maps.filterValues(left, has -> has < 0).keySet();
-    Predicate<Resource> needsScarce = one -> scarce.stream().anyMatch(name -> assignment.needs(one).getOrDefault(name, 0) > 0);
+    Predicate<Resource> needsScarce =
+        one -> scarce.stream().anyMatch(name -> assignment.needs(one).getOrDefault(name, 0) > 0);
     for (Vertex start : graph.on(node)) {
       Resource coming = start.resource();
-      if (start.is("start") && coming != null && !coming.status().running().contains(node) && needsScarce.test(coming)) {
-        for (Vertex arrival : Iterables.filter(graph.of(coming), one -> Intent.Call.ACTIVATING.contains(one.task()))) {
-          freeing.stream().filter(one -> needsScarce.test(one.resource)).forEach(one -> arrival.waitFor(one.end));
+      if (start.is("start")
+          && coming != null
+          && !coming.status().running().contains(node)
+          && needsScarce.test(coming)) {
+        for (Vertex arrival :
+            Iterables.filter(
+                graph.of(coming), one -> Intent.Call.ACTIVATING.contains(one.task()))) {
+          freeing.stream()
+              .filter(one -> needsScarce.test(one.resource))
+              .forEach(one -> arrival.waitFor(one.end));
         }
       }
     }

@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableList;
 import io.systole.cib.history.Intent;
 import io.systole.kernel.NodeName;
 import java.util.List;
+
 /**
  * A resource that may be active on nodes whose histories do not show that. It has to be stopped
  * there before it becomes active anywhere.
@@ -28,7 +29,11 @@ record Doubt(ImmutableList<NodeName> nodes, ImmutableList<Intent> entries) {
     return nodes.stream()
         .filter(node -> !underWay.isDown(node))
         .filter(node ->
-            entries.stream().noneMatch(one -> one.call().is("stop") && one.call().node().equals(node) && !underWay.isInDoubt(one)))
+            entries.stream()
+                .noneMatch(one ->
+                    one.call().is("stop")
+                        && one.call().node().equals(node)
+                        && !underWay.isInDoubt(one)))
         .toList();
   }
 }

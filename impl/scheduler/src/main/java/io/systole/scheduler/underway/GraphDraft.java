@@ -1,5 +1,7 @@
 package io.systole.scheduler.underway;
 
+import static java.util.Objects.requireNonNull;
+
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ListMultimap;
@@ -28,7 +30,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import static java.util.Objects.requireNonNull;
+
 /** The graph of a plan while it is tied to the ledger. */
 final class GraphDraft {
   private final Plan plan;
@@ -38,8 +40,10 @@ final class GraphDraft {
   /** By the index of their actions, the plan's own vertices. Only these are found by subject. */
   private final @Nullable Vertex[] planned;
 
-  private final ListMultimap<Resource, Vertex> byResource = MultimapBuilder.linkedHashKeys().arrayListValues().build();
-  private final ListMultimap<Node, Vertex> byNode = MultimapBuilder.linkedHashKeys().arrayListValues().build();
+  private final ListMultimap<Resource, Vertex> byResource =
+      MultimapBuilder.linkedHashKeys().arrayListValues().build();
+  private final ListMultimap<Node, Vertex> byNode =
+      MultimapBuilder.linkedHashKeys().arrayListValues().build();
   private final Map<TransitionKey, Vertex> awaited = new TreeMap<>();
   private final Set<TransitionKey> claimed = new TreeSet<>();
   private int lastId;
@@ -56,7 +60,8 @@ final class GraphDraft {
       Vertex vertex = new Vertex(action.index() + 1, synapse.priority(), action, synapse.action());
       all.add(vertex);
       planned[action.index()] = vertex;
-      Optional.ofNullable(action.resource()).ifPresent(resource -> byResource.put(resource, vertex));
+      Optional.ofNullable(action.resource())
+          .ifPresent(resource -> byResource.put(resource, vertex));
       Optional.ofNullable(action.node()).ifPresent(node -> byNode.put(node, vertex));
     }
     for (int place = 0; place < synapses.size(); place++) {
@@ -88,7 +93,10 @@ final class GraphDraft {
 
   /** The planned actions of the primitives with this name on a node. */
   List<Vertex> of(String name, Node node) {
-    return subjects.named(name).stream().flatMap(one -> of(one).stream()).filter(vertex -> vertex.node() == node).toList();
+    return subjects.named(name).stream()
+        .flatMap(one -> of(one).stream())
+        .filter(vertex -> vertex.node() == node)
+        .toList();
   }
 
   /** The planned actions of a resource and of its parts. */
@@ -118,7 +126,9 @@ final class GraphDraft {
             add(
                 Element.builder("crm_event")
                     .attribute("operation", LedgerMarks.AWAIT)
-                    .attribute("operation_key", call.resource() + "_" + call.operation() + "_" + call.intervalMillis())
+                    .attribute(
+                        "operation_key",
+                        call.resource() + "_" + call.operation() + "_" + call.intervalMillis())
                     .attribute("on_node", call.node().value())
                     .attribute(LedgerMarks.INTENT, key.toString())));
   }
@@ -132,7 +142,13 @@ final class GraphDraft {
     Action action = new Action(id - 1, name, node, meta, Score.INFINITY);
     Element element = GraphBuilder.order(plan.ordered(), action, id);
     Vertex vertex =
-        new Vertex(id, Score.INFINITY, action, node.isMember() ? element : element.with("router_node", host(node).orElseThrow().name()));
+        new Vertex(
+            id,
+            Score.INFINITY,
+            action,
+            node.isMember()
+                ? element
+                : element.with("router_node", host(node).orElseThrow().name()));
     all.add(vertex);
     return vertex;
   }
@@ -165,10 +181,12 @@ final class GraphDraft {
         Element.builder("pseudo_event")
             .attribute("operation", LedgerMarks.RELEASE)
             .attribute("operation_key", subject + "_" + LedgerMarks.RELEASE + "_0");
-    entries.forEach(intent -> element.child(Element.of(LedgerMarks.ENTRY, LedgerMarks.INTENT, intent.key().toString())));
+    entries.forEach(intent ->
+        element.child(Element.of(LedgerMarks.ENTRY, LedgerMarks.INTENT, intent.key().toString())));
     actions.stream()
         .filter(Vertex::isOrder)
-        .forEach(vertex -> element.child(Element.of(LedgerMarks.ENTRY, LedgerMarks.ACTION, vertex.element.id())));
+        .forEach(vertex ->
+            element.child(Element.of(LedgerMarks.ENTRY, LedgerMarks.ACTION, vertex.element.id())));
     Vertex release = add(element);
     actions.forEach(release::waitFor);
     return release;
@@ -176,7 +194,11 @@ final class GraphDraft {
 
   /** Adds a point after these vertices. */
   Vertex point(String subject, Collection<Vertex> inputs) {
-    Vertex point = add(Element.builder("pseudo_event").attribute("operation", "settled").attribute("operation_key", subject + "_settled_0"));
+    Vertex point =
+        add(
+            Element.builder("pseudo_event")
+                .attribute("operation", "settled")
+                .attribute("operation_key", subject + "_settled_0"));
     inputs.forEach(point::waitFor);
     return point;
   }
@@ -187,19 +209,22 @@ final class GraphDraft {
 
   private Vertex add(Element.Builder element) {
     lastId++;
-    Vertex vertex = new Vertex(lastId, Score.INFINITY, null, element.attribute("id", lastId).build());
+    Vertex vertex =
+        new Vertex(lastId, Score.INFINITY, null, element.attribute("id", lastId).build());
     all.add(vertex);
     return vertex;
   }
 
   GraphDocument build() {
-    ImmutableList.Builder<GraphDocument.Synapse> synapses = ImmutableList.builderWithExpectedSize(all.size());
+    ImmutableList.Builder<GraphDocument.Synapse> synapses =
+        ImmutableList.builderWithExpectedSize(all.size());
     for (Vertex vertex : all) {
       Element element =
           vertex.priority != 0 && vertex.isOrder()
               ? vertex.element.with(LedgerMarks.PRIORITY, Integer.toString(vertex.priority))
               : vertex.element;
-      ImmutableList<Integer> inputs = ImmutableSet.copyOf(Lists.transform(vertex.inputs, input -> input.id)).asList();
+      ImmutableList<Integer> inputs =
+          ImmutableSet.copyOf(Lists.transform(vertex.inputs, input -> input.id)).asList();
       synapses.add(new GraphDocument.Synapse(vertex.priority, element, inputs));
     }
     return new GraphDocument(plan.graph().attributes(), synapses.build());

@@ -1,15 +1,17 @@
 package io.systole.scheduler.underway;
 
-import io.systole.cib.history.Intent;
-import io.systole.scheduler.preferences.Preferences;
+import static java.util.Objects.requireNonNull;
+
 import com.google.common.collect.Iterables;
+import io.systole.cib.history.Intent;
 import io.systole.scheduler.Plan;
+import io.systole.scheduler.preferences.Preferences;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
-import static java.util.Objects.requireNonNull;
+
 /** The two rules about guest nodes in which a live plan differs from Pacemaker's. */
 final class Guests {
   private Guests() {}
@@ -25,16 +27,20 @@ final class Guests {
         .allMatch(connection -> {
           Resource machine = requireNonNull(connection.container());
           return Subjects.isPlanned(plan, connection, "start")
-              && (!Subjects.isPlanned(plan, machine, "stop") || Subjects.isPlanned(plan, machine, "migrate_to"));
+              && (!Subjects.isPlanned(plan, machine, "stop")
+                  || Subjects.isPlanned(plan, machine, "migrate_to"));
         });
   }
 
   /** Lets the orders for such a guest wait for its connection. */
   static void awaitConnections(GraphDraft graph) {
     for (Node guest : Iterables.filter(graph.plan().cluster().nodes(), Node::reconnects)) {
-      for (Vertex start : Iterables.filter(graph.of(requireNonNull(guest.connection())), one -> one.is("start"))) {
+      for (Vertex start :
+          Iterables.filter(graph.of(requireNonNull(guest.connection())), one -> one.is("start"))) {
         Set<Vertex> before = Vertex.withInputs(List.of(start));
-        graph.on(guest).stream().filter(one -> !before.contains(one)).forEach(one -> one.waitFor(start));
+        graph.on(guest).stream()
+            .filter(one -> !before.contains(one))
+            .forEach(one -> one.waitFor(start));
       }
     }
   }
@@ -46,9 +52,13 @@ final class Guests {
   static void narrowFencings(GraphDraft graph) {
     for (Vertex vertex : graph.all()) {
       Resource resource = vertex.resource();
-      if (resource != null && resource.isPrimitive() && Intent.Call.ACTIVATING.contains(vertex.task())) {
+      if (resource != null
+          && resource.isPrimitive()
+          && Intent.Call.ACTIVATING.contains(vertex.task())) {
         vertex.inputs.removeIf(input ->
-            input.is("stonith") && input.node() != vertex.node() && isApart(graph.plan(), resource, requireNonNull(input.node())));
+            input.is("stonith")
+                && input.node() != vertex.node()
+                && isApart(graph.plan(), resource, requireNonNull(input.node())));
       }
     }
   }
@@ -64,7 +74,9 @@ final class Guests {
             || resource.top().status().knownOn(node)
             || plan.preferences().discovery().mode(resource, node) == Preferences.Discovery.NEVER;
     return known
-        && Stream.concat(Stream.of(connection, requireNonNull(connection.container())), node.running().stream())
+        && Stream.concat(
+                Stream.of(connection, requireNonNull(connection.container())),
+                node.running().stream())
             .noneMatch(there -> there.isWithin(whole));
   }
 }

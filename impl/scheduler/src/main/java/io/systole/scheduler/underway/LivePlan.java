@@ -6,10 +6,11 @@ import io.systole.scheduler.state.ClusterState;
 import io.systole.xml.Element;
 import java.util.List;
 import java.util.function.Function;
+
 /**
  * The plan that a DC runs. It assumes that each operation under way will succeed, and lets those
- * actions wait for it that depend on it. It also has the actions that earlier plans owe: the rest of
- * a migration, and the notifications after an operation.
+ * actions wait for it that depend on it. It also has the actions that earlier plans owe: the rest
+ * of a migration, and the notifications after an operation.
  *
  * @param plan for the cluster as it will be when those operations have ended
  * @param graph that plan's graph, with the additions of {@link io.systole.cib.graph.LedgerMarks}
@@ -22,7 +23,9 @@ public record LivePlan(Plan plan, GraphDocument graph) {
    */
   public static LivePlan of(Element cib, Function<Element, ClusterState> reader) {
     LivePlan sparing = once(cib.with(ClusterState.SPARES_GUESTS, "true"), reader);
-    return Guests.areReconnected(sparing.plan) ? sparing : once(cib.without(ClusterState.SPARES_GUESTS), reader);
+    return Guests.areReconnected(sparing.plan)
+        ? sparing
+        : once(cib.without(ClusterState.SPARES_GUESTS), reader);
   }
 
   private static LivePlan once(Element cib, Function<Element, ClusterState> reader) {

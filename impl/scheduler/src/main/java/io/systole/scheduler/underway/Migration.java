@@ -1,20 +1,20 @@
 package io.systole.scheduler.underway;
 
-import io.systole.scheduler.state.HistoryEntry;
+import static com.google.common.collect.ImmutableList.toImmutableList;
+
 import com.google.common.collect.ImmutableList;
 import io.systole.cib.history.Intent;
 import io.systole.kernel.NodeName;
 import io.systole.scheduler.Plan;
-import io.systole.scheduler.ordering.OrderedActions;
 import io.systole.scheduler.state.Digests;
+import io.systole.scheduler.state.HistoryEntry;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
-import static com.google.common.collect.ImmutableList.toImmutableList;
+
 /**
  * A live migration that has begun.
  *
@@ -22,7 +22,11 @@ import static com.google.common.collect.ImmutableList.toImmutableList;
  * @param change how the resource's parameters have changed since it began
  */
 record Migration(
-    String resource, NodeName source, NodeName target, ImmutableList<Intent> entries, Digests.Change change) {
+    String resource,
+    NodeName source,
+    NodeName target,
+    ImmutableList<Intent> entries,
+    Digests.Change change) {
 
   /** The migrations among the entries, each with the stops and reloads at its ends. */
   static List<Migration> among(UnderWay underWay) {
@@ -46,10 +50,13 @@ record Migration(
             .filter(one -> one.call().node().equals(source) || one.call().node().equals(target))
             .collect(toImmutableList());
     Digests.Change change =
-        entries.stream().filter(one -> one.call().is("migrate_to")).findFirst().map(underWay::changeSince).orElse(Digests.Change.SAME);
+        entries.stream()
+            .filter(one -> one.call().is("migrate_to"))
+            .findFirst()
+            .map(underWay::changeSince)
+            .orElse(Digests.Change.SAME);
     return new Migration(first.call().resource(), source, target, entries, change);
   }
-
 
   Optional<Intent> entry(String operation) {
     return entries.stream().filter(one -> one.call().is(operation)).findFirst();
@@ -60,12 +67,15 @@ record Migration(
     boolean arrives = entry("migrate_from").isPresent();
     return underWay.isReachable(target)
         && entries.stream().filter(one -> one.call().migrates()).allMatch(underWay::succeeds)
-        && entries.stream().noneMatch(one -> one.call().is("stop") && !(arrives && one.call().node().equals(source)))
+        && entries.stream()
+            .noneMatch(
+                one -> one.call().is("stop") && !(arrives && one.call().node().equals(source)))
         && (arrives || (underWay.isReachable(source) && change != Digests.Change.RESTART));
   }
 
   /**
-   * Whether the histories have all that a plan needs: an operation after the arrival has failed, or an administrator or a DC without a ledger has taken the resource over.
+   * Whether the histories have all that a plan needs: an operation after the arrival has failed, or
+   * an administrator or a DC without a ledger has taken the resource over.
    */
   boolean isLeftToHistory(UnderWay underWay) {
     if (entries.stream().anyMatch(one -> one.isOpen() || one.stage() == Intent.Stage.LOST)) {
@@ -73,17 +83,24 @@ record Migration(
     }
     boolean failed = entries.stream().anyMatch(one -> one.stage() == Intent.Stage.FAILED);
     Subjects subjects = underWay.subjects();
-    Optional<HistoryEntry> last = underWay.isReachable(source) ? subjects.last(resource, subjects.node(source)) : Optional.empty();
+    Optional<HistoryEntry> last =
+        underWay.isReachable(source)
+            ? subjects.last(resource, subjects.node(source))
+            : Optional.empty();
     if (entry("migrate_to").isPresent() && last.filter(this::isForeign).isPresent()) {
       return true;
     }
-    boolean refreshed = underWay.isReachable(source) && last.filter(one -> one.task().equals("migrate_to")).isEmpty();
+    boolean refreshed =
+        underWay.isReachable(source)
+            && last.filter(one -> one.task().equals("migrate_to")).isEmpty();
     boolean managed = subjects.named(resource).stream().allMatch(one -> one.status().managed());
     return managed ? failed && canGoOn(underWay) : failed || refreshed;
   }
 
   private boolean isForeign(HistoryEntry last) {
-    return !last.isProbe() && entries.stream().noneMatch(one -> one.call().node().equals(source) && one.call().is(last.task()));
+    return !last.isProbe()
+        && entries.stream()
+            .noneMatch(one -> one.call().node().equals(source) && one.call().is(last.task()));
   }
 
   /** Whether the plan would stop the resource as soon as it has arrived. */

@@ -1,5 +1,7 @@
 package io.systole.scheduler.underway;
 
+import static java.util.Objects.requireNonNull;
+
 import com.google.common.collect.ImmutableSet;
 import io.systole.cib.graph.LedgerMarks;
 import io.systole.cib.history.Intent;
@@ -13,7 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import static java.util.Objects.requireNonNull;
+
 /** Completes the migrations that have begun, and has the ledger keep those that the plan begins. */
 final class MigrationRests {
   private final UnderWay underWay;
@@ -35,7 +37,9 @@ final class MigrationRests {
     for (Vertex from : graph.all().stream().filter(one -> one.is("migrate_from")).toList()) {
       Resource resource = requireNonNull(from.resource());
       List<Vertex> parts =
-          graph.of(resource).stream().filter(one -> one.task().startsWith("migrate_") || one.is("stop")).toList();
+          graph.of(resource).stream()
+              .filter(one -> one.task().startsWith("migrate_") || one.is("stop"))
+              .toList();
       parts.stream().filter(one -> one.is("stop")).forEach(stop -> stops.put(resource, stop));
       graph.release(resource.id(), List.of(), parts);
     }
@@ -75,16 +79,23 @@ final class MigrationRests {
     void add() {
       migration.entry("migrate_to").filter(underWay::runs).map(graph::await).ifPresent(chain::add);
       Optional<Vertex> arrival = next("migrate_from", target);
-      Optional<Node> source = Optional.of(migration.source()).filter(underWay::isReachable).map(graph.subjects()::node);
+      Optional<Node> source =
+          Optional.of(migration.source()).filter(underWay::isReachable).map(graph.subjects()::node);
       source.flatMap(node -> next("stop", node)).ifPresent(this::noteStop);
       if (migration.change() == Digests.Change.RELOADABLE) {
         next("reload-agent", target).ifPresent(reload -> reload.mark(LedgerMarks.REPLANS));
       }
       graph.keep(migration.entries(), chain);
-      Vertex end = complete ? graph.release(resource.id(), migration.entries(), chain) : graph.point(resource.id(), chain);
-      arrival.ifPresent(from -> dependents.byOrders(new Dependents.Begun(resource, "migrate_from", target, from), _ -> true));
+      Vertex end =
+          complete
+              ? graph.release(resource.id(), migration.entries(), chain)
+              : graph.point(resource.id(), chain);
+      arrival.ifPresent(from ->
+          dependents.byOrders(
+              new Dependents.Begun(resource, "migrate_from", target, from), _ -> true));
       dependents.addMigrated(new Dependents.Begun(resource, "start", target, end));
-      source.ifPresent(node -> dependents.addMigrated(new Dependents.Begun(resource, "stop", node, end)));
+      source.ifPresent(
+          node -> dependents.addMigrated(new Dependents.Begun(resource, "stop", node, end)));
     }
 
     private void noteStop(Vertex stop) {
@@ -102,7 +113,10 @@ final class MigrationRests {
         running.ifPresent(chain::add);
         return running;
       }
-      complete &= graph.plan().assignment().managed(resource) && !node.maintenance() && graph.host(node).isPresent();
+      complete &=
+          graph.plan().assignment().managed(resource)
+              && !node.maintenance()
+              && graph.host(node).isPresent();
       if (!complete) {
         return Optional.empty();
       }

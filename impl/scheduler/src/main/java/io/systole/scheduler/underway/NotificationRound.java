@@ -1,5 +1,7 @@
 package io.systole.scheduler.underway;
 
+import static java.util.Objects.requireNonNull;
+
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Lists;
@@ -14,7 +16,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
-import static java.util.Objects.requireNonNull;
+
 /**
  * The entries of one task of a clone with notifications: those before, the operations, those after.
  *
@@ -34,7 +36,8 @@ record NotificationRound(Resource owner, String task, List<Intent> entries) {
     }
 
     static Place of(Vertex vertex) {
-      return new Place(Subjects.name(requireNonNull(vertex.resource())), requireNonNull(vertex.node()).name());
+      return new Place(
+          Subjects.name(requireNonNull(vertex.resource())), requireNonNull(vertex.node()).name());
     }
   }
 
@@ -44,7 +47,8 @@ record NotificationRound(Resource owner, String task, List<Intent> entries) {
 
   /** The notifications of the type {@code pre} or {@code post}. */
   Stream<Intent> notifications(String type) {
-    return entries.stream().filter(one -> one.call().is("notify") && one.meta("notify_type").equals(type));
+    return entries.stream()
+        .filter(one -> one.call().is("notify") && one.meta("notify_type").equals(type));
   }
 
   /** The instances for which the variables of a notification announce the task, with their ids. */
@@ -54,7 +58,8 @@ record NotificationRound(Resource owner, String task, List<Intent> entries) {
 
   /** Whether a plan may add further operations: nothing has failed, and the end is not reported. */
   boolean isOpen() {
-    return notifications("post").findAny().isEmpty() && entries.stream().noneMatch(one -> one.stage() == Intent.Stage.FAILED);
+    return notifications("post").findAny().isEmpty()
+        && entries.stream().noneMatch(one -> one.stage() == Intent.Stage.FAILED);
   }
 
   /** The instances that were active when the round began, and whose nodes were fenced since. */
@@ -68,14 +73,18 @@ record NotificationRound(Resource owner, String task, List<Intent> entries) {
   }
 
   private boolean hasFailed(Place place) {
-    return entries.stream().anyMatch(one -> one.stage() == Intent.Stage.FAILED && Place.of(one).equals(place));
+    return entries.stream()
+        .anyMatch(one -> one.stage() == Intent.Stage.FAILED && Place.of(one).equals(place));
   }
 
   /** The instances that any entry has in one of its lists. */
   Map<Place, String> listed(String list) {
     Map<Place, String> all = new LinkedHashMap<>();
-    entries.stream().map(one -> one.details().meta()).distinct()
-        .forEach(meta -> listed(list, name -> meta.getOrDefault(name, "")).forEach(all::putIfAbsent));
+    entries.stream()
+        .map(one -> one.details().meta())
+        .distinct()
+        .forEach(
+            meta -> listed(list, name -> meta.getOrDefault(name, "")).forEach(all::putIfAbsent));
     return all;
   }
 
@@ -115,7 +124,8 @@ record NotificationRound(Resource owner, String task, List<Intent> entries) {
   }
 
   /**
-   * The variables for a notification about these instances. As in Pacemaker they show the clone as it was before the round. If no entry has them, they show the present.
+   * The variables for a notification about these instances. As in Pacemaker they show the clone as
+   * it was before the round. If no entry has them, they show the present.
    */
   Map<String, String> variables(String type, Map<Place, String> reached, OrderedActions ordered) {
     Map<String, String> all =
@@ -126,9 +136,14 @@ record NotificationRound(Resource owner, String task, List<Intent> entries) {
                 .findFirst()
                 .orElseGet(() -> ordered.notificationVariables(owner)));
     all.keySet().removeIf(name -> !name.startsWith("notify_"));
-    List<Map.Entry<Place, String>> sorted = reached.entrySet().stream().sorted(Map.Entry.comparingByValue()).toList();
-    all.put("notify_" + task + "_resource", String.join(" ", Lists.transform(sorted, Map.Entry::getValue)));
-    all.put("notify_" + task + "_uname", String.join(" ", Lists.transform(sorted, one -> one.getKey().node)));
+    List<Map.Entry<Place, String>> sorted =
+        reached.entrySet().stream().sorted(Map.Entry.comparingByValue()).toList();
+    all.put(
+        "notify_" + task + "_resource",
+        String.join(" ", Lists.transform(sorted, Map.Entry::getValue)));
+    all.put(
+        "notify_" + task + "_uname",
+        String.join(" ", Lists.transform(sorted, one -> one.getKey().node)));
     all.put("notify_type", type);
     all.put("notify_operation", task);
     all.put("notify_key_type", type);

@@ -1,17 +1,16 @@
 package io.systole.scheduler.underway;
 
-import io.systole.cib.history.StatusHistories;
-import com.google.common.collect.Iterables;
 import com.google.common.collect.Table;
 import com.google.common.collect.Tables;
 import io.systole.cib.graph.TransitionKey;
 import io.systole.cib.history.Intent;
 import io.systole.cib.history.OperationRecord;
-import io.systole.kernel.AgentName;
+import io.systole.cib.history.StatusHistories;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.OcfResult;
 import io.systole.scheduler.state.HistoryEntry;
 import io.systole.scheduler.state.Node;
+import io.systole.scheduler.state.Role;
 import io.systole.xml.Element;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -19,13 +18,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
-import io.systole.scheduler.state.Role;
-/** Writes into a copy of the status what the running operations will leave there if they succeed. */
+
+/**
+ * Writes into a copy of the status what the running operations will leave there if they succeed.
+ */
 final class Projection {
   private final UnderWay underWay;
 
   /** By node and resource, the changes of a history in their order. */
-  private final Table<String, String, Change> changes = Tables.newCustomTable(new LinkedHashMap<>(), LinkedHashMap::new);
+  private final Table<String, String, Change> changes =
+      Tables.newCustomTable(new LinkedHashMap<>(), LinkedHashMap::new);
 
   private record Change(Intent.Call call, Function<Element, Element> ofHistory) {}
 
@@ -51,12 +53,17 @@ final class Projection {
       change(call, call.node(), history -> history);
       return;
     }
-    String operation = call.changesRole() ? call.operation() : isPromoted(call) ? "promote" : "start";
+    String operation =
+        call.changesRole() ? call.operation() : isPromoted(call) ? "promote" : "start";
     String lock = call.is("stop") ? intent.meta(Intent.LOCK) : "";
     change(
         call,
         call.node(),
-        history -> after(lock.isEmpty() ? history.without(Intent.LOCK) : history.with(Intent.LOCK, lock), operation, call.node()));
+        history ->
+            after(
+                lock.isEmpty() ? history.without(Intent.LOCK) : history.with(Intent.LOCK, lock),
+                operation,
+                call.node()));
   }
 
   private void add(Migration migration) {
@@ -78,7 +85,9 @@ final class Projection {
           history ->
               history
                   .withoutChildren(entry -> isMigrated(new OperationRecord(entry)))
-                  .plus(entry(history, operation, node).with(HistoryEntry.PROJECTED, HistoryEntry.DOUBT)));
+                  .plus(
+                      entry(history, operation, node)
+                          .with(HistoryEntry.PROJECTED, HistoryEntry.DOUBT)));
     }
   }
 
@@ -89,12 +98,15 @@ final class Projection {
   /** A reload is recorded as the start or promotion that has led to the present role. */
   private boolean isPromoted(Intent.Call call) {
     Subjects subjects = underWay.subjects();
-    return subjects.on(call.resource(), subjects.node(call.node())).filter(one -> one.status().role() == Role.PROMOTED).isPresent();
+    return subjects
+        .on(call.resource(), subjects.node(call.node()))
+        .filter(one -> one.status().role() == Role.PROMOTED)
+        .isPresent();
   }
 
   /**
-   * The monitors end with a change of the role. The entry before a demotion stays: it proves that an
-   * older failure was recovered from.
+   * The monitors end with a change of the role. The entry before a demotion stays: it proves that
+   * an older failure was recovered from.
    */
   private Element after(Element history, String operation, NodeName node) {
     return history
@@ -105,12 +117,14 @@ final class Projection {
   }
 
   private Element entry(Element history, String operation, NodeName node) {
-    int call = OperationRecord.in(history).stream().mapToInt(OperationRecord::callId).reduce(0, Math::max);
+    int call =
+        OperationRecord.in(history).stream().mapToInt(OperationRecord::callId).reduce(0, Math::max);
     return Element.builder(OperationRecord.TAG)
         .attribute("id", history.id() + "_projected_" + (call + 1))
         .attribute("operation_key", history.id() + "_" + operation + "_0")
         .attribute("operation", operation)
-        .attribute("transition-key", new TransitionKey(0, -1, OcfResult.OK, "projection").toString())
+        .attribute(
+            "transition-key", new TransitionKey(0, -1, OcfResult.OK, "projection").toString())
         .attribute("on_node", node.value())
         .attribute("call-id", call + 1)
         .attributes(OperationRecord.result(OcfResult.OK, OperationRecord.DONE))
@@ -126,7 +140,9 @@ final class Projection {
     String name = underWay.subjects().node(node).name();
     Change earlier = changes.get(name, call.resource());
     Function<Element, Element> first =
-        earlier == null ? history -> history.withoutChildren(entry -> new OperationRecord(entry).isPending()) : earlier.ofHistory;
+        earlier == null
+            ? history -> history.withoutChildren(entry -> new OperationRecord(entry).isPending())
+            : earlier.ofHistory;
     changes.put(name, call.resource(), new Change(call, first.andThen(change)));
   }
 
@@ -142,21 +158,24 @@ final class Projection {
     if (node == null || !changes.containsRow(node.name())) {
       return state;
     }
-    return StatusHistories.changed(state, "lrm", lrm -> StatusHistories.changed(lrm, "lrm_resources", all -> histories(all, node)));
+    return StatusHistories.changed(
+        state,
+        "lrm",
+        lrm -> StatusHistories.changed(lrm, "lrm_resources", all -> histories(all, node)));
   }
 
   private Element histories(Element all, Node node) {
     List<Element> histories = new ArrayList<>(all.children());
-    changes.row(node.name()).forEach((resource, change) -> {
-      int place = all.indexOf("lrm_resource", resource);
-      if (place < 0) {
-        histories.add(change.ofHistory.apply(StatusHistories.empty(change.call)));
-      } else {
-        histories.set(place, change.ofHistory.apply(histories.get(place)));
-      }
-    });
+    changes
+        .row(node.name())
+        .forEach((resource, change) -> {
+          int place = all.indexOf("lrm_resource", resource);
+          if (place < 0) {
+            histories.add(change.ofHistory.apply(StatusHistories.empty(change.call)));
+          } else {
+            histories.set(place, change.ofHistory.apply(histories.get(place)));
+          }
+        });
     return all.withChildren(histories);
   }
-
-
 }

@@ -1,10 +1,12 @@
 package io.systole.scheduler.underway;
 
-import io.systole.scheduler.Plan;
-import io.systole.scheduler.ordering.OrderedActions;
+import static java.util.Objects.requireNonNull;
+
 import com.google.common.collect.ListMultimap;
 import com.google.common.collect.MultimapBuilder;
 import io.systole.kernel.NodeName;
+import io.systole.scheduler.Plan;
+import io.systole.scheduler.ordering.OrderedActions;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.HistoryEntry;
 import io.systole.scheduler.state.Node;
@@ -13,11 +15,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import static java.util.Objects.requireNonNull;
+
 /** Finds the resources and nodes that entries of the ledger name. */
 final class Subjects {
   private final ClusterState cluster;
-  private final ListMultimap<String, Resource> byName = MultimapBuilder.linkedHashKeys().arrayListValues().build();
+  private final ListMultimap<String, Resource> byName =
+      MultimapBuilder.linkedHashKeys().arrayListValues().build();
 
   Subjects(ClusterState cluster) {
     this.cluster = cluster;
@@ -34,7 +37,8 @@ final class Subjects {
 
   static boolean isPlanned(Plan plan, Resource resource, String task) {
     OrderedActions ordered = plan.ordered();
-    return ordered.actions().table().of(resource, task, 0).stream().anyMatch(action -> !ordered.optional(action) && ordered.runnable(action));
+    return ordered.actions().table().of(resource, task, 0).stream()
+        .anyMatch(action -> !ordered.optional(action) && ordered.runnable(action));
   }
 
   /** Whether a node runs orders and reports their results. */
@@ -51,16 +55,21 @@ final class Subjects {
   /** The primitives that have this {@link #name}. */
   List<Resource> named(String name) {
     if (byName.isEmpty()) {
-      cluster.resources().stream().filter(Resource::isPrimitive).forEach(one -> byName.put(name(one), one));
+      cluster.resources().stream()
+          .filter(Resource::isPrimitive)
+          .forEach(one -> byName.put(name(one), one));
     }
     // A clone that was unique has left histories with numbers.
-return byName.get(byName.containsKey(name) ? name : withoutNumber(name));
+    return byName.get(byName.containsKey(name) ? name : withoutNumber(name));
   }
 
   /** The primitive that has the history of that name on a node, or else any of that name. */
   Optional<Resource> on(String name, Node node) {
     List<Resource> all = named(name);
-    return all.stream().filter(one -> one.status().histories().containsKey(node)).findFirst().or(() -> all.stream().findFirst());
+    return all.stream()
+        .filter(one -> one.status().histories().containsKey(node))
+        .findFirst()
+        .or(() -> all.stream().findFirst());
   }
 
   boolean runs(String name, @Nullable Node node) {

@@ -1,5 +1,7 @@
 package io.systole.scheduler.underway;
 
+import static com.google.common.collect.ImmutableList.toImmutableList;
+
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableListMultimap;
 import com.google.common.collect.Multimaps;
@@ -20,7 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import static com.google.common.collect.ImmutableList.toImmutableList;
+
 /** The entries of the ledger, sorted by what a plan may assume of them. */
 final class UnderWay {
   private final ClusterState present;
@@ -39,7 +41,8 @@ final class UnderWay {
   }
 
   static UnderWay in(ClusterState present) {
-    ImmutableList<Intent> entries = present.cib().child("status").map(LedgerSection::read).orElse(ImmutableList.of());
+    ImmutableList<Intent> entries =
+        present.cib().child("status").map(LedgerSection::read).orElse(ImmutableList.of());
     return new UnderWay(present, entries).sorted(List.of());
   }
 
@@ -118,7 +121,9 @@ final class UnderWay {
   /** Whether an operation is open, and its result can arrive. */
   boolean runs(Intent intent) {
     Intent.Call call = intent.call();
-    return intent.isOpen() && isReachable(call.performer()) && (isReachable(call.node()) || awaitsProbe(call));
+    return intent.isOpen()
+        && isReachable(call.performer())
+        && (isReachable(call.node()) || awaitsProbe(call));
   }
 
   /** Whether the plan can assume the state that a running operation will leave. */
@@ -144,7 +149,8 @@ final class UnderWay {
     }
     Node host = subjects.node(call.performer());
     return Stream.of(connection, connection.container())
-        .anyMatch(one -> one != null && one.status().running().isEmpty() && !one.status().knownOn(host));
+        .anyMatch(
+            one -> one != null && one.status().running().isEmpty() && !one.status().knownOn(host));
   }
 
   boolean isReachable(NodeName node) {
@@ -154,20 +160,25 @@ final class UnderWay {
   /** Whether nothing can run on a node. */
   boolean isDown(NodeName name) {
     Node node = present.node(name.value());
-    return node == null || (!node.online() && (node.isMember() ? !node.unclean() : node.remoteWasFenced()));
+    return node == null
+        || (!node.online() && (node.isMember() ? !node.unclean() : node.remoteWasFenced()));
   }
 
   /** How the parameters of an operation differ from those that it would receive now. */
   Digests.Change changeSince(Intent intent) {
     Intent.Call call = intent.call();
     Node node = present.node(call.node().value());
-    Optional<Resource> resource = Optional.ofNullable(node).flatMap(known -> subjects.on(call.resource(), known));
+    Optional<Resource> resource =
+        Optional.ofNullable(node).flatMap(known -> subjects.on(call.resource(), known));
     if (node == null || resource.isEmpty() || intent.details().digest().isEmpty()) {
       return Digests.Change.SAME;
     }
     // The last entry knows which parameters a reload can change.
     Element ordered =
-        subjects.last(call.resource(), node).filter(_ -> call.migrates()).map(HistoryEntry::xml)
+        subjects
+            .last(call.resource(), node)
+            .filter(_ -> call.migrates())
+            .map(HistoryEntry::xml)
             .orElse(Element.of(OperationRecord.TAG))
             .with("operation", call.operation())
             .with("interval", Long.toString(call.intervalMillis()))

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+
 /** One synapse of a {@link GraphDraft}. */
 final class Vertex {
   final int id;
@@ -79,7 +80,14 @@ final class Vertex {
   /** An earlier plan has ordered the same, so only its place in the order of things remains. */
   void skip() {
     element =
-        Element.of("pseudo_event", "id", element.id(), "operation", task(), "operation_key", element.attribute("operation_key", ""));
+        Element.of(
+            "pseudo_event",
+            "id",
+            element.id(),
+            "operation",
+            task(),
+            "operation_key",
+            element.attribute("operation_key", ""));
   }
 
   /** These vertices and all for which they wait. */

@@ -1,9 +1,14 @@
 package io.systole.scheduler.simulate;
 
+import static com.google.common.collect.ImmutableList.toImmutableList;
+import static com.google.common.collect.ImmutableSet.toImmutableSet;
+import static java.util.Objects.requireNonNull;
+
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.Maps;
 import io.systole.cib.graph.GraphDocument;
+import io.systole.cib.graph.GraphDocument.Synapse;
 import io.systole.cib.graph.LedgerMarks;
 import io.systole.cib.graph.TransitionKey;
 import io.systole.cib.history.Intent;
@@ -25,10 +30,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import static com.google.common.collect.ImmutableList.toImmutableList;
-import static com.google.common.collect.ImmutableSet.toImmutableSet;
-import static java.util.Objects.requireNonNull;
-import io.systole.cib.graph.GraphDocument.Synapse;
 
 /** A live plan that has run up to one of its operations, which is still under way. */
 public final class InterruptedPlan {
@@ -60,50 +61,68 @@ public final class InterruptedPlan {
       if (one.action().is("rsc_op") && intent(one).call().hasEffect()) {
         Intent intent = intent(one);
         Intent.Call call = intent.call();
-        String task = call.is("notify") ? intent.meta("notify_type") + "-" + intent.meta("notify_operation") : call.operation();
+        String task =
+            call.is("notify")
+                ? intent.meta("notify_type") + "-" + intent.meta("notify_operation")
+                : call.operation();
         calls.put(call.resource() + " " + task + " " + call.node(), one);
       }
     }
     return calls;
   }
 
-  /** Whether an ordering ties two actions. Capacity and fencing tie them only where they have to. */
+  /**
+   * Whether an ordering ties two actions. Capacity and fencing tie them only where they have to.
+   */
   public boolean follows(Synapse then, Synapse first) {
     return then.inputs().contains(first.actionId())
         || then.inputs().stream()
             .map(id -> requireNonNull(byId.get(id)))
-            .filter(one -> one.action().is("pseudo_event") && before(one).contains(first.actionId()))
-            .filter(one -> !one.action().attribute("operation", "").matches("stonith|load_stopped.*"))
+            .filter(
+                one -> one.action().is("pseudo_event") && before(one).contains(first.actionId()))
+            .filter(
+                one -> !one.action().attribute("operation", "").matches("stonith|load_stopped.*"))
             .anyMatch(one -> follows(one, first));
   }
 
   /** Whether the plan fences the node of an action. */
   public boolean fencesNodeOf(Synapse action) {
     return byId.values().stream()
-        .anyMatch(one -> is(one, "stonith") && one.action().attribute("on_node").equals(action.action().attribute("on_node")));
+        .anyMatch(one ->
+            is(one, "stonith")
+                && one.action().attribute("on_node").equals(action.action().attribute("on_node")));
   }
 
   /** Whether an action waits for an operation of an earlier plan. */
   public boolean awaits(Synapse then) {
-    return before(then).stream().anyMatch(id -> is(requireNonNull(byId.get(id)), LedgerMarks.AWAIT));
+    return before(then).stream()
+        .anyMatch(id -> is(requireNonNull(byId.get(id)), LedgerMarks.AWAIT));
   }
 
   private Set<Integer> before(Synapse then) {
-    return before.computeIfAbsent(then.actionId(), _ -> {
-      Set<Integer> found = new TreeSet<>(then.inputs());
-      Deque<Integer> open = new ArrayDeque<>(found);
-      while (!open.isEmpty()) {
-        requireNonNull(byId.get(open.pop())).inputs().stream().filter(found::add).forEach(open::push);
-      }
-      return found;
-    });
+    return before.computeIfAbsent(
+        then.actionId(),
+        _ -> {
+          Set<Integer> found = new TreeSet<>(then.inputs());
+          Deque<Integer> open = new ArrayDeque<>(found);
+          while (!open.isEmpty()) {
+            requireNonNull(byId.get(open.pop())).inputs().stream()
+                .filter(found::add)
+                .forEach(open::push);
+          }
+          return found;
+        });
   }
 
   /** The CIB, with its ledger, while a call runs. Only the actions before it have ended. */
   public Element during(String call) {
-    Synapse running = requireNonNull(calls().get(call), () -> call + " is not among " + calls().keySet());
+    Synapse running =
+        requireNonNull(calls().get(call), () -> call + " is not among " + calls().keySet());
     Set<Integer> done = before(running);
-    ImmutableList<Synapse> ended = byId.values().stream().filter(one -> done.contains(one.actionId())).collect(toImmutableList());
+    ImmutableList<Synapse> ended =
+        byId.values().stream()
+            .filter(one -> done.contains(one.actionId()))
+            .collect(toImmutableList());
     Set<String> released =
         byId.values().stream()
             .filter(one -> is(one, LedgerMarks.RELEASE) && done.containsAll(one.inputs()))
@@ -115,12 +134,21 @@ public final class InterruptedPlan {
         .filter(one -> one.action().has(LedgerMarks.KEPT) && !released.contains(one.action().id()))
         .forEach(one -> ledger.add(intent(one).at(Intent.Stage.DONE)));
     Plan plan = live.plan();
-    Plan part = new Plan(plan.cluster(), plan.preferences(), plan.assignment(), plan.ordered(), new GraphDocument(graph().attributes(), ended));
+    Plan part =
+        new Plan(
+            plan.cluster(),
+            plan.preferences(),
+            plan.assignment(),
+            plan.ordered(),
+            new GraphDocument(graph().attributes(), ended));
     return withLedger(Execution.of(part, ImmutableList.of()).cib(), ledger);
   }
 
   public static Element withLedger(Element cib, List<Intent> ledger) {
-    return cib.withChildren(cib.children().stream().map(part -> part.is("status") ? LedgerSection.with(part, ledger) : part).toList());
+    return cib.withChildren(
+        cib.children().stream()
+            .map(part -> part.is("status") ? LedgerSection.with(part, ledger) : part)
+            .toList());
   }
 
   private static boolean is(Synapse synapse, String operation) {
@@ -131,24 +159,36 @@ public final class InterruptedPlan {
     Element action = synapse.action();
     Element primitive = action.child("primitive").orElseThrow();
     Map<String, String> meta = new TreeMap<>();
-    action.child("attributes").orElseThrow().attributes().forEach((name, value) -> {
-      if (name.startsWith(META)) {
-        meta.put(name.substring(META.length()), value);
-      }
-    });
+    action
+        .child("attributes")
+        .orElseThrow()
+        .attributes()
+        .forEach((name, value) -> {
+          if (name.startsWith(META)) {
+            meta.put(name.substring(META.length()), value);
+          }
+        });
     action.attribute(Intent.LOCK).ifPresent(since -> meta.put(Intent.LOCK, since));
     String node = action.attribute("on_node", "");
     return new Intent(
-        new TransitionKey(synapse.actionId(), 1, Integer.parseInt(meta.getOrDefault("op_target_rc", "0")), "dc"),
+        new TransitionKey(
+            synapse.actionId(), 1, Integer.parseInt(meta.getOrDefault("op_target_rc", "0")), "dc"),
         new Intent.Call(
             primitive.id(),
-            new AgentName(primitive.attribute("class", ""), primitive.attribute("provider", ""), primitive.attribute("type", "")),
+            new AgentName(
+                primitive.attribute("class", ""),
+                primitive.attribute("provider", ""),
+                primitive.attribute("type", "")),
             action.attribute("operation", ""),
             Long.parseLong(meta.getOrDefault("interval", "0")),
             new NodeName(node),
             new NodeName(action.attribute("router_node", node))),
         Intent.Stage.OPEN,
         action.has(LedgerMarks.KEPT),
-        new Intent.Details("", NOW, Duration.ZERO, ImmutableSortedMap.copyOf(Maps.filterKeys(meta, name -> !name.equals("id")))));
+        new Intent.Details(
+            "",
+            NOW,
+            Duration.ZERO,
+            ImmutableSortedMap.copyOf(Maps.filterKeys(meta, name -> !name.equals("id")))));
   }
 }

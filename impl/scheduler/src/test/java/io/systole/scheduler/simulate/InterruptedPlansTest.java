@@ -1,5 +1,10 @@
 package io.systole.scheduler.simulate;
 
+import static java.util.Objects.requireNonNull;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.systole.cib.graph.GraphDocument.Synapse;
 import io.systole.cib.upgrade.EffectiveCib;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
@@ -13,10 +18,6 @@ import java.util.Optional;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import org.junit.jupiter.api.Test;
-import static java.util.Objects.requireNonNull;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
-import io.systole.cib.graph.GraphDocument.Synapse;
 
 /**
  * The law of planning beside operations. If a plan is made anew while one of its operations runs,
@@ -37,7 +38,9 @@ class InterruptedPlansTest {
     List<String> found = new ArrayList<>();
     for (Suite.Case one : new Suite(folder, 0).cases()) {
       byte[] text = Files.readAllBytes(folder.resolve("xml").resolve(one.name() + ".xml"));
-      breaches(EffectiveCib.of(Xml.parse(text, XmlLimits.FILE))).stream().limit(2).forEach(breach -> found.add(one.name() + ": " + breach));
+      breaches(EffectiveCib.of(Xml.parse(text, XmlLimits.FILE))).stream()
+          .limit(2)
+          .forEach(breach -> found.add(one.name() + ": " + breach));
     }
     assertEquals("", String.join("\n", found));
   }
@@ -64,12 +67,14 @@ class InterruptedPlansTest {
     Map<String, Synapse> planned = first.calls();
     Synapse running = requireNonNull(planned.get(call));
     if (second.fencesNodeOf(running)) {
-// The fencing ends the operation, so nothing waits for its result.
-return Optional.empty();
-}
-for (Map.Entry<String, Synapse> again : second.calls().entrySet()) {
+      // The fencing ends the operation, so nothing waits for its result.
+      return Optional.empty();
+    }
+    for (Map.Entry<String, Synapse> again : second.calls().entrySet()) {
       Synapse earlier = planned.get(again.getKey());
-      if (earlier != null && (again.getKey().equals(call) || first.follows(earlier, running)) && !second.awaits(again.getValue())) {
+      if (earlier != null
+          && (again.getKey().equals(call) || first.follows(earlier, running))
+          && !second.awaits(again.getValue())) {
         return Optional.of(again.getKey() + " does not wait");
       }
     }

@@ -1,20 +1,5 @@
 package io.systole.scheduler.underway;
 
-import com.google.common.collect.Lists;
-import io.systole.cib.history.Intent;
-import io.systole.cib.graph.LedgerMarks;
-import io.systole.cib.history.LedgerSection;
-import io.systole.scheduler.GraphWords;
-import io.systole.scheduler.TinyCib;
-import io.systole.xml.Element;
-import java.util.List;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
-import static java.util.Objects.requireNonNull;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 import static io.systole.scheduler.Constraints.at;
 import static io.systole.scheduler.Constraints.ban;
 import static io.systole.scheduler.Constraints.order;
@@ -23,7 +8,23 @@ import static io.systole.scheduler.TinyCib.cloned;
 import static io.systole.scheduler.TinyCib.group;
 import static io.systole.scheduler.TinyCib.needing;
 import static io.systole.scheduler.TinyCib.primitive;
+import static java.util.Objects.requireNonNull;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.common.collect.Lists;
+import io.systole.cib.graph.LedgerMarks;
+import io.systole.cib.history.Intent;
+import io.systole.cib.history.LedgerSection;
+import io.systole.scheduler.GraphWords;
+import io.systole.scheduler.TinyCib;
 import io.systole.scheduler.simulate.InterruptedPlan;
+import io.systole.xml.Element;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Plans beside one running operation. A call that waits for it has a star. */
 class LivePlanTest {
@@ -49,7 +50,8 @@ class LivePlanTest {
 
   @Test
   void aSerializedActionWaitsForTheLaterOneThatHasBegun() {
-    cib.resources(primitive("a", "target-role=Stopped"), primitive("b")).constraints(order("a", "b", "kind=Serialize"), at("b", "n2"));
+    cib.resources(primitive("a", "target-role=Stopped"), primitive("b"))
+        .constraints(order("a", "b", "kind=Serialize"), at("b", "n2"));
     during("b start n2");
     cib.change("Stopped", "Started");
     assertEquals("[a start n1*]", calls());
@@ -77,7 +79,8 @@ class LivePlanTest {
   @ParameterizedTest
   @CsvSource({"true, ''", "false, *"})
   void anInterleavedInstanceWaitsOnlyForItsPartner(boolean interleaved, String star) {
-    cib.resources(cloned("as", primitive("a")), cloned("bs", primitive("b"), "interleave=" + interleaved))
+    cib.resources(
+            cloned("as", primitive("a")), cloned("bs", primitive("b"), "interleave=" + interleaved))
         .constraints(order("as", "bs"))
         .ran("n2", "a", "start=0");
     during("a start n1");
@@ -93,7 +96,8 @@ class LivePlanTest {
   @Test
   void aMigrationThatAnotherDcHasCompletedIsNotRepeated() {
     migrating();
-    List<Intent> ledger = Lists.transform(LedgerSection.read(status), one -> one.at(Intent.Stage.DONE));
+    List<Intent> ledger =
+        Lists.transform(LedgerSection.read(status), one -> one.at(Intent.Stage.DONE));
     status = LedgerSection.with(cib.running().build().child("status").orElseThrow(), ledger);
     assertEquals("[]", calls());
   }
@@ -118,7 +122,10 @@ class LivePlanTest {
     cib.fencing();
     migrating();
     cib.set("vm", "multiple-active=" + multipleActive).lost("n1");
-    GraphWords plan = new GraphWords(new InterruptedPlan(InterruptedPlan.withLedger(cib.build(), LedgerSection.read(status))).graph());
+    GraphWords plan =
+        new GraphWords(
+            new InterruptedPlan(InterruptedPlan.withLedger(cib.build(), LedgerSection.read(status)))
+                .graph());
     assertTrue(plan.waits("vm_stop_0 n2", "stonith-n1-reboot n1"), plan.actions()::toString);
     assertTrue(plan.waits("vm_start_0 n2", "vm_stop_0 n2"));
     assertTrue(plan.waits("vm_release_0", "vm_stop_0 n2"));
@@ -126,23 +133,34 @@ class LivePlanTest {
 
   @Test
   void aGuestIsNotFencedWhileItsMachineMigrates() {
-    cib.fencing().resources(primitive("vm", "remote-node=g", "allow-migrate=true"), primitive("app")).constraints(at("app", "g"), at("vm", "n1", "10"), at("dev", "n1"));
+    cib.fencing()
+        .resources(primitive("vm", "remote-node=g", "allow-migrate=true"), primitive("app"))
+        .constraints(at("app", "g"), at("vm", "n1", "10"), at("dev", "n1"));
     cib.running().running().constraints(ban("vm", "n1"));
     during("g stop n1");
-    assertEquals(List.of(), plan().calls().keySet().stream().filter(call -> call.matches("app .*|vm start.*")).toList());
+    assertEquals(
+        List.of(),
+        plan().calls().keySet().stream()
+            .filter(call -> call.matches("app .*|vm start.*"))
+            .toList());
   }
 
   @Test
   void aNotificationIsNotRepeated() {
     promoting("db pre-promote n2");
-    assertEquals("[db post-promote n1*, db post-promote n2*, db pre-promote n1, db promote n1*]", calls());
+    assertEquals(
+        "[db post-promote n1*, db post-promote n2*, db pre-promote n1, db promote n1*]", calls());
   }
 
   @Test
   void theNotificationAfterAnOperationIsOwed() {
     promoting("db promote n1");
     assertEquals("[db post-promote n1*, db post-promote n2*]", calls());
-    Element given = requireNonNull(plan().calls().get("db post-promote n2")).action().child("attributes").orElseThrow();
+    Element given =
+        requireNonNull(plan().calls().get("db post-promote n2"))
+            .action()
+            .child("attributes")
+            .orElseThrow();
     assertEquals("n1", given.attribute("CRM_meta_notify_promote_uname", ""));
     assertEquals(" ", given.attribute("CRM_meta_notify_promoted_uname", ""));
   }
@@ -150,7 +168,12 @@ class LivePlanTest {
   @Test
   void aFailedOperationIsReportedToo() {
     promoting("db promote n1");
-    status = LedgerSection.with(status, Lists.transform(LedgerSection.read(status), one -> one.isOpen() ? one.at(Intent.Stage.FAILED) : one));
+    status =
+        LedgerSection.with(
+            status,
+            Lists.transform(
+                LedgerSection.read(status),
+                one -> one.isOpen() ? one.at(Intent.Stage.FAILED) : one));
     cib.set("dbs", "target-role=Unpromoted");
     assertEquals("[db post-promote n1, db post-promote n2]", calls());
   }
@@ -158,7 +181,11 @@ class LivePlanTest {
   @Test
   void anInstanceThatWasFencedMeanwhileIsReportedAsStopped() {
     promoting("db promote n1");
-    status = status.withChild(1, Element.of("node_state", "id", "2", "uname", "n2", "in_ccm", "false", "expected", "down"));
+    status =
+        status.withChild(
+            1,
+            Element.of(
+                "node_state", "id", "2", "uname", "n2", "in_ccm", "false", "expected", "down"));
     assertEquals("[db post-promote n1*, db post-stop n1*, db pre-stop n1*]", calls());
   }
 
@@ -178,12 +205,17 @@ class LivePlanTest {
   @Test
   void aNodeLeavesOnlyAfterItsProbes() {
     cib.resources(primitive("db")).status("n2", "shutdown", "1");
-    assertTrue(new GraphWords(new InterruptedPlan(cib.build()).graph()).waits("do_shutdown-n2 n2", "db_monitor_0 n2"));
+    assertTrue(
+        new GraphWords(new InterruptedPlan(cib.build()).graph())
+            .waits("do_shutdown-n2 n2", "db_monitor_0 n2"));
   }
 
   @Test
   void aNodeLeavesOnlyAfterItsStopsAndKeepsTheirLocks() {
-    cib.option("shutdown-lock", "true").resources(primitive("db")).running().status("n1", "shutdown", "1");
+    cib.option("shutdown-lock", "true")
+        .resources(primitive("db"))
+        .running()
+        .status("n1", "shutdown", "1");
     during("db stop n1");
     assertEquals("[]", calls());
     assertTrue(new GraphWords(plan().graph()).waits("do_shutdown-n1 n1", "db_stop_0 n1"));
@@ -198,16 +230,24 @@ class LivePlanTest {
       case "ticket" -> cib.constraints("<rsc_ticket id='t' rsc='fs' ticket='site'/>");
       default -> cib.attribute("n1", "standby", "on");
     }
-    assertEquals(urgent, new InterruptedPlan(cib.build()).calls().values().stream().filter(one -> one.action().has(LedgerMarks.URGENT)).count());
+    assertEquals(
+        urgent,
+        new InterruptedPlan(cib.build())
+            .calls().values().stream().filter(one -> one.action().has(LedgerMarks.URGENT)).count());
   }
 
   private void migrating() {
-    cib.resources(primitive("vm", "allow-migrate=true")).constraints(at("vm", "n1", "10")).running().constraints(ban("vm", "n1"));
+    cib.resources(primitive("vm", "allow-migrate=true"))
+        .constraints(at("vm", "n1", "10"))
+        .running()
+        .constraints(ban("vm", "n1"));
     during("vm migrate_to n1");
   }
 
   private void promoting(String call) {
-    cib.resources(cloned("dbs", primitive("db"), "notify=true", "promotable=true")).running().status("n1", "master-db", "10");
+    cib.resources(cloned("dbs", primitive("db"), "notify=true", "promotable=true"))
+        .running()
+        .status("n1", "master-db", "10");
     during(call);
   }
 
@@ -223,6 +263,9 @@ class LivePlanTest {
   private String calls() {
     InterruptedPlan plan = plan();
     assertTrue(plan.canEnd());
-    return plan.calls().entrySet().stream().map(call -> call.getKey() + (plan.awaits(call.getValue()) ? "*" : "")).toList().toString();
+    return plan.calls().entrySet().stream()
+        .map(call -> call.getKey() + (plan.awaits(call.getValue()) ? "*" : ""))
+        .toList()
+        .toString();
   }
 }

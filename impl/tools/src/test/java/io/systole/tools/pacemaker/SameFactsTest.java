@@ -1,7 +1,5 @@
 package io.systole.tools.pacemaker;
 
-import io.systole.admin.access.SavedCib;
-import io.systole.cib.history.RunningOperations;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -10,6 +8,8 @@ import com.google.common.collect.Multiset;
 import com.google.common.collect.ObjectArrays;
 import com.google.common.collect.Sets;
 import com.google.common.collect.TreeMultiset;
+import io.systole.admin.access.SavedCib;
+import io.systole.cib.history.RunningOperations;
 import io.systole.cib.values.Score;
 import io.systole.kernel.trace.Canonical;
 import io.systole.kernel.trace.Json;
