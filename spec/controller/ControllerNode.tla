@@ -11,7 +11,7 @@
 (*   confirmed  None, or the epoch whose join round it has confirmed       *)
 (*   executor   whether the executor answers                               *)
 (*   settled    whether it is the DC, with the members' states in the CIB  *)
-(*   awaited    the keys of the actions that its transition waits for      *)
+(*   awaited    the keys of the operations that its ledger has under way   *)
 (*   counted    for each counter, the time of the last failure in it       *)
 (* A key names a DC's run, a transition and an action. A result is         *)
 (* [key, expected, operation, recurs, counter, at]. Effects are sets.      *)

@@ -22,7 +22,7 @@ final class Observer implements Trace {
 
   /** The parts of a controller report steps of their own. */
   private static final ImmutableSet<String> PARTS =
-      ImmutableSet.of("Election", "Join", "Transition");
+      ImmutableSet.of("Election", "Join", "Transition", "Ledger");
 
   private final SimNode node;
   private final Cluster cluster;

@@ -1,5 +1,9 @@
 package io.systole.refinement.controller;
 
+import io.systole.cib.history.Intent;
+import io.systole.cib.history.LedgerSection;
+import io.systole.protocol.operations.Ending;
+import io.systole.protocol.operations.LedgerEvent;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.collect.LinkedHashMultimap;
@@ -46,11 +50,10 @@ final class ControllerDecisions implements Trace {
 
   private final List<Decision> decisions = new ArrayList<>();
 
-  /** The keys that each controller has given out in its present life. */
-  private final SetMultimap<NodeName, TransitionKey> ordered = LinkedHashMultimap.create();
+  
 
   /** A controller's parts report their steps before it reports its own. */
-  private final List<TransitionEvent.ActionEnded> ended = new ArrayList<>();
+  private final List<LedgerEvent.OperationEnded> ended = new ArrayList<>();
 
   List<Decision> all() {
     return decisions;
@@ -58,12 +61,10 @@ final class ControllerDecisions implements Trace {
 
   @Override
   public void stepped(TracedStep step) {
-    if (step.event() instanceof TransitionEvent.ActionEnded end) {
+    if (step.event() instanceof LedgerEvent.OperationEnded end) {
       ended.add(end);
     } else if (step.pre() instanceof ControllerState pre) {
-      if (step.seq() == 1) {
-        ordered.removeAll(step.node());
-      }
+      
       ControllerState post = (ControllerState) step.post();
       if (!post.orders().left()) {
         event(pre, (ControllerEvent) step.event(), post)
@@ -71,18 +72,12 @@ final class ControllerDecisions implements Trace {
                 decisions.add(
                     new Decision(
                         NAMES.node(step.node()),
-                        state(step.node(), pre),
+                        state(pre),
                         event,
                         orders(post),
                         effects(step, pre))));
       }
       ended.clear();
-      for (Object effect : step.effects()) {
-        if (effect
-            instanceof ControllerEffect.Multicast(ControllerMessage.OperationOrdered order)) {
-          ordered.put(step.node(), order.key());
-        }
-      }
     }
   }
 
@@ -105,10 +100,11 @@ final class ControllerDecisions implements Trace {
           case ControllerEvent.HistoryTold(Element history) ->
               record(
                   "type", Tla.of("HistoryTold"),
-                  "ended", Tla.set(results("", history).map(result -> result.get("key")).toList()));
+                  "ended", Tla.set(ended(history)));
           case ControllerEvent.Executed over -> over(over.key());
           case ControllerEvent.ExecuteRefused over -> over(over.key());
-          case ControllerEvent.OperationCancelled over -> over(over.key());
+          case ControllerEvent.OrderOutdated over -> over(over.key());
+case ControllerEvent.OperationCancelled over -> over(over.key());
           case ControllerEvent.ResourceForgotten over -> over(over.key());
           case ControllerEvent.CibChanged changed when pre.dc().isPresent() -> {
             Set<Tla.Function> known = results(pre.daemons().cib()).collect(Collectors.toSet());
@@ -120,6 +116,13 @@ final class ControllerDecisions implements Trace {
           }
           default -> null;
         });
+  }
+
+  private static List<Tla> ended(Element history) {
+    return Stream.<Tla>concat(
+            results("", history).map(result -> result.get("key")),
+            history.descendants().flatMap(one -> one.attribute(LedgerSection.LAST_NOTIFICATION).stream()).map(Tla::of))
+        .toList();
   }
 
   private static Tla.Function over(TransitionKey key) {
@@ -171,7 +174,7 @@ final class ControllerDecisions implements Trace {
         "at", Tla.of(Long.parseLong(entry.attribute("last-rc-change", "-1"))));
   }
 
-  private Tla state(NodeName node, ControllerState state) {
+  private static Tla state( ControllerState state) {
     Map<Tla, Tla> counted = new TreeMap<>();
     state
         .daemons()
@@ -191,15 +194,13 @@ final class ControllerDecisions implements Trace {
         "confirmed", Tla.tuple(confirmed.stream().map(NAMES::epoch).toList()),
         "executor", Tla.of(state.daemons().has(Service.EXECUTOR)),
         "settled", Tla.of(isSettled(state)),
-        "awaited", Tla.set(awaited(node, state).map(ControllerDecisions::key).toList()),
+        "awaited", Tla.set(awaited(state).map(ControllerDecisions::key).toList()),
         "counted", Tla.function(counted));
   }
 
-  private Stream<TransitionKey> awaited(NodeName node, ControllerState state) {
-    return ordered.get(node).stream()
-        .filter(key -> key.transition() == state.transition().number())
-        .filter(
-            key -> state.transition().run().filter(run -> run.isStarted(key.action())).isPresent());
+  /** A notification leaves no result in the history. */
+  private static Stream<TransitionKey> awaited(ControllerState state) {
+    return state.dc().stream().flatMap(dc -> dc.ledger().underWay().stream()).filter(intent -> !intent.call().is("notify")).map(Intent::key);
   }
 
   private List<Tla> effects(TracedStep step, ControllerState pre) {
@@ -221,9 +222,8 @@ final class ControllerDecisions implements Trace {
         default -> {}
       }
     }
-    for (TransitionEvent.ActionEnded end : ended) {
-      awaited(step.node(), pre)
-          .filter(key -> key.action() == end.action())
+    for (LedgerEvent.OperationEnded end : ended) {
+      awaited(pre).filter(end.key()::equals)
           .forEach(key ->
               effects.add(
                   Tla.record(
@@ -232,7 +232,7 @@ final class ControllerDecisions implements Trace {
                       "key",
                       key(key),
                       "expected",
-                      Tla.of(end.succeeded()))));
+                      Tla.of(end.ending() == Ending.SUCCEEDED))));
     }
     return effects;
   }

@@ -14,12 +14,12 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The election, the join and the transition work with the messages and views of their controller,
+ * The election, the join, the transition and the ledger work with the messages and views of their controller,
  * and the controller with their messages and states.
  */
 final class ControllerParts implements Check {
   private static final ImmutableSet<String> PARTS =
-      ImmutableSet.of("Election", "Join", "Transition");
+      ImmutableSet.of("Election", "Join", "Transition", "Ledger");
 
   private final Findings findings;
 
@@ -80,6 +80,11 @@ final class ControllerParts implements Check {
                       whole.life(),
                       part.machine(),
                       part.place().from(whole.place()))));
+    }
+    // Only a DC has a ledger.
+    Line ledger = last.remove("ledger");
+    if (ledger != null && !ledger.action().equals("LedgerClosed")) {
+      same(whole, whole.state().at("dc", "ledger"), ledger, ledger.state());
     }
     last.forEach((name, part) -> same(whole, whole.state().at(name), part, part.state()));
   }

@@ -189,12 +189,9 @@ final class CloneNotifications {
     }
     awaitAll(round.entries(), end);
     earlier.add(end);
-    if (reached.isEmpty()) {
-      return;
-    }
     // A probe may find a further instance to notify, or that one was lost.
     for (Vertex probe : planned) {
-      if (probe.isProbe() && probe.inputs.stream().allMatch(input -> input.action == null)) {
+      if (probe.isFirstProbe()) {
         probe.mark(LedgerMarks.REPLANS);
         end.waitFor(probe);
       }

@@ -106,7 +106,7 @@ final class Dependents {
 
   /** Adds the waits that follow from all operations together. */
   void conclude() {
-    stops.asMap().forEach(this::forCapacity);
+    UsedCapacity.hold(graph, stops);
     for (Vertex vertex : ofAccess.isEmpty() ? List.<Vertex>of() : graph.all()) {
       Node node = vertex.node();
       // A device fences a remote node whatever becomes of its connection.
@@ -227,38 +227,6 @@ final class Dependents {
     }
   }
 
-  /** The plan has given away what the stopping resources still use. */
-  private void forCapacity(Node node, Collection<Begun> leaving) {
-    Assignment assignment = graph.plan().assignment();
-    if (graph.plan().cluster().options().placementStrategy().equals("default")) {
-      return;
-    }
-    List<Begun> freeing =
-        leaving.stream().filter(one -> assignment.node(one.resource) != node).toList();
-    Map<String, Integer> left = new TreeMap<>(assignment.left(node));
-    freeing.forEach(one ->
-        assignment
-            .needs(one.resource)
-            .forEach((name, need) -> left.computeIfPresent(name, (_, has) -> has - need)));
-    Set<String> scarce = Maps.filterValues(left, has -> has < 0).keySet();
-    Predicate<Resource> needsScarce =
-        one -> scarce.stream().anyMatch(name -> assignment.needs(one).getOrDefault(name, 0) > 0);
-    for (Vertex start : graph.on(node)) {
-      Resource coming = start.resource();
-      if (start.is("start")
-          && coming != null
-          && !coming.status().running().contains(node)
-          && needsScarce.test(coming)) {
-        for (Vertex arrival :
-            Iterables.filter(
-                graph.of(coming), one -> Intent.Call.ACTIVATING.contains(one.task()))) {
-          freeing.stream()
-              .filter(one -> needsScarce.test(one.resource))
-              .forEach(one -> arrival.waitFor(one.end));
-        }
-      }
-    }
-  }
 
   /** The nodes that a resource connects to or runs. */
   private Stream<Node> accessedNodes(Resource resource) {

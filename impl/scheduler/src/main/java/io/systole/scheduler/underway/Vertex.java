@@ -45,7 +45,12 @@ final class Vertex {
     return action != null && is("monitor") && action.interval() == 0;
   }
 
-  /** Whether a node receives an order for it. */
+  /** Whether it is a probe that waits for no planned action, so that any may wait for it. */
+boolean isFirstProbe() {
+return isProbe() && inputs.stream().allMatch(input -> input.action == null);
+}
+
+/** Whether a node receives an order for it. */
   boolean isOrder() {
     return element.is("rsc_op");
   }
