@@ -100,7 +100,8 @@ record LayoutCib(Layout layout) {
   /** Deletes the resource with its group, clone or bundle, and their constraints. */
   CibEdit deletion(Service service) {
     return removal(
-        "//resources/*[@id='ID'] | //constraints/*[@rsc='ID' or @with-rsc='ID' or @first='ID' or @then='ID']"
+        ("//resources/*[@id='ID'] | //constraints/*"
+                + "[@rsc='ID' or @with-rsc='ID' or @first='ID' or @then='ID']")
             .replace("ID", top(service)));
   }
 

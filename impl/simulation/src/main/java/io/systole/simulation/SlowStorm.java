@@ -114,7 +114,10 @@ final class SlowStorm {
   }
 
   private void lull() {
-    cluster.runFor(draws.seconds(10, 120));
+    // The ticket is part of the status, so a grant to a split cluster may be lost.
+    cluster.runFor(BURST);
+    events.grant();
+    cluster.runFor(draws.seconds(1, 60));
     move();
     cluster.runFor(draws.seconds(1, 20));
     events.inject(

@@ -152,7 +152,7 @@ record DelayCheck(Chronicle run) {
     Stream<Incident> losses =
         Stream.concat(
             run.incidents(Kind.UNFENCED),
-            fencings().map(call -> new Incident(Kind.UNFENCED, call.resource(), call.span())));
+            fencings().map(call -> new Incident(Kind.UNFENCED, call.resource(), queued(call))));
     return Stream.of(
             run.family(service).flatMap(run::operations).map(Call::span),
             run.family(service).flatMap(one -> run.spans(one.id(), Kind.EDIT, Kind.CLEANUP)),
@@ -184,6 +184,17 @@ record DelayCheck(Chronicle run) {
         || run.spans(node, Kind.DOWN, Kind.AWAY)
             .anyMatch(gone -> gone.until() < loss.span().until() && since.contains(gone.until()))
         || run.any(since, service.id(), Kind.CLEANUP, Kind.TURMOIL, Kind.NO_QUORUM);
+  }
+
+  /** A device runs one call at a time, so a fencing may have been due since the one before it. */
+  private Span queued(Call fence) {
+    return fencings()
+        .filter(other ->
+            other.begin() < fence.begin()
+                && Span.at(other.end()).widened(0, 1000).contains(fence.begin()))
+        .findFirst()
+        .map(other -> new Span(queued(other).from(), fence.end()))
+        .orElse(fence.span());
   }
 
   private Stream<Call> fencings() {
