@@ -1,17 +1,13 @@
 package io.systole.refinement.controller;
 
-import io.systole.cib.history.Intent;
-import io.systole.cib.history.LedgerSection;
-import io.systole.protocol.operations.Ending;
-import io.systole.protocol.operations.LedgerEvent;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
-import com.google.common.collect.LinkedHashMultimap;
-import com.google.common.collect.SetMultimap;
 import io.systole.cib.Cib;
 import io.systole.cib.FailCountKey;
 import io.systole.cib.StoredCib;
 import io.systole.cib.graph.TransitionKey;
+import io.systole.cib.history.Intent;
+import io.systole.cib.history.LedgerSection;
 import io.systole.conformance.binding.Names;
 import io.systole.conformance.tla.Tla;
 import io.systole.kernel.Epoch;
@@ -24,7 +20,8 @@ import io.systole.protocol.controller.ControllerState;
 import io.systole.protocol.controller.DcState;
 import io.systole.protocol.controller.Service;
 import io.systole.protocol.join.MemberPhase;
-import io.systole.protocol.transition.TransitionEvent;
+import io.systole.protocol.operations.Ending;
+import io.systole.protocol.operations.LedgerEvent;
 import io.systole.xml.Element;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,8 +47,6 @@ final class ControllerDecisions implements Trace {
 
   private final List<Decision> decisions = new ArrayList<>();
 
-  
-
   /** A controller's parts report their steps before it reports its own. */
   private final List<LedgerEvent.OperationEnded> ended = new ArrayList<>();
 
@@ -64,7 +59,7 @@ final class ControllerDecisions implements Trace {
     if (step.event() instanceof LedgerEvent.OperationEnded end) {
       ended.add(end);
     } else if (step.pre() instanceof ControllerState pre) {
-      
+
       ControllerState post = (ControllerState) step.post();
       if (!post.orders().left()) {
         event(pre, (ControllerEvent) step.event(), post)
@@ -104,7 +99,7 @@ final class ControllerDecisions implements Trace {
           case ControllerEvent.Executed over -> over(over.key());
           case ControllerEvent.ExecuteRefused over -> over(over.key());
           case ControllerEvent.OrderOutdated over -> over(over.key());
-case ControllerEvent.OperationCancelled over -> over(over.key());
+          case ControllerEvent.OperationCancelled over -> over(over.key());
           case ControllerEvent.ResourceForgotten over -> over(over.key());
           case ControllerEvent.CibChanged changed when pre.dc().isPresent() -> {
             Set<Tla.Function> known = results(pre.daemons().cib()).collect(Collectors.toSet());
@@ -121,7 +116,10 @@ case ControllerEvent.OperationCancelled over -> over(over.key());
   private static List<Tla> ended(Element history) {
     return Stream.<Tla>concat(
             results("", history).map(result -> result.get("key")),
-            history.descendants().flatMap(one -> one.attribute(LedgerSection.LAST_NOTIFICATION).stream()).map(Tla::of))
+            history
+                .descendants()
+                .flatMap(one -> one.attribute(LedgerSection.LAST_NOTIFICATION).stream())
+                .map(Tla::of))
         .toList();
   }
 
@@ -174,7 +172,7 @@ case ControllerEvent.OperationCancelled over -> over(over.key());
         "at", Tla.of(Long.parseLong(entry.attribute("last-rc-change", "-1"))));
   }
 
-  private static Tla state( ControllerState state) {
+  private static Tla state(ControllerState state) {
     Map<Tla, Tla> counted = new TreeMap<>();
     state
         .daemons()
@@ -200,7 +198,10 @@ case ControllerEvent.OperationCancelled over -> over(over.key());
 
   /** A notification leaves no result in the history. */
   private static Stream<TransitionKey> awaited(ControllerState state) {
-    return state.dc().stream().flatMap(dc -> dc.ledger().underWay().stream()).filter(intent -> !intent.call().is("notify")).map(Intent::key);
+    return state.dc().stream()
+        .flatMap(dc -> dc.ledger().underWay().stream())
+        .filter(intent -> !intent.call().is("notify"))
+        .map(Intent::key);
   }
 
   private List<Tla> effects(TracedStep step, ControllerState pre) {
@@ -223,7 +224,8 @@ case ControllerEvent.OperationCancelled over -> over(over.key());
       }
     }
     for (LedgerEvent.OperationEnded end : ended) {
-      awaited(pre).filter(end.key()::equals)
+      awaited(pre)
+          .filter(end.key()::equals)
           .forEach(key ->
               effects.add(
                   Tla.record(

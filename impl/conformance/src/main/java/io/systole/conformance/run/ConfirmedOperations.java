@@ -39,8 +39,8 @@ final class ConfirmedOperations implements Check {
           .filter(message -> message.type().equals("OperationOrdered"))
           .forEach(order -> keys.put(action(line, order.at("key")), order.at("key")));
     } else if (line.is("Ledger", "OperationEnded") && line.args().at("ending").is("SUCCEEDED")) {
-confirmed.put(line.args().at("key"), line.place());
-} else if (line.is("Transition", "ActionEnded") && line.args().at("succeeded").isTrue()) {
+      confirmed.put(line.args().at("key"), line.place());
+    } else if (line.is("Transition", "ActionEnded") && line.args().at("succeeded").isTrue()) {
       Value key = keys.get(action(line, line.args()));
       if (key != null) {
         confirmed.put(key, line.place());

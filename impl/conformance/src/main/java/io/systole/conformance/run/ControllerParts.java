@@ -14,8 +14,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The election, the join, the transition and the ledger work with the messages and views of their controller,
- * and the controller with their messages and states.
+ * The election, the join, the transition and the ledger work with the messages and views of their
+ * controller, and the controller with their messages and states.
  */
 final class ControllerParts implements Check {
   private static final ImmutableSet<String> PARTS =

@@ -18,8 +18,6 @@ import java.util.function.Consumer;
  * bundled only if all members have sent that mark in the present view. For the event loop.
  */
 final class OrderBundles {
-  /** The first orders of a turn do not wait for the others. */
-  static final int SENT_AT_ONCE = 8;
 
   private static final int MAX_ORDERS = 64;
 
@@ -34,7 +32,6 @@ final class OrderBundles {
   private final List<Element> waiting = new ArrayList<>();
   private final Set<NodeName> unmarked = new TreeSet<>();
   private long waitingCharacters;
-  private int ordersOfTurn;
 
   OrderBundles(Executor afterTurn, Consumer<Element> group) {
     this.afterTurn = afterTurn;
@@ -42,16 +39,12 @@ final class OrderBundles {
   }
 
   void sendOrder(Element order) {
-    if (ordersOfTurn++ == 0) {
-      afterTurn.execute(() -> {
-        ordersOfTurn = 0;
-        flush();
-      });
+    if (waiting.isEmpty()) {
+      afterTurn.execute(this::flush);
     }
     waiting.add(order);
     waitingCharacters += characters(order);
-    if (ordersOfTurn <= SENT_AT_ONCE
-        || !unmarked.isEmpty()
+    if (!unmarked.isEmpty()
         || waiting.size() == MAX_ORDERS
         || waitingCharacters >= MAX_CHARACTERS) {
       flush();

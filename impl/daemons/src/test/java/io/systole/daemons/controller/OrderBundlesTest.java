@@ -51,7 +51,7 @@ class OrderBundlesTest {
     order(100, "");
     afterTurn.forEach(Runnable::run);
 
-    assertEquals(OrderBundles.SENT_AT_ONCE + 2, sent.size());
+    assertEquals(2, sent.size());
     assertReceivedInOrder(100);
   }
 

@@ -171,9 +171,11 @@ final class MemberOperations {
         .anyMatch(entry -> endsRecurring(entry, connection))) {
       edits.addAll(HistoryEdits.remove(step, node, result.id(), MemberOperations::recurs));
     }
-    boolean mayWait =
-        order.filter(ResultGathering::holdsNoPlace).isPresent() && key.expects(executed.rc());
-    results(step, mayWait ? ResultGathering.admit(step) : Purpose.RESULTS, edits.build());
+    if (order.isEmpty()
+        || !key.expects(executed.rc())
+        || !ResultGathering.gathers(step, order.get(), edits.build())) {
+      results(step, edits.build());
+    }
   }
 
   /**
@@ -238,14 +240,10 @@ final class MemberOperations {
         .orElse(step.self());
   }
 
-  static void results(StepContext step, ImmutableList<CibEdit> edits) {
-    results(step, Purpose.RESULTS, edits);
-  }
-
   /** Proposes results. If too many edits wait, it proposes the whole history later instead. */
-  private static void results(StepContext step, Purpose purpose, ImmutableList<CibEdit> edits) {
+  static void results(StepContext step, ImmutableList<CibEdit> edits) {
     if (step.state().proposals().waiting().size() < ProposalQueue.MAX_WAITING) {
-      CibProposer.want(step, purpose, edits);
+      CibProposer.want(step, Purpose.RESULTS, edits);
     } else {
       connected(step);
     }

@@ -75,7 +75,7 @@ public record ProposalQueue(
    * Edits that are made all or none.
    *
    * @param round in which they were wanted
-   * @param subject the node that they are about, or empty
+   * @param subject the node that they are about, the kind of gathered results, or empty
    */
   public record Batch(Purpose purpose, Epoch round, String subject, ImmutableList<CibEdit> edits) {
 
@@ -104,7 +104,12 @@ public record ProposalQueue(
             batch -> batch.purpose() == Purpose.SHUTDOWN && batch.subject().equals(node.value()));
   }
 
+  /** The ledger overtakes gathered results. They are not in it yet, and may go on waiting. */
   ProposalQueue plus(Batch batch) {
+    if (batch.purpose() == Purpose.LEDGER
+        && waiting.stream().allMatch(ResultGathering::isGathered)) {
+      return again(batch);
+    }
     return waiting(ImmutableList.<Batch>builder().addAll(waiting).add(batch).build());
   }
 

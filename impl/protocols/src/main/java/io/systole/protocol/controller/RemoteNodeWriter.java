@@ -55,9 +55,11 @@ final class RemoteNodeWriter {
     return switch (done.get().attribute("operation", "")) {
       // Anything may have happened there, so all is probed again.
       case "start" ->
-          ImmutableList.of(
-              modify(up.with(STARTED_BY, done.get().attribute("transition-key", ""))),
-              HistoryEdits.dropAll(state.id()));
+          ImmutableList.<CibEdit>builder()
+              .add(modify(up.with(STARTED_BY, done.get().attribute("transition-key", ""))))
+              .add(HistoryEdits.dropAll(state.id()))
+              .addAll(unprobed(step, node.get()))
+              .build();
       case "migrate_from" ->
           ImmutableList.<CibEdit>builder().add(modify(up)).addAll(ceased(step, node.get())).build();
       case "stop" -> disconnected(step, node.get());
@@ -115,6 +117,17 @@ final class RemoteNodeWriter {
     return last(result)
         .filter(entry -> new OperationRecord(entry).isDone() && RemoteFencing.isFenced(step, node))
         .map(_ -> modify(state(step, node).with("in_ccm", "true").with("node_fenced", "0")));
+  }
+
+  /** Restores the last result of each active resource that no probe would find again. */
+  private static List<CibEdit> unprobed(StepContext step, NodeName node) {
+    return StoppedResources.activeWithoutProbe(step.state().daemons().cib(), node).stream()
+        .map(history ->
+            HistoryEdits.add(
+                NodeIds.of(step, node),
+                node,
+                history.withChildren(last(history).stream().toList())))
+        .toList();
   }
 
   /** Monitors and pending entries end with their executor. The scheduler orders what is missing. */

@@ -153,9 +153,9 @@ final class StepContext {
   void stepLedger(LedgerEvent event) {
     Step<LedgerState, LedgerEffect> step = machines.ledger().step(ledger(), event);
     // A dispatch follows each event, so its refusals would double the length of a trace.
-if (step.refusal().isEmpty()) {
-parts.stepped("Ledger", event, ledger(), step);
-changeDc(dc -> dc.with(step.state()));
+    if (step.refusal().isEmpty()) {
+      parts.stepped("Ledger", event, ledger(), step);
+      changeDc(dc -> dc.with(step.state()));
     }
     step.effects().forEach(effect -> LedgerEffectHandler.carryOut(this, effect));
   }

@@ -1,5 +1,7 @@
 package io.systole.protocol.controller;
 
+import static com.google.common.collect.ImmutableSet.toImmutableSet;
+
 import com.google.common.collect.Sets;
 import io.systole.cib.Cib;
 import io.systole.cib.CibSection;
@@ -11,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** Whether the CIB shows that nothing runs on a remote node. In doubt it does not. */
 final class StoppedResources {
@@ -21,13 +24,38 @@ final class StoppedResources {
   /** Each resource was last seen stopped on the node, or is not to be probed there. */
   static boolean areAllOn(Cib cib, NodeName node) {
     Map<String, Element> history = SeenResult.resources(cib.nodeState(node));
-    Set<String> unprobed = unprobed(cib, node);
     return history.values().stream().allMatch(StoppedResources::isStopped)
-        && cib.section(CibSection.RESOURCES).children().stream()
-            .filter(resource -> !unprobed.contains(resource.id()))
-            .flatMap(Element::descendants)
-            .filter(StoppedResources::mayRunThere)
-            .allMatch(resource -> history.containsKey(resource.id()));
+        && probed(cib, node).allMatch(resource -> history.containsKey(resource.id()));
+  }
+
+  /**
+   * The histories of the resources that are active on a node, and deleted or never probed there.
+   */
+  static List<Element> activeWithoutProbe(Cib cib, NodeName node) {
+    List<Element> active =
+        SeenResult.resources(cib.nodeState(node)).values().stream()
+            .filter(history -> RemoteNodeWriter.last(history).isPresent() && !isStopped(history))
+            .toList();
+    if (active.isEmpty()) {
+      return active;
+    }
+    Set<String> probed = probed(cib, node).map(Element::id).collect(toImmutableSet());
+    return active.stream().filter(history -> !isAmong(history.id(), probed)).toList();
+  }
+
+  /** Unique instances and the containers of a bundle have ids that are made from another. */
+  private static boolean isAmong(String history, Set<String> configured) {
+    return configured.contains(history)
+        || configured.contains(
+            history.replaceFirst("(:\\d+|-(docker|podman|rkt)-\\d+|-ip-.*)$", ""));
+  }
+
+  private static Stream<Element> probed(Cib cib, NodeName node) {
+    Set<String> unprobed = unprobed(cib, node);
+    return cib.section(CibSection.RESOURCES).children().stream()
+        .filter(resource -> !unprobed.contains(resource.id()))
+        .flatMap(Element::descendants)
+        .filter(StoppedResources::mayRunThere);
   }
 
   /** Only constraints count that name one resource and one node. */

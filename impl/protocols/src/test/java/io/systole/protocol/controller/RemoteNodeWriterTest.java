@@ -93,6 +93,15 @@ class RemoteNodeWriterTest {
     assertEquals(other, RemoteNodeWriter.numbered(step, other));
   }
 
+  @Test
+  void aNewConnectionKeepsWhatNoProbeWouldFind() throws Exception {
+    Element db = Xml.parse(DB);
+    assertEquals(
+        HistoryEdits.add("r", REMOTE, db.withChildren(db.children().subList(0, 1))),
+        RemoteNodeWriter.after(member(remote("", DB)), Xml.parse(connection("start", 0)))
+            .getLast());
+  }
+
   @ParameterizedTest
   @CsvSource({
     // The CIB has the start, the host, the mark of a fencing; connected; edits of start and merge.

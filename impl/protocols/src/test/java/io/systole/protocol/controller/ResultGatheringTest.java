@@ -20,9 +20,13 @@ class ResultGatheringTest {
   private final TestCluster cluster = new TestCluster(3);
 
   private void orderProbes(int count) {
+    order("monitor", count);
+  }
+
+  private void order(String task, int count) {
     List<Element> synapses = new ArrayList<>();
     for (int i = 1; i <= count; i++) {
-      Element alone = TestGraphs.graph(TestGraphs.operation(i, "r" + i, "monitor", 2));
+      Element alone = TestGraphs.graph(TestGraphs.operation(i, "r" + i, task, 2));
       synapses.add(alone.children().getFirst().with("id", Integer.toString(i)));
     }
     cluster.executorsAnswer = false;
@@ -66,9 +70,25 @@ class ResultGatheringTest {
     for (int round = 0; round < 2; round++) {
       finish(3, 0);
       assertEquals(3 * round, recorded());
-      var _ = cluster.fire(2, Timer.of(Timer.Kind.GATHERING));
+      var _ = cluster.fire(2, ResultGathering.Kind.PROBE.timer());
       assertEquals(3 * round + 3, recorded());
     }
+  }
+
+  @Test
+  void operationsThatFillANodeEndInOneChange() {
+    order("start", MANY);
+    finish(3, 0);
+    assertEquals(0, recorded());
+    finish(1, 0);
+    assertEquals(4, recorded());
+  }
+
+  @Test
+  void oneOfTwoOperationsDoesNotWait() {
+    order("start", 2);
+    finish(1, 0);
+    assertEquals(1, recorded());
   }
 
   @Test

@@ -293,6 +293,10 @@ class SlowOperationsTest {
   private void finish(int node, int rc) {
     cluster.finish(cluster.at(node), held(node), rc);
     cluster.run();
+    Timer gathering = ResultGathering.Kind.OPERATION.timer();
+    if (cluster.at(node).timers.containsKey(gathering)) {
+      cluster.fire(node, gathering);
+    }
   }
 
   private List<String> lines(String text) {

@@ -56,5 +56,8 @@ final class StoppedResourcesTest {
         """
             .formatted(discovery, constraint, history);
     assertEquals(stopped, StoppedResources.areAllOn(Cib.of(Xml.parse(cib)), new NodeName("far")));
+    assertEquals(
+        last != null && discovery.equals("never") ? 1 : 0,
+        StoppedResources.activeWithoutProbe(Cib.of(Xml.parse(cib)), new NodeName("far")).size());
   }
 }

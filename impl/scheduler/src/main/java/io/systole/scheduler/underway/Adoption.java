@@ -123,6 +123,7 @@ final class Adoption {
       List<Vertex> there = graph.of(name, node).stream().filter(one -> one.is("stop")).toList();
       ends &= !there.isEmpty() || !graph.subjects().runs(name, node);
       stops.addAll(there);
+      graph.of(name, node).stream().filter(one -> one.is("demote")).forEach(stops::add);
     }
     for (Vertex stop : Iterables.filter(stops, Vertex::isOrder)) {
       open.stream()

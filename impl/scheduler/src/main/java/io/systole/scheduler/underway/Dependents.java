@@ -4,23 +4,17 @@ import static java.util.Objects.requireNonNull;
 
 import com.google.common.base.Suppliers;
 import com.google.common.collect.ImmutableMap;
-import com.google.common.collect.Iterables;
 import com.google.common.collect.ListMultimap;
-import com.google.common.collect.Maps;
 import com.google.common.collect.MultimapBuilder;
 import io.systole.cib.history.Intent;
 import io.systole.cib.options.ResourceOption;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.actions.Order;
-import io.systole.scheduler.assignment.Assignment;
 import io.systole.scheduler.preferences.Relation;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -226,7 +220,6 @@ final class Dependents {
           .forEach(one -> one.waitFor(begun.end));
     }
   }
-
 
   /** The nodes that a resource connects to or runs. */
   private Stream<Node> accessedNodes(Resource resource) {

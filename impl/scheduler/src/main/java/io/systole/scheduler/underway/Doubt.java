@@ -9,7 +9,8 @@ import java.util.List;
  * A resource that may be active on nodes whose histories do not show that. It has to be stopped
  * there before it becomes active anywhere.
  *
- * @param entries the operations whose effect is not known, and the stops that were ordered since
+ * @param entries the operations whose effect is not known, and the demotions and stops that were
+ *     ordered since
  */
 record Doubt(ImmutableList<NodeName> nodes, ImmutableList<Intent> entries) {
   Intent.Call call() {
@@ -20,8 +21,9 @@ record Doubt(ImmutableList<NodeName> nodes, ImmutableList<Intent> entries) {
     return entries.stream().anyMatch(one -> one.call().migrates());
   }
 
-  boolean mayBePromoted() {
-    return entries.stream().anyMatch(one -> one.call().is("promote") || one.call().is("demote"));
+  boolean mayBePromoted(UnderWay underWay) {
+    return entries.stream().anyMatch(one -> one.call().is("promote") || one.call().is("demote"))
+        && entries.stream().noneMatch(one -> one.call().is("demote") && !underWay.isInDoubt(one));
   }
 
   /** The nodes that are not down, and where no stop has a result or is sure to get one. */

@@ -77,7 +77,7 @@ final class Projection {
   }
 
   private void add(Doubt doubt) {
-    String operation = doubt.mayBePromoted() ? "promote" : "start";
+    String operation = doubt.mayBePromoted(underWay) ? "promote" : "start";
     for (NodeName node : doubt.openNodes(underWay)) {
       change(
           doubt.call(),

@@ -70,7 +70,9 @@ final class UnderWay {
         ImmutableList<Intent> related =
             entriesOf(intent.call().resource()).stream()
                 .filter(one -> one.call().sharesInstance(intent.call()) && one.call().changesRole())
-                .filter(one -> isInDoubt(one) || (one.kept() && one.call().is("stop")))
+                .filter(one ->
+                    isInDoubt(one)
+                        || (one.kept() && (one.call().is("stop") || one.call().is("demote"))))
                 .collect(toImmutableList());
         taken.addAll(related);
         doubt(ImmutableList.of(intent.call().node()), related);

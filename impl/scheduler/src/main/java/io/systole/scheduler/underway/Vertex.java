@@ -46,11 +46,11 @@ final class Vertex {
   }
 
   /** Whether it is a probe that waits for no planned action, so that any may wait for it. */
-boolean isFirstProbe() {
-return isProbe() && inputs.stream().allMatch(input -> input.action == null);
-}
+  boolean isFirstProbe() {
+    return isProbe() && inputs.stream().allMatch(input -> input.action == null);
+  }
 
-/** Whether a node receives an order for it. */
+  /** Whether a node receives an order for it. */
   boolean isOrder() {
     return element.is("rsc_op");
   }

@@ -135,6 +135,9 @@ record DelayCheck(Chronicle run) {
   private Stream<Span> bans(Service service) {
     return Stream.of(
             run.spans(Kind.NO_QUORUM),
+            // With requires=fencing, no resource starts while a node is unclean.
+            run.spans(Kind.UNFENCED),
+            fencings().map(this::queued),
             // While two nodes leave or are off, no node may be left that has room.
             run.spans(Kind.AWAY)
                 .filter(away -> run.spans(Kind.AWAY, Kind.DOWN).filter(away::overlaps).count() > 1),

@@ -157,10 +157,10 @@ class RuleTest {
   }
 
   @Test
-  void aRecoveryWaitsOnlyForTheFencingOfItsOwnNode() {
-    Run run = run(A).call("fence n1 n2", 100, 190).incident(Kind.OUTAGE, "a", 110, 192);
-    run.call("start a n3", 0, 1).breaks(Rule.NO_WAIT_FOR_FENCING);
-    run.call("start a n1", 0, 1).keeps(Rule.NO_WAIT_FOR_FENCING);
+  void aRecoveryMayWaitForAnyFencingButAProtectiveStopMayNot() {
+    Run run = run(A).call("start a n3", 0, 1).call("fence n1 n2", 100, 190);
+    run.incident(Kind.OUTAGE, "a", 110, 192).keeps(Rule.NO_WAIT_FOR_FENCING);
+    run.incident(Kind.REVOKED, "", 110, 192).breaks(Rule.NO_WAIT_FOR_FENCING);
   }
 
   @Test
