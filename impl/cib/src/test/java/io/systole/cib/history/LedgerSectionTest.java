@@ -1,5 +1,6 @@
 package io.systole.cib.history;
 
+import com.google.common.collect.Iterables;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
@@ -105,7 +106,7 @@ class LedgerSectionTest {
     return new Intent(
         new TransitionKey(number, 3, number % 9, "dc"),
         new Intent.Call(text, agent, "notify", number, new NodeName("r1"), new NodeName("n1")),
-        Intent.Stage.values()[number % Intent.Stage.values().length],
+        Iterables.get(Iterables.cycle(Intent.Stage.values()), number % 100),
         number % 3 == 0,
         new Intent.Details(
             "digest" + text,

@@ -145,6 +145,25 @@ class LivePlanTest {
             .toList());
   }
 
+  @ParameterizedTest
+  @CsvSource({"0, monitor=7, *", "1, monitor=7, ''", "0, start=0 monitor/10000=1!, ''"})
+  void aStartWaitsForAConnectionOnlyIfItsResourceMayBeThere(int fenced, String ran, String star) {
+    cib.resources(TinyCib.connection("r"), primitive("web"))
+        .constraints(at("web", "n1"), at("r", "n1"))
+        .connected("n1", "r", "stop=0")
+        .state("r", "node_fenced='" + fenced + "'")
+        .ran("n1", "web", ran);
+    during("r start n1");
+    assertEquals("[web start n1" + star + "]", calls().replace(", web stop n1", ""));
+  }
+
+  @Test
+  void aStartDoesNotWaitForTheBootOfAGuest() {
+    cib.resources(primitive("vm", "remote-node=g"), primitive("web")).constraints(at("web", "n1"), at("vm", "n1"));
+    during("vm start n1");
+    assertEquals("[g start n1*, web start n1]", calls());
+  }
+
   @Test
   void aNotificationIsNotRepeated() {
     promoting("db pre-promote n2");
