@@ -20,7 +20,10 @@ public record NodeState(Element element) {
   /** The attribute of {@code <node_state>} that has {@link #fault}. */
   public static final String FAULT = "systole_fault";
 
-  /** The attribute of a remote node that names the cluster node that has connected last. */
+  /** An attribute of {@code <lrm_resources>}: the executor has lost a history since the boot. */
+public static final String FORGOTTEN = "forgotten";
+
+/** The attribute of a remote node that names the cluster node that has connected last. */
   public static final String HOST = "connection_host";
 
   /** The transient attribute by which a node reports why it can't store the CIB. */
@@ -94,5 +97,10 @@ public record NodeState(Element element) {
   /** Whether it is a remote node that was fenced since the cluster has last connected to it. */
   public boolean isFencedRemote() {
     return !element.attribute("node_fenced", "0").equals("0");
+  }
+
+  /** Whether resources may be active there that the cluster has started and no history shows. */
+  public boolean hasForgotten() {
+    return element.at("lrm", "lrm_resources").filter(all -> all.has(FORGOTTEN)).isPresent();
   }
 }

@@ -1,5 +1,6 @@
 package io.systole.daemons.executor;
 
+import io.systole.cib.NodeState;
 import io.systole.cib.resources.RemoteConnections;
 import io.systole.daemons.runtime.Agents;
 import io.systole.daemons.runtime.EpochGroup;
@@ -199,6 +200,9 @@ public final class ExecutorRole implements Role {
 
   private Element history(Element request) {
     Element local = parts().local().history();
+if (parts().local().store().hasForgotten()) {
+local = local.with(NodeState.FORGOTTEN, "true");
+}
     return request.attribute("remote-nodes", "").equals("true")
         ? local.toBuilder().children(parts().remote().histories()).build()
         : local;

@@ -231,7 +231,7 @@ final class Probes {
         return false;
       }
     }
-    if (mode == Discovery.NEVER) {
+    if (mode == Discovery.NEVER && !node.hasForgotten()) {
       return false;
     }
     return guests.needed(resource, node);

@@ -33,6 +33,7 @@ public final class Node {
   boolean remoteMaintenance;
   boolean remoteWasFenced;
   boolean reconnects;
+boolean hasForgotten;
   boolean remoteRequiresReset;
   boolean shutdown;
   boolean pending;
@@ -182,6 +183,11 @@ public final class Node {
 
   public boolean coordinator() {
     return coordinator;
+  }
+
+  /** Whether its executor has lost its journal. Only probes can find what it had started. */
+  public boolean hasForgotten() {
+    return hasForgotten;
   }
 
   /** Whether it is a guest that goes on running its resources while its connection is stopped. */

@@ -87,7 +87,8 @@ final class StatusReader {
     node.shutdown = shutdownRequested(node);
     NodeState membership = new NodeState(state);
     node.expectedUp = membership.isExpectedUp();
-    node.recordedFault = membership.fault();
+    node.hasForgotten = membership.hasForgotten();
+node.recordedFault = membership.fault();
     node.online =
         cluster.options.fencing() ? onlineByFencing(node, membership) : online(node, membership);
     if (!node.online || node.shutdown) {

@@ -1,5 +1,6 @@
 package io.systole.scheduler.underway;
 
+import io.systole.xml.Xml;
 import static io.systole.scheduler.Constraints.at;
 import static io.systole.scheduler.Constraints.ban;
 import static io.systole.scheduler.Constraints.order;
@@ -219,6 +220,14 @@ class LivePlanTest {
     cib.resources(cloned("dbs", primitive("db"), "notify=true"));
     during("db start n1");
     assertEquals("[db post-start n1*, db post-start n2*, db start n2]", calls());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false", "true"})
+  void aNodeThatHasLostItsJournalIsProbedInAnyCase(boolean lost) throws Exception {
+    cib.resources(primitive("db"), primitive("ip")).constraints(at("db", "n2", "0", "resource-discovery=never")).ran("n2", "ip", "start=0");
+    String text = cib.build().toString().replace("<lrm_resources", lost ? "<lrm_resources forgotten='true'" : "<lrm_resources");
+    assertEquals(lost, new GraphWords(new InterruptedPlan(Xml.parse(text)).graph()).probes().contains("db_monitor_0 n2"));
   }
 
   @Test
