@@ -21,9 +21,9 @@ public record NodeState(Element element) {
   public static final String FAULT = "systole_fault";
 
   /** An attribute of {@code <lrm_resources>}: the executor has lost a history since the boot. */
-public static final String FORGOTTEN = "forgotten";
+  public static final String FORGOTTEN = "forgotten";
 
-/** The attribute of a remote node that names the cluster node that has connected last. */
+  /** The attribute of a remote node that names the cluster node that has connected last. */
   public static final String HOST = "connection_host";
 
   /** The transient attribute by which a node reports why it can't store the CIB. */

@@ -1,11 +1,11 @@
 package io.systole.cib.history;
 
-import com.google.common.collect.Iterables;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
+import com.google.common.collect.Iterables;
 import io.systole.cib.Cib;
 import io.systole.cib.CibEdits;
 import io.systole.cib.EditResult;

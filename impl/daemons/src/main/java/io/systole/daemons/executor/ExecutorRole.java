@@ -200,9 +200,9 @@ public final class ExecutorRole implements Role {
 
   private Element history(Element request) {
     Element local = parts().local().history();
-if (parts().local().store().hasForgotten()) {
-local = local.with(NodeState.FORGOTTEN, "true");
-}
+    if (parts().local().store().hasForgotten()) {
+      local = local.with(NodeState.FORGOTTEN, "true");
+    }
     return request.attribute("remote-nodes", "").equals("true")
         ? local.toBuilder().children(parts().remote().histories()).build()
         : local;

@@ -1,6 +1,5 @@
 package io.systole.daemons.controller;
 
-import io.systole.kernel.NodeName;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
@@ -76,6 +75,7 @@ class ExecutorClientTest extends DaemonClientTests {
   void anOrderThatCameTooLateHasNotFailed() throws Exception {
     execute();
     daemon.refuse("execute", "stale-transition");
+    assertEquals(new ControllerEvent.OrderOutdated(KEY), heard.next());
     execute();
     daemon.refuse("execute", "stale-epoch");
     daemon.answer("executor-state", Element.of("state", "epoch", "9", "coordinator", "n2"));
@@ -94,8 +94,8 @@ class ExecutorClientTest extends DaemonClientTests {
   @Test
   void theHistoryIncludesRemoteNodes() throws Exception {
     Element history = Element.of("lrm_resources").plus(Element.of("lrm_resource", "id", "a"));
-    onLoop(() -> clients.executor().askHistory(new Epoch(1, new NodeName("n1"))));
-    assertEquals(Element.of("history", "epoch", "1", "coordinator", "n1", "remote-nodes", "true"), daemon.answer("history", history));
+    onLoop(() -> clients.executor().askHistory(EPOCH));
+    assertEquals(underEpoch("history", "remote-nodes", "true"), daemon.answer("history", history));
     assertEquals(new ControllerEvent.HistoryTold(history), heard.next());
   }
 

@@ -250,8 +250,8 @@ final class ExecutorRoleTest {
   void aStopDoesNotWaitForAMonitorThatHangs() throws Exception {
     try (ExecutorNode node = ExecutorNode.start(folder)) {
       node.order(node.order("a", "monitor", 1000, "op_sleep", "600", "CRM_meta_timeout", "600000"));
-node.order(node.order("a", "stop", 0));
-assertEquals("a_monitor_1000 1:1", node.next());
+      node.order(node.order("a", "stop", 0));
+      assertEquals("a_monitor_1000 1:1", node.next());
       assertEquals("a_stop_0 0:0", node.next());
     }
   }

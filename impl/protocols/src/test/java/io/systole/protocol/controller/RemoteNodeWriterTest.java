@@ -30,7 +30,8 @@ class RemoteNodeWriterTest {
   @Test
   void aStartMarksTheNodeAsUpAndDropsItsHistory() throws Exception {
     assertEquals(
-        List.of(modified(UP + " connection_key='k'"), HistoryEdits.dropAll("r")), RemoteNodeWriter.after(member(remote("", "")), Xml.parse(connection("start", 0))));
+        List.of(modified(UP + " connection_key='k'"), HistoryEdits.dropAll("r")),
+        RemoteNodeWriter.after(member(remote("", "")), Xml.parse(connection("start", 0))));
   }
 
   @Test

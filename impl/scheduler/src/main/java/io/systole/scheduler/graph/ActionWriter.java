@@ -11,14 +11,13 @@ import org.jspecify.annotations.Nullable;
 /** Writes an action as the graph has it. */
 final class ActionWriter {
 
-  
   private final RemoteRouting routing;
   private final ExpectedDown downed;
   private final ActionAttributes attributes;
   private final @Nullable Element[] primitives;
 
   ActionWriter(OrderedActions ordered) {
-    
+
     this.routing = new RemoteRouting(ordered.actions().assignment());
     this.downed = new ExpectedDown(ordered);
     this.attributes = new ActionAttributes(ordered, routing);

@@ -33,7 +33,7 @@ public final class Node {
   boolean remoteMaintenance;
   boolean remoteWasFenced;
   boolean reconnects;
-boolean hasForgotten;
+  boolean hasForgotten;
   boolean remoteRequiresReset;
   boolean shutdown;
   boolean pending;

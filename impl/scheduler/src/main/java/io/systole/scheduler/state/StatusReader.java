@@ -88,7 +88,7 @@ final class StatusReader {
     NodeState membership = new NodeState(state);
     node.expectedUp = membership.isExpectedUp();
     node.hasForgotten = membership.hasForgotten();
-node.recordedFault = membership.fault();
+    node.recordedFault = membership.fault();
     node.online =
         cluster.options.fencing() ? onlineByFencing(node, membership) : online(node, membership);
     if (!node.online || node.shutdown) {

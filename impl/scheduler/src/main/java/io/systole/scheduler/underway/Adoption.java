@@ -39,7 +39,7 @@ final class Adoption {
 
   GraphDocument graph() {
     Guests.narrowFencings(graph);
-DistantProbes.passOver(underWay, graph);
+    DistantProbes.passOver(underWay, graph);
     for (Resource clone : graph.plan().cluster().resources()) {
       if (clone.notifies()) {
         new CloneNotifications(underWay, graph, dependents, clone).add();

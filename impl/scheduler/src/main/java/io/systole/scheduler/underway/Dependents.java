@@ -198,7 +198,8 @@ final class Dependents {
       }
       Resource then = order.then().resource();
       if (then != null && Order.has(order.flags(), Relation.SERIALIZE)) {
-        index.put(then, new Order(/* first= */ order.then(), /* then= */ order.first(), order.flags()));
+        index.put(
+            then, new Order(/* first= */ order.then(), /* then= */ order.first(), order.flags()));
       }
     }
     return index;

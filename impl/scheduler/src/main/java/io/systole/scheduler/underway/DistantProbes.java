@@ -1,10 +1,12 @@
 package io.systole.scheduler.underway;
 
+import static java.util.Objects.requireNonNull;
+
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 import java.util.LinkedHashSet;
 import java.util.Set;
-import static java.util.Objects.requireNonNull;
+
 /**
  * A start waits for its resource's probes on all nodes. A remote node that is off keeps its probes
  * waiting until the connection times out, and a guest until it has booted. Nothing waits for such a
@@ -24,25 +26,33 @@ final class DistantProbes {
       Resource machine = connection.container();
       boolean empty = machine == null ? node.remoteWasFenced() : isStarting(machine, underWay);
       graph.on(node).stream()
-          .filter(one -> one.isProbe() && (empty || runsElsewhere(requireNonNull(one.resource()), underWay)))
+          .filter(one ->
+              one.isProbe() && (empty || runsElsewhere(requireNonNull(one.resource()), underWay)))
           .forEach(distant::add);
     }
     if (!distant.isEmpty()) {
-      graph.all().forEach(one -> one.inputs.removeIf(input -> distant.contains(input) && input.node() != one.node()));
+      graph
+          .all()
+          .forEach(one ->
+              one.inputs.removeIf(input -> distant.contains(input) && input.node() != one.node()));
     }
   }
 
   private static boolean isConnecting(Resource connection, UnderWay underWay, GraphDraft graph) {
-    return isStarting(connection, underWay) || graph.of(connection).stream().anyMatch(one -> one.isOrder() && one.is("start"));
+    return isStarting(connection, underWay)
+        || graph.of(connection).stream().anyMatch(one -> one.isOrder() && one.is("start"));
   }
 
   private static boolean isStarting(Resource resource, UnderWay underWay) {
-    return underWay.entriesOf(resource.id()).stream().anyMatch(one -> one.call().is("start") && underWay.runs(one));
+    return underWay.entriesOf(resource.id()).stream()
+        .anyMatch(one -> one.call().is("start") && underWay.runs(one));
   }
 
   /** A clone may have a further instance there, even a promoted one. */
   private static boolean runsElsewhere(Resource resource, UnderWay underWay) {
     Resource present = underWay.present().resource(resource.id());
-    return present != null && !present.top().isClone() && !present.top().status().running().isEmpty();
+    return present != null
+        && !present.top().isClone()
+        && !present.top().status().running().isEmpty();
   }
 }

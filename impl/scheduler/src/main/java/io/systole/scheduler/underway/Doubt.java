@@ -17,10 +17,6 @@ record Doubt(ImmutableList<NodeName> nodes, ImmutableList<Intent> entries) {
     return entries.getFirst().call();
   }
 
-  boolean isOfMigration() {
-    return entries.stream().anyMatch(one -> one.call().migrates());
-  }
-
   boolean mayBePromoted(UnderWay underWay) {
     return entries.stream().anyMatch(one -> one.call().is("promote") || one.call().is("demote"))
         && entries.stream().noneMatch(one -> one.call().is("demote") && !underWay.isInDoubt(one));

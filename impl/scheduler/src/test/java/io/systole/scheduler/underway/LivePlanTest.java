@@ -1,6 +1,5 @@
 package io.systole.scheduler.underway;
 
-import io.systole.xml.Xml;
 import static io.systole.scheduler.Constraints.at;
 import static io.systole.scheduler.Constraints.ban;
 import static io.systole.scheduler.Constraints.order;
@@ -21,6 +20,7 @@ import io.systole.scheduler.GraphWords;
 import io.systole.scheduler.TinyCib;
 import io.systole.scheduler.simulate.InterruptedPlan;
 import io.systole.xml.Element;
+import io.systole.xml.Xml;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -160,7 +160,8 @@ class LivePlanTest {
 
   @Test
   void aStartDoesNotWaitForTheBootOfAGuest() {
-    cib.resources(primitive("vm", "remote-node=g"), primitive("web")).constraints(at("web", "n1"), at("vm", "n1"));
+    cib.resources(primitive("vm", "remote-node=g"), primitive("web"))
+        .constraints(at("web", "n1"), at("vm", "n1"));
     during("vm start n1");
     assertEquals("[g start n1*, web start n1]", calls());
   }
@@ -225,9 +226,18 @@ class LivePlanTest {
   @ParameterizedTest
   @CsvSource({"false", "true"})
   void aNodeThatHasLostItsJournalIsProbedInAnyCase(boolean lost) throws Exception {
-    cib.resources(primitive("db"), primitive("ip")).constraints(at("db", "n2", "0", "resource-discovery=never")).ran("n2", "ip", "start=0");
-    String text = cib.build().toString().replace("<lrm_resources", lost ? "<lrm_resources forgotten='true'" : "<lrm_resources");
-    assertEquals(lost, new GraphWords(new InterruptedPlan(Xml.parse(text)).graph()).probes().contains("db_monitor_0 n2"));
+    cib.resources(primitive("db"), primitive("ip"))
+        .constraints(at("db", "n2", "0", "resource-discovery=never"))
+        .ran("n2", "ip", "start=0");
+    String text =
+        cib.build()
+            .toString()
+            .replace("<lrm_resources", lost ? "<lrm_resources forgotten='true'" : "<lrm_resources");
+    assertEquals(
+        lost,
+        new GraphWords(new InterruptedPlan(Xml.parse(text)).graph())
+            .probes()
+            .contains("db_monitor_0 n2"));
   }
 
   @Test

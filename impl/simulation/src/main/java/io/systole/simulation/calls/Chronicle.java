@@ -121,7 +121,21 @@ public final class Chronicle {
     Span span = call.span().widened(0, PROPAGATION_MILLIS);
     return call.result() == Call.Result.INTERRUPTED
         || any(span, call.node(), Kind.DOWN, Kind.TURMOIL)
-        || any(span, call.host(), Kind.DOWN, Kind.EXECUTOR_RESTART);
+        || any(
+            span.widened(call.begin() - queuedSince(call), 0),
+            call.host(),
+            Kind.DOWN,
+            Kind.EXECUTOR_RESTART);
+  }
+
+  /** A remote node keeps an order behind a running call, even if it loses the host that sent it. */
+  private long queuedSince(Call call) {
+    return calls(service(call.resource()))
+        .filter(other -> call.isRemote() && other.node().equals(call.node()))
+        .filter(other -> other.end() == call.begin() && other.begin() < call.begin())
+        .mapToLong(this::queuedSince)
+        .min()
+        .orElse(call.begin());
   }
 
   /** Whether a related resource failed, or an administrator changed its goal. */
