@@ -77,13 +77,14 @@ class WaitsPageTest {
       RemoteDialer.FIRST_PAUSE RemoteDialer.LONGEST_PAUSE RoleLink.FIRST_RETRY RoleLink.LAST_RETRY
       StoreServer.TICK SupervisionReader.URGENT_PINGS WatchHub.PROGRESS
       Connections.LOG_PAUSE Connections.SWEEP Logins.SECRET_LIFE StoreSize.DEFAULT_HISTORY
-      ControllerGroups.REJOIN ResultGathering.PER_ORDER StandstillWatch.NOISE
+      ControllerGroups.REJOIN ResultGathering.PER_PROBE StandstillWatch.NOISE
       ConditionLog.QUIET PeerLinks.INTERVAL Replication.NEAR Replication.ROUND_INTERVAL
       SelfSigned.VALIDITY
       EngineQuorum.DETECTION EngineTimes.FEED_DELAY WatchdogPermits.REREAD
       Patience.LENGTH
       Heartbeats.INTERVAL ForcedGather.POLL EvidenceShell.FIRST_PAUSE EvidenceShell.LONGEST_PAUSE
       ControllerEffect.StartTimer FencingEffect.StartTimer JoinEffect.StartTimer
+      TransitionEffect.StartActionTimer
       """;
 
   private final ListMultimap<String, Path> sources = ArrayListMultimap.create();
@@ -158,7 +159,7 @@ class WaitsPageTest {
     List<String> parts = Splitter.on('.').splitToList(name);
     String owner = parts.getFirst();
     String member = parts.getLast();
-    if (owner.equals("Timer") && !member.equals("ACTION")) {
+    if (owner.equals("Timer")) {
       Method of =
           type(sources.get("TimerDurations").getFirst())
               .getDeclaredMethod("of", Timer.Kind.class, OptionValues.class);

@@ -45,7 +45,7 @@ public final class ClusterClient implements AutoCloseable {
   private static final Duration CONTROLLER_STATUS = Duration.ofSeconds(1);
 
   private static final String NOT_SYNCHRONISED = "not-synchronised";
-  private static final String AWAITS_FENCING = "awaits-fencing";
+  static final String AWAITS_FENCING = "awaits-fencing";
   private static final String UNKNOWN_OUTCOME = "unknown-outcome";
 
   private final Path run;
@@ -474,44 +474,17 @@ public final class ClusterClient implements AutoCloseable {
   }
 
   private ClientOptions options(String role) {
-    ClientOptions own = ClientOptions.of(run.resolve(role + ".sock"), command, Version.build());
+    ClientOptions own = ClientOptions.of(socket(role), command, Version.build());
     ClientOptions plain = user.map(own::onBehalfOf).orElse(own);
     // On one machine it costs more than it saves, but the socket may be forwarded to another.
     return Caller.ofProcess(COMPRESS).equals("yes") ? plain.withCompression() : plain;
   }
 
-  private AdminException failed(String role, IpcException e) {
-    return switch (e.kind()) {
-      case ABSENT ->
-          new AdminException(
-              Kind.UNAVAILABLE,
-              "the "
-                  + role
-                  + " of this node does not run: nobody listens at "
-                  + run.resolve(role + ".sock"),
-              "Start the node with 'systole node start', or name another with --config.");
-      case TIMED_OUT ->
-          new AdminException(
-              Kind.TIMEOUT, "the " + role + ": " + e.error().reason(), e.error().remedy());
-      case CLOSED ->
-          new AdminException(
-              Kind.DISCONNECTED, "the " + role + ": " + e.error().reason(), e.error().remedy());
-      case FAILED ->
-          new AdminException(code(e.error().code()), e.error().reason(), e.error().remedy());
-      case REFUSED ->
-          new AdminException(
-              e.error().code().equals("permission-denied") ? Kind.NOT_ALLOWED : Kind.UNAVAILABLE,
-              e.error().reason(),
-              e.error().remedy());
-      case BUSY, MALFORMED, UNUSABLE ->
-          new AdminException(Kind.UNAVAILABLE, e.error().reason(), e.error().remedy());
-    };
+  private Path socket(String role) {
+    return run.resolve(role + ".sock");
   }
 
-  private static Kind code(String error) {
-    if (error.equals("no-quorum") || error.equals(AWAITS_FENCING)) {
-      return Kind.NO_QUORUM;
-    }
-    return error.startsWith("no-such-") ? Kind.NO_SUCH : CibCodes.kind(error);
+  private AdminException failed(String role, IpcException e) {
+    return IpcFailures.explained(role, socket(role), e);
   }
 }

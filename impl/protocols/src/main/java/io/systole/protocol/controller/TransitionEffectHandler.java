@@ -54,11 +54,15 @@ final class TransitionEffectHandler {
       order(step, transition, action, performer.get());
       return;
     }
+    if (action.operation().equals(LedgerMarks.AWAIT)) {
+      await(step, action);
+      return;
+    }
     // The cluster's own actions are about the node, whoever could reach it.
     NodeName node = action.node().orElse(performer.get());
     switch (action.operation()) {
       case "stonith" -> FencingEffectHandler.fence(step, action, node);
-      case LedgerMarks.AWAIT -> await(step, action);
+
       case "do_shutdown" -> NodeShutdown.order(step, node);
       case "clear_failcount" -> FailureCounter.clear(step, action, node);
       case "lrm_delete" -> {

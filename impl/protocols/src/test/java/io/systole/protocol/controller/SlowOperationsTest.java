@@ -239,7 +239,7 @@ class SlowOperationsTest {
     cluster.scheduler = _ -> lines("executes").isEmpty() ? graph(START) : graph();
     for (int turn = 0; turn < 100 && lines("executes").isEmpty(); turn++) {
       cluster.at(1).happen(anotherColor());
-      cluster.runOne();
+      cluster.queue.remove().run();
     }
     assertEquals(List.of("n2 executes db_start_0"), lines("executes"));
   }

@@ -46,7 +46,7 @@ final class TestCluster {
   final TreeMap<NodeName, TreeMap<String, String>> attributes = new TreeMap<>();
   boolean attributesAreKnown; // so their managers report no change
   private final TreeMap<NodeName, Element> histories = new TreeMap<>();
-  private final Deque<Runnable> queue = new ArrayDeque<>();
+  final Deque<Runnable> queue = new ArrayDeque<>();
   private final int expected;
   private Epoch term = new Epoch(0, node(1));
   private Epoch seen = term;
@@ -173,7 +173,7 @@ final class TestCluster {
       node.happen(new ControllerEvent.Connected(service));
     }
     node.happen(new ControllerEvent.CibChanged(cib, NOW));
-    node.happen(new ControllerEvent.AttributesTold(table()));
+    node.happen(new ControllerEvent.AttributesTold(TestAttributes.copy(attributes)));
   }
 
   /** The process of the controller is gone; the machine is still there. */
@@ -262,10 +262,6 @@ final class TestCluster {
         throw new IllegalStateException("no end: " + Joiner.on('\n').join(lastLines(40)));
       }
     }
-  }
-
-  void runOne() {
-    queue.remove().run();
   }
 
   List<String> lastLines(int count) {
@@ -493,24 +489,10 @@ final class TestCluster {
   }
 
   private void update(ControllerEffect.UpdateAttribute update) {
-    TreeMap<String, String> values =
-        attributes.computeIfAbsent(update.node(), _ -> new TreeMap<>());
-    Optional<String> value = update.value();
-    if (value.filter("value++"::equals).isPresent()) {
-      int old = Integer.parseInt(values.getOrDefault(update.name(), "0"));
-      value = Optional.of(Integer.toString(old + 1));
-    }
+    Optional<String> value = TestAttributes.apply(update, attributes);
     note(update.node() + "'s attribute " + update.name() + " is " + value.orElse("removed"));
-    values.remove(update.name());
-    value.ifPresent(text -> values.put(update.name(), text));
     if (!attributesAreKnown) {
       toAll(new ControllerEvent.AttributeChanged(update.node(), update.name(), value));
     }
-  }
-
-  private ImmutableSortedMap<NodeName, ImmutableSortedMap<String, String>> table() {
-    TreeMap<NodeName, ImmutableSortedMap<String, String>> table = new TreeMap<>();
-    attributes.forEach((node, values) -> table.put(node, ImmutableSortedMap.copyOf(values)));
-    return ImmutableSortedMap.copyOf(table);
   }
 }

@@ -1,0 +1,33 @@
+package io.systole.protocol.controller;
+
+import com.google.common.collect.ImmutableSortedMap;
+import com.google.common.collect.Maps;
+import io.systole.kernel.NodeName;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** What the attribute manager of a {@link TestCluster} does with its table. */
+final class TestAttributes {
+
+  private TestAttributes() {}
+
+  /** Returns the new value. */
+  static Optional<String> apply(
+      ControllerEffect.UpdateAttribute update, Map<NodeName, TreeMap<String, String>> table) {
+    TreeMap<String, String> values = table.computeIfAbsent(update.node(), _ -> new TreeMap<>());
+    Optional<String> value = update.value();
+    if (value.filter("value++"::equals).isPresent()) {
+      int old = Integer.parseInt(values.getOrDefault(update.name(), "0"));
+      value = Optional.of(Integer.toString(old + 1));
+    }
+    values.remove(update.name());
+    value.ifPresent(text -> values.put(update.name(), text));
+    return value;
+  }
+
+  static ImmutableSortedMap<NodeName, ImmutableSortedMap<String, String>> copy(
+      Map<NodeName, TreeMap<String, String>> table) {
+    return ImmutableSortedMap.copyOf(Maps.transformValues(table, ImmutableSortedMap::copyOf));
+  }
+}
