@@ -46,7 +46,7 @@ class ClusterSimulationTest {
   private static final long SCALE =
       Boolean.getBoolean("systole.nightly") ? 50 : Boolean.getBoolean("systole.all") ? 5 : 1;
   private static final long SCHEDULES = Long.getLong("simulation.schedules", 30 * SCALE);
-  private static final long OF_TWO = Long.getLong("simulation.pairs", 16 * SCALE);
+  private static final long OF_TWO = Long.getLong("simulation.pairs", 20 * SCALE);
   private static final long OF_FIVE = Long.getLong("simulation.fives", 4 * SCALE);
   private static final long PER_THEME = Long.getLong("simulation.themed", 6 * SCALE);
   private static final long TWICE = Long.getLong("simulation.twice", 10);

@@ -1,5 +1,6 @@
 package io.systole.daemons.controller;
 
+import io.systole.cib.StoredCib;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.primitives.Ints;
 import io.systole.cib.graph.TransitionKey;
@@ -145,8 +146,12 @@ final class ExecutorClient implements DaemonLink.Course, AutoCloseable {
 
   /** The executor first drops the orders of earlier epochs that have not begun. */
   void askHistory(Epoch epoch) {
+    Element request =
+        epoch.equals(StoredCib.BEFORE_ALL)
+            ? Element.of("history")
+            : DaemonLink.under(epoch, "history").build();
     link.ask(
-        DaemonLink.under(epoch, "history").attribute("remote-nodes", "true").build(),
+        request.with("remote-nodes", "true"),
         history -> link.report(new ControllerEvent.HistoryTold(history)),
         reason -> link.warn("the executor did not return its history: " + reason.error()));
   }
