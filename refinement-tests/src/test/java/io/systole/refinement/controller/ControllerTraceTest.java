@@ -1,5 +1,8 @@
 package io.systole.refinement.controller;
 
+import io.systole.simulation.FaultKind;
+import io.systole.simulation.FaultOptions;
+import java.time.Duration;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.systole.conformance.tla.Tla;
@@ -27,8 +30,11 @@ class ControllerTraceTest {
   /** Some decisions are rare. Further runs are made until each has come up, but no more than so. */
   private static final int MAX_SEEDS = SEEDS + 200;
 
+  /** This run ends daemons while orders are on their way. */
+  private static final int WITH_KILLS = 41;
+
   /** These runs have rare decisions and come first. The output names the runs that add one. */
-  private static final List<Integer> RARE_SEEDS = List.of(38, 63);
+  private static final List<Integer> RARE_SEEDS = List.of(38, WITH_KILLS);
 
   private static final List<String> WANTED =
       List.of(
@@ -61,7 +67,7 @@ class ControllerTraceTest {
         }
         done++;
         ControllerDecisions decisions = new ControllerDecisions();
-        var _ = new Simulation(SimulationOptions.of(seed).with(decisions)).run();
+        var _ = new Simulation(options(seed).with(decisions)).run();
         for (ControllerDecisions.Decision made : decisions.all()) {
           Tla.Function specified =
               (Tla.Function)
@@ -84,6 +90,16 @@ class ControllerTraceTest {
       Sampling.report(done, SEEDS, "simulated clusters of ControllerTraceTest");
     }
     assertEquals(List.of(), missing(kinds), () -> "the runs had only " + kinds);
+  }
+
+  private static SimulationOptions options(int seed) {
+    FaultOptions kills =
+        FaultOptions.of(
+            Duration.ofSeconds(1),
+            FaultKind.DAEMON_KILL,
+            FaultKind.SOCKETS_SLOW,
+            FaultKind.CONFIGURATION_CHANGE);
+    return seed == WITH_KILLS ? SimulationOptions.of(seed).with(kills) : SimulationOptions.of(seed);
   }
 
   private static List<String> missing(Set<String> kinds) {
