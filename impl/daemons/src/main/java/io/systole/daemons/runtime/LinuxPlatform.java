@@ -20,7 +20,6 @@ import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /** The machine on which this process runs. */
@@ -74,13 +73,6 @@ public record LinuxPlatform(RoleContext context) implements Platform {
       @Override
       public void close() {
         thread.shutdown();
-        try {
-          if (!thread.awaitTermination(1, TimeUnit.SECONDS)) {
-            context.log().warning("the thread " + name + " has not finished within 1 s");
-          }
-        } catch (InterruptedException e) {
-          Thread.currentThread().interrupt();
-        }
       }
     };
   }

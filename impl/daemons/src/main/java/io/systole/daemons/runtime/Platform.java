@@ -65,7 +65,7 @@ public interface Platform {
   /** Runs tasks one after another. */
   interface Worker extends Executor, AutoCloseable {
 
-    /** Takes no more tasks. Those that wait still run, and get a second to finish. */
+    /** Takes no more tasks. Those that wait still run. */
     @Override
     void close();
   }
