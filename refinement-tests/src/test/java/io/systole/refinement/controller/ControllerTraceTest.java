@@ -1,8 +1,5 @@
 package io.systole.refinement.controller;
 
-import io.systole.simulation.FaultKind;
-import io.systole.simulation.FaultOptions;
-import java.time.Duration;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.systole.conformance.tla.Tla;
@@ -11,8 +8,11 @@ import io.systole.conformance.tlc.TlcSpec;
 import io.systole.refinement.manifest.Manifest;
 import io.systole.refinement.spec.Sampling;
 import io.systole.refinement.spec.Specs;
+import io.systole.simulation.FaultKind;
+import io.systole.simulation.FaultOptions;
 import io.systole.simulation.Simulation;
 import io.systole.simulation.SimulationOptions;
+import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;

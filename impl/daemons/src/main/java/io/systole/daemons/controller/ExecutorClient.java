@@ -1,8 +1,8 @@
 package io.systole.daemons.controller;
 
-import io.systole.cib.StoredCib;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.primitives.Ints;
+import io.systole.cib.StoredCib;
 import io.systole.cib.graph.TransitionKey;
 import io.systole.cib.resources.RemoteConnections;
 import io.systole.daemons.runtime.RoleContext;
