@@ -14,8 +14,8 @@ final class TestAttributes {
 
   /** Returns the new value. */
   static Optional<String> apply(
-      ControllerEffect.UpdateAttribute update, Map<NodeName, TreeMap<String, String>> table) {
-    TreeMap<String, String> values = table.computeIfAbsent(update.node(), _ -> new TreeMap<>());
+      ControllerEffect.UpdateAttribute update, Map<NodeName, Map<String, String>> table) {
+    Map<String, String> values = table.computeIfAbsent(update.node(), _ -> new TreeMap<>());
     Optional<String> value = update.value();
     if (value.filter("value++"::equals).isPresent()) {
       int old = Integer.parseInt(values.getOrDefault(update.name(), "0"));
@@ -27,7 +27,7 @@ final class TestAttributes {
   }
 
   static ImmutableSortedMap<NodeName, ImmutableSortedMap<String, String>> copy(
-      Map<NodeName, TreeMap<String, String>> table) {
+      Map<NodeName, Map<String, String>> table) {
     return ImmutableSortedMap.copyOf(Maps.transformValues(table, ImmutableSortedMap::copyOf));
   }
 }

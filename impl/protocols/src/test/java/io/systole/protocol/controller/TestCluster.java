@@ -24,6 +24,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -43,7 +44,7 @@ final class TestCluster {
   final List<String> story = new ArrayList<>();
   final TreeSet<NodeName> reachable = new TreeSet<>();
   final TreeSet<NodeName> members = new TreeSet<>();
-  final TreeMap<NodeName, TreeMap<String, String>> attributes = new TreeMap<>();
+  final TreeMap<NodeName, Map<String, String>> attributes = new TreeMap<>();
   boolean attributesAreKnown; // so their managers report no change
   private final TreeMap<NodeName, Element> histories = new TreeMap<>();
   final Deque<Runnable> queue = new ArrayDeque<>();
