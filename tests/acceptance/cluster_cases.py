@@ -84,6 +84,9 @@ def take(cluster: Cluster, step: Step) -> None:
                 cluster.wait(f"{value} has joined", JOIN_SECONDS, lambda: cluster.joined([value]))
         case "stop" | "ends":
             if kind == "stop":
+                socket = cluster.folder / value / "run/supervisor.sock"
+                cluster.wait(f"{value} takes commands", limit,
+                             lambda: socket.exists() or cluster.has_ended(value))
                 cluster.run("systole node stop", value, limit)
             cluster.wait(f"{value} has ended", limit, lambda: cluster.has_ended(value))
         case "members":
