@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** What the attribute manager of a {@link TestCluster} does with its table. */
+/** Updates and copies the attribute table of a {@link TestCluster}. */
 final class TestAttributes {
 
   private TestAttributes() {}
