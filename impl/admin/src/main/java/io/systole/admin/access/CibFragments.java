@@ -98,6 +98,17 @@ public final class CibFragments {
         .findFirst();
   }
 
+  /** A resource and the resources around it, the outermost first; empty if there is none. */
+  public static List<Element> path(Element cib, String id) {
+    List<Element> path = new ArrayList<>();
+    for (Element top : resources(cib).children()) {
+      if (descend(top, id, path)) {
+        break;
+      }
+    }
+    return path;
+  }
+
   public static boolean isResource(Element element) {
     return switch (element.name()) {
       case "primitive", "group", "clone", "master", "bundle" -> true;

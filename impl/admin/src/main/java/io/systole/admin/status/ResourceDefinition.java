@@ -6,6 +6,8 @@ import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.access.CibFragments;
 import io.systole.admin.access.SavedCib;
+import io.systole.admin.settings.EffectiveSettings;
+import io.systole.admin.settings.Setting;
 import io.systole.xml.Element;
 import java.util.List;
 
@@ -14,9 +16,14 @@ import java.util.List;
  *
  * @param constraints the constraints that name it, directly or in a set
  * @param progress its running and waiting operations
+ * @param settings the values in effect, with their origins and without passwords
  */
 public record ResourceDefinition(
-    String id, Element definition, ImmutableList<Element> constraints, Progress progress) {
+    String id,
+    Element definition,
+    ImmutableList<Element> constraints,
+    Progress progress,
+    ImmutableList<Setting> settings) {
 
   private static final ImmutableList<String> REFERENCES =
       ImmutableList.of("rsc", "with-rsc", "first", "then");
@@ -33,7 +40,9 @@ public record ResourceDefinition(
             .flatMap(all -> all.children().stream())
             .filter(constraint -> names(constraint, id))
             .collect(toImmutableList()),
-        cib.child("status").isPresent() ? progress(cib, id) : Progress.NONE);
+        cib.child("status").isPresent() ? progress(cib, id) : Progress.NONE,
+        new EffectiveSettings(cib, SavedCib.now(cib))
+            .ofResource(id).stream().map(Setting::withoutSecret).collect(toImmutableList()));
   }
 
   private static Progress progress(Element cib, String id) {

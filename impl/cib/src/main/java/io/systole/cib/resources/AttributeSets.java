@@ -4,8 +4,8 @@ import com.google.common.collect.ImmutableList;
 import io.systole.cib.options.ClusterOption;
 import io.systole.cib.rules.RuleInput;
 import io.systole.cib.rules.Rules;
+import io.systole.cib.values.Score;
 import io.systole.cib.values.TimeZones;
-import io.systole.cib.values.Values;
 import io.systole.xml.Element;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
@@ -34,7 +34,7 @@ public final class AttributeSets {
     this(cib, References.of(cib));
   }
 
-  AttributeSets(Element cib, References references) {
+  public AttributeSets(Element cib, References references) {
     this.references = references;
     this.zone =
         cib.at("configuration", "crm_config").flatMap(this::configuredZone).orElse(ZoneOffset.UTC);
@@ -84,7 +84,9 @@ public final class AttributeSets {
   /** Adds to {@code into} what it does not have yet. */
   public void read(Element parent, SetKind kind, RuleInput input, Map<String, String> into) {
     for (Element set : sets(parent, kind)) {
-      readSet(set, input, into);
+      if (holds(set, input)) {
+        values(set).forEach(into::putIfAbsent);
+      }
     }
   }
 
@@ -92,12 +94,7 @@ public final class AttributeSets {
   public Stream<Element> possible(Element parent, SetKind kind) {
     return sets(parent, kind).stream()
         .flatMap(set -> set.children("nvpair").stream())
-        .map(pair ->
-            references
-                .resolve(pair)
-                .with(
-                    "name",
-                    pair.attribute("name", references.resolve(pair).attribute("name", ""))));
+        .map(pair -> references.resolve(pair).with("name", name(pair)));
   }
 
   /** Whether any of the sets has a rule, so that the values depend on the rule's input. */
@@ -105,30 +102,40 @@ public final class AttributeSets {
     return sets(parent, kind).stream().anyMatch(set -> set.child("rule").isPresent());
   }
 
-  /** Adds one set to {@code into}, unless its rule does not hold. */
-  private void readSet(Element set, RuleInput input, Map<String, String> into) {
+  /** Whether a set counts: it has no rule, or its rule holds. */
+  public boolean holds(Element set, RuleInput input) {
     for (Element child : set.children()) {
       if (child.is("rule") && !Rules.holds(references.resolve(child), input)) {
-        return;
+        return false;
       }
     }
+    return true;
+  }
+
+  /** The values of one set, regardless of its rule. */
+  public Map<String, String> values(Element set) {
     Map<String, String> own = new LinkedHashMap<>();
     for (Element child : set.children()) {
       if (child.is("nvpair")) {
-        Element pair = references.resolve(child);
-        String name = child.has("name") ? child.attribute("name", "") : pair.attribute("name", "");
-        pair.attribute("value")
+        references
+            .resolve(child)
+            .attribute("value")
             .filter(value -> !value.equals("#default"))
-            .ifPresent(value -> own.putIfAbsent(name, value));
+            .ifPresent(value -> own.putIfAbsent(name(child), value));
       } else if (child.is("attributes")) {
         child.attributes().forEach(own::putIfAbsent);
       }
     }
-    own.forEach(into::putIfAbsent);
+    return own;
   }
 
-  private static long score(Element set) {
-    return Values.strictWholePart(set.attribute("score", "0")).orElse(0L);
+  /** The name of a pair. One with {@code id-ref} may have a name of its own. */
+  public String name(Element pair) {
+    return (pair.has("name") ? pair : references.resolve(pair)).attribute("name", "");
+  }
+
+  public static long score(Element set) {
+    return Score.parse(set.attribute("score", "0"), 0);
   }
 
   /** The ids of the holder's own sets that have no rule: a pair put there always applies. */

@@ -6,6 +6,7 @@ import io.systole.admin.status.ResourceDefinition;
 import io.systole.tools.Context;
 import io.systole.tools.ReadingCommand;
 import io.systole.xml.Xml;
+import net.jqwik.api.Example;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Options;
 
@@ -18,7 +19,7 @@ public final class ResourceShowCommand implements ReadingCommand<ResourceDefinit
         "resource show",
         "RESOURCE",
         "Print the configuration of a resource",
-        "",
+        "Standard output has the XML. Standard error lists each value in effect, and its origin.",
         ImmutableList.of(new Example("systole resource show web", "prints web's XML")),
         new Options());
   }
@@ -38,6 +39,7 @@ public final class ResourceShowCommand implements ReadingCommand<ResourceDefinit
   public void print(Context context, CommandLine line, ResourceDefinition result) {
     context.terminal().document(Xml.writeIndented(result.definition()));
     // Standard output stays one document, which can be edited and loaded again.
+    result.settings().forEach(setting -> context.terminal().err().println(setting.text()));
     result.progress().sentences().forEach(context.terminal().err()::println);
   }
 }

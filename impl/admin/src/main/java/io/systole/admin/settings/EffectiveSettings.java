@@ -1,0 +1,175 @@
+package io.systole.admin.settings;
+
+import static com.google.common.collect.ImmutableList.toImmutableList;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
+import io.systole.admin.access.CibFragments;
+import io.systole.admin.settings.Setting.Source;
+import io.systole.cib.resources.AttributeSets;
+import io.systole.cib.resources.References;
+import io.systole.cib.resources.ResolvedConfiguration;
+import io.systole.cib.resources.ResourceOptions;
+import io.systole.cib.resources.SetKind;
+import io.systole.cib.rules.RuleInput;
+import io.systole.cib.upgrade.EffectiveCib;
+import io.systole.xml.Element;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** The settings of a CIB at a moment, as the scheduler reads them. It hides no password. */
+public final class EffectiveSettings {
+
+  private final Element cib;
+  private final ResolvedConfiguration configuration;
+  private final AttributeSets sets;
+
+  /** An element whose sets count for the names that no earlier layer has. */
+  private record Layer(Element holder, Source source) {}
+
+  public EffectiveSettings(Element cib, long nowEpochSeconds) {
+    this.cib = EffectiveCib.of(cib);
+    this.configuration = ResolvedConfiguration.of(this.cib, nowEpochSeconds);
+    this.sets = configuration.sets();
+  }
+
+  /** The parameters, meta-attributes and utilization of a resource. */
+  public ImmutableList<Setting> ofResource(String id) {
+    return Stream.of(SetKind.PARAMETERS, SetKind.OPTIONS, SetKind.UTILIZATION)
+        .flatMap(kind -> ofResource(id, kind).stream())
+        .collect(toImmutableList());
+  }
+
+  /** A parameter that depends on the node appears once per origin. An unknown resource has none. */
+  public ImmutableList<Setting> ofResource(String id, SetKind kind) {
+    List<Element> path = CibFragments.path(cib, id).reversed();
+    if (path.isEmpty()) {
+      return ImmutableList.of();
+    }
+    List<Layer> layers = new ArrayList<>(List.of(new Layer(path.getFirst(), Source.OWN)));
+    if (kind != SetKind.UTILIZATION) {
+      path.stream().skip(1).forEach(around -> layers.add(new Layer(around, Source.CONTAINER)));
+    }
+    if (kind == SetKind.OPTIONS) {
+      return options(layers);
+    }
+    RuleInput input = about(path.getFirst());
+    return kind == SetKind.PARAMETERS ? perNode(layers, input) : read(layers, kind, input);
+  }
+
+  /** The attributes or the capacity of a node. */
+  public ImmutableList<Setting> ofNode(String name, SetKind kind) {
+    List<Layer> layers = new ArrayList<>();
+    CibFragments.node(cib, name)
+        .ifPresent(node -> {
+          cib.child("status").stream()
+              .flatMap(status -> status.children("node_state").stream())
+              .filter(state -> state.id().equals(node.id()))
+              .flatMap(state -> state.children("transient_attributes").stream())
+              .forEach(
+                  passing -> layers.add(new Layer(passing.with("uname", name), Source.TRANSIENT)));
+          layers.add(new Layer(node, Source.OWN));
+        });
+    return read(layers, kind, configuration.input().withNode(configuration.attributesOf(name)));
+  }
+
+  /** The values in {@code crm_config}, {@code rsc_defaults} or {@code op_defaults}. */
+  public ImmutableList<Setting> ofSection(String section, SetKind kind) {
+    return read(section(section, Source.OWN), kind, configuration.input());
+  }
+
+  /** The values by name. Of a parameter that depends on the node, it has the first. */
+  public static ImmutableMap<String, String> values(List<Setting> settings) {
+    return settings.stream()
+        .collect(ImmutableMap.toImmutableMap(Setting::name, Setting::value, (first, _) -> first));
+  }
+
+  /** A container passes on its defaults too, so they count before those for the member's agent. */
+  private ImmutableList<Setting> options(List<Layer> layers) {
+    List<Setting> all = new ArrayList<>();
+    for (Layer layer : layers) {
+      all.addAll(read(List.of(layer), SetKind.OPTIONS, about(layer.holder())));
+    }
+    for (Layer layer : layers.reversed()) {
+      all.addAll(
+          read(section("rsc_defaults", Source.DEFAULTS), SetKind.OPTIONS, about(layer.holder())));
+    }
+    return firstOfEachName(all);
+  }
+
+  private ImmutableList<Setting> perNode(List<Layer> layers, RuleInput input) {
+    List<String> nodes = CibFragments.nodeNames(cib);
+    if (nodes.isEmpty()
+        || layers.stream()
+            .noneMatch(layer ->
+                sets.ruled(
+                    configuration.references().withTemplate(layer.holder()), SetKind.PARAMETERS))) {
+      return read(layers, SetKind.PARAMETERS, input);
+    }
+    Map<Setting, List<String>> places = new LinkedHashMap<>();
+    for (String node : nodes) {
+      read(layers, SetKind.PARAMETERS, input.withNode(configuration.attributesOf(node)))
+          .forEach(setting -> places.computeIfAbsent(setting, _ -> new ArrayList<>()).add(node));
+    }
+    return places.entrySet().stream()
+        .map(one -> one.getValue().equals(nodes) ? one.getKey() : one.getKey().on(one.getValue()))
+        .collect(toImmutableList());
+  }
+
+  private ImmutableList<Setting> read(List<Layer> layers, SetKind kind, RuleInput input) {
+    List<Setting> all = new ArrayList<>();
+    for (Layer layer : layers) {
+      for (Element set : sets.sets(configuration.references().withTemplate(layer.holder()), kind)) {
+        if (sets.holds(set, input)) {
+          sets.values(set).entrySet().forEach(pair -> all.add(setting(layer, kind, set, pair)));
+        }
+      }
+    }
+    return firstOfEachName(all);
+  }
+
+  private Setting setting(Layer layer, SetKind kind, Element set, Map.Entry<String, String> pair) {
+    References references = configuration.references();
+    Element holder = layer.holder();
+    Source source = layer.source();
+    if (!sets.sets(holder, kind).contains(set)) {
+      source = Source.TEMPLATE;
+      holder = references.template(holder).orElseThrow();
+    } else if (source == Source.OWN
+        && (!holder.children().contains(set)
+            || set.children("nvpair").stream()
+                .anyMatch(one -> one.has("id-ref") && sets.name(one).equals(pair.getKey())))) {
+      source = Source.REFERENCE;
+    }
+    return new Setting(
+        kind,
+        pair.getKey(),
+        pair.getValue(),
+        source,
+        holder.attribute("uname", holder.attribute("id", holder.name())),
+        set.id(),
+        set.child("rule").map(references::resolve).map(Element::id),
+        ImmutableList.of());
+  }
+
+  private RuleInput about(Element resource) {
+    return ResourceOptions.about(
+        configuration.references().withTemplate(resource), configuration.input());
+  }
+
+  private List<Layer> section(String name, Source source) {
+    return configuration.element().child(name).stream()
+        .map(section -> new Layer(section, source))
+        .toList();
+  }
+
+  private static ImmutableList<Setting> firstOfEachName(List<Setting> all) {
+    Set<String> seen = new HashSet<>();
+    return all.stream().filter(setting -> seen.add(setting.name())).collect(toImmutableList());
+  }
+}

@@ -1,0 +1,88 @@
+package io.systole.admin.settings;
+
+import com.google.common.collect.ImmutableList;
+import io.systole.cib.resources.SetKind;
+import io.systole.node.secrets.HiddenSecrets;
+import io.systole.node.secrets.Secrets;
+import io.systole.xml.Element;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A value that is in effect.
+ *
+ * @param holder the id of the resource or template that has the value, or the name of the node or
+ *     section
+ * @param set the id of the set that has the value
+ * @param rule the id of the rule under which the value holds
+ * @param nodes on which the value holds; empty for all nodes
+ */
+public record Setting(
+    SetKind kind,
+    String name,
+    String value,
+    Source source,
+    String holder,
+    String set,
+    Optional<String> rule,
+    ImmutableList<String> nodes) {
+
+  /** The way by which a value reaches its owner. */
+  public enum Source {
+    OWN,
+    /** The owner refers to the set or pair by {@code id-ref}. */
+    REFERENCE,
+    TEMPLATE,
+    /** The group, clone or bundle around a resource has the value. */
+    CONTAINER,
+    DEFAULTS,
+    /** A node has the value until it leaves the cluster. */
+    TRANSIENT
+  }
+
+  /** Whether {@code cibsecret} keeps the real value outside the CIB. */
+  public boolean isStoredSecret() {
+    return value.equals(Secrets.ELSEWHERE);
+  }
+
+  /** Where the value comes from, and where and when it holds, for people. */
+  public String origin() {
+    String place =
+        switch (source) {
+          case OWN -> "set " + set;
+          case REFERENCE -> "set " + set + ", by id-ref";
+          case TEMPLATE -> "template " + holder;
+          case CONTAINER -> "inherited from " + holder;
+          case DEFAULTS -> "resource defaults";
+          case TRANSIENT -> "until the node leaves";
+        };
+    return place
+        + rule.map(id -> ", while rule " + id + " holds").orElse("")
+        + (nodes.isEmpty() ? "" : ", on " + String.join(", ", nodes))
+        + (isStoredSecret() ? ", kept by cibsecret" : "");
+  }
+
+  /** The setting with its origin on one line. */
+  public String text() {
+    String noun =
+        switch (kind) {
+          case PARAMETERS -> "parameter";
+          case OPTIONS -> "meta";
+          case UTILIZATION -> "utilization";
+          case CLUSTER_OPTIONS -> "option";
+        };
+    return noun + " " + name + "=" + value + " (" + origin() + ")";
+  }
+
+  /** The setting as people may see it. */
+  public Setting withoutSecret() {
+    Element shown = (Element) HiddenSecrets.in(Element.of("nvpair", "name", name, "value", value));
+    return isStoredSecret()
+        ? this
+        : new Setting(kind, name, shown.attribute("value", ""), source, holder, set, rule, nodes);
+  }
+
+  Setting on(List<String> some) {
+    return new Setting(kind, name, value, source, holder, set, rule, ImmutableList.copyOf(some));
+  }
+}
