@@ -34,6 +34,7 @@
     <module>impl/daemons</module>
     <module>impl/simulation</module>
     <module>impl/conformance</module>
+    <module>impl/testing</module>
     <module>impl/admin</module>
     <module>impl/console</module>
     <module>impl/tools</module>

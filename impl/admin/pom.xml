@@ -66,6 +66,12 @@
       <artifactId>org.eclipse.xtext.xbase.lib</artifactId>
       <scope>runtime</scope>
     </dependency>
+    <dependency>
+      <groupId>io.systole</groupId>
+      <artifactId>systole-testing</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.systole.testing.LoneNode;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -22,7 +23,7 @@ final class ConnectionsTest {
   @DisplayName("a command's connections end with it, so that nothing keeps its process")
   void connectionsEnd() throws Exception {
     try (LoneNode node = LoneNode.start(folder)) {
-      Invocation.Answer answer = node.systole("cib", "log");
+      Invocation.Answer answer = Invocation.on(node, "cib", "log");
       assertEquals(ExitCode.OK, answer.code(), answer::text);
       assertFalse(readers("test").isEmpty(), "the node's own client reads on a thread of its own");
       for (Thread reader : readers("systole")) {

@@ -1,10 +1,12 @@
 package io.systole.tools;
 
 import io.systole.admin.Caller;
+import io.systole.testing.LoneNode;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -50,5 +52,12 @@ public final class Invocation {
     return Arrays.stream(line.split(" ", -1))
         .map(arg -> arg.endsWith(".xml") ? folder.resolve(arg).toString() : arg)
         .toList();
+  }
+
+  /** Runs a command line against a node. */
+  public static Answer on(LoneNode node, String... args) {
+    List<String> line = new ArrayList<>(List.of(args));
+    line.addAll(List.of("--config", node.file().toString()));
+    return answer(line.toArray(String[]::new));
   }
 }

@@ -8,6 +8,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
 import io.systole.admin.json.RecordJson;
 import io.systole.admin.metrics.Metrics;
+import io.systole.testing.LoneNode;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -85,7 +86,7 @@ final class JsonOutputTest {
 
   @Test
   void aboutAgents(@TempDir Path folder) throws Exception {
-    FileCluster cluster = new FileCluster(folder);
+    FileCommands cluster = new FileCommands(folder);
     assertOutput(
         "agent list",
         "[\"ocf:heartbeat:nginx\"]",

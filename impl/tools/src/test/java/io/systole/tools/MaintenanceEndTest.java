@@ -3,6 +3,7 @@ package io.systole.tools;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.systole.admin.actions.MaintenanceEnd;
+import io.systole.testing.OneNodeCib;
 import io.systole.xml.Element;
 import io.systole.xml.XmlException;
 import java.util.List;

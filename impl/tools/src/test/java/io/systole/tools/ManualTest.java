@@ -23,7 +23,7 @@ final class ManualTest {
 
   @Test
   void eachCommandSucceeds(@TempDir Path folder) throws Exception {
-    FileCluster cluster = new FileCluster(folder);
+    FileCommands cluster = new FileCommands(folder);
     for (String page : PAGES) {
       List<String> lines =
           Files.readString(Path.of("../../docs/operate", page + ".md"))

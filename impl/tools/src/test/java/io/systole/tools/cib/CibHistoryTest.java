@@ -10,9 +10,9 @@ import io.systole.cib.Cib;
 import io.systole.cib.EditResult;
 import io.systole.cib.PatchCodec;
 import io.systole.cib.schema.MessageGrammars;
+import io.systole.testing.LoneNode;
 import io.systole.tools.ExitCode;
 import io.systole.tools.Invocation;
-import io.systole.tools.LoneNode;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import java.nio.file.Files;
@@ -70,7 +70,7 @@ final class CibHistoryTest {
       }
     }
     node = LoneNode.start(folder);
-    assertTrue(said(node.systole("cib", "query")).contains("maintenance-mode"));
+    assertTrue(said(Invocation.on(node, "cib", "query")).contains("maintenance-mode"));
   }
 
   @Test
@@ -79,14 +79,15 @@ final class CibHistoryTest {
         Files.writeString(
             folder.resolve("new.xml"),
             "<primitive id='p' class='ocf' provider='nobody' type='Nothing'/>");
-    String text = said(node.systole("cib", "create", "--section", "resources", file.toString()));
+    String text =
+        said(Invocation.on(node, "cib", "create", "--section", "resources", file.toString()));
     assertTrue(text.contains("warning: this node cannot use ocf:nobody:Nothing"), text);
   }
 
   @Test
   void theLogTellsWhoWhenAndHowMuch() {
     String whoAmI = System.getProperty("user.name").equals("root") ? "root" : "hacluster";
-    List<String> lines = said(node.systole("cib", "log")).lines().toList();
+    List<String> lines = said(Invocation.on(node, "cib", "log")).lines().toList();
     assertEquals(3, lines.size(), lines::toString);
     String time = "2\\d{3}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\S+Z";
     List<String> wanted =
@@ -101,7 +102,7 @@ final class CibHistoryTest {
 
   @Test
   void theLogForProgramsIsAsItsGrammarSays() throws Exception {
-    Element result = Xml.parse(said(node.systole("cib", "log", "--output-as=xml")));
+    Element result = Xml.parse(said(Invocation.on(node, "cib", "log", "--output-as=xml")));
     assertEquals(
         ImmutableList.of(),
         MessageGrammars.shared().ofOutput("systole-cib-log").orElseThrow().judge(result));
@@ -117,9 +118,9 @@ final class CibHistoryTest {
 
   @Test
   void whatChangedIsShownAndLeadsFromOneToTheNext() throws Exception {
-    Cib one = Cib.of(Xml.parse(said(node.systole("cib", "show", "1", "--whole"))));
-    Element diff = Xml.parse(said(node.systole("cib", "show", "2")));
-    Cib two = Cib.of(Xml.parse(said(node.systole("cib", "show", "--whole", "2"))));
+    Cib one = Cib.of(Xml.parse(said(Invocation.on(node, "cib", "show", "1", "--whole"))));
+    Element diff = Xml.parse(said(Invocation.on(node, "cib", "show", "2")));
+    Cib two = Cib.of(Xml.parse(said(Invocation.on(node, "cib", "show", "--whole", "2"))));
     assertEquals("0.2.0", two.version().toString());
     assertTrue(Xml.write(diff).contains("value=\"8\""), diff::toString);
     assertFalse(Xml.write(diff).contains("uname"), diff::toString);
@@ -129,33 +130,33 @@ final class CibHistoryTest {
 
   @Test
   void aRevertIsAChangeOfItsOwn() throws Exception {
-    String preview = said(node.systole("cib", "revert", "1", "--dry-run"));
+    String preview = said(Invocation.on(node, "cib", "revert", "1", "--dry-run"));
     assertTrue(preview.matches("(?s)would be version 0.4.0\n.*rack: 8 -> 7.*"), preview);
     assertEquals("0.3.1", node.ask("<state/>").attribute("version", ""));
-    assertEquals("version 0.4.0\n", said(node.systole("cib", "revert", "1")));
+    assertEquals("version 0.4.0\n", said(Invocation.on(node, "cib", "revert", "1")));
     Cib now = Cib.of(node.ask("<query/>"));
-    Cib then = Cib.of(Xml.parse(said(node.systole("cib", "show", "1", "--whole"))));
+    Cib then = Cib.of(Xml.parse(said(Invocation.on(node, "cib", "show", "1", "--whole"))));
     assertEquals(then.root().child("configuration"), now.root().child("configuration"));
     assertFalse(now.root().has("remote-clear-port"));
     assertEquals("systole", now.root().attribute("update-client", ""));
     assertTrue(now.status().child("node_state").isPresent(), "the status stays");
-    List<String> log = said(node.systole("cib", "log")).lines().toList();
+    List<String> log = said(Invocation.on(node, "cib", "log")).lines().toList();
     assertTrue(log.getFirst().startsWith("4  version 0.4.0"), log::toString);
-    assertTrue(said(node.systole("cib", "show", "4")).contains("value=\"7\""));
+    assertTrue(said(Invocation.on(node, "cib", "show", "4")).contains("value=\"7\""));
   }
 
   @Test
   void aRevertOfARevertIsWhatWasBefore() throws Exception {
     Element before = node.ask("<query section='configuration'/>");
-    said(node.systole("cib", "revert", "2"));
+    said(Invocation.on(node, "cib", "revert", "2"));
     assertFalse(node.ask("<query section='configuration'/>").equals(before));
-    said(node.systole("cib", "revert", "3"));
+    said(Invocation.on(node, "cib", "revert", "3"));
     assertEquals(before, node.ask("<query section='configuration'/>"));
   }
 
   @Test
   void aRevertToWhatIsChangesNothing() throws Exception {
-    Invocation.Answer answer = node.systole("cib", "revert", "3");
+    Invocation.Answer answer = Invocation.on(node, "cib", "revert", "3");
     assertEquals("version 0.3.0: that is the configuration already\n", said(answer));
     assertEquals("0.3.1", node.ask("<state/>").attribute("version", ""));
   }
@@ -163,16 +164,16 @@ final class CibHistoryTest {
   @Test
   void whatIsNotKeptIsSaidToBeMissing() throws Exception {
     for (String what : List.of("show", "revert")) {
-      Invocation.Answer missing = node.systole("cib", what, "7");
+      Invocation.Answer missing = Invocation.on(node, "cib", what, "7");
       assertEquals(ExitCode.NO_SUCH, missing.code(), missing::toString);
       assertTrue(missing.text().contains("no entry 7"), missing::toString);
       assertTrue(missing.text().contains("from 1 to 3"), missing::toString);
       for (String odd : List.of("0.3.0", "x", "", "9999999999999999999")) {
-        Invocation.Answer usage = node.systole("cib", what, odd);
+        Invocation.Answer usage = Invocation.on(node, "cib", what, odd);
         assertEquals(ExitCode.USAGE, usage.code(), usage::toString);
         assertTrue(usage.text().contains("systole cib log"), usage::toString);
       }
-      assertEquals(ExitCode.USAGE, node.systole("cib", what).code());
+      assertEquals(ExitCode.USAGE, Invocation.on(node, "cib", what).code());
     }
     assertEquals("0.3.1", node.ask("<state/>").attribute("version", ""));
   }
@@ -184,22 +185,22 @@ final class CibHistoryTest {
     }
     node.close();
     node = LoneNode.start(folder);
-    Element log = Xml.parse(said(node.systole("cib", "log", "--output-as=xml")));
+    Element log = Xml.parse(said(Invocation.on(node, "cib", "log", "--output-as=xml")));
     List<String> numbers = attributes(log.child("cib-history").orElseThrow().children(), "number");
     assertEquals(50, numbers.size(), numbers::toString);
     assertEquals("52", numbers.getFirst());
     assertEquals("3", numbers.getLast());
-    Invocation.Answer tooOld = node.systole("cib", "show", "2");
+    Invocation.Answer tooOld = Invocation.on(node, "cib", "show", "2");
     assertEquals(ExitCode.NO_SUCH, tooOld.code());
     assertTrue(tooOld.text().contains("from 3 to 52"), tooOld::toString);
-    said(node.systole("cib", "show", "3"));
+    said(Invocation.on(node, "cib", "show", "3"));
     node.ask("<change><bump/></change>");
-    assertTrue(said(node.systole("cib", "log")).startsWith("53  version 0.53.0"));
+    assertTrue(said(Invocation.on(node, "cib", "log")).startsWith("53  version 0.53.0"));
   }
 
   @Test
   void aRestartListsTheSameAndPassesOverADamagedEntry() throws Exception {
-    List<String> lines = said(node.systole("cib", "log")).lines().toList();
+    List<String> lines = said(Invocation.on(node, "cib", "log")).lines().toList();
     node.close();
     while (!Files.exists(folder.resolve("state/cib-history/3.xml.gz"))) {
       Thread.onSpinWait();
@@ -208,15 +209,15 @@ final class CibHistoryTest {
     node = LoneNode.start(folder);
     assertEquals(
         Stream.of(lines.getFirst(), lines.getLast()).map(l -> l.replaceAll(" +", " ")).toList(),
-        said(node.systole("cib", "log")).lines().map(l -> l.replaceAll(" +", " ")).toList());
-    assertEquals(ExitCode.NO_SUCH, node.systole("cib", "show", "2").code());
+        said(Invocation.on(node, "cib", "log")).lines().map(l -> l.replaceAll(" +", " ")).toList());
+    assertEquals(ExitCode.NO_SUCH, Invocation.on(node, "cib", "show", "2").code());
   }
 
   @Test
   void whereNothingWasKeptTheLogSaysNothing() throws Exception {
     try (LoneNode fresh = LoneNode.start(Files.createDirectory(folder.resolve("f")))) {
-      assertEquals("", said(fresh.systole("cib", "log")));
-      Invocation.Answer missing = fresh.systole("cib", "show", "1");
+      assertEquals("", said(Invocation.on(fresh, "cib", "log")));
+      Invocation.Answer missing = Invocation.on(fresh, "cib", "show", "1");
       assertEquals(ExitCode.NO_SUCH, missing.code());
       assertTrue(missing.text().contains("keeps none yet"), missing::toString);
     }

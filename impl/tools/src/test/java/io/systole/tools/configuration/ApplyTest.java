@@ -15,10 +15,10 @@ import io.systole.admin.change.Changes;
 import io.systole.admin.file.Apply;
 import io.systole.admin.file.WantedConfiguration;
 import io.systole.cib.configuration.PendingRevert;
+import io.systole.testing.LoneNode;
 import io.systole.tools.ExitCode;
-import io.systole.tools.FileCluster;
+import io.systole.tools.FileCommands;
 import io.systole.tools.Invocation;
-import io.systole.tools.LoneNode;
 import io.systole.xml.Element;
 import java.io.IOException;
 import java.nio.charset.Charset;
@@ -39,12 +39,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class ApplyTest {
 
   @TempDir private Path folder;
-  private FileCluster cluster;
+  private FileCommands cluster;
   private Path file;
 
   @BeforeEach
   void aRunningService() throws Exception {
-    cluster = new FileCluster(folder);
+    cluster = new FileCommands(folder);
     cluster.run(
         "options set stonith-enabled=false",
         "resource create web Dummy fake=1",
@@ -159,13 +159,13 @@ final class ApplyTest {
     Files.writeString(file, cluster.run("export"));
     try (LoneNode node = LoneNode.start(Files.createDirectory(folder.resolve("lone")))) {
       Invocation.Answer answer =
-          node.systole("apply", file.toString(), "--yes", "--revert-unless-healthy=5min");
+          Invocation.on(node, "apply", file.toString(), "--yes", "--revert-unless-healthy=5min");
       assertTrue(answer.text().contains("node2 is no node of this cluster"), answer::text);
       Element cib = node.ask("<query/>");
       assertEquals(List.of(), CibFragments.nodeNames(cib));
       assertTrue(PendingRevert.of(cib).isPresent());
-      assertEquals(ExitCode.OK, node.systole("apply", file.toString(), "--check").code());
-      assertEquals(ExitCode.OK, node.systole("apply", "--confirm").code());
+      assertEquals(ExitCode.OK, Invocation.on(node, "apply", file.toString(), "--check").code());
+      assertEquals(ExitCode.OK, Invocation.on(node, "apply", "--confirm").code());
       assertEquals(Optional.empty(), PendingRevert.of(node.ask("<query/>")));
     }
   }

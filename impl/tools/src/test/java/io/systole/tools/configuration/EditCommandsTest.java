@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.base.Splitter;
 import io.systole.tools.ExitCode;
-import io.systole.tools.FileCluster;
+import io.systole.tools.FileCommands;
 import io.systole.tools.Invocation;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
@@ -22,11 +22,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The commands that edit the configuration, seen through its export as commands. */
 final class EditCommandsTest {
 
-  private FileCluster cluster;
+  private FileCommands cluster;
 
   @BeforeEach
   void aShop(@TempDir Path folder) throws Exception {
-    cluster = new FileCluster(folder);
+    cluster = new FileCommands(folder);
     cluster.run(
         "options set stonith-enabled=false",
         "resource create power stonith:fence_apc ip=p --bare",

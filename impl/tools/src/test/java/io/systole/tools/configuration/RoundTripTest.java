@@ -14,10 +14,10 @@ import io.systole.admin.file.WantedConfiguration;
 import io.systole.cib.Cib;
 import io.systole.cib.configuration.ConfigurationDiff;
 import io.systole.cib.configuration.ConfigurationFile;
+import io.systole.testing.Suites;
 import io.systole.tools.ExitCode;
-import io.systole.tools.FileCluster;
+import io.systole.tools.FileCommands;
 import io.systole.tools.Invocation;
-import io.systole.tools.Suites;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import java.nio.file.Files;
@@ -49,7 +49,7 @@ final class RoundTripTest {
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   void ofARandomConfiguration(long seed) throws Exception {
-    FileCluster source = new FileCluster(folder.resolve("source"));
+    FileCommands source = new FileCommands(folder.resolve("source"));
     RandomCommands commands = new RandomCommands(seed);
     long accepted =
         Stream.generate(commands::next)
@@ -58,7 +58,7 @@ final class RoundTripTest {
             .count();
     assertTrue(accepted >= COMMANDS / 5, () -> "only " + accepted + " commands were accepted");
     for (String form : List.of("xml", "commands")) {
-      FileCluster target = new FileCluster(folder.resolve(form));
+      FileCommands target = new FileCommands(folder.resolve(form));
       String exported = source.run("export --output-as=" + form);
       Path file = Files.writeString(folder.resolve(form + ".file"), exported);
       target.run("apply --yes " + file, "apply --check " + file);
@@ -69,7 +69,7 @@ final class RoundTripTest {
     }
   }
 
-  private static Element exportOf(FileCluster cluster) throws Exception {
+  private static Element exportOf(FileCommands cluster) throws Exception {
     return Xml.parse(cluster.run("export"));
   }
 

@@ -2,7 +2,7 @@ package io.systole.tools.pacemaker;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.systole.tools.Suites;
+import io.systole.testing.Suites;
 import io.systole.tools.Terminal;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;

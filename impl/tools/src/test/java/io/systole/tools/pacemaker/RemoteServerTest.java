@@ -5,8 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.node.access.RemoteAccounts;
 import io.systole.posix.PrivateFiles;
+import io.systole.testing.LoneNode;
 import io.systole.tools.ExitCode;
-import io.systole.tools.LoneNode;
+import io.systole.tools.Invocation;
 import io.systole.tools.Terminal;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -42,7 +43,7 @@ final class RemoteServerTest {
       node.ask("<state/>");
       run(ExitCode.OK, "crm_attribute", "-n", "batch-limit", "-v", "7");
       assertEquals("7\n", run(ExitCode.OK, "crm_attribute", "-Gq", "-n", "batch-limit"));
-      assertTrue(node.systole("cib", "query").text().contains("batch-limit"));
+      assertTrue(Invocation.on(node, "cib", "query").text().contains("batch-limit"));
       environment.put("CIB_passwd", "wrong");
       run(ExitCode.NOT_ALLOWED, "cibadmin", "-Q");
     }

@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.systole.admin.secrets.Redaction;
 import io.systole.admin.timeline.TimeSpan;
+import io.systole.testing.LoneNode;
+import io.systole.testing.SampleCluster;
 import io.systole.tools.ExitCode;
 import io.systole.tools.Invocation;
-import io.systole.tools.LoneNode;
-import io.systole.tools.SampleCluster;
 import io.systole.xml.Xml;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -81,7 +81,8 @@ final class ReportTest {
               .mapToObj(i -> begin.plusSeconds(i) + " WARN  cib@n1: line " + i + ".")
               .toList());
       Invocation.Answer answer =
-          node.systole(
+          Invocation.on(
+              node,
               "report",
               "-S",
               "--max-size=0.1",

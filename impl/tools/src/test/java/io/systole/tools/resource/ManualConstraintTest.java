@@ -3,9 +3,10 @@ package io.systole.tools.resource;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.systole.admin.access.CibFragments;
+import io.systole.testing.LoneNode;
 import io.systole.tools.ExitCode;
-import io.systole.tools.FileCluster;
-import io.systole.tools.LoneNode;
+import io.systole.tools.FileCommands;
+import io.systole.tools.Invocation;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import java.nio.file.Path;
@@ -26,7 +27,7 @@ final class ManualConstraintTest {
 
   @Test
   void inAFileByTwoChangesAsPacemakerDoes(@TempDir Path folder) throws Exception {
-    FileCluster cluster = new FileCluster(folder);
+    FileCommands cluster = new FileCommands(folder);
     Element before =
         Xml.parse(cluster.run("resource create web Dummy", "resource move web node1", "cib query"));
     Element after = Xml.parse(cluster.run("resource move web node2", "cib query"));
@@ -43,9 +44,9 @@ final class ManualConstraintTest {
           <change><create section='nodes'><nodes><node id='1' uname='n1'/><node id='2' uname='n2'/></nodes></create>
           <create section='resources'><primitive id='web' class='ocf' provider='t' type='D'/></create></change>
           """);
-      assertEquals(ExitCode.OK, node.systole("resource", "move", "web", "n1").code());
+      assertEquals(ExitCode.OK, Invocation.on(node, "resource", "move", "web", "n1").code());
       Element before = node.ask("<query/>");
-      assertEquals(ExitCode.OK, node.systole("resource", "move", "web", "n2").code());
+      assertEquals(ExitCode.OK, Invocation.on(node, "resource", "move", "web", "n2").code());
       Element after = node.ask("<query/>");
       assertEquals(List.of("n2"), places(after));
       assertEquals(epoch(before) + 1, epoch(after));

@@ -1,0 +1,94 @@
+package io.systole.admin.nodes;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.fail;
+
+import com.google.common.collect.ImmutableList;
+import io.systole.admin.AdminException;
+import io.systole.cluster.corosync.CorosyncConf;
+import io.systole.node.config.EngineQuorum;
+import io.systole.node.config.NodeConfiguration;
+import io.systole.testing.SampleCluster;
+import io.systole.xml.Element;
+import io.systole.xml.Xml;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class DrainTest {
+  @Test
+  void itSaysWhatWillMove() throws Exception {
+    Drain.Outlook outlook = outlook("", true);
+    assertEquals(List.of(), outlook.obstacles());
+    assertTrue(
+        outlook.moves().stream().anyMatch(move -> move.matches("Move +web.*a -> b.*")),
+        outlook::toString);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "'', false, no quorum",
+    "location ban=-INFINITY, true, web would run nowhere",
+    "meta is-managed=false, true, web would stay"
+  })
+  void anObstacleIsNamed(String changes, boolean twoNode, String words) throws Exception {
+    String found = outlook(changes, twoNode).obstacles().toString();
+    assertTrue(found.contains(words), found);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"3, ''", "2, 1 of 2 needed votes are left", "-1, are unknown: not root"})
+  void aQuorumDeviceCountsWhileItVotes(int present, String words) throws Exception {
+    CorosyncConf conf =
+        CorosyncConf.parse(
+            """
+            quorum {
+              device {
+                model: net
+              }
+            }
+            """);
+    NodeConfiguration.Engine engine =
+        new NodeConfiguration.Engine(
+            NodeConfiguration.EngineType.COROSYNC,
+            2,
+            false,
+            Optional.empty(),
+            ImmutableList.of(),
+            true,
+            EngineQuorum.of(conf));
+    Drain.Count count =
+        () -> {
+          if (present < 0) {
+            throw AdminException.usage("not root", "");
+          }
+          return new RunningCorosync.Votes(present, 2);
+        };
+    String found = String.join("", outlook("", engine, count).obstacles());
+    assertTrue(words.isEmpty() ? found.isEmpty() : found.contains(words), found);
+  }
+
+  private static Drain.Outlook outlook(String changes, boolean twoNode) throws Exception {
+    return outlook(
+        changes,
+        new NodeConfiguration.Engine(
+            NodeConfiguration.EngineType.COROSYNC,
+            2,
+            twoNode,
+            Optional.empty(),
+            ImmutableList.of()),
+        () -> fail("without a quorum device Corosync is not asked"));
+  }
+
+  private static Drain.Outlook outlook(
+      String changes, NodeConfiguration.Engine engine, Drain.Count count) throws Exception {
+    Element standby =
+        Xml.parse(
+            "<node id='1'><instance_attributes id='n'><nvpair id='n-s'"
+                + " name='standby' value='on'/></instance_attributes></node>");
+    return Drain.outlook(SampleCluster.cib(changes), standby, "a", engine, count);
+  }
+}

@@ -1,0 +1,150 @@
+package io.systole.console;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.systole.admin.AdminException;
+import io.systole.console.access.Logins;
+import io.systole.console.http.Events;
+import io.systole.console.http.HttpListener;
+import io.systole.console.http.Incoming;
+import io.systole.console.http.Limits;
+import io.systole.console.http.Refusal;
+import io.systole.console.http.Response;
+import io.systole.ipc.Access;
+import io.systole.node.access.LoginRules;
+import io.systole.node.access.RemoteAccounts;
+import io.systole.posix.PrivateFiles;
+import io.systole.testing.GuardedNode;
+import io.systole.testing.WebClient;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The limits of connections, and those of time. */
+class ConsoleLimitsTest {
+
+  private static final InetAddress HERE = InetAddress.getLoopbackAddress();
+  private static final String OWN = System.getProperty("user.name");
+
+  private final AtomicLong clock = new AtomicLong();
+
+  private static HttpListener listen(Duration patience, Function<Incoming, Response> handler)
+      throws IOException {
+    HttpListener listener =
+        new HttpListener(new InetSocketAddress(HERE, 0), Optional.empty(), patience);
+    listener.serve(handler);
+    return listener;
+  }
+
+  private static WebClient client(HttpListener listener) {
+    return WebClient.of("http://127.0.0.1:" + listener.port());
+  }
+
+  @Test
+  void largeRequestsAreRefused() throws Exception {
+    try (HttpListener listener =
+        listen(Limits.PATIENCE, request -> Response.text("" + request.body().length()))) {
+      WebClient client = client(listener);
+      assertEquals(
+          "" + Limits.MAX_BODY_BYTES, client.post("/", "x".repeat(Limits.MAX_BODY_BYTES)).body());
+      assertEquals(
+          413,
+          client.with("Content-Length", "" + (Limits.MAX_BODY_BYTES + 1)).post("/", "").status());
+      assertEquals(400, client.with("Long", "x".repeat(Limits.MAX_HEADER_BYTES)).get("/").status());
+      assertEquals(400, client.get("/" + "x".repeat(Limits.MAX_LINE_BYTES)).status());
+    }
+  }
+
+  @Test
+  void anAddressHasLimitedConnections() throws Exception {
+    try (HttpListener listener = listen(Duration.ofMinutes(1), _ -> Response.text("ok"))) {
+      List<Socket> open = new ArrayList<>();
+      for (int count = 0; count <= Limits.MAX_CONNECTIONS_PER_ADDRESS; count++) {
+        open.add(client(listener).connect());
+      }
+      assertEquals(-1, open.getLast().getInputStream().read());
+      assertEquals(
+          "ok", WebClient.read(client(listener).send(open.getFirst(), "GET", "/", "")).body());
+      for (Socket socket : open) {
+        socket.close();
+      }
+    }
+  }
+
+  @Test
+  void slowClientsAreDisconnected() throws Exception {
+    CountDownLatch ended = new CountDownLatch(1);
+    Events.Source endless =
+        events -> {
+          try {
+            while (true) {
+              events.send("filler", "x".repeat(100_000));
+            }
+          } finally {
+            ended.countDown();
+          }
+        };
+    try (HttpListener listener = listen(Duration.ofMillis(500), _ -> Response.events(endless));
+        Socket silent = client(listener).connect();
+        Socket unfinished = client(listener).with("Content-Length", "10").open("POST", "/", "x");
+        Socket _ = client(listener).open("GET", "/", "")) {
+      assertEquals(-1, silent.getInputStream().read());
+      assertEquals(-1, unfinished.getInputStream().read());
+      assertTrue(ended.await(30, TimeUnit.SECONDS));
+    }
+  }
+
+  @Test
+  void linksAndSessionsExpire() throws Exception {
+    Logins logins =
+        new Logins(Access.ownerAndRoot(), Optional.empty(), Optional.empty(), clock::get);
+    String late = logins.link(OWN);
+    String idle = logins.byLink(logins.link(OWN), HERE);
+    String busy = logins.byLink(logins.link(OWN), HERE);
+    Duration step = Limits.IDLE_SESSION.dividedBy(2);
+    while (clock.addAndGet(step.toNanos()) < Limits.LONGEST_SESSION.toNanos()) {
+      assertTrue(logins.ofSession(busy, true).isPresent());
+      assertEquals(clock.get() == step.toNanos(), logins.ofSession(idle, false).isPresent());
+      assertThrows(AdminException.class, () -> logins.byLink(late, HERE));
+    }
+    assertEquals(Optional.empty(), logins.ofSession(busy, true));
+  }
+
+  @Test
+  void afterAWrongPasswordItsAddressWaits(@TempDir Path folder) throws Exception {
+    PrivateFiles.write(folder.resolve("accounts"), GuardedNode.ACCOUNT);
+    Logins logins =
+        new Logins(
+            Access.ownerAndRoot(),
+            Optional.of(new RemoteAccounts(folder.resolve("accounts"))),
+            Optional.empty(),
+            clock::get);
+    assertEquals(
+        401,
+        Refusal.status(
+            assertThrows(AdminException.class, () -> logins.byPassword("alice", "wrong", HERE))));
+    assertEquals(
+        429,
+        Refusal.status(
+            assertThrows(
+                AdminException.class,
+                () -> logins.byPassword("alice", GuardedNode.PASSWORD, HERE))));
+    clock.addAndGet(LoginRules.FIRST_DELAY.toNanos());
+    assertTrue(
+        logins.ofSession(logins.byPassword("alice", GuardedNode.PASSWORD, HERE), true).isPresent());
+  }
+}

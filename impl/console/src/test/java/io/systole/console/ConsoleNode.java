@@ -1,0 +1,71 @@
+package io.systole.console;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.net.HostAndPort;
+import io.systole.console.access.ControlClient;
+import io.systole.console.access.Logins;
+import io.systole.node.config.ConfigurationException;
+import io.systole.node.config.NodeConfiguration;
+import io.systole.testing.GuardedNode;
+import io.systole.testing.LoneNode;
+import io.systole.testing.WebClient;
+import io.systole.xml.Xml;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/** A {@link GuardedNode} and its console. */
+final class ConsoleNode implements AutoCloseable {
+
+  final LoneNode node;
+  final Console console;
+  final Path accounts;
+  final WebClient stranger;
+
+  ConsoleNode(Path folder) throws Exception {
+    accounts = folder.resolve("accounts");
+    node = GuardedNode.start(folder);
+    console = Console.start(settings(node.file(), Optional.empty(), "127.0.0.1:0"));
+    stranger = WebClient.of(console.url());
+  }
+
+  static Settings settings(Path configuration, Optional<Path> file, String listen) {
+    return new Settings(
+        configuration, file, HostAndPort.fromString(listen), ImmutableList.of(), Optional.empty());
+  }
+
+  ControlClient control() throws ConfigurationException {
+    return new ControlClient(NodeConfiguration.read(node.file()), Optional.empty());
+  }
+
+  String cib() throws Exception {
+    return Xml.write(node.ask("<query/>"));
+  }
+
+  /** Changes a resource as root. */
+  void touch(String id) throws Exception {
+    node.ask(
+        "<change><modify section='resources'><primitive id='"
+            + id
+            + "' description='new'/></modify></change>");
+  }
+
+  /** A program with all rights. */
+  WebClient program() throws Exception {
+    return stranger.with("Authorization", "Bearer " + control().createToken("test", "1", false));
+  }
+
+  /** The browser of alice, with the CSRF token of her session. */
+  WebClient alice() throws IOException {
+    WebClient browser =
+        stranger.after(stranger.post("/login", "user=alice&password=" + GuardedNode.PASSWORD));
+    String cookie = browser.headers().getOrDefault("Cookie", "");
+    return browser.with("X-CSRF-Token", Logins.csrf(cookie.substring(cookie.indexOf('=') + 1)));
+  }
+
+  @Override
+  public void close() {
+    console.close();
+    node.close();
+  }
+}

@@ -1,0 +1,34 @@
+package io.systole.testing;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Assumptions;
+
+/** Finds Pacemaker's test data, which lie in the folder that SYSTOLE_SUITES names. */
+public final class Suites {
+
+  private Suites() {}
+
+  /** A file or folder of the data. Skips the test if it is not there. */
+  public static Path require(String name) {
+    Path path =
+        Path.of("../..")
+            .toAbsolutePath()
+            .resolve(System.getenv().getOrDefault("SYSTOLE_SUITES", "../shared"))
+            .resolve(name)
+            .normalize();
+    Assumptions.assumeTrue(
+        Files.exists(path), () -> "SKIPPED: there is no " + path + "; see ci/suites");
+    return path;
+  }
+
+  /** The CIBs of the scheduler's regression suite, by name. */
+  public static List<Path> cibs() throws IOException {
+    try (Stream<Path> files = Files.list(require("cts-scheduler/xml"))) {
+      return files.filter(file -> file.toString().endsWith(".xml")).sorted().toList();
+    }
+  }
+}
