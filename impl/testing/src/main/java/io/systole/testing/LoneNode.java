@@ -1,7 +1,6 @@
 package io.systole.testing;
 
 import com.google.common.collect.ImmutableSortedSet;
-import io.systole.admin.rehearse.Group;
 import io.systole.cluster.ClusterEngine;
 import io.systole.cluster.EngineListener;
 import io.systole.daemons.cib.CibRole;
@@ -107,10 +106,10 @@ public final class LoneNode implements AutoCloseable {
     }
 
     @Override
-    public Group join(String group, EngineListener listener) {
+    public ClusterEngine.Group join(String group, EngineListener listener) {
       ImmutableSortedSet<NodeName> all = ImmutableSortedSet.of(NAME);
       listener.viewChanged(new View(new ViewId(1, NAME), all, all, 1, true));
-      return new Group() {
+      return new ClusterEngine.Group() {
         @Override
         public void multicast(Element message) {
           listener.delivered(NAME, message);

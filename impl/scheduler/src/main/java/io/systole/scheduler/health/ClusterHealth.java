@@ -1,0 +1,202 @@
+package io.systole.scheduler.health;
+
+import static com.google.common.collect.ImmutableList.toImmutableList;
+
+import com.google.common.base.Suppliers;
+import com.google.common.collect.Comparators;
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableListMultimap;
+import com.google.common.collect.Multimaps;
+import io.systole.scheduler.health.InstanceHealth.Condition;
+import io.systole.scheduler.health.InstanceHealth.Instance;
+import io.systole.scheduler.state.ClusterState;
+import io.systole.scheduler.state.Node;
+import io.systole.scheduler.state.Resource;
+import io.systole.scheduler.state.ResourceStatus;
+import io.systole.scheduler.state.Role;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** The model of health. Status, console, incidents, metrics and waiting commands all ask it. */
+public final class ClusterHealth {
+  private final ClusterState cluster;
+  private final WantedInstances wanted;
+
+  /** By the id in the configuration: a resource, or all its instances. */
+  private final Supplier<ImmutableListMultimap<String, Resource>> byId;
+
+  /**
+   * @param cluster with its running operations as pending ones
+   */
+  public ClusterHealth(ClusterState cluster) {
+    this.cluster = cluster;
+    wanted = new WantedInstances(cluster);
+    byId = Suppliers.memoize(() -> Multimaps.index(cluster.resources(), Resource::configId));
+  }
+
+  /** All configured primitives, and the deleted ones that are still active. */
+  public ImmutableList<InstanceHealth> primitives() {
+    return of(cluster.topLevel());
+  }
+
+  /** The primitives of the resource with this id in the configuration. */
+  public ImmutableList<InstanceHealth> primitives(String id) {
+    return of(byId.get().get(id));
+  }
+
+  /**
+   * The state of any resource by its id in the configuration. One that does not exist is stopped.
+   */
+  public HealthState state(String id) {
+    List<Resource> instances = byId.get().get(id);
+    HealthState worst =
+        of(instances).stream()
+            .map(InstanceHealth::state)
+            .min(Comparator.naturalOrder())
+            .orElse(HealthState.STOPPED);
+    if (worst == HealthState.TOO_MANY || instances.stream().allMatch(this::isDisabled)) {
+      return worst;
+    }
+    if (instances.stream().anyMatch(this::works)) {
+      return Comparators.max(worst, HealthState.TOO_FEW);
+    }
+    return instances.stream()
+            .flatMap(ClusterHealth::leaves)
+            .anyMatch(one -> one.status().lacksTicket())
+        ? HealthState.NO_TICKET
+        : HealthState.DOWN;
+  }
+
+  /** Whether the configuration asks that no part of a resource runs. */
+  public boolean isDisabled(Resource resource) {
+    return resource.isPrimitive()
+        ? wanted.role(resource) == Role.STOPPED
+        : serving(resource).stream().allMatch(this::isDisabled);
+  }
+
+  /** Whether the service of a primitive needs a promoted instance of it. */
+  public boolean needsPromotion(Resource primitive) {
+    return wanted.role(primitive) == Role.PROMOTED;
+  }
+
+  /**
+   * A group needs all enabled members, a clone one instance, and a promotable one a promoted one.
+   */
+  public boolean works(Resource resource) {
+    return switch (resource.kind()) {
+      case PRIMITIVE ->
+          instances(resource)
+              .anyMatch(one ->
+                  one.condition() == Condition.WORKS
+                      && (one.promoted() || !needsPromotion(resource)));
+      case GROUP ->
+          resource.children().stream().anyMatch(this::works)
+              && resource.children().stream()
+                  .allMatch(member -> isDisabled(member) || works(member));
+      case CLONE, BUNDLE -> serving(resource).stream().anyMatch(this::works);
+    };
+  }
+
+  /** The containers of a bundle count only if it runs no resource in them. */
+  private static List<Resource> serving(Resource collective) {
+    Resource content = collective.isBundle() ? collective.content() : null;
+    return content == null ? collective.instances() : List.of(content);
+  }
+
+  private ImmutableList<InstanceHealth> of(List<Resource> resources) {
+    return Multimaps.asMap(
+            Multimaps.index(
+                resources.stream()
+                    .flatMap(ClusterHealth::leaves)
+                    .filter(one -> !one.outermost().orphan() || !one.status().running().isEmpty())
+                    .iterator(),
+                Resource::configId))
+        .values()
+        .stream()
+        .map(this::primitive)
+        .collect(toImmutableList());
+  }
+
+  private InstanceHealth primitive(List<Resource> instances) {
+    Resource first = instances.getFirst();
+    int count = wanted.count(first);
+    InstanceHealth counted =
+        new InstanceHealth(
+            first.configId(),
+            first.outermost().id(),
+            HealthState.UNKNOWN,
+            first.top().isClone() ? first.top().cloneMax() : 1,
+            count,
+            needsPromotion(first) ? Math.min(count, first.top().promotedMax()) : 0,
+            instances.stream().flatMap(ClusterHealth::instances).collect(toImmutableList()));
+    return counted.in(
+        isTooMany(instances, counted.limit())
+            ? HealthState.TOO_MANY
+            : compared(counted, instances));
+  }
+
+  private static HealthState compared(InstanceHealth counted, List<Resource> instances) {
+    if (counted.wanted() == 0) {
+      return counted.instances().isEmpty() ? HealthState.STOPPED : HealthState.UNWANTED;
+    }
+    if (counted.working() == 0 || (counted.wantedPromoted() > 0 && counted.promoted() == 0)) {
+      return instances.getFirst().status().lacksTicket() ? HealthState.NO_TICKET : HealthState.DOWN;
+    }
+    if (counted.working() < counted.wanted() || counted.promoted() < counted.wantedPromoted()) {
+      return HealthState.TOO_FEW;
+    }
+    return counted.wantedPromoted() == 0 && counted.promoted() > 0
+        ? HealthState.UNWANTED
+        : HealthState.HEALTHY;
+  }
+
+  /** A limit of 0 asks for a stop or a demotion, and raises no alarm. */
+  private static boolean isTooMany(List<Resource> instances, int limit) {
+    List<Resource> active = instances.stream().filter(one -> copies(one) > 0).toList();
+    int promotedMax = instances.getFirst().top().promotedMax();
+    return active.stream().anyMatch(one -> !one.orphan() && copies(one) > 1)
+        || (limit > 0 && active.size() > limit && !instances.getFirst().orphan())
+        || (promotedMax > 0
+            && active.stream().filter(one -> one.status().role() == Role.PROMOTED).count()
+                > promotedMax);
+  }
+
+  /** The online nodes of an instance. The two ends of a live migration count as one. */
+  private static long copies(Resource instance) {
+    ResourceStatus status = instance.status();
+    long nodes = status.running().stream().filter(Node::online).count();
+    boolean migrates =
+        status.partialMigrationTarget() != null || status.pendingTask().startsWith("migrate_");
+    return migrates && nodes > 1 ? nodes - 1 : nodes;
+  }
+
+  private static Stream<Instance> instances(Resource instance) {
+    ResourceStatus status = instance.status();
+    return status.running().stream()
+        .map(node ->
+            new Instance(node.name(), status.role() == Role.PROMOTED, condition(status, node)));
+  }
+
+  /** An instance goes on working during a live migration, a reload and a monitor. */
+  private static Condition condition(ResourceStatus status, Node node) {
+    if (!node.online() || node.unclean()) {
+      return Condition.LOST;
+    }
+    if (status.failed()) {
+      return Condition.FAILED;
+    }
+    return switch (status.pendingTask()) {
+      case "start", "stop", "promote", "demote" ->
+          node.equals(status.pendingNode()) ? Condition.CHANGING : Condition.WORKS;
+      default -> Condition.WORKS;
+    };
+  }
+
+  private static Stream<Resource> leaves(Resource resource) {
+    return resource.isPrimitive()
+        ? Stream.of(resource)
+        : resource.children().stream().flatMap(ClusterHealth::leaves);
+  }
+}

@@ -1,0 +1,103 @@
+package io.systole.scheduler.health;
+
+import com.google.common.base.Suppliers;
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableListMultimap;
+import com.google.common.collect.Multimaps;
+import com.google.common.graph.Traverser;
+import io.systole.cib.options.ClusterOption;
+import io.systole.cib.options.ResourceOption;
+import io.systole.cib.values.Score;
+import io.systole.scheduler.preferences.LocationScores;
+import io.systole.scheduler.preferences.Preferences;
+import io.systole.scheduler.state.ClusterState;
+import io.systole.scheduler.state.Node;
+import io.systole.scheduler.state.Resource;
+import io.systole.scheduler.state.Role;
+import java.util.List;
+import java.util.function.Supplier;
+
+/**
+ * The role and the number of instances that the configuration asks for. Failures change neither.
+ */
+final class WantedInstances {
+  private final ClusterState cluster;
+  private final boolean stopsAll;
+
+  /** By the outermost resource. */
+  private final Supplier<ImmutableListMultimap<Resource, LocationScores.Entry>> locations;
+
+  private final Supplier<Preferences> preferences;
+
+  WantedInstances(ClusterState cluster) {
+    this.cluster = cluster;
+    stopsAll = cluster.options().is(ClusterOption.STOP_ALL_RESOURCES);
+    locations =
+        Suppliers.memoize(
+            () -> Multimaps.index(LocationScores.of(cluster), one -> one.resource().outermost()));
+    preferences = Suppliers.memoize(() -> Preferences.of(cluster));
+  }
+
+  /** Stopped, started, or promoted if some instance of the primitive should be. */
+  Role role(Resource primitive) {
+    Role asked = primitive.meta("target-role").flatMap(Role::parse).orElse(Role.STARTED);
+    if (stopsAll || primitive.orphan() || asked == Role.STOPPED) {
+      return Role.STOPPED;
+    }
+    return asked != Role.UNPROMOTED && primitive.top().promotedMax() > 0
+        ? Role.PROMOTED
+        : Role.STARTED;
+  }
+
+  /**
+   * A clone wants its {@code clone-max}, as far as the nodes outside standby have room. Without
+   * that option it wants only the nodes that its constraints allow, but a promotable one at least
+   * one replica.
+   */
+  int count(Resource primitive) {
+    Resource clone = primitive.top();
+    if (role(primitive) == Role.STOPPED) {
+      return 0;
+    }
+    if (!clone.isClone()) {
+      return 1;
+    }
+    if (clone.inReplica()) {
+      return clone.cloneMax();
+    }
+    List<Node> nodes =
+        cluster.nodes().stream()
+            .filter(node ->
+                !node.isReplica() && (!node.standby() || node.standbyOnFail() || node.held()))
+            .filter(node -> node.isMember() || !primitive.isFenceDevice())
+            .toList();
+    long count = Math.min(clone.cloneMax(), (long) nodes.size() * clone.cloneNodeMax());
+    if (clone.metaUsable(ResourceOption.CLONE_MAX).isEmpty()) {
+      List<Resource> needed =
+          ImmutableList.copyOf(Traverser.forGraph(this::primaries).breadthFirst(clone));
+      long allowed =
+          nodes.stream().filter(node -> needed.stream().allMatch(one -> allows(one, node))).count();
+      count = Math.min(count, Math.max(allowed * clone.cloneNodeMax(), clone.promotedMax() + 1L));
+    }
+    return (int) Math.max(1, count);
+  }
+
+  private List<Resource> primaries(Resource dependent) {
+    return preferences.get().dependsOn(dependent).stream()
+        .filter(one -> one.score() >= Score.INFINITY && one.dependentRole() != Role.PROMOTED)
+        .map(one -> one.primary().outermost())
+        .toList();
+  }
+
+  /** A ban by hand is no part of the design, so its instance counts as missing. */
+  private boolean allows(Resource service, Node node) {
+    return locations.get().get(service).stream()
+        .filter(one -> one.node() == node && !one.promoted() && !one.id().startsWith("cli-ban-"))
+        .map(LocationScores.Entry::score)
+        .reduce(Score::add)
+        .map(score -> score >= 0)
+        .orElseGet(() ->
+            cluster.options().is(ClusterOption.SYMMETRIC_CLUSTER)
+                && preferences.get().allowed(service, node));
+  }
+}
