@@ -73,14 +73,14 @@ class WaitsPageTest {
       DeviceParameters.LONGEST EpochGroup.RETRY FencerMessages.LONGEST_TIMEOUT
       LoginRules.FIRST_DELAY LoginRules.FORGOTTEN LoginRules.LONGEST_DELAY Logins.TOKEN_LIFE
       LoopWatchdog.LIMIT Membership.RETRY Memberships.KEPT MessagingClient.RETRY
-      NodeConfiguration.DEFAULT_TIMEOUT NodeHealth.INTERVAL NodeListReader.INTERVAL
+      NodeConfiguration.DEFAULT_TIMEOUT NodeHealth.INTERVAL CurrentConfiguration.INTERVAL
       RemoteDialer.FIRST_PAUSE RemoteDialer.LONGEST_PAUSE RoleLink.FIRST_RETRY RoleLink.LAST_RETRY
       StoreServer.TICK SupervisionReader.URGENT_PINGS WatchHub.PROGRESS
       Connections.LOG_PAUSE Connections.SWEEP Logins.SECRET_LIFE StoreSize.DEFAULT_HISTORY
       ControllerGroups.REJOIN ResultGathering.PER_PROBE StandstillWatch.NOISE
       ConditionLog.QUIET PeerLinks.INTERVAL Replication.NEAR Replication.ROUND_INTERVAL
       SelfSigned.VALIDITY
-      EngineQuorum.DETECTION EngineTimes.FEED_DELAY WatchdogPermits.REREAD
+      EngineQuorum.DETECTION EngineTimes.FEED_DELAY CurrentConfiguration.WRITING
       Patience.LENGTH
       Heartbeats.INTERVAL ForcedGather.POLL EvidenceShell.FIRST_PAUSE EvidenceShell.LONGEST_PAUSE
       ControllerEffect.StartTimer FencingEffect.StartTimer JoinEffect.StartTimer

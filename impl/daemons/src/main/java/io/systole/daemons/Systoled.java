@@ -256,6 +256,7 @@ public final class Systoled {
                   .limit(hosts.size() - 1L)
                   .map(RoleHost::loop)
                   .collect(ImmutableList.toImmutableList()));
+      surroundings.current().follow();
       afterTheStart(Builds::holdFiles);
       afterTheStart(HeapKeeper::start);
       return ended.get();
@@ -268,6 +269,7 @@ public final class Systoled {
     } catch (ExecutionException e) {
       throw new IllegalStateException("nobody fails this future", e);
     } finally {
+      surroundings.current().close();
       hosts.reversed().forEach(RoleHost::close);
     }
   }

@@ -59,7 +59,8 @@ final class DrainTest {
             Optional.empty(),
             ImmutableList.of(),
             true,
-            EngineQuorum.of(conf));
+            EngineQuorum.of(conf),
+            Optional.empty());
     Drain.Count count =
         () -> {
           if (present < 0) {

@@ -51,10 +51,10 @@ public final class EtcdApi {
   /**
    * Facts of the configuration that clients can ask for.
    *
-   * @param urls at which clients reach the nodes, by name
+   * @param urls at which clients reach the present nodes, by name
    * @param maxBytes the limit of the store
    */
-  public record Site(ImmutableMap<String, String> urls, long maxBytes) {}
+  public record Site(Supplier<ImmutableMap<String, String>> urls, long maxBytes) {}
 
   /**
    * Serves a store.

@@ -85,6 +85,7 @@ final class Maintenance {
         MembersResponse.newBuilder()
             .setHeader(calls.header(Store.EMPTY).toBuilder().clearRevision());
     site.urls()
+        .get()
         .forEach((name, url) ->
             answer.addMembers(
                 EtcdMember.newBuilder()

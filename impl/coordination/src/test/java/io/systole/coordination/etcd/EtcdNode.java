@@ -64,7 +64,7 @@ final class EtcdNode implements StoreServer.World, AutoCloseable {
         new EtcdApi(
             new StoreCalls(store, "test", "", ByteString.EMPTY, false),
             task -> thread.execute(() -> turn(task)),
-            new EtcdApi.Site(ImmutableMap.of("n1", "http://n1:2379"), 2 << 20),
+            new EtcdApi.Site(() -> ImmutableMap.of("n1", "http://n1:2379"), 2 << 20),
             logins);
     server = EtcdServer.listen(address, api, Optional.empty(), limits);
     setQuorum(true);

@@ -24,6 +24,7 @@ import io.systole.protocol.controller.ControllerEffect;
 import io.systole.protocol.controller.ControllerEvent;
 import io.systole.protocol.controller.ControllerInvariants;
 import io.systole.protocol.controller.ControllerState;
+import io.systole.protocol.controller.NodeList;
 import io.systole.protocol.controller.Timer;
 import io.systole.xml.Element;
 import java.time.Duration;
@@ -72,15 +73,16 @@ final class ControllerShell implements AutoCloseable {
     this.context = context;
     this.timers = new KeyedTimers<>(context.loop());
     Duration watchdog = context.configuration().supervision().watchdogTimeout();
+    NodeList listed = NodeListReader.of(context.configuration());
     ControllerConstants constants =
         new ControllerConstants(
             context.node(),
-            NodeListReader.of(context.configuration()).nodes(),
+            listed.nodes(),
             uuid(context),
             watchdog,
-            context.configuration().engine().quorum().times().resetTime(watchdog),
+            listed.watchdogResetTime(),
             facts(context),
-            context.configuration().engine().minorityQuorum(),
+            listed.minorityQuorum(),
             OwnActionLimit.of(context));
     this.votes = new VoteFile(context);
     this.machine =

@@ -41,7 +41,7 @@ final class EtcdPort {
           settings.certificates().isEmpty()
               ? Optional.empty()
               : Optional.of(RemoteTls.context(settings.certificates().get()));
-      EtcdApi.Site site = new EtcdApi.Site(urls(address), settings.maxBytes());
+      EtcdApi.Site site = new EtcdApi.Site(() -> urls(address), settings.maxBytes());
       EtcdApi api = new EtcdApi(calls, task -> context.loop().handle("call", task), site, logins());
       server =
           Optional.of(EtcdServer.listen(new InetSocketAddress(address, settings.port()), api, tls));

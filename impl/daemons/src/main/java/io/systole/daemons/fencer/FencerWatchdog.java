@@ -9,7 +9,6 @@ import io.systole.daemons.runtime.RoleException;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.Step;
 import io.systole.kernel.View;
-import io.systole.node.config.NodeConfiguration;
 import io.systole.protocol.fencing.AgentOutcome;
 import io.systole.protocol.fencing.FencingAction;
 import io.systole.protocol.fencing.FencingEffect;
@@ -176,8 +175,7 @@ final class FencerWatchdog implements EngineListener {
   private void answer(long number, Lease lease) {
     Reply reply = requests.remove(number);
     if (reply != null) {
-      NodeConfiguration node = context.configuration();
-      Duration length = node.engine().quorum().times().lease(node.supervision().watchdogTimeout());
+      Duration length = permits.lease();
       reply.reply(
           Element.builder("lease")
               .attribute("status", Ascii.toLowerCase(lease.name()))

@@ -5,10 +5,9 @@ import com.google.common.collect.Sets;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.View;
-import io.systole.node.config.ConfigurationException;
-import io.systole.node.config.NodeConfiguration;
 import io.systole.protocol.fencing.FenceDevice;
 import io.systole.protocol.fencing.FencingConfiguration;
+import io.systole.protocol.watchdog.EngineTimes;
 import io.systole.protocol.watchdog.Voting;
 import io.systole.protocol.watchdog.WatchdogRefusal;
 import io.systole.protocol.watchdog.WatchdogTargets;
@@ -17,7 +16,6 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.logging.Level;
 
 /**
  * Which nodes their watchdogs may fence now, by the controller's targets and the engine's votes.
@@ -25,24 +23,16 @@ import java.util.logging.Level;
  */
 final class WatchdogPermits {
 
-  /** Corosync reloads its file while it runs, and a reload makes no view. */
-  private static final Duration REREAD = Duration.ofSeconds(5);
-
   private final RoleContext context;
   private final Duration timeout;
   private TreeMap<NodeName, WatchdogRefusal> refused = new TreeMap<>();
   private WatchdogTargets targets = WatchdogTargets.NONE;
   private Optional<View> view = Optional.empty();
-  private Voting voting;
 
   WatchdogPermits(RoleContext context) {
-    NodeConfiguration node = context.configuration();
     this.context = context;
-    this.timeout = node.supervision().watchdogTimeout();
-    this.voting = node.engine().quorum().voting();
-    if (timeout.isPositive() && node.engine().type() == NodeConfiguration.EngineType.COROSYNC) {
-      readLater();
-    }
+    this.timeout = context.configuration().supervision().watchdogTimeout();
+    context.onEngineChange(this::logRefusals);
   }
 
   static boolean isWatchdog(FenceDevice device) {
@@ -67,6 +57,7 @@ final class WatchdogPermits {
     if (timeout.isZero()) {
       return Optional.of(WatchdogRefusal.NO_WATCHDOG);
     }
+    Voting voting = context.configuration().engine().quorum().voting();
     return voting
         .refusal(timeout)
         .or(() -> view.flatMap(voting::refusal))
@@ -81,6 +72,13 @@ final class WatchdogPermits {
   /** The wait for a target without a refusal. */
   Duration waitFor(NodeName target) {
     return Objects.requireNonNull(targets.waits().get(target));
+  }
+
+  /** The length of this node's lease. It grows only when the peers wait for that. */
+  Duration lease() {
+    EngineTimes times = context.configuration().engine().quorum().times();
+    Duration wait = targets.waits().get(context.node());
+    return wait == null ? times.lease(timeout) : times.leaseWithin(wait, timeout);
   }
 
   /** One {@code <watchdog-refusal>} for each reason. */
@@ -107,29 +105,5 @@ final class WatchdogPermits {
       }
     });
     refused = now;
-  }
-
-  private void readLater() {
-    var _ =
-        context.loop().after(REREAD, "votes", () -> context.platform().aside("votes", this::read));
-  }
-
-  /** Runs beside the loop. */
-  private void read() {
-    try {
-      Voting read =
-          NodeConfiguration.read(context.configuration().file()).engine().quorum().voting();
-      context.loop().post("votes", () -> wasRead(read));
-    } catch (ConfigurationException e) {
-      // Somebody may be editing the file. Corosync keeps its votes in that case, too.
-      context.log().log(Level.FINE, "the votes stay as they are", e);
-      context.loop().post("votes", this::readLater);
-    }
-  }
-
-  private void wasRead(Voting read) {
-    voting = read;
-    logRefusals();
-    readLater();
   }
 }

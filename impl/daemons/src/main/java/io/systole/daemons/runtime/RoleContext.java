@@ -15,7 +15,16 @@ public interface RoleContext {
   /** The role's name. */
   String role();
 
+  /**
+   * Its engine follows {@code corosync.conf}. So ask at each use, and keep no copy of the nodes.
+   */
   NodeConfiguration configuration();
+
+  /** Runs {@code handler} on the loop after each change of the engine's nodes, votes or times. */
+  default void onEngineChange(Runnable handler) {}
+
+  /** Reads {@code corosync.conf} at once, for a caller that knows of a change. Blocks. */
+  default void rereadEngine() {}
 
   EventLoop loop();
 

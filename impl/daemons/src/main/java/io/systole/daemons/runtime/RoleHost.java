@@ -60,7 +60,7 @@ public final class RoleHost implements AutoCloseable {
    * @param servers of the roles that run, by name
    */
   public record Surroundings(
-      NodeConfiguration configuration,
+      CurrentConfiguration current,
       EngineFactory engines,
       String build,
       Consumer<Throwable> fatal,
@@ -72,7 +72,16 @@ public final class RoleHost implements AutoCloseable {
         EngineFactory engines,
         String build,
         Consumer<Throwable> fatal) {
-      this(configuration, engines, build, fatal, new ConcurrentHashMap<>());
+      this(
+          new CurrentConfiguration(configuration),
+          engines,
+          build,
+          fatal,
+          new ConcurrentHashMap<>());
+    }
+
+    public NodeConfiguration configuration() {
+      return current.get();
     }
   }
 
@@ -293,6 +302,16 @@ public final class RoleHost implements AutoCloseable {
     @Override
     public NodeConfiguration configuration() {
       return surroundings.configuration();
+    }
+
+    @Override
+    public void onEngineChange(Runnable handler) {
+      surroundings.current().onChange(() -> loop.post("list of nodes", handler));
+    }
+
+    @Override
+    public void rereadEngine() {
+      surroundings.current().reread();
     }
 
     @Override

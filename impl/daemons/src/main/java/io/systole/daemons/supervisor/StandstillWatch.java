@@ -36,22 +36,20 @@ final class StandstillWatch implements RoleLink.ReplyHandler {
     this.ping = ping;
   }
 
-  /** Watches a process, if it is a replica of two, until the result is cancelled. */
-  static Optional<EventLoop.Timer> start(
+  /** Watches a process, while it is a replica of two, until the result is cancelled. */
+  static EventLoop.Timer start(
       RoleContext context, NodeHost.Supervised process, RoleLink link, Runnable stoodStill) {
-    if (context.configuration().engine().expectedVotes() != 2) {
-      return Optional.empty();
-    }
+
     StandstillWatch watch =
         new StandstillWatch(
             process::processorTime, handler -> link.request(Element.of("ping"), handler));
     Runnable look =
         () -> {
-          if (link.isConnected() && watch.standsStill()) {
+          if (isOneOfTwo(context) && link.isConnected() && watch.standsStill()) {
             stoodStill.run();
           }
         };
-    return Optional.of(context.loop().every(INTERVAL, "standstill", look));
+    return context.loop().every(INTERVAL, "standstill", look);
   }
 
   /** To be asked once per {@link #INTERVAL}. */
@@ -81,5 +79,9 @@ final class StandstillWatch implements RoleLink.ReplyHandler {
   @Override
   public void failed(IpcException reason) {
     awaited = false;
+  }
+
+  private static boolean isOneOfTwo(RoleContext context) {
+    return context.configuration().engine().expectedVotes() == 2;
   }
 }

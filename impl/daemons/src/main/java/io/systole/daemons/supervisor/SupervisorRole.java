@@ -250,7 +250,7 @@ public final class SupervisorRole implements Role {
       Runnable report =
           () -> step(new SupervisorEvent.StoodStill(role, process.pid(), now()), "standstill");
       standstill.ifPresent(EventLoop.Timer::cancel);
-      standstill = StandstillWatch.start(context(), process, link, report);
+      standstill = Optional.of(StandstillWatch.start(context(), process, link, report));
     }
   }
 

@@ -36,8 +36,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -236,19 +234,27 @@ class FencerWatchdogTest {
   }
 
   @Test
-  void theVotesOfCorosyncAreReadAgainAlsoAfterADamagedFile() throws Exception {
-    corosync("");
-    start("<engine type='corosync' corosync-conf='corosync.conf'/>" + WATCHDOG);
-    Duration period = Duration.ofSeconds(5);
-    node.driver().pass(period);
-    Files.writeString(folder.resolve("corosync.conf"), "quorum {\n");
-    node.driver().pass(period);
+  void theRefusalsFollowTheVotesOfCorosync() throws Exception {
+    corosync("", 3);
+    start(ManualNode.COROSYNC + WATCHDOG);
     assertEquals(List.of("old-target: n2"), refusals());
-
-    corosync("last_man_standing: 1");
-    node.driver().pass(period);
-
+    corosync("last_man_standing: 1", 3);
     assertEquals(List.of("last-man-standing: n1 n2 n3"), refusals());
+  }
+
+  @Test
+  void theLeaseGrowsWithTheNodesAsFarAsThePeersWait() throws Exception {
+    corosync("", 3);
+    start(ManualNode.COROSYNC + WATCHDOG);
+    assertEquals("granted 7500", lease());
+    corosync("", 16);
+    assertEquals("granted 12000", lease());
+    watchdog
+        .permits()
+        .configured(
+            configuration(
+                new WatchdogTargets(ImmutableSortedMap.of(SELF, LIMIT), ImmutableSortedMap.of())));
+    assertEquals("granted 19120", lease());
   }
 
   @Test
@@ -267,14 +273,12 @@ class FencerWatchdogTest {
     watchdog.permits().configured(configuration(TARGETS));
   }
 
-  private void corosync(String quorum) throws IOException {
-    String nodes =
-        IntStream.rangeClosed(1, 3)
-            .mapToObj(i -> "node {\nnodeid: %d\nname: n%d\n}\n".formatted(i, i))
-            .collect(Collectors.joining());
+  private void corosync(String quorum, int nodes) throws IOException {
     Files.writeString(
         folder.resolve("corosync.conf"),
-        "quorum {\n%s\n}\nnodelist {\n%s}\n".formatted(quorum, nodes));
+        "quorum {\n%s\n}\n".formatted(quorum) + ManualNode.nodelist(1, nodes));
+    node.rereadEngine();
+    node.driver().settle();
   }
 
   private void view(NodeName... members) {

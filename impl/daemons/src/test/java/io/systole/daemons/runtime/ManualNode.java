@@ -31,7 +31,10 @@ import java.util.stream.IntStream;
 /** The surroundings of a role on a {@link ManualLoop}. The test plays all other roles. */
 public final class ManualNode implements RoleContext, Platform {
 
-  private final NodeConfiguration configuration;
+  /** The {@code <engine>} of a node with a {@code corosync.conf} in its folder. */
+  public static final String COROSYNC = "<engine type='corosync' corosync-conf='corosync.conf'/>";
+
+  private final CurrentConfiguration configuration;
   private final ManualLoop driver = new ManualLoop();
   private final EventLoop loop = new EventLoop("test", driver, this::fatal);
   private final Logger log = Logger.getAnonymousLogger();
@@ -42,9 +45,10 @@ public final class ManualNode implements RoleContext, Platform {
   public ManualNode(Path folder, String content) throws IOException, ConfigurationException {
     String root = "<systole cluster='c' node='n1' state='state' run='run' log='log'>";
     configuration =
-        NodeConfiguration.read(
-            Files.writeString(folder.resolve("systole.xml"), root + content + "</systole>"));
-    Files.createDirectories(configuration.run());
+        new CurrentConfiguration(
+            NodeConfiguration.read(
+                Files.writeString(folder.resolve("systole.xml"), root + content + "</systole>")));
+    Files.createDirectories(configuration().run());
     log.setUseParentHandlers(false);
     log.addHandler(new Lines());
   }
@@ -55,6 +59,13 @@ public final class ManualNode implements RoleContext, Platform {
         .mapToObj(
             i -> "<member node='n%d' id='%d' address='127.0.0.1' port='%d'/>".formatted(i, i, i))
         .collect(Collectors.joining("", "<engine type='jgroups'>", "</engine>"));
+  }
+
+  /** The section of {@code corosync.conf} with the nodes {@code nFIRST} to {@code nLAST}. */
+  public static String nodelist(int first, int last) {
+    return IntStream.rangeClosed(first, last)
+        .mapToObj(i -> "node {\nnodeid: %d\nname: n%d\n}\n".formatted(i, i))
+        .collect(Collectors.joining("", "nodelist {\n", "}\n"));
   }
 
   public ManualLoop driver() {
@@ -86,7 +97,17 @@ public final class ManualNode implements RoleContext, Platform {
 
   @Override
   public NodeConfiguration configuration() {
-    return configuration;
+    return configuration.get();
+  }
+
+  @Override
+  public void onEngineChange(Runnable handler) {
+    configuration.onChange(() -> loop.post("list of nodes", handler));
+  }
+
+  @Override
+  public void rereadEngine() {
+    configuration.reread();
   }
 
   @Override

@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 
 /**
  * Reads {@code systole.xml}, and refuses what it does not know rather than ignore it. It accepts
@@ -162,13 +163,18 @@ final class ConfigurationReader {
   private static Engine corosync(ConfigurationElement engine) throws ConfigurationException {
     engine.allowAttributes("type", "corosync-conf");
     engine.allowChildren();
+    return corosync(
+        folder(engine, "corosync-conf", CorosyncConf.DEFAULT.toString()), engine::error);
+  }
+
+  static Engine corosync(Path file, Function<String, ConfigurationException> error)
+      throws ConfigurationException {
     try {
-      CorosyncConf conf =
-          CorosyncConf.read(folder(engine, "corosync-conf", CorosyncConf.DEFAULT.toString()));
+      CorosyncConf conf = CorosyncConf.read(file);
       ImmutableList.Builder<Member> members = ImmutableList.builder();
       for (CorosyncConf.Node node : conf.nodes()) {
         if (node.name().isEmpty()) {
-          throw engine.error(
+          throw error.apply(
               "node " + node.id() + " of corosync.conf has no name; add a line 'name: ...'");
         }
         String address = node.addresses().isEmpty() ? "" : node.addresses().getFirst();
@@ -182,9 +188,10 @@ final class ConfigurationReader {
           Optional.empty(),
           all,
           conf.minorityQuorum(),
-          EngineQuorum.of(conf));
+          EngineQuorum.of(conf),
+          Optional.of(file));
     } catch (CorosyncConf.MalformedException e) {
-      throw engine.error(String.valueOf(e.getMessage()));
+      throw error.apply(String.valueOf(e.getMessage()));
     }
   }
 

@@ -7,6 +7,7 @@ import io.systole.kernel.NodeName;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * The startup settings of a node, from {@code systole.xml}. All paths are absolute.
@@ -56,6 +57,7 @@ public record NodeConfiguration(
    * @param members all nodes of the cluster, this one included; empty if the engine knows them
    * @param minorityQuorum whether the engine may give quorum to half of the nodes or fewer
    * @param quorum the votes and times on which watchdog fencing relies
+   * @param file {@code corosync.conf}, which may change while the node runs
    */
   public record Engine(
       EngineType type,
@@ -64,7 +66,8 @@ public record NodeConfiguration(
       Optional<Path> keyFile,
       ImmutableList<Member> members,
       boolean minorityQuorum,
-      EngineQuorum quorum) {
+      EngineQuorum quorum,
+      Optional<Path> file) {
 
     /** An engine that gives quorum to a majority only, or to one of two nodes. */
     public Engine(
@@ -80,7 +83,8 @@ public record NodeConfiguration(
           keyFile,
           members,
           twoNode,
-          EngineQuorum.embedded(members.size(), expectedVotes, twoNode));
+          EngineQuorum.embedded(members.size(), expectedVotes, twoNode),
+          Optional.empty());
     }
   }
 
@@ -213,6 +217,10 @@ public record NodeConfiguration(
 
   /** The same node with another way to reach it. */
   public NodeConfiguration with(Optional<Remote> other) {
+    return with(engine, other);
+  }
+
+  private NodeConfiguration with(Engine otherEngine, Optional<Remote> otherRemote) {
     return new NodeConfiguration(
         file,
         cluster,
@@ -222,12 +230,31 @@ public record NodeConfiguration(
         log,
         group,
         trace,
-        engine,
+        otherEngine,
         agents,
         supervision,
-        other,
+        otherRemote,
         remoteNodes,
         coordination);
+  }
+
+  /**
+   * The same node with the engine as its file describes it now.
+   *
+   * @throws ConfigurationException if that file is wrong, or lacks this node
+   */
+  public NodeConfiguration withPresentEngine() throws ConfigurationException {
+    if (engine.file().isEmpty()) {
+      return this;
+    }
+    Path conf = engine.file().get();
+    Function<String, ConfigurationException> error =
+        why -> new ConfigurationException(conf, 0, why);
+    NodeConfiguration next = with(ConfigurationReader.corosync(conf, error), remote);
+    if (next.member().isEmpty()) {
+      throw error.apply("the nodelist lacks this node, '" + node + "'");
+    }
+    return next;
   }
 
   /** Reads and checks a file. */

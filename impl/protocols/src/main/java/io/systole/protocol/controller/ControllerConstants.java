@@ -60,7 +60,7 @@ public record ControllerConstants(
         list.nodes(),
         uuid,
         watchdogTimeout,
-        watchdogResetTime,
+        list.watchdogResetTime(),
         facts,
         list.minorityQuorum(),
         places);

@@ -1,10 +1,12 @@
 package io.systole.protocol.controller;
 
+import com.google.common.collect.Comparators;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.View;
 import io.systole.protocol.join.JoinEvent;
+import java.time.Duration;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -13,8 +15,12 @@ import java.util.TreeMap;
  *
  * @param nodes with their ids
  * @param minorityQuorum whether the engine may give quorum to half of the nodes or fewer
+ * @param watchdogResetTime of this node. It grows with the engine's times, and so with the nodes
  */
-public record NodeList(ImmutableSortedMap<NodeName, String> nodes, boolean minorityQuorum) {
+public record NodeList(
+    ImmutableSortedMap<NodeName, String> nodes,
+    boolean minorityQuorum,
+    Duration watchdogResetTime) {
 
   /**
    * Takes over a list that was read anew. An added node counts once it is in the view: until then
@@ -37,12 +43,22 @@ public record NodeList(ImmutableSortedMap<NodeName, String> nodes, boolean minor
         nodes.putIfAbsent(node, id);
       }
     });
-    if (nodes.equals(now.nodes()) && listed.minorityQuorum == now.minorityQuorum()) {
+    // A lease that was granted under the longer time may still last.
+    Duration resetTime = Comparators.max(now.watchdogResetTime(), listed.watchdogResetTime);
+    boolean sameVotes = nodes.equals(now.nodes()) && listed.minorityQuorum == now.minorityQuorum();
+    if (sameVotes && resetTime.equals(now.watchdogResetTime())) {
       step.refuse(ControllerRefusal.NOTHING_TO_DO);
       return;
     }
-    NodeList next = new NodeList(ImmutableSortedMap.copyOfSorted(nodes), listed.minorityQuorum);
+    NodeList next =
+        new NodeList(ImmutableSortedMap.copyOfSorted(nodes), listed.minorityQuorum, resetTime);
     step.set(step.state().withLeadership(step.state().leadership().listing(next)));
+    if (step.state().daemons().attributes().isPresent()) {
+      WatchdogFencing.announce(step);
+    }
+    if (sameVotes) {
+      return;
+    }
     VoteHandover.enter(step);
     // The present round has counted the votes of other nodes.
     step.state()

@@ -32,4 +32,10 @@ public record EngineTimes(Duration stall, Duration lag) {
   public Duration resetTime(Duration timeout) {
     return lag.plus(lease(timeout)).plus(FEED_DELAY).plus(timeout.multipliedBy(2));
   }
+
+  /** The lease of a node whose peers may still wait by the times of a smaller cluster. */
+  public Duration leaseWithin(Duration wait, Duration timeout) {
+    Duration excess = Comparators.max(Duration.ZERO, resetTime(timeout).minus(wait));
+    return Comparators.max(timeout.dividedBy(2), lease(timeout).minus(excess));
+  }
 }

@@ -6,7 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableSortedMap;
 import io.systole.kernel.Epoch;
+import io.systole.kernel.NodeName;
+import java.time.Duration;
 import java.util.Optional;
+import java.util.function.LongFunction;
 import org.junit.jupiter.api.Test;
 
 /** The engine's list of nodes changes while the controllers run. */
@@ -14,7 +17,7 @@ class NodeListTest {
 
   private static final ControllerEvent FIRST_AND_FOURTH =
       new ControllerEvent.NodesListed(
-          new NodeList(ImmutableSortedMap.of(node(1), "1", node(4), "2"), false));
+          new NodeList(ImmutableSortedMap.of(node(1), "1", node(4), "2"), false, Duration.ZERO));
 
   private static String counted(TestCluster cluster) {
     return cluster.at(1).state().leadership().listed().orElseThrow().nodes().toString();
@@ -42,5 +45,27 @@ class NodeListTest {
     assertTrue(cluster.at(1).state().seen().compareTo(before) > 0);
     assertEquals(
         Optional.of(ControllerRefusal.NOTHING_TO_DO), cluster.at(3).happen(FIRST_AND_FOURTH));
+  }
+
+  @Test
+  void aLongerResetTimeIsAnnouncedAndAShorterOneIsNot() {
+    TestCluster cluster = new TestCluster(1).start(1);
+    ImmutableSortedMap<NodeName, String> nodes = ImmutableSortedMap.of(node(1), "1");
+    Controller watched =
+        new Controller(new ControllerConstants(node(1), nodes, "uuid", Duration.ofSeconds(15)));
+    LongFunction<ControllerEvent> listed =
+        seconds ->
+            new ControllerEvent.NodesListed(
+                new NodeList(nodes, false, Duration.ofSeconds(seconds)));
+    var longer = watched.step(cluster.at(1).state(), listed.apply(50));
+    assertTrue(
+        longer
+            .effects()
+            .contains(
+                new ControllerEffect.UpdateAttribute(
+                    node(1), WatchdogFencing.RESET_TIME, Optional.of("50s"))));
+    assertEquals(
+        Optional.of(ControllerRefusal.NOTHING_TO_DO),
+        watched.step(longer.state(), listed.apply(40)).refusal());
   }
 }

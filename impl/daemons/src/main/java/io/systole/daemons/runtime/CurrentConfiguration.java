@@ -1,0 +1,124 @@
+package io.systole.daemons.runtime;
+
+import io.systole.node.config.ConfigurationException;
+import io.systole.node.config.NodeConfiguration;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.nio.file.StandardWatchEventKinds;
+import java.nio.file.WatchKey;
+import java.nio.file.WatchService;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+
+/**
+ * The configuration of a process, with the nodes, votes and times that {@code corosync.conf} has
+ * now. Corosync reloads that file while it runs, and a reload need not make a view. All other
+ * settings stay those of the start. Safe to use from any thread.
+ */
+public final class CurrentConfiguration implements AutoCloseable {
+
+  /** The file is also read at this interval, since the kernel does not report every change. */
+  private static final Duration INTERVAL = Duration.ofSeconds(5);
+
+  /** A writer has this time to finish the file. */
+  private static final Duration WRITING = Duration.ofMillis(50);
+
+  private static final Logger LOG = Logger.getLogger(CurrentConfiguration.class.getName());
+
+  private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
+  private volatile NodeConfiguration current;
+  private volatile Optional<Thread> follower = Optional.empty();
+
+  public CurrentConfiguration(NodeConfiguration atStart) {
+    this.current = atStart;
+  }
+
+  public NodeConfiguration get() {
+    return current;
+  }
+
+  /** Runs {@code listener} after each change, on the thread that has found it. */
+  public void onChange(Runnable listener) {
+    listeners.add(listener);
+  }
+
+  /** Watches the file until {@link #close}. The embedded engine has none. */
+  public void follow() {
+    follower =
+        current
+            .engine()
+            .file()
+            .map(file -> Thread.ofPlatform().daemon().name("node-list").start(() -> watch(file)));
+  }
+
+  /** Reads the file now. Blocks. */
+  public void reread() {
+    if (takeFile()) {
+      listeners.forEach(Runnable::run);
+    }
+  }
+
+  @Override
+  public void close() {
+    follower.ifPresent(Thread::interrupt);
+  }
+
+  private synchronized boolean takeFile() {
+    NodeConfiguration before = current;
+    try {
+      current = before.withPresentEngine();
+    } catch (ConfigurationException e) {
+      // Somebody may be editing the file. Corosync keeps its list in that case, too.
+      LOG.log(Level.FINE, "the list of nodes stays as it is", e);
+    }
+    return !current.engine().equals(before.engine());
+  }
+
+  private void watch(Path file) {
+    try {
+      followEvents(file);
+      while (true) {
+        Thread.sleep(INTERVAL);
+        reread();
+      }
+    } catch (InterruptedException e) {
+      LOG.fine(file + " is no longer watched");
+    }
+  }
+
+  /**
+   * Returns only if the kernel reports no changes. Tools replace the file, so its folder counts.
+   */
+  private void followEvents(Path file) throws InterruptedException {
+    try (WatchService events = file.getFileSystem().newWatchService()) {
+      WatchKey folder =
+          Objects.requireNonNull(file.getParent())
+              .register(
+                  events,
+                  StandardWatchEventKinds.ENTRY_CREATE,
+                  StandardWatchEventKinds.ENTRY_MODIFY);
+      while (true) {
+        reread();
+        if (events.poll(INTERVAL.toMillis(), TimeUnit.MILLISECONDS) != null) {
+          Thread.sleep(WRITING);
+          var _ = folder.pollEvents();
+          boolean _ = folder.reset();
+        }
+      }
+    } catch (IOException e) {
+      LOG.warning(
+          "a change of "
+              + file
+              + " takes up to "
+              + INTERVAL.toSeconds()
+              + " s, since it can't be watched: "
+              + e);
+    }
+  }
+}
