@@ -8,6 +8,7 @@ import io.systole.admin.access.LiveCib;
 import io.systole.admin.access.PipedCib;
 import io.systole.admin.access.RemoteCib;
 import io.systole.admin.access.ShadowCopy;
+import io.systole.admin.access.WaitForIdle;
 import io.systole.admin.actions.ChangeAdvice;
 import io.systole.admin.agents.AgentCatalog;
 import io.systole.agents.AgentSettings;
@@ -17,6 +18,7 @@ import io.systole.node.AgentEnvironment;
 import io.systole.node.config.ConfigurationException;
 import io.systole.node.config.DefaultConfiguration;
 import io.systole.node.config.NodeConfiguration;
+import io.systole.xml.Element;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -24,6 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -179,6 +182,26 @@ public class Session implements AutoCloseable {
     return user()
         .filter(name -> !Access.ownerAndRoot().allows(new Credentials(name, "")))
         .isPresent();
+  }
+
+  /** Waits until nothing is left to do for some primitives, and returns the CIB. */
+  public Element settled(Set<String> primitives, Duration limit) throws AdminException {
+    try (ClusterClient client = cluster()) {
+      return WaitForIdle.untilSettled(client, limit, primitives);
+    }
+  }
+
+  /** Runs a task if INT, TERM or HUP ends the process. The result takes that order back. */
+  public Runnable onSignal(Runnable task) {
+    Thread hook = new Thread(task, "signal");
+    Runtime.getRuntime().addShutdownHook(hook);
+    return () -> {
+      try {
+        Runtime.getRuntime().removeShutdownHook(hook);
+      } catch (IllegalStateException ending) {
+        // The process is ending, and runs the task.
+      }
+    };
   }
 
   /** Sets how long changes wait for a fencing. */

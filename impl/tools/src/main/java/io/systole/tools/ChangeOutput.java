@@ -3,15 +3,13 @@ package io.systole.tools;
 import io.systole.admin.AdminException;
 import io.systole.admin.change.Action;
 import io.systole.admin.change.Changes;
+import io.systole.admin.change.Expectation;
 import io.systole.admin.change.Outcome;
 import io.systole.admin.change.Preview;
 import io.systole.admin.plan.Step;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
-import java.util.Set;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Option;
 
@@ -52,7 +50,7 @@ public final class ChangeOutput {
     Changes.Done<R> done =
         Changes.apply(context, action, Instant.now(), preview -> interruptions(context, preview));
     command.print(context, line, done.result());
-    return await(context, line, done.preview());
+    return await(context, line, done.expectation());
   }
 
   /** Prints the effect of an action without performing it. */
@@ -66,6 +64,17 @@ public final class ChangeOutput {
     context.terminal().line("Nothing was changed.");
   }
 
+  /**
+   * Reports that a whole configuration needs no change, and names the values that differ all the
+   * same.
+   */
+  public static void unchanged(Context context, String sentence, Preview preview) {
+    context
+        .terminal()
+        .line(sentence + (preview.notes().isEmpty() ? "." : ", with these exceptions:"));
+    preview.notes().forEach(note -> context.terminal().line("  " + note));
+  }
+
   /** Refuses a {@code --wait} that cannot work, before anything is changed. */
   public static void checkWait(Context context, CommandLine line) throws AdminException {
     Duration _ = limit(context, line);
@@ -75,14 +84,13 @@ public final class ChangeOutput {
   }
 
   /** With {@code --wait}, waits until the cluster is idle and reports the services concerned. */
-  public static ExitCode await(Context context, CommandLine line, Optional<Preview> preview)
+  public static ExitCode await(Context context, CommandLine line, Expectation expectation)
       throws AdminException {
     if (!line.hasOption(WAIT)) {
       return ExitCode.OK;
     }
-    Set<String> concerned = new HashSet<>(line.getArgList());
-    preview.ifPresent(known -> concerned.addAll(known.concerned()));
-    Outcome outcome = Outcome.await(context, concerned, limit(context, line));
+    Outcome outcome =
+        Outcome.await(context, expectation.with(line.getArgList()), limit(context, line));
     Terminal out = context.terminal();
     for (Outcome.Service service : outcome.services()) {
       String place =
@@ -98,6 +106,7 @@ public final class ChangeOutput {
                   + "; see: systole why "
                   + service.id());
     }
+    outcome.missed().forEach(goal -> out.line(out.bad(goal)));
     outcome.failures().forEach(failure -> out.line("  failed: " + failure));
     return outcome.isAsWanted() ? ExitCode.OK : ExitCode.ERROR;
   }

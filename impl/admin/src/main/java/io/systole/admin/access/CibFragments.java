@@ -168,7 +168,7 @@ public final class CibFragments {
   }
 
   /** The edit that gives a node a transient attribute, or takes it away. */
-  static Element transientAttribute(
+  public static Element transientAttribute(
       Element cib, String node, String attribute, Optional<String> value) {
     String kind = UtilizationAttributes.set(attribute);
     String name = UtilizationAttributes.nameInSet(attribute);

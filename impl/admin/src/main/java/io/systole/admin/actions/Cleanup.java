@@ -88,6 +88,7 @@ public final class Cleanup {
   public static Action<Cleaned> of(String resource, Optional<String> node) {
     return target -> {
       ClusterState cluster = Services.present(target.cib());
+      target.concerns(List.of(resource));
       Resource top = Running.instances(cluster, resource).getFirst().top();
       Optional<Node> only =
           node.isEmpty() ? Optional.empty() : Optional.of(Running.node(cluster, node.get()));

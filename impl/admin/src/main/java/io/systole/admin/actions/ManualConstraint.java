@@ -50,7 +50,7 @@ public record ManualConstraint(
     return CibFragments.locations(cib).anyMatch(known -> known.id().equals(id));
   }
 
-  private Element element() {
+  Element element() {
     String score = ban ? "-INFINITY" : "INFINITY";
     Element location =
         Element.of(

@@ -1,26 +1,32 @@
 package io.systole.admin.actions;
 
 import io.systole.admin.AdminException;
+import io.systole.admin.access.CibAccess;
 import io.systole.admin.access.CibFragments;
 import io.systole.admin.change.Action;
+import io.systole.admin.change.Goal;
 import io.systole.admin.change.Target;
-import io.systole.admin.edits.Pairs;
+import io.systole.admin.edits.Draft;
+import io.systole.admin.edits.ManualLocations;
+import io.systole.admin.edits.SettingWriter;
+import io.systole.admin.edits.TemporaryStop;
 import io.systole.admin.plan.Forecast;
-import io.systole.cib.resources.SetKind;
+import io.systole.admin.status.Running;
 import io.systole.scheduler.Origin;
 import io.systole.scheduler.Plan;
+import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.why.Why;
 import io.systole.xml.Element;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /** The small actions on one resource. They need no more rights than those to what they write. */
 public final class ResourceControl {
-
-  private static final String MANUAL = "cli-";
 
   /**
    * A constraint that a move or ban has made.
@@ -34,25 +40,22 @@ public final class ResourceControl {
   /** Sets a meta-attribute, also in each member whose own value would overrule it. */
   public static Action<String> setMeta(String id, String name, String value) {
     return target -> {
-      List<Element> edits =
-          resource(target.cib(), id)
-              .descendants()
-              .filter(one ->
-                  CibFragments.isResource(one)
-                      && (one.id().equals(id) || Pairs.of(one, SetKind.OPTIONS).containsKey(name)))
-              .map(holder ->
-                  CibFragments.around(
-                          target.cib(),
-                          holder.id(),
-                          CibFragments.metaAttribute(holder, name, value))
-                      .orElseThrow())
-              .toList();
-      if (edits.size() == 1) {
-        target.access().modify("resources", edits.getFirst());
-      } else {
-        Element merge = Element.of("modify", "section", "resources", "create", "true");
-        target.access().edit(edits.stream().map(merge::plus).toArray(Element[]::new));
+      Element _ = resource(target, id);
+      Draft draft = new Draft(target.cib(), Optional.empty());
+      if (name.equals("target-role")) {
+        boolean stops = value.equals("Stopped");
+        if (!stops) {
+          TemporaryStop.lift(draft, id)
+              .forEach(stop -> target.note("this ends the temporary stop " + stop));
+        }
+        target.expect(
+            Goal.of(
+                cluster -> Running.places(cluster, id).isEmpty() == stops,
+                id + (stops ? " did not stop" : " did not start")));
       }
+      SettingWriter.setThroughout(draft, id, name, value);
+      draft.notes().forEach(target::note);
+      target.merge(draft.cib());
       return id;
     };
   }
@@ -60,41 +63,57 @@ public final class ResourceControl {
   /** Makes a resource prefer a node above all, or with {@code ban} keeps it away from that node. */
   public static Action<Placed> place(boolean ban, String id, String node, Instant now) {
     return target -> {
-      Element _ = resource(target.cib(), id);
+      Element _ = resource(target, id);
       ManualConstraint constraint =
           ManualConstraint.lasting(ban, id, CibFragments.knownNode(target.cib(), node));
-      constraint.make(target.access(), target.cib());
+      Draft draft = new Draft(target.cib(), Optional.empty());
+      String made = ManualLocations.put(draft, constraint.element());
+      target.merge(draft.cib());
+      target.expect(
+          Goal.of(
+              cluster -> isOn(cluster, id, constraint.node()) != ban,
+              id + (ban ? " did not leave " : " did not move to ") + constraint.node()));
       Plan plan = Forecast.explained(target.access().query(""), now.getEpochSecond(), Origin.LIVE);
       Resource moved = Why.find(plan, id);
       Node wanted = ban ? null : plan.cluster().node(constraint.node());
-      return new Placed(
-          constraint.id(), moved == null ? List.of() : Why.of(plan, moved, wanted).answer());
+      return new Placed(made, moved == null ? List.of() : Why.of(plan, moved, wanted).answer());
     };
   }
 
   /** Removes the constraints that moves and bans of a resource have left, and returns their ids. */
   public static Action<List<String>> clear(String id) {
     return target -> {
-      Element _ = resource(target.cib(), id);
-      return clear(target, location -> location.attribute("rsc", "").equals(id));
+      Element _ = resource(target, id);
+      Draft draft = new Draft(target.cib(), Optional.empty());
+      List<String> removed = new ArrayList<>(ManualLocations.clear(draft, id));
+      removed.addAll(TemporaryStop.lift(draft, id));
+      target.merge(draft.cib());
+      return removed;
     };
   }
 
   /** Removes those constraints of moves and bans that are meant, and returns their ids. */
-  public static List<String> clear(Target target, Predicate<Element> meant) throws AdminException {
+  public static List<String> clear(CibAccess access, Element cib, Predicate<Element> meant)
+      throws AdminException {
     List<String> ids =
-        CibFragments.locations(target.cib())
-            .filter(one -> one.id().startsWith(MANUAL))
+        CibFragments.locations(cib)
+            .filter(ManualLocations::isManual)
             .filter(meant)
             .map(Element::id)
             .toList();
     if (!ids.isEmpty()) {
-      target.access().edit(ids.stream().map(ManualConstraint::removal).toArray(Element[]::new));
+      access.edit(ids.stream().map(ManualConstraint::removal).toArray(Element[]::new));
     }
     return ids;
   }
 
-  private static Element resource(Element cib, String id) throws AdminException {
+  private static boolean isOn(ClusterState cluster, String id, String node) {
+    return Running.places(cluster, id).contains(node);
+  }
+
+  private static Element resource(Target target, String id) throws AdminException {
+    Element cib = target.cib();
+    target.concerns(List.of(id));
     return CibFragments.resource(cib, id)
         .orElseThrow(() -> AdminException.noSuch("resource", id, CibFragments.resourceIds(cib)));
   }

@@ -1,21 +1,33 @@
 package io.systole.admin.actions;
 
+import static com.google.common.collect.ImmutableSet.toImmutableSet;
+
+import com.google.common.collect.ImmutableMultiset;
+import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Multiset;
+import com.google.common.collect.Multisets;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
+import io.systole.admin.Session;
 import io.systole.admin.change.Action;
+import io.systole.admin.change.ChangeStep;
+import io.systole.admin.change.Goal;
 import io.systole.admin.change.Target;
+import io.systole.admin.edits.Draft;
+import io.systole.admin.edits.TemporaryStop;
 import io.systole.admin.status.Running;
+import io.systole.cib.CibVersion;
 import io.systole.scheduler.simulate.Services;
 import io.systole.scheduler.state.ClusterState;
-import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
+import io.systole.xml.Element;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Stops a resource and lets it start again. A preview shows the stop.
+ * Stops a resource and lets it start again.
  *
  * @param node of a clone, only the instance there is restarted
  * @param limit of the stop, and again of the start
@@ -25,7 +37,7 @@ public record Restart(
     String resource, Optional<String> node, Duration limit, Consumer<String> progress)
     implements Action<String> {
 
-  /** Returns the id of what was restarted: the clone, if the resource is cloned. */
+  /** Returns the id of the restarted resource: that of the clone, if whole instances restart. */
   @Override
   public String perform(Target target) throws AdminException {
     if (!target.access().isLive()) {
@@ -33,12 +45,67 @@ public record Restart(
           "only a running cluster can restart a resource", "Unset CIB_file and CIB_shadow.");
     }
     ClusterState before = Services.present(target.cib());
-    Resource named = Running.instances(before, resource).getFirst();
-    boolean cloned = named.top().isClone() || named.top().isBundle();
-    String id = cloned ? named.top().id() : named.id();
+    List<Resource> instances = Running.instances(before, resource);
+    Resource named = instances.getFirst();
+    Resource top = named.outermost();
+    boolean cloned = top.isClone() || top.isBundle();
+    boolean part =
+        cloned
+            && node.isEmpty()
+            && (named.inReplica()
+                || (named.parent() instanceof Resource parent && parent.isGroup()));
+    String id = cloned && !part ? top.id() : named.configId();
     Optional<String> only =
         node.isEmpty() ? node : Optional.of(Running.node(before, node.get()).name());
-    if (!isActive(before, only)) {
+    requireRestartable(before, named, id, only);
+
+    Draft draft = new Draft(target.cib(), Optional.empty());
+    List<String> _ = TemporaryStop.lift(draft, id);
+    Element free = draft.cib();
+    TemporaryStop stop = TemporaryStop.lasting(before.now(), limit);
+    if (part) {
+      stop.disable(draft, id);
+    } else {
+      stop.ban(draft, id, only.filter(_ -> cloned));
+    }
+    ImmutableSet<String> primitives =
+        Running.primitives(top).map(Resource::configId).collect(toImmutableSet());
+    ChangeStep.Hold hold =
+        target.hold(
+            "Keep " + id + " stopped for at most " + limit.toSeconds() + " s", draft.cib(), free);
+    target.await(
+        new ChangeStep.Wait(
+            id + " to stop",
+            primitives,
+            limit,
+            Goal.of(cluster -> !isActive(cluster, only), id + " did not stop")));
+    CibVersion _ = target.release(hold, cib -> cib);
+    Multiset<String> running = running(instances);
+    target.await(
+        new ChangeStep.Wait(
+            id + " to start again",
+            primitives,
+            limit,
+            Goal.of(
+                cluster -> Multisets.containsOccurrences(Running.active(cluster), running),
+                id + " did not start")));
+    return id;
+  }
+
+  @Override
+  public boolean isRepeatable() {
+    return true;
+  }
+
+  @Override
+  public Consumer<String> progress(Session session) {
+    return progress;
+  }
+
+  private void requireRestartable(
+      ClusterState cluster, Resource named, String id, Optional<String> only)
+      throws AdminException {
+    if (!isActive(cluster, only)) {
       throw new AdminException(
           Kind.NO_SUCH,
           id
@@ -51,48 +118,19 @@ public record Restart(
       throw new AdminException(
           Kind.ERROR, id + " is not managed", "The cluster would not stop it.");
     }
-    TemporaryBan ban = new TemporaryBan(id, only.filter(_ -> cloned), limit);
-    TemporaryBan.make(target.access(), List.of(ban), before.now());
-    if (target.isRunning()) {
-      ClusterState stopped;
-      try {
-        progress.accept("Waiting for " + id + " to stop");
-        stopped = TemporaryBan.settled(target, List.of(named.outermost()), limit);
-        if (isActive(stopped, only)) {
-          throw TemporaryBan.failed(id, "stop");
-        }
-      } finally {
-        TemporaryBan.lift(target.access(), List.of(ban));
-      }
-      progress.accept("Waiting for " + id + " to start again");
-      ClusterState after = TemporaryBan.settled(target, interrupted(before, stopped), limit);
-      // A migrating primitive is active on two nodes.
-      long primitives =
-          Running.instances(before, resource).stream().flatMap(Running::primitives).count();
-      if (places(after).size() < Math.min(places(before).size(), primitives)) {
-        throw TemporaryBan.failed(id, "start");
-      }
-    }
-    return id;
   }
 
-  /** The primitives that have stopped: those of the resource, and of its dependents. */
-  private static List<Resource> interrupted(ClusterState before, ClusterState stopped) {
-    return before.resources().stream()
-        .filter(Resource::isPrimitive)
-        .filter(one -> {
-          Resource later = stopped.resource(one.id());
-          return later != null && later.status().running().size() < one.status().running().size();
-        })
-        .toList();
+  /** A migrating primitive is active on two nodes, and counts once. */
+  private static Multiset<String> running(List<Resource> instances) {
+    return instances.stream()
+        .flatMap(Running::primitives)
+        .filter(one -> !one.orphan() && !one.status().running().isEmpty())
+        .map(Resource::configId)
+        .collect(ImmutableMultiset.toImmutableMultiset());
   }
 
-  private boolean isActive(ClusterState cluster, Optional<String> only) throws AdminException {
-    return places(cluster).stream()
-        .anyMatch(place -> only.orElse(place.name()).equals(place.name()));
-  }
-
-  private List<Node> places(ClusterState cluster) throws AdminException {
-    return Running.nodes(Running.instances(cluster, resource), false);
+  private boolean isActive(ClusterState cluster, Optional<String> only) {
+    return Running.places(cluster, resource).stream()
+        .anyMatch(place -> only.orElse(place).equals(place));
   }
 }

@@ -3,6 +3,7 @@ package io.systole.admin.actions;
 import io.systole.admin.AdminException;
 import io.systole.admin.change.Action;
 import io.systole.admin.change.Target;
+import io.systole.admin.file.Apply;
 import io.systole.admin.status.ConfigurationLog;
 import io.systole.cib.CibEdit;
 import io.systole.cib.CibVersion;
@@ -10,7 +11,10 @@ import io.systole.cib.configuration.PendingRevert;
 import io.systole.xml.Element;
 import java.util.List;
 
-/** Goes back to a configuration of this node's history. The version rises, and the status stays. */
+/**
+ * Goes back to a configuration of this node's history. The version rises, and the status and the
+ * values of agents stay.
+ */
 public record Revert(String number) implements Action<Revert.Reverted> {
 
   /** The version afterwards, and whether it is a new one. */
@@ -20,10 +24,17 @@ public record Revert(String number) implements Action<Revert.Reverted> {
   public Reverted perform(Target target) throws AdminException {
     Element now = target.cib();
     Element then = ConfigurationLog.revision(target.session(), number).cib();
+    Element configuration = Apply.merged(target, then).child("configuration").orElseThrow();
+    then =
+        then.withChildren(
+            then.children().stream()
+                .map(part -> part.is("configuration") ? configuration : part)
+                .toList());
+    target.tolerate(_ -> true);
     for (String part : List.of("admin_epoch", "epoch", "num_updates")) {
       then = then.with(part, now.attribute(part, "0"));
     }
-    // An order to revert that was pending then has long been settled.
+    // Going back by hand settles a pending revert.
     CibVersion version =
         target.applyIfUnchanged(List.of(new CibEdit.Replace("", then), PendingRevert.removal()));
     return new Reverted(

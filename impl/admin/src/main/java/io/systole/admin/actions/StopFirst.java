@@ -1,21 +1,30 @@
 package io.systole.admin.actions;
 
+import static com.google.common.collect.ImmutableSet.toImmutableSet;
+
+import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Sets;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.access.CibFragments;
 import io.systole.admin.change.Action;
+import io.systole.admin.change.ChangeStep;
 import io.systole.admin.change.Target;
 import io.systole.admin.edits.ConfigurationEdit;
+import io.systole.admin.edits.DeleteResources;
 import io.systole.admin.edits.Draft;
+import io.systole.admin.edits.TemporaryStop;
 import io.systole.admin.plan.Forecast;
 import io.systole.admin.status.Running;
 import io.systole.cib.CibVersion;
+import io.systole.cib.check.ConfigurationLinter;
 import io.systole.cib.history.RunningOperations;
+import io.systole.scheduler.preferences.Preferences;
 import io.systole.scheduler.simulate.Services;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Resource;
 import java.time.Duration;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -32,13 +41,12 @@ public record StopFirst(ConfigurationEdit edit, boolean force, Duration limit)
 
   @Override
   public CibVersion perform(Target target) throws AdminException {
-    Draft draft = new Draft(target.cib(), Optional.of(target.session().agentCatalog()));
-    edit.edit(draft);
-    Set<String> gone =
-        Sets.difference(
-            Set.copyOf(CibFragments.resourceIds(target.cib())),
-            Set.copyOf(CibFragments.resourceIds(draft.cib())));
+    if (force) {
+      target.tolerate(ConfigurationLinter::lacksFenceDevice);
+    }
     ClusterState cluster = Services.present(target.cib());
+    Set<String> kept = primitives(Services.present(edit.edited(target, target.cib())));
+    Set<String> gone = Sets.difference(primitives(cluster), kept).immutableCopy();
     List<Resource> active = force || !target.access().isLive() ? List.of() : toStop(cluster, gone);
     for (Resource resource : active) {
       if (!resource.status().managed()) {
@@ -48,33 +56,27 @@ public record StopFirst(ConfigurationEdit edit, boolean force, Duration limit)
             "Manage it again. With --force it is left running.");
       }
     }
-    if (active.isEmpty() || !target.isRunning()) {
+    Draft draft = new Draft(target.cib(), Optional.empty());
+    String names = String.join(", ", stop(draft, cluster, active, gone));
+    if (names.isEmpty()) {
       return edit.perform(target);
     }
-    List<TemporaryBan> bans =
-        active.stream()
-            .map(StopFirst::bannable)
-            .distinct()
-            .map(id -> new TemporaryBan(id, Optional.empty(), limit))
-            .toList();
-    try {
-      TemporaryBan.make(target.access(), bans, cluster.now());
-      target
-          .session()
-          .caller()
-          .notices()
-          .accept(
-              "Waiting for "
-                  + String.join(", ", bans.stream().map(TemporaryBan::resource).toList())
-                  + " to stop");
-      List<Resource> left = active(TemporaryBan.settled(target, active, limit), gone);
-      if (!left.isEmpty()) {
-        throw TemporaryBan.failed(left.getFirst().configId(), "stop");
-      }
-      return edit.perform(target.again());
-    } finally {
-      TemporaryBan.lift(target.access(), bans);
-    }
+    ChangeStep.Hold hold = target.hold("Keep " + names + " stopped", draft.cib(), target.cib());
+    target.await(
+        new ChangeStep.Wait(
+            names + " to stop",
+            ImmutableSet.copyOf(gone),
+            limit,
+            then ->
+                active(then, gone).stream()
+                    .findFirst()
+                    .map(left -> left.configId() + " did not stop")));
+    return target.release(hold, cib -> edit.edited(target, cib));
+  }
+
+  @Override
+  public CibVersion executed(CibVersion planned, CibVersion version) {
+    return version;
   }
 
   @Override
@@ -96,11 +98,67 @@ public record StopFirst(ConfigurationEdit edit, boolean force, Duration limit)
         .toList();
   }
 
-  /** The instances of a clone are placed as a whole. */
-  private static String bannable(Resource resource) {
-    return resource.top().isClone() || resource.top().isBundle()
-        ? resource.top().id()
-        : resource.id();
+  /**
+   * Stops the primitives that go, and as little else as possible. Returns the ids that it has used.
+   */
+  private Set<String> stop(
+      Draft draft, ClusterState cluster, List<Resource> active, Set<String> gone)
+      throws AdminException {
+    TemporaryStop stop = TemporaryStop.lasting(cluster.now(), limit);
+    Set<String> stopped = new LinkedHashSet<>();
+    for (Resource resource : active) {
+      Resource top = resource.outermost();
+      boolean cloned = top.isClone() || top.isBundle();
+      boolean whole =
+          cloned
+              && (Running.primitives(top).allMatch(one -> gone.contains(one.configId()))
+                  || (top.isBundle() && !resource.inReplica()));
+      String id = whole ? top.id() : resource.configId();
+      // The connection to a guest is not configured. It stops with its guest.
+      if (stopped.contains(id) || CibFragments.path(cluster.cib(), id).isEmpty()) {
+        continue;
+      }
+      List<String> tail =
+          edit instanceof DeleteResources ? awaitedTail(cluster, resource, gone) : List.of();
+      if (tail.contains(id)) {
+        TemporaryStop.setAside(draft, tail);
+        stopped.addAll(tail);
+      } else if (cloned && !whole) {
+        stop.disable(draft, id);
+      } else {
+        stop.ban(draft, id, Optional.empty());
+      }
+      stopped.add(id);
+    }
+    return stopped;
+  }
+
+  /**
+   * The last members of a resource's group, if only they go and an order names the group or its
+   * clone.
+   */
+  private static List<String> awaitedTail(ClusterState cluster, Resource member, Set<String> gone) {
+    if (!(member.parent() instanceof Resource group) || !group.isGroup()) {
+      return List.of();
+    }
+    List<String> tail =
+        group.children().stream()
+            .map(Resource::configId)
+            .dropWhile(id -> !gone.contains(id))
+            .toList();
+    boolean last = gone.containsAll(tail) && tail.size() < group.children().size();
+    return last
+            && Preferences.of(cluster).orders().stream()
+                .anyMatch(order -> group.top().equals(order.first().resource()))
+        ? tail
+        : List.of();
+  }
+
+  private static Set<String> primitives(ClusterState cluster) {
+    return cluster.resources().stream()
+        .filter(one -> one.isPrimitive() && !one.outermost().orphan())
+        .map(Resource::configId)
+        .collect(toImmutableSet());
   }
 
   private static List<Resource> active(ClusterState cluster, Set<String> ids) {

@@ -5,6 +5,7 @@ import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.Session;
 import io.systole.admin.change.Changes;
+import io.systole.admin.change.Expectation;
 import io.systole.admin.change.Preview;
 import io.systole.admin.file.Apply;
 import io.systole.admin.file.WantedConfiguration;
@@ -27,7 +28,10 @@ public record ConfigurationRestore(Session session, Backup backup) {
    * @param foreignNodes nodes of the backup that the cluster lacks; they are left out
    */
   public record Outlook(
-      Preview preview, ImmutableList<SecretCopies.Secret> secrets, List<String> foreignNodes) {
+      Preview preview,
+      ImmutableList<SecretCopies.Secret> secrets,
+      List<String> foreignNodes,
+      Expectation expectation) {
 
     public boolean changes() {
       return !secrets.isEmpty() || !preview.difference().isEmpty();
@@ -57,7 +61,8 @@ public record ConfigurationRestore(Session session, Backup backup) {
         backup.secrets().stream()
             .filter(secret -> !has(Secrets.of(self), secret))
             .collect(ImmutableList.toImmutableList()),
-        planned.result().foreignNodes());
+        planned.result().foreignNodes(),
+        planned.expectation());
   }
 
   /** Any node may run an agent as soon as the CIB names a secret, so the CIB comes last. */
@@ -81,7 +86,7 @@ public record ConfigurationRestore(Session session, Backup backup) {
   }
 
   private Apply action() throws AdminException {
-    return new Apply(WantedConfiguration.ofXml(backup.cib()), Optional.empty());
+    return new Apply(WantedConfiguration.ofXml(backup.cib()), Optional.empty()).forced();
   }
 
   private static boolean has(Secrets secrets, SecretCopies.Secret secret) {

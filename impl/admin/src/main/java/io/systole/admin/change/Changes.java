@@ -3,42 +3,44 @@ package io.systole.admin.change;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.Session;
-import io.systole.admin.plan.PlanPreview;
-import io.systole.cib.configuration.ConfigurationDiff;
-import io.systole.scheduler.Origin;
+import io.systole.admin.access.CibAccess;
+import io.systole.admin.access.CibFragments;
 import io.systole.xml.Element;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 
-/** Previews actions and applies them. */
+/** Records the steps of an action, verifies and simulates them, and executes the same steps. */
 public final class Changes {
 
   /** How often other changes may come first. */
-  private static final int MAX_TRIES = 10;
+  static final int MAX_TRIES = 10;
 
   /**
    * An action with its effect.
    *
-   * @param preview empty if no cluster acts on the CIB, or if the caller sees too little of it
+   * @param preview empty if the action was applied to a CIB on which no cluster acts
    */
-  public record Done<R>(R result, Optional<Preview> preview) {}
+  public record Done<R>(R result, Optional<Preview> preview, Expectation expectation) {}
+
+  /** Sees the verified steps before the first one is executed, and may refuse them. */
+  private interface Review {
+    Optional<Preview> of(Target target) throws AdminException;
+  }
 
   private Changes() {}
 
-  /** Performs an action on a copy, and asks the cluster whether it would accept the edits. */
+  /** Changes nothing. It fails if the action would be refused. */
   public static <R> Done<R> preview(Session session, Action<R> action, Instant now)
       throws AdminException {
-    Target target = Target.of(session);
-    MemoryCib copy = new MemoryCib(target);
-    R result = action.perform(new Target(session, copy, target.cib()));
-    if (!copy.edits().isEmpty()) {
-      Element _ =
-          target
-              .access()
-              .change(Element.of("change", "dry-run", "true").withChildren(copy.edits()));
-    }
-    return new Done<>(result, Optional.of(effect(target, copy, now)));
+    CibAccess access = session.cib();
+    Target target = new Target(session, access.query(""), access.isLive());
+    R result = action.perform(target);
+    Verification.check(target);
+    askCluster(access, target);
+    return done(result, target, Optional.of(Prediction.of(target, now)));
   }
 
   /**
@@ -49,78 +51,123 @@ public final class Changes {
   public static <R> Done<R> apply(
       Session session, Action<R> action, Instant now, Consumer<Preview> notice)
       throws AdminException {
-    Target target = Target.of(session);
-    Optional<Preview> preview =
-        target.isRunning() ? effectIfKnown(target, action, now) : Optional.empty();
-    preview.ifPresent(notice);
-    return new Done<>(perform(target, action, Optional.empty()), preview);
+    Set<String> noted = new HashSet<>();
+    return execute(
+        session,
+        action,
+        Optional.empty(),
+        target -> {
+          Optional<Preview> preview =
+              target.access().isLive() ? Optional.of(Prediction.of(target, now)) : Optional.empty();
+          target.notes().stream()
+              .filter(noted::add)
+              .forEach(text -> session.caller().notices().accept("note: " + text));
+          preview.ifPresent(notice);
+          return preview;
+        });
   }
 
   /** Performs an action unless an administrator has changed the configuration since its preview. */
   public static <R> R applyAsPreviewed(Session session, Action<R> action, String basis)
       throws AdminException {
-    return perform(Target.of(session), action, Optional.of(basis));
+    return execute(
+            session,
+            action,
+            Optional.of(basis),
+            target ->
+                holds(target)
+                    ? Optional.of(Prediction.of(target, Instant.now()))
+                    : Optional.empty())
+        .result();
+  }
+
+  /** The same, but the action is planned again at the last moment, and may interrupt no service. */
+  public static <R> R applyWithoutInterruption(Session session, Action<R> action, String basis)
+      throws AdminException {
+    return execute(
+            session,
+            action,
+            Optional.of(basis),
+            target -> {
+              Prediction.of(target, Instant.now()).requireNoInterruption();
+              return Optional.empty();
+            })
+        .result();
   }
 
   /** A CIB as an action would leave it. The caller needs no right to write. */
   public static Element onCopy(Session session, Element cib, Action<?> action)
       throws AdminException {
-    MemoryCib copy = new MemoryCib(new Target(session, session.cib(), cib));
-    var _ = action.perform(new Target(session, copy, cib));
-    return copy.root();
+    Target target = new Target(session, cib, session.cib().isLive());
+    var _ = action.perform(target);
+    return target.copy().root();
   }
 
-  /** An action that is planned again at the last moment, and refused if it interrupts a service. */
-  public static <R> Action<R> withoutInterruption(Action<R> action, Instant now) {
-    return target -> {
-      effect(target, action, now).requireNoInterruption();
-      return action.perform(target);
-    };
+  static AdminException overtaken() {
+    return new AdminException(
+        Kind.OLD,
+        "somebody has changed the configuration meanwhile",
+        "Nothing was changed. See 'systole cib log', and repeat the command.");
   }
 
-  private static <R> R perform(Target first, Action<R> action, Optional<String> basis)
+  private static <R> Done<R> execute(
+      Session session, Action<R> action, Optional<String> basis, Review review)
       throws AdminException {
-    Target target = first;
+    CibAccess access = session.cib();
     for (int tries = 1; ; tries++) {
+      Target target = new Target(session, access.query(""), access.isLive());
       if (basis.isPresent() && !basis.get().equals(Preview.basisOf(target.cib()))) {
-        throw new AdminException(
-            Kind.OLD,
-            "somebody has changed the configuration meanwhile",
-            "Nothing was changed. See 'systole cib log', and repeat the command.");
+        throw overtaken();
       }
+      R result = action.perform(target);
+      Verification.check(target);
+      if (target.steps().size() > 1 && Verification.configures(target)) {
+        askCluster(access, target);
+      }
+      Optional<Preview> preview = review.of(target);
+      StepRunner runner = new StepRunner(target, access, action.progress(session));
       try {
-        return action.perform(target);
+        runner.run(target.steps());
+        return done(
+            runner.version().map(version -> action.executed(result, version)).orElse(result),
+            target,
+            preview);
       } catch (AdminException e) {
-        if (e.kind() != Kind.OLD
-            || tries == MAX_TRIES
-            || !(action.isRepeatable() || basis.isPresent())) {
+        boolean untouched = e.kind() == Kind.OLD && runner.version().isEmpty();
+        if (!untouched || tries == MAX_TRIES || !(action.isRepeatable() || basis.isPresent())) {
           throw e;
         }
-        target = target.again();
       }
     }
   }
 
-  private static Optional<Preview> effectIfKnown(Target target, Action<?> action, Instant now) {
-    try {
-      return Optional.of(effect(target, action, now));
-    } catch (AdminException refused) {
-      // Access lists may hide parts of the copy. The real attempt reports any real refusal.
-      return Optional.empty();
+  private static boolean holds(Target target) {
+    return target.steps().stream().anyMatch(ChangeStep.Hold.class::isInstance);
+  }
+
+  /** Only the cluster knows the caller's rights, and the parts that they hide. */
+  private static void askCluster(CibAccess access, Target target) throws AdminException {
+    Element question = Element.of("change", "dry-run", "true");
+    for (ChangeStep step : target.steps()) {
+      // A hold leaves no trace in the sum of the edits.
+      if (step instanceof ChangeStep.Hold hold) {
+        Element _ = access.change(question.withChildren(hold.change().children()));
+      }
+    }
+    if (!target.copy().edits().isEmpty()) {
+      Element _ = access.change(question.withChildren(target.copy().edits()));
     }
   }
 
-  private static Preview effect(Target target, Action<?> action, Instant now)
-      throws AdminException {
-    MemoryCib copy = new MemoryCib(target);
-    var _ = action.perform(new Target(target.session(), copy, target.cib()));
-    return effect(target, copy, now);
-  }
-
-  private static Preview effect(Target target, MemoryCib copy, Instant now) {
-    return new Preview(
-        ConfigurationDiff.between(target.cib(), copy.root()),
-        PlanPreview.of(target.cib(), copy.root(), now.getEpochSecond(), Origin.LIVE),
-        Preview.basisOf(target.cib()));
+  /** An action that names no resource and changes nothing is judged by all services. */
+  private static <R> Done<R> done(R result, Target target, Optional<Preview> preview) {
+    Expectation own = target.expectation();
+    return new Done<>(
+        result,
+        preview,
+        own.with(
+            target.steps().isEmpty() && own.resources().isEmpty()
+                ? CibFragments.resourceIds(target.cib())
+                : preview.map(Preview::concerned).orElse(Set.of())));
   }
 }

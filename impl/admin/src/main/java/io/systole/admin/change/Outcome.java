@@ -8,11 +8,13 @@ import io.systole.admin.access.ClusterClient;
 import io.systole.admin.access.WaitForIdle;
 import io.systole.admin.status.ClusterStatus;
 import io.systole.admin.status.Running;
+import io.systole.cib.ClusterOptions;
 import io.systole.cib.options.ClusterOption;
 import io.systole.scheduler.simulate.Services;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
+import io.systole.xml.Element;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
@@ -21,8 +23,10 @@ import java.util.Set;
  * The state of the services that a change concerns, once the cluster is idle.
  *
  * @param failures of these services, as lines
+ * @param missed the goals of the action that the cluster has not reached
  */
-public record Outcome(ImmutableList<Service> services, ImmutableList<String> failures) {
+public record Outcome(
+    ImmutableList<Service> services, ImmutableList<String> failures, ImmutableList<String> missed) {
 
   /** How long a command waits unless it is given a time. */
   public static final Duration DEFAULT_LIMIT = Duration.ofMinutes(10);
@@ -35,19 +39,24 @@ public record Outcome(ImmutableList<Service> services, ImmutableList<String> fai
    */
   public record Service(String id, boolean asWanted, ImmutableList<String> nodes) {}
 
-  /**
-   * Waits until the cluster is idle.
-   *
-   * @param concerned ids of resources; others are ignored
-   */
-  public static Outcome await(Session session, Set<String> concerned, Duration limit)
+  /** Waits until the cluster has formed and is idle. */
+  public static Outcome await(Session session, Expectation expectation, Duration limit)
       throws AdminException {
     try (ClusterClient client = session.cluster()) {
-      return of(Services.present(WaitForIdle.until(client, limit, _ -> true)), concerned);
+      return of(
+          Services.present(WaitForIdle.until(client, limit, Outcome::hasFormed)), expectation);
     }
   }
 
-  static Outcome of(ClusterState cluster, Set<String> concerned) {
+  /** A cluster that lists no node yet has nothing to do. Access lists may hide the nodes. */
+  static boolean hasFormed(Element cib) {
+    return !cib.has("validate-with")
+        || ClusterOptions.withoutRules(cib).flag(ClusterOption.ENABLE_ACL)
+        || Services.present(cib).nodes().stream().anyMatch(Node::online);
+  }
+
+  public static Outcome of(ClusterState cluster, Expectation expectation) {
+    Set<String> concerned = expectation.resources();
     Set<Resource> tops =
         cluster.resources().stream()
             .filter(one ->
@@ -64,6 +73,9 @@ public record Outcome(ImmutableList<Service> services, ImmutableList<String> fai
         cluster.failedOperations().stream()
             .filter(failed -> tops.contains(failed.resource().top()))
             .map(failed -> ClusterStatus.Failure.of(failed).text())
+            .collect(ImmutableList.toImmutableList()),
+        expectation.goals().stream()
+            .flatMap(goal -> goal.missed(cluster).stream())
             .collect(ImmutableList.toImmutableList()));
   }
 
@@ -74,6 +86,6 @@ public record Outcome(ImmutableList<Service> services, ImmutableList<String> fai
   }
 
   public boolean isAsWanted() {
-    return services.stream().allMatch(Service::asWanted);
+    return missed.isEmpty() && services.stream().allMatch(Service::asWanted);
   }
 }

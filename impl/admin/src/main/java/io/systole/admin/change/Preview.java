@@ -18,11 +18,18 @@ import java.util.stream.Stream;
  *
  * @param basis names the configuration on which it was computed, without the values of the cluster
  *     and its agents
+ * @param steps of an action that stops resources for a time, as sentences; else empty
+ * @param notes consequences that neither the difference nor the plan makes plain
  */
-public record Preview(ConfigurationDiff difference, PlanPreview plan, String basis) {
+public record Preview(
+    ConfigurationDiff difference,
+    PlanPreview plan,
+    String basis,
+    ImmutableList<String> steps,
+    ImmutableList<String> notes) {
 
   static String basisOf(Element cib) {
-    return ConfigurationFile.exported(cib).digest().toString();
+    return ConfigurationFile.ofAdministrators(cib).digest().toString();
   }
 
   /** Fails if the plan stops, restarts or demotes a service that runs. */
@@ -52,6 +59,9 @@ public record Preview(ConfigurationDiff difference, PlanPreview plan, String bas
             difference.isEmpty()
                 ? List.of("The configuration stays as it is.")
                 : difference.lines())
+        .addAll(notes.stream().map(note -> "note: " + note).toList())
+        .addAll(steps.isEmpty() ? List.of() : List.of("", "The command takes these steps:"))
+        .addAll(steps.stream().map(step -> "  * " + step).toList())
         .add("")
         .addAll(plan.lines())
         .build();

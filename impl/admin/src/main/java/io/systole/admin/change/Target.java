@@ -1,6 +1,9 @@
 package io.systole.admin.change;
 
+import static com.google.common.collect.ImmutableSet.toImmutableSet;
+
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Sets;
 import io.systole.admin.AdminException;
 import io.systole.admin.Session;
 import io.systole.admin.access.CibAccess;
@@ -8,48 +11,168 @@ import io.systole.cib.CibChange;
 import io.systole.cib.CibEdit;
 import io.systole.cib.CibEditCodec;
 import io.systole.cib.CibVersion;
+import io.systole.cib.Finding;
+import io.systole.cib.configuration.ConfigurationDiff;
+import io.systole.cib.configuration.ConfigurationEdits;
 import io.systole.xml.Element;
+import java.util.Collection;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 
-/**
- * The CIB that an action works on.
- *
- * @param cib as it was read before the action
- */
-public record Target(Session session, CibAccess access, Element cib) {
+/** The copy of a CIB on which an action records its steps. Nothing here reaches the cluster. */
+public final class Target {
 
-  /** The CIB that the session's environment names. */
-  public static Target of(Session session) throws AdminException {
-    CibAccess access = session.cib();
-    return new Target(session, access, access.query(""));
+  private final Session session;
+  private final Element cib;
+  private final RecordingCib copy;
+  private final Set<String> notes = new LinkedHashSet<>();
+  private Expectation expectation = Expectation.NONE;
+  private Predicate<Finding> tolerated = _ -> false;
+
+  Target(Session session, Element cib, boolean live) throws AdminException {
+    this.session = session;
+    this.cib = cib;
+    this.copy = new RecordingCib(cib, live);
   }
 
-  /** Whether a cluster acts on the edits, so that an action can wait for it. */
-  public boolean isRunning() {
-    return access.isLive() && !(access instanceof MemoryCib);
+  public Session session() {
+    return session;
   }
 
-  /** The same CIB, read again. */
-  public Target again() throws AdminException {
-    return new Target(session, access, access.query(""));
+  /** The CIB as it was read before the action. */
+  public Element cib() {
+    return cib;
   }
 
-  /** Makes edits, or fails with the kind {@code OLD} if the configuration has changed meanwhile. */
+  /** The copy, with all steps so far. Each change of it is a step. */
+  public CibAccess access() {
+    return copy;
+  }
+
+  /**
+   * Makes edits. They fail with the kind {@code OLD} if the configuration has changed meanwhile.
+   */
   public CibVersion applyIfUnchanged(List<CibEdit> edits) throws AdminException {
-    // Access lists may hide the version.
-    Optional<CibVersion> seen =
-        CibVersion.parse(
-            cib.attribute("admin_epoch", "") + "." + cib.attribute("epoch", "") + ".0");
-    if (edits.isEmpty()) {
-      return seen.orElse(CibVersion.ZERO);
+    return edits.isEmpty()
+        ? seen(cib).orElse(CibVersion.ZERO)
+        : versionOf(copy.change(boundTo(cib, edits)));
+  }
+
+  /** Makes a small edit, also if others change the configuration meanwhile. */
+  public void merge(Element edited) throws AdminException {
+    ImmutableList<CibEdit> edits = ConfigurationEdits.between(cib, edited);
+    if (edits.size() == 1 && edits.getFirst() instanceof CibEdit.Modify only) {
+      copy.modify(only.section(), only.fragment());
+    } else if (!edits.isEmpty()) {
+      Element _ = copy.change(CibEditCodec.write(CibChange.of(edits)));
     }
-    CibChange change = CibChange.of(ImmutableList.copyOf(edits));
-    return versionOf(access.change(CibEditCodec.write(seen.map(change::boundTo).orElse(change))));
+  }
+
+  /**
+   * Changes the configuration for a time.
+   *
+   * @param held the CIB during the hold
+   * @param free the CIB after it
+   */
+  public ChangeStep.Hold hold(String purpose, Element held, Element free) throws AdminException {
+    session.requireOwnCluster();
+    ChangeStep.Hold hold =
+        new ChangeStep.Hold(
+            purpose,
+            boundTo(cib, ConfigurationEdits.between(cib, held)),
+            ConfigurationEdits.between(held, free),
+            Sets.difference(ids(held), ids(free)).immutableCopy());
+    copy.record(hold, hold.change().children());
+    return hold;
+  }
+
+  public void await(ChangeStep.Wait wait) throws AdminException {
+    copy.record(wait, List.of());
+  }
+
+  /** Ends a hold, and makes an edit in the same change. */
+  public CibVersion release(ChangeStep.Hold hold, ChangeStep.Rewrite edit) throws AdminException {
+    Element free = RecordingCib.released(copy.root(), hold);
+    Element edited = edit.of(free);
+    copy.record(
+        new ChangeStep.Release(hold, edit, ConfigurationDiff.between(free, edited)),
+        boundTo(cib, ConfigurationEdits.between(copy.root(), edited)).children());
+    return seen(copy.root()).orElseThrow();
+  }
+
+  /**
+   * Adds a step that is no change of the CIB.
+   *
+   * @param asIf edits with the same effect, for the preview alone
+   */
+  public void call(ChangeStep.Call call, Element... asIf) throws AdminException {
+    copy.record(call, List.of(asIf));
+  }
+
+  /** Adds a consequence that neither the difference nor the plan makes plain. */
+  public void note(String text) {
+    notes.add(text);
+  }
+
+  /** Lets {@code --wait} judge these resources, also if the action does nothing to them. */
+  public void concerns(Collection<String> resources) {
+    expectation = expectation.with(resources);
+  }
+
+  /** Lets {@code --wait} fail unless the cluster reaches this goal. */
+  public void expect(Goal goal) {
+    expectation = expectation.with(goal);
+  }
+
+  /** Accepts some new errors of {@code verify}, with a note. */
+  public void tolerate(Predicate<Finding> errors) {
+    tolerated = tolerated.or(errors);
   }
 
   /** The version in the answer to a change. */
   public static CibVersion versionOf(Element changed) {
     return CibVersion.parse(changed.attribute("version", "")).orElse(CibVersion.ZERO);
+  }
+
+  RecordingCib copy() {
+    return copy;
+  }
+
+  List<ChangeStep> steps() {
+    return copy.recorded().stream().map(RecordingCib.Recorded::step).toList();
+  }
+
+  ImmutableList<String> notes() {
+    return ImmutableList.copyOf(notes);
+  }
+
+  Expectation expectation() {
+    return expectation;
+  }
+
+  boolean tolerates(Finding error) {
+    return tolerated.test(error);
+  }
+
+  /** A change for this version of the configuration alone. */
+  static Element boundTo(Element cib, List<CibEdit> edits) {
+    CibChange change = CibChange.of(ImmutableList.copyOf(edits));
+    return CibEditCodec.write(seen(cib).map(change::boundTo).orElse(change));
+  }
+
+  /** Access lists may hide the version. */
+  private static Optional<CibVersion> seen(Element cib) {
+    return CibVersion.parse(
+        cib.attribute("admin_epoch", "") + "." + cib.attribute("epoch", "") + ".0");
+  }
+
+  private static Set<String> ids(Element cib) {
+    return cib.child("configuration").stream()
+        .flatMap(Element::descendants)
+        .map(Element::id)
+        .collect(toImmutableSet());
   }
 }

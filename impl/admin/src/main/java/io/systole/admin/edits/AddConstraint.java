@@ -26,13 +26,24 @@ import java.util.stream.Stream;
  *     the resource and the ticket; else two resources, or more for a set
  * @param settings attributes of the constraint. The score of a location or colocation is {@code
  *     INFINITY} by default
+ * @param chain whether each resource of a colocation depends on the next. Otherwise more than two
+ *     stand as in a set of the CIB, where each depends on the one before it
  */
 public record AddConstraint(
     Type type,
     ImmutableList<String> subjects,
     Optional<String> rule,
-    ImmutableMap<String, String> settings)
+    ImmutableMap<String, String> settings,
+    boolean chain)
     implements ConfigurationEdit {
+
+  public AddConstraint(
+      Type type,
+      ImmutableList<String> subjects,
+      Optional<String> rule,
+      ImmutableMap<String, String> settings) {
+    this(type, subjects, rule, settings, true);
+  }
 
   private static final String SCORE = "score";
 
@@ -94,7 +105,8 @@ public record AddConstraint(
         type,
         Stream.concat(members, named).collect(ImmutableList.toImmutableList()),
         rule.map(NodeRule::text),
-        ImmutableMap.copyOf(settings));
+        ImmutableMap.copyOf(settings),
+        false);
   }
 
   @Override
@@ -110,7 +122,7 @@ public record AddConstraint(
       constraint.child(
           Element.of("resource_set", "id", draft.freeId(id + "-set"))
               .withChildren(
-                  subjects.stream()
+                  setOrder(draft).stream()
                       .map(member -> Element.of("resource_ref", "id", member))
                       .toList()));
     } else if (rule.isPresent()) {
@@ -129,6 +141,28 @@ public record AddConstraint(
           type == Type.LOCATION ? draft.node(second).attribute("uname", second) : second);
     }
     draft.put(Draft.CONSTRAINTS, constraint.attributes(attributes).build());
+  }
+
+  /**
+   * Exported files have the order of the set. They have fillers only beside a resource with such a
+   * name.
+   */
+  private List<String> setOrder(Draft draft) {
+    if (type != Type.COLOCATION) {
+      return subjects;
+    }
+    if (chain && !(draft.replays() && needsFillers())) {
+      return subjects.reversed();
+    }
+    draft.note(
+        "without 'with' the resources are a set, which means: "
+            + String.join(" with ", subjects.reversed()));
+    return subjects;
+  }
+
+  /** Whether a resource has the name of a filler, and stands where one may. */
+  public boolean needsFillers() {
+    return !withoutFillers(subjects).equals(subjects);
   }
 
   /** The id of the constraint unless the settings name one. */
@@ -181,7 +215,7 @@ public record AddConstraint(
 
   /** A resource may have the name of a filler. Real fillers then keep it from being read as one. */
   private List<String> subjectWords() {
-    if (withoutFillers(subjects).equals(subjects)) {
+    if (!needsFillers() && !(chain && type == Type.COLOCATION && subjects.size() > 2)) {
       return subjects;
     }
     String filler = type == Type.ORDER ? "then" : "with";

@@ -44,10 +44,13 @@ public record CloneResource(
     }
     Element clone = Element.of("clone", "id", draft.newId(name.orElse(id + "-clone")));
     draft.replaceResource(
-        id, List.of(Pairs.added(draft, clone, SetKind.OPTIONS, all).plus(resource)));
+        id, List.of(SettingWriter.added(draft, clone, SetKind.OPTIONS, all).plus(resource)));
     // In a file, the constraints follow later and name what they mean.
     if (!draft.replays()) {
       ResourceReferences.redirectConstraints(draft, id, clone.id());
+      ResourceReferences.notePatterns(draft, id, clone.id());
+      SharedParts.keep(draft);
+      Permissions.follow(draft, Map.of(), List.of());
     }
   }
 
@@ -68,12 +71,13 @@ public record CloneResource(
 
   /** A monitor without a role does not run on the promoted instance. */
   private static Element withPromotedMonitors(
-      Draft draft, Element resource, List<NewResource> agents) {
+      Draft draft, Element resource, List<NewResource> agents) throws AdminException {
     if (!resource.is("primitive")) {
-      return resource.withChildren(
-          resource.children().stream()
-              .map(child -> withPromotedMonitors(draft, child, agents))
-              .toList());
+      List<Element> children = new ArrayList<>();
+      for (Element child : resource.children()) {
+        children.add(withPromotedMonitors(draft, child, agents));
+      }
+      return resource.withChildren(children);
     }
     List<Element> monitors =
         OperationSettings.all(resource).stream()
@@ -82,14 +86,11 @@ public record CloneResource(
     if (monitors.size() != 1 || monitors.getFirst().has("role")) {
       return resource;
     }
-    return agents.stream()
-        .filter(agent -> agent.id().equals(resource.id()))
-        .findFirst()
-        .map(agent ->
-            OperationSettings.of(
-                    agent.promotedMonitor(monitors.getFirst().attribute("interval", "")))
-                .addTo(draft, resource))
-        .orElse(resource);
+    NewResource agent =
+        agents.stream().filter(one -> one.id().equals(resource.id())).findFirst().orElseThrow();
+    return OperationSettings.of(
+            agent.promotedMonitor(monitors.getFirst().attribute("interval", "")))
+        .addTo(draft, resource);
   }
 
   @Override

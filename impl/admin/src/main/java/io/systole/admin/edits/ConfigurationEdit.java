@@ -1,12 +1,16 @@
 package io.systole.admin.edits;
 
+import com.google.common.collect.Sets;
 import io.systole.admin.AdminException;
+import io.systole.admin.access.CibFragments;
 import io.systole.admin.change.Action;
 import io.systole.admin.change.Target;
 import io.systole.cib.CibVersion;
 import io.systole.cib.configuration.ConfigurationEdits;
+import io.systole.xml.Element;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** An action that changes the configuration and nothing else. */
 public interface ConfigurationEdit extends Action<CibVersion> {
@@ -17,12 +21,26 @@ public interface ConfigurationEdit extends Action<CibVersion> {
   /** The arguments of {@code systole} that have the same effect. */
   List<String> words();
 
-  /** The cluster refuses the edits if its configuration is no longer that of {@code cib}. */
+  /** A CIB after this edit. The target receives the notes. */
+  default Element edited(Target target, Element cib) throws AdminException {
+    Draft draft = new Draft(cib, Optional.of(target.session().agentCatalog()));
+    edit(draft);
+    draft.notes().forEach(target::note);
+    return draft.cib();
+  }
+
+  /** The cluster refuses the edits if its configuration has changed meanwhile. */
   @Override
   default CibVersion perform(Target target) throws AdminException {
-    Draft draft = new Draft(target.cib(), Optional.of(target.session().agentCatalog()));
-    edit(draft);
-    return target.applyIfUnchanged(ConfigurationEdits.between(target.cib(), draft.cib()));
+    target.concerns(
+        Sets.intersection(Set.copyOf(words()), Set.copyOf(CibFragments.resourceIds(target.cib()))));
+    return target.applyIfUnchanged(
+        ConfigurationEdits.between(target.cib(), edited(target, target.cib())));
+  }
+
+  @Override
+  default CibVersion executed(CibVersion planned, CibVersion version) {
+    return version;
   }
 
   @Override

@@ -65,9 +65,9 @@ public record CreateAlert(
                           .toList()));
     }
     alert =
-        Pairs.added(
+        SettingWriter.added(
             draft,
-            Pairs.added(draft, alert, SetKind.PARAMETERS, parameters),
+            SettingWriter.added(draft, alert, SetKind.PARAMETERS, parameters),
             SetKind.OPTIONS,
             meta);
     for (String recipient : recipients) {

@@ -69,9 +69,14 @@ public record CreateResource(
         CloneResource.makePromotable(meta, advice.stream().toList());
       }
       Element clone = Element.of("clone", "id", draft.newId(id + "-clone"));
-      draft.put(Draft.RESOURCES, Pairs.added(draft, clone, SetKind.OPTIONS, meta).plus(primitive));
+      draft.put(
+          Draft.RESOURCES,
+          SettingWriter.added(draft, clone, SetKind.OPTIONS, meta).plus(primitive));
     } else {
       draft.put(Draft.RESOURCES, primitive);
+    }
+    if (!unchecked) {
+      UniqueParameters.check(draft, advice.orElseThrow(), settings.parameters().keySet());
     }
   }
 
@@ -101,9 +106,9 @@ public record CreateResource(
             .attribute("provider", Optional.of(agent.provider()).filter(name -> !name.isEmpty()))
             .attribute("type", agent.type())
             .build();
-    primitive = Pairs.added(draft, primitive, SetKind.PARAMETERS, settings.parameters());
-    primitive = Pairs.added(draft, primitive, SetKind.OPTIONS, meta);
-    primitive = Pairs.added(draft, primitive, SetKind.UTILIZATION, settings.utilization());
+    primitive = SettingWriter.added(draft, primitive, SetKind.PARAMETERS, settings.parameters());
+    primitive = SettingWriter.added(draft, primitive, SetKind.OPTIONS, meta);
+    primitive = SettingWriter.added(draft, primitive, SetKind.UTILIZATION, settings.utilization());
     boolean advised = !flags.contains(Flag.BARE);
     if (advised) {
       primitive =

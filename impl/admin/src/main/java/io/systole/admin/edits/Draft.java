@@ -1,19 +1,23 @@
 package io.systole.admin.edits;
 
+import com.google.common.collect.HashMultiset;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Multiset;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.access.CibFragments;
 import io.systole.admin.agents.AgentCatalog;
 import io.systole.agents.AgentMetadata;
 import io.systole.cib.configuration.ConfigurationFile;
+import io.systole.cib.resources.References;
 import io.systole.kernel.AgentName;
 import io.systole.xml.Element;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,6 +45,9 @@ public final class Draft {
 
   /** The key of the top-level object that contains each id. */
   private final Map<String, String> owners = new HashMap<>();
+
+  private final Multiset<String> referenced = HashMultiset.create();
+  private final Set<String> notes = new LinkedHashSet<>();
 
   private Element lastPut = Element.of("configuration");
   private boolean replays;
@@ -114,6 +121,36 @@ public final class Draft {
     }
   }
 
+  /** The consequences of the edits that their author may not expect. */
+  public List<String> notes() {
+    return List.copyOf(notes);
+  }
+
+  void note(String text) {
+    notes.add(text);
+  }
+
+  /** The CIB without the edits. */
+  Element original() {
+    return cib;
+  }
+
+  boolean isReferenced(String id) {
+    return referenced.contains(id);
+  }
+
+  boolean hasReferences() {
+    return !referenced.isEmpty();
+  }
+
+  /**
+   * Resolves the template and each {@code id-ref} of an element. Most have none, and need no CIB.
+   */
+  References referencesOf(Element element) {
+    return References.of(
+        element.has("template") || references(element).findAny().isPresent() ? cib() : element);
+  }
+
   boolean replays() {
     return replays;
   }
@@ -131,6 +168,7 @@ public final class Draft {
     String key = ConfigurationFile.key(object);
     Optional.ofNullable(section(section).put(key, object)).ifPresent(this::forget);
     ids(object).forEach(id -> owners.put(id, key));
+    references(object).forEach(referenced::add);
     lastPut = object;
     touched.add(section);
   }
@@ -242,7 +280,7 @@ public final class Draft {
   String freeId(String wanted) {
     String base = wanted.replaceAll("[^\\p{L}0-9_.-]", ".");
     String id = base;
-    for (int count = 2; hasId(id); count++) {
+    for (int count = 2; hasId(id) || isReferenced(id); count++) {
       id = base + "-" + count;
     }
     owners.put(id, "");
@@ -261,6 +299,11 @@ public final class Draft {
   private void forget(Element object) {
     String key = ConfigurationFile.key(object);
     ids(object).forEach(id -> owners.remove(id, key));
+    references(object).forEach(referenced::remove);
+  }
+
+  private static Stream<String> references(Element object) {
+    return object.descendants().flatMap(one -> one.attribute("id-ref").stream());
   }
 
   /** The id of a remote node is that of its resource. */

@@ -3,12 +3,10 @@ package io.systole.admin.edits;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import io.systole.admin.AdminException;
-import io.systole.admin.access.CibFragments;
 import io.systole.xml.Element;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 
 /** Moves primitives into a group, or to another place in their group. */
 public record GroupResources(GroupPosition position, ImmutableList<String> ids)
@@ -17,7 +15,7 @@ public record GroupResources(GroupPosition position, ImmutableList<String> ids)
   @Override
   public void edit(Draft draft) throws AdminException {
     List<Element> primitives = new ArrayList<>();
-    Set<String> emptied = new HashSet<>();
+
     for (String id : ImmutableSet.copyOf(ids)) {
       Element primitive = draft.resource(id);
       List<Element> path = draft.path(id);
@@ -27,18 +25,33 @@ public record GroupResources(GroupPosition position, ImmutableList<String> ids)
             id + " can't be a member of a group",
             "A group holds primitives that are not cloned by themselves.");
       }
-      primitives.add(primitive);
-      if (parent.id().equals(position.group())) {
-        draft.replaceResource(id, List.of());
+      primitives.add(parent.id().equals(position.group()) ? primitive : leaving(draft, path));
+    }
+    List<Element> taken = new ArrayList<>();
+    for (Element primitive : primitives) {
+      if (draft.path(primitive.id()).stream()
+          .anyMatch(one -> one.is("group") && one.id().equals(position.group()))) {
+        draft.replaceResource(primitive.id(), List.of());
       } else {
-        DeleteResources.takeOut(draft, id)
-            .descendants()
-            .filter(one -> CibFragments.isResource(one) && !one.is("primitive"))
-            .forEach(container -> emptied.add(container.id()));
+        taken.add(DeleteResources.takeOut(draft, primitive.id()));
       }
     }
-    ResourceReferences.remove(draft, emptied);
     position.insert(draft, primitives);
+    ResourceReferences.removeVanished(draft, Element.of(Draft.RESOURCES).withChildren(taken));
+    Permissions.follow(draft, Map.of(), ids);
+  }
+
+  /** A primitive with the settings of its old containers that its new ones lack. */
+  private Element leaving(Draft draft, List<Element> path) throws AdminException {
+    List<Element> next = draft.path(position.group());
+    ResourceReferences.notePatterns(
+        draft, path.getFirst().id(), next.isEmpty() ? position.group() : next.getFirst().id());
+    Element primitive = path.getLast();
+    for (Element container : path.subList(0, path.size() - 1).reversed()) {
+      primitive = Inheritance.handDown(draft, container, primitive, next);
+      ResourceReferences.noteConstraints(draft, container.id(), List.of(primitive));
+    }
+    return primitive;
   }
 
   @Override

@@ -1,10 +1,10 @@
 package io.systole.admin.edits;
 
-import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableSet;
 import io.systole.admin.AdminException;
 import io.systole.xml.Element;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** A rule on node attributes as people write it: {@code site eq east and defined pingd}. */
@@ -14,11 +14,18 @@ final class NodeRule {
       ImmutableSet.of("eq", "ne", "lt", "lte", "gt", "gte");
   private static final ImmutableSet<String> TESTS = ImmutableSet.of("defined", "not_defined");
 
+  /** Quotes let a value have spaces. */
+  private static final Pattern WORD = Pattern.compile("(['\"])(.*?)\\1(?= |$)|[^ ]+");
+
   private NodeRule() {}
 
   /** The {@code <rule>}, with ids that begin with {@code id}. */
   static Element parse(String text, String id) throws AdminException {
-    List<String> words = Splitter.on(' ').omitEmptyStrings().splitToList(text);
+    List<String> words =
+        WORD.matcher(text)
+            .results()
+            .map(word -> word.group(2) == null ? word.group() : word.group(2))
+            .toList();
     Element rule = Element.of("rule", "id", id);
     for (int at = 0; ; at++) {
       List<String> rest = words.subList(at, words.size());

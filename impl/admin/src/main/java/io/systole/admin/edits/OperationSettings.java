@@ -14,6 +14,7 @@ import io.systole.agents.AgentMetadata;
 import io.systole.cib.options.OptionScope;
 import io.systole.cib.resources.SetKind;
 import io.systole.cib.values.Values;
+import io.systole.scheduler.state.Role;
 import io.systole.xml.Element;
 import java.util.List;
 import java.util.Map;
@@ -100,14 +101,13 @@ public record OperationSettings(String name, ImmutableMap<String, String> values
     if (meant.isEmpty()) {
       return addTo(draft, primitive);
     }
+    Element written = written(draft, meant.get());
     return withAll(
         primitive,
-        all(primitive).stream()
-            .map(op -> op.equals(meant.get()) ? written(draft, op) : op)
-            .toList());
+        all(primitive).stream().map(op -> op.equals(meant.get()) ? written : op).toList());
   }
 
-  Element addTo(Draft draft, Element primitive) {
+  Element addTo(Draft draft, Element primitive) throws AdminException {
     String role = values.getOrDefault("role", "");
     Element op =
         Element.of(
@@ -139,12 +139,7 @@ public record OperationSettings(String name, ImmutableMap<String, String> values
   }
 
   private Optional<Element> meant(Element primitive) throws AdminException {
-    List<Element> found =
-        all(primitive).stream()
-            .filter(op -> op.attribute("name", "").equals(name))
-            .filter(op ->
-                Ascii.equalsIgnoreCase(op.attribute("role", ""), values.getOrDefault("role", "")))
-            .toList();
+    List<Element> found = all(primitive).stream().filter(this::isLike).toList();
     if (found.size() <= 1) {
       return found.stream().findFirst();
     }
@@ -157,6 +152,12 @@ public record OperationSettings(String name, ImmutableMap<String, String> values
                     Kind.MULTIPLE,
                     primitive.id() + " has several operations '" + name + "'",
                     "Name one by its interval, or use --add-op. " + listing(found))));
+  }
+
+  /** Whether an operation has this name and this role, in any spelling. */
+  boolean isLike(Element op) {
+    return op.attribute("name", "").equals(name)
+        && Role.parse(op.attribute("role", "")).equals(Role.parse(values.getOrDefault("role", "")));
   }
 
   private boolean hasInterval(Element op) {
@@ -173,10 +174,10 @@ public record OperationSettings(String name, ImmutableMap<String, String> values
             + ".";
   }
 
-  private Element written(Draft draft, Element op) {
+  private Element written(Draft draft, Element op) throws AdminException {
     Element result =
-        Pairs.updated(
-            draft, op, SetKind.PARAMETERS, Maps.filterKeys(values, OperationSettings::isParameter));
+        new SettingWriter(draft, op, SetKind.PARAMETERS)
+            .write(Maps.filterKeys(values, OperationSettings::isParameter));
     for (Map.Entry<String, String> pair :
         Maps.filterKeys(values, key -> !isParameter(key)).entrySet()) {
       result =
@@ -187,7 +188,7 @@ public record OperationSettings(String name, ImmutableMap<String, String> values
     return result;
   }
 
-  private static Element withAll(Element primitive, List<Element> ops) {
+  static Element withAll(Element primitive, List<Element> ops) {
     int at = Iterables.indexOf(primitive.children(), child -> child.is(OPERATIONS));
     return at < 0
         ? primitive.plus(Element.of(OPERATIONS).withChildren(ops))

@@ -1,10 +1,15 @@
 package io.systole.admin.edits;
 
+import static com.google.common.collect.ImmutableSet.toImmutableSet;
+
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Sets;
+import io.systole.admin.AdminException;
+import io.systole.cib.resources.LocationConstraint;
+import io.systole.cib.resources.SetKind;
 import io.systole.xml.Element;
 import java.util.HashSet;
 import java.util.List;
@@ -31,11 +36,13 @@ final class ResourceReferences {
     for (String section : Iterables.concat(SECTIONS, List.of(Draft.RESOURCES))) {
       rename(draft, section, from, to);
     }
+    ManualLocations.follow(draft, from, to);
   }
 
   /** Makes the constraints alone name another id. */
   static void redirectConstraints(Draft draft, String from, String to) {
     rename(draft, Draft.CONSTRAINTS, from, to);
+    ManualLocations.follow(draft, from, to);
   }
 
   private static void rename(Draft draft, String section, String from, String to) {
@@ -48,6 +55,13 @@ final class ResourceReferences {
   }
 
   private static Element renamed(Element element, String from, String to) {
+    if (element.is(SetKind.PARAMETERS.tag())) {
+      // A parameter named container belongs to the agent.
+      return element;
+    }
+    if (element.has("xpath")) {
+      return element.with("xpath", Permissions.renamed(element.attribute("xpath", ""), from, to));
+    }
     Element result =
         element.withChildren(
             element.children().stream().map(child -> renamed(child, from, to)).toList());
@@ -65,7 +79,7 @@ final class ResourceReferences {
    * Removes all that names one of these ids. A fencing level goes as a whole: its other devices
    * alone might not cut all power.
    */
-  static void remove(Draft draft, Set<String> ids) {
+  static void remove(Draft draft, Set<String> ids) throws AdminException {
     Set<String> gone = new HashSet<>(ids);
     for (String section : SECTIONS) {
       for (Element object : draft.objects(section)) {
@@ -78,6 +92,53 @@ final class ResourceReferences {
         }
       }
     }
+    SharedParts.keep(draft);
+  }
+
+  /** Removes all that names a part of an element which the draft no longer has. */
+  static void removeVanished(Draft draft, Element former) throws AdminException {
+    remove(
+        draft,
+        former
+            .descendants()
+            .filter(one -> one.has("id") && !draft.hasId(one.id()))
+            .map(Element::id)
+            .collect(toImmutableSet()));
+  }
+
+  /** Notes the constraints of a container that its former members lose. */
+  static void noteConstraints(Draft draft, String container, List<Element> members) {
+    for (Element constraint : draft.objects(Draft.CONSTRAINTS)) {
+      if (!without(constraint, Set.of(container)).equals(Optional.of(constraint))) {
+        draft.note(
+            "the constraint "
+                + constraint.id()
+                + " no longer applies to "
+                + String.join(", ", members.stream().map(Element::id).toList()));
+      }
+    }
+  }
+
+  static void notePatterns(Draft draft, String from, String to) {
+    patterns(draft, from, to).forEach(draft::note);
+  }
+
+  /** A sentence for each {@code rsc-pattern} that matches only one of two ids. */
+  static List<String> patterns(Draft draft, String from, String to) {
+    return draft.objects(Draft.CONSTRAINTS).stream()
+        .filter(one -> one.has("rsc-pattern"))
+        .filter(one -> {
+          LocationConstraint location = LocationConstraint.of(one, draft.referencesOf(one));
+          return location.matched(from).isPresent() != location.matched(to).isPresent();
+        })
+        .map(one ->
+            "the pattern of the constraint "
+                + one.id()
+                + " matches only one of "
+                + from
+                + " and "
+                + to)
+        .toList();
   }
 
   private static Optional<Element> without(Element element, Set<String> gone) {

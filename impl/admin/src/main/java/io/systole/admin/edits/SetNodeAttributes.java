@@ -3,6 +3,9 @@ package io.systole.admin.edits;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import io.systole.admin.AdminException;
+import io.systole.admin.access.CibFragments;
+import io.systole.admin.change.Target;
+import io.systole.cib.CibVersion;
 import io.systole.cib.resources.SetKind;
 import io.systole.xml.Element;
 import java.util.List;
@@ -17,8 +20,21 @@ public record SetNodeAttributes(
   public void edit(Draft draft) throws AdminException {
     new ResourceSettings(ImmutableMap.of(), ImmutableMap.of(), utilization, ImmutableList.of())
         .check(Optional.empty());
-    Element changed = Pairs.updated(draft, draft.node(node), SetKind.PARAMETERS, attributes);
-    draft.put("nodes", Pairs.updated(draft, changed, SetKind.UTILIZATION, utilization));
+    Element changed =
+        new SettingWriter(draft, draft.node(node), SetKind.PARAMETERS).write(attributes);
+    draft.put("nodes", new SettingWriter(draft, changed, SetKind.UTILIZATION).write(utilization));
+    SharedParts.keep(draft);
+  }
+
+  @Override
+  public CibVersion perform(Target target) throws AdminException {
+    String id = CibFragments.node(target.cib(), node).map(Element::id).orElse(node);
+    attributes.keySet().stream()
+        .filter(name -> CibFragments.isSetUntilReboot(target.cib(), id, name))
+        .forEach(name ->
+            target.note(
+                "a transient value of " + name + " counts until " + node + " leaves the cluster"));
+    return ConfigurationEdit.super.perform(target);
   }
 
   @Override

@@ -1,15 +1,17 @@
 package io.systole.admin.edits;
 
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Maps;
+import com.google.common.collect.Sets;
 import io.systole.admin.AdminException;
-import io.systole.cib.options.CibOption;
+import io.systole.admin.change.Target;
+import io.systole.cib.CibVersion;
+import io.systole.cib.check.ConfigurationLinter;
 import io.systole.cib.options.OptionScope;
 import io.systole.cib.resources.SetKind;
 import io.systole.xml.Element;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
+import java.util.Set;
 
 /**
  * Sets cluster options or defaults.
@@ -55,28 +57,27 @@ public record SetOptions(Scope scope, ImmutableMap<String, String> values, boole
 
   @Override
   public void edit(Draft draft) throws AdminException {
-    Element before = Element.of(scope.section).withChildren(draft.objects(scope.section));
-    Map<String, String> present = Pairs.of(before, scope.kind());
     if (!force) {
       OptionRules.requireKnown(scope.options, values);
     }
-    Map<String, String> written = new LinkedHashMap<>();
-    for (Map.Entry<String, String> pair : values.entrySet()) {
-      Optional<CibOption> option = scope.options.find(pair.getKey());
-      if (option.isEmpty() && pair.getValue().isEmpty() && !present.containsKey(pair.getKey())) {
-        throw AdminException.noSuch(scope.options.noun(), pair.getKey(), present.keySet());
+    Element before = Element.of(scope.section).withChildren(draft.objects(scope.section));
+    SettingWriter writer = new SettingWriter(draft, before, scope.kind(), scope.set);
+    Set<String> present = Sets.union(writer.names(), Pairs.of(before, scope.kind()).keySet());
+    for (String name : Maps.filterValues(values, String::isEmpty).keySet()) {
+      if (scope.options.find(name).isEmpty() && !present.contains(name)) {
+        throw AdminException.noSuch(scope.options.noun(), name, present);
       }
-      // An option keeps the name, old or new, under which it is set.
-      List<String> names =
-          present.keySet().stream()
-              .filter(name -> option.isPresent() && scope.options.find(name).equals(option))
-              .toList();
-      (names.isEmpty() ? List.of(pair.getKey()) : names)
-          .forEach(name -> written.put(name, pair.getValue()));
     }
-    Pairs.updated(draft, before, Element.of(scope.kind().tag(), "id", scope.set), written)
-        .children()
-        .forEach(set -> draft.put(scope.section, set));
+    Element after = writer.write(values);
+    before.children().forEach(set -> draft.remove(scope.section, set));
+    after.children().forEach(set -> draft.put(scope.section, set));
+    SharedParts.keep(draft);
+  }
+
+  @Override
+  public CibVersion perform(Target target) throws AdminException {
+    target.tolerate(error -> force && ConfigurationLinter.lacksFenceDevice(error));
+    return ConfigurationEdit.super.perform(target);
   }
 
   @Override

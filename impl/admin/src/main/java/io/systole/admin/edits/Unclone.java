@@ -2,7 +2,9 @@ package io.systole.admin.edits;
 
 import io.systole.admin.AdminException;
 import io.systole.xml.Element;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Makes a cloned resource run once. References to the clone go to the resource.
@@ -18,9 +20,15 @@ public record Unclone(String id) implements ConfigurationEdit {
     if (!clone.is("clone") && !clone.is("master")) {
       throw AdminException.usage(id + " is not cloned", "See: systole status");
     }
-    List<Element> content = Draft.members(clone);
+    List<Element> content = new ArrayList<>();
+    for (Element member : Draft.members(clone)) {
+      content.add(Inheritance.handDown(draft, clone, member, List.of()));
+      ResourceReferences.notePatterns(draft, clone.id(), member.id());
+    }
     draft.replaceResource(clone.id(), content);
     content.forEach(resource -> ResourceReferences.rename(draft, clone.id(), resource.id()));
+    ResourceReferences.removeVanished(draft, clone);
+    Permissions.keep(draft, Map.of());
   }
 
   @Override

@@ -2,8 +2,9 @@ package io.systole.admin.edits;
 
 import io.systole.admin.AdminException;
 import io.systole.xml.Element;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 
 /**
  * Takes a member out of its group, or dissolves a group. References to a group that ends go to its
@@ -21,17 +22,22 @@ public record Ungroup(String id) implements ConfigurationEdit {
           cloned ? "the group of " + id + " is cloned" : id + " is no group, and is in none",
           cloned ? "First run: systole resource unclone " + group.id() : "See: systole status");
     }
-    List<Element> members = Draft.members(group);
-    if (resource.is("primitive") && members.size() > 1) {
-      draft.replaceResource(group.id(), List.of(group.withoutChildren(resource::equals), resource));
-      return;
+    List<Element> leaving = resource.is("primitive") ? List.of(resource) : Draft.members(group);
+    Element rest = group.withoutChildren(leaving::contains);
+    boolean ends = Draft.members(rest).isEmpty();
+    List<Element> result = new ArrayList<>(ends ? List.of() : List.of(rest));
+    for (Element member : leaving) {
+      result.add(Inheritance.handDown(draft, group, member, List.of()));
+      ResourceReferences.notePatterns(draft, group.id(), member.id());
     }
-    draft.replaceResource(group.id(), members);
-    if (members.size() == 1) {
-      ResourceReferences.rename(draft, group.id(), members.getFirst().id());
+    draft.replaceResource(group.id(), result);
+    if (ends && leaving.size() == 1) {
+      ResourceReferences.rename(draft, group.id(), leaving.getFirst().id());
     } else {
-      ResourceReferences.remove(draft, Set.of(group.id()));
+      ResourceReferences.noteConstraints(draft, group.id(), leaving);
     }
+    ResourceReferences.removeVanished(draft, rest);
+    Permissions.keep(draft, Map.of());
   }
 
   @Override

@@ -2,15 +2,18 @@ package io.systole.admin.edits;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Maps;
+import com.google.common.collect.Sets;
 import io.systole.admin.AdminException;
 import io.systole.admin.agents.AgentCatalog;
 import io.systole.admin.agents.NewResource;
+import io.systole.cib.resources.References;
 import io.systole.cib.resources.SetKind;
 import io.systole.kernel.AgentName;
 import io.systole.xml.Element;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Changes the settings of a resource.
@@ -46,9 +49,13 @@ public record UpdateResource(
     if (!force) {
       check(draft, resource, operations || !settings.parameters().isEmpty());
     }
-    resource = Pairs.updated(draft, resource, SetKind.PARAMETERS, settings.parameters());
-    resource = Pairs.updated(draft, resource, SetKind.OPTIONS, settings.meta());
-    resource = Pairs.updated(draft, resource, SetKind.UTILIZATION, settings.utilization());
+    resource = new SettingWriter(draft, resource, SetKind.PARAMETERS).write(settings.parameters());
+    resource = new SettingWriter(draft, resource, SetKind.OPTIONS).write(settings.meta());
+    resource =
+        new SettingWriter(draft, resource, SetKind.UTILIZATION).write(settings.utilization());
+    if (operations) {
+      resource = withOwnOperations(draft, resource);
+    }
     for (OperationSettings operation : removed) {
       resource = operation.removeFrom(resource);
     }
@@ -59,6 +66,39 @@ public record UpdateResource(
       resource = operation.addTo(draft, resource);
     }
     draft.replaceResource(id, List.of(resource));
+    SharedParts.keep(draft);
+    if (!force && !settings.parameters().isEmpty()) {
+      UniqueParameters.check(draft, advice(draft, resource), settings.parameters().keySet());
+    }
+  }
+
+  /**
+   * Copies the operations that an {@code id-ref} gives, and those of the template that the edit
+   * would hide.
+   */
+  private Element withOwnOperations(Draft draft, Element resource) {
+    References references = draft.referencesOf(resource);
+    Element own =
+        resource.withChildren(
+            resource.children().stream()
+                .map(part ->
+                    part.is("operations") && part.has("id-ref")
+                        ? draft.withFreeIds(references.resolve(part).without("id"))
+                        : part)
+                .toList());
+    List<Element> present = OperationSettings.all(own);
+    List<Element> inherited =
+        references.operations(references.withTemplate(own)).stream()
+            .filter(op ->
+                !present.contains(op)
+                    && Stream.concat(settings.operations().stream(), added.stream())
+                        .anyMatch(one -> one.isLike(op)))
+            .map(draft::withFreeIds)
+            .toList();
+    return inherited.isEmpty()
+        ? own
+        : OperationSettings.withAll(
+            own, Stream.concat(present.stream(), inherited.stream()).toList());
   }
 
   private void check(Draft draft, Element resource, boolean concernsAgent) throws AdminException {
@@ -68,7 +108,10 @@ public record UpdateResource(
     for (OperationSettings operation : added) {
       operation.check(agent.map(NewResource::metadata));
     }
-    Set<String> present = Pairs.of(resource, SetKind.PARAMETERS).keySet();
+    Set<String> present =
+        Sets.union(
+            new SettingWriter(draft, resource.without("template"), SetKind.PARAMETERS).names(),
+            Pairs.of(resource, SetKind.PARAMETERS).keySet());
     for (String name : Maps.filterValues(settings.parameters(), String::isEmpty).keySet()) {
       if (!present.contains(name)) {
         throw AdminException.noSuch("parameter of " + id + " named", name, present);

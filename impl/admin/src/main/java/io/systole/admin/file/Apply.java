@@ -6,6 +6,8 @@ import io.systole.admin.AdminException;
 import io.systole.admin.access.CibFragments;
 import io.systole.admin.change.Action;
 import io.systole.admin.change.Target;
+import io.systole.admin.plan.Forecast;
+import io.systole.admin.status.Running;
 import io.systole.cib.CibEdit;
 import io.systole.cib.CibVersion;
 import io.systole.cib.configuration.ConfigurationEdits;
@@ -27,9 +29,18 @@ import java.util.stream.Collectors;
  * Makes a file the configuration.
  *
  * @param revertAfter the cluster undoes the change if a service that works now does not work then
+ * @param force whether the file may bring errors that {@code verify} reports
  */
-public record Apply(WantedConfiguration wanted, Optional<Duration> revertAfter)
+public record Apply(WantedConfiguration wanted, Optional<Duration> revertAfter, boolean force)
     implements Action<Apply.Applied> {
+
+  public Apply(WantedConfiguration wanted, Optional<Duration> revertAfter) {
+    this(wanted, revertAfter, false);
+  }
+
+  public Apply forced() {
+    return new Apply(wanted, revertAfter, true);
+  }
 
   /**
    * The result.
@@ -49,13 +60,15 @@ public record Apply(WantedConfiguration wanted, Optional<Duration> revertAfter)
           "only a running cluster can revert a change", "Unset CIB_file and CIB_shadow.");
     }
     Element file = wanted.on(target);
-    Element merged = ConfigurationFile.merged(target.cib(), file, !target.access().isLive());
+    Element merged = merged(target, file);
+    target.tolerate(_ -> force);
     List<CibEdit> edits = new ArrayList<>(ConfigurationEdits.between(target.cib(), merged));
     Optional<PendingRevert> revert =
-        revertAfter
-            .filter(_ -> !edits.isEmpty() && target.isRunning())
-            .map(time -> order(target.cib(), merged, time));
-    revert.ifPresent(order -> edits.addAll(order.edits()));
+        revertAfter.filter(_ -> !edits.isEmpty()).map(time -> order(target.cib(), merged, time));
+    if (revert.isPresent()) {
+      requireSoundBasis(target.cib());
+      edits.addAll(revert.get().edits());
+    }
     Set<String> known =
         CibFragments.nodeNames(merged).stream().map(Ascii::toLowerCase).collect(Collectors.toSet());
     return new Applied(
@@ -65,6 +78,40 @@ public record Apply(WantedConfiguration wanted, Optional<Duration> revertAfter)
             .filter(name -> !known.contains(Ascii.toLowerCase(name)))
             .toList(),
         revert);
+  }
+
+  @Override
+  public Applied executed(Applied planned, CibVersion version) {
+    return new Applied(version, planned.changes(), planned.foreignNodes(), planned.revert());
+  }
+
+  /** The target's CIB with another whole configuration. The values of agents stay. */
+  public static Element merged(Target target, Element wanted) {
+    Element merged = ConfigurationFile.merged(target.cib(), wanted, !target.access().isLive());
+    ConfigurationFile.keptValues(merged, wanted).forEach(target::note);
+    target.concerns(CibFragments.resourceIds(merged));
+    return merged;
+  }
+
+  /**
+   * A second order leads back to the present configuration, so that has to have passed the first.
+   */
+  private static void requireSoundBasis(Element cib) throws AdminException {
+    List<String> guarded =
+        PendingRevert.of(cib).map(PendingRevert::services).orElse(ImmutableList.of());
+    ClusterState cluster = Services.present(cib);
+    Map<String, Boolean> working = Services.working(cluster);
+    Set<String> busy = guarded.isEmpty() ? Set.of() : Forecast.busy(cib, cluster.now());
+    for (Resource service : cluster.topLevel()) {
+      if (guarded.contains(service.id())
+          && (!working.getOrDefault(service.id(), true)
+              || Running.primitives(service).anyMatch(one -> busy.contains(one.configId())))) {
+        throw new AdminException(
+            AdminException.Kind.UNSAFE,
+            "a revert is pending, and " + service.id() + " has not recovered from that change",
+            "Nothing was changed. Wait for the revert, go back by 'systole cib revert', or cancel it by 'systole apply --confirm'.");
+      }
+    }
   }
 
   /** Services that the file deletes or stops on purpose do not count. */

@@ -102,7 +102,7 @@ public final class CommandExport {
                       Pairs.of(object, SetKind.PARAMETERS),
                       Pairs.of(object, SetKind.UTILIZATION)));
       case "resources" -> resource(object, Optional.empty(), force);
-      case "constraints" -> List.of(AddConstraint.of(object));
+      case "constraints" -> List.of(constraint(object));
       case "fencing-topology" -> List.of(AddFenceLevel.of(object));
       case "alerts" -> List.of(CreateAlert.of(object));
       default -> throw inexpressible(object);
@@ -151,6 +151,15 @@ public final class CommandExport {
       edits.add(new UpdateResource(resource.id(), settings, force));
     }
     return edits;
+  }
+
+  /** A shell would read a colocation with fillers as a chain, and not as a set. */
+  private static AddConstraint constraint(Element object) throws AdminException {
+    AddConstraint edit = AddConstraint.of(object);
+    if (edit.type() == AddConstraint.Type.COLOCATION && edit.needsFillers()) {
+      throw inexpressible(object);
+    }
+    return edit;
   }
 
   private static AdminException inexpressible(Element object) {

@@ -4,6 +4,7 @@ import com.google.common.collect.Iterables;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.InputFiles;
+import io.systole.admin.access.CibFragments;
 import io.systole.admin.change.Target;
 import io.systole.admin.edits.ConfigurationEdit;
 import io.systole.admin.edits.Draft;
@@ -90,10 +91,7 @@ public interface WantedConfiguration {
     List<CommandFile.Line> lines = CommandFile.parse(text);
     // A truncated or mistaken file must not delete everything.
     if (lines.isEmpty()) {
-      throw new AdminException(
-          Kind.DATA,
-          "there is neither XML nor a command",
-          "To empty a cluster, apply <configuration/>.");
+      throw empty();
     }
     for (CommandFile.Line line : lines) {
       List<String> words = line.words();
@@ -108,6 +106,9 @@ public interface WantedConfiguration {
       }
     }
     return target -> {
+      if (edits.isEmpty() && !CibFragments.resourceIds(target.cib()).isEmpty()) {
+        throw empty();
+      }
       Draft draft = Draft.forReplay(target.cib(), Optional.of(target.session().agentCatalog()));
       for (Map.Entry<Integer, ConfigurationEdit> edit : edits.entrySet()) {
         try {
@@ -116,12 +117,19 @@ public interface WantedConfiguration {
           throw onLine(edit.getKey(), e);
         }
       }
-      return draft.cib();
+      return draft.cib().with("epoch", "0");
     };
   }
 
   private static AdminException onLine(int number, AdminException cause) {
     return new AdminException(
         cause.kind(), "line " + number + ": " + cause.getMessage(), cause.remedy());
+  }
+
+  private static AdminException empty() {
+    return new AdminException(
+        Kind.DATA,
+        "there is neither XML nor a command",
+        "To empty a cluster, apply <configuration/>.");
   }
 }

@@ -1,5 +1,7 @@
 package io.systole.admin.listing;
 
+import static com.google.common.collect.ImmutableList.toImmutableList;
+
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Iterables;
@@ -68,11 +70,25 @@ public record ConstraintList(ImmutableList<Constraint> constraints) {
             new Constraint(
                 element.id(),
                 read.type(),
-                read.subjects(),
+                element.is("rsc_colocation") && element.child("resource_set").isPresent()
+                    ? dependentsFirst(element)
+                    : read.subjects(),
                 read.rule(),
                 ImmutableMap.copyOf(Maps.filterKeys(read.settings(), name -> !name.equals("id")))));
       }
     }
     return new ConstraintList(found.build());
+  }
+
+  /** A set depends on the next set, but a member of a set on the member before it. */
+  private static ImmutableList<String> dependentsFirst(Element colocation) {
+    return colocation.children("resource_set").stream()
+        .flatMap(set ->
+            (set.attribute("ordering", "").equals("listed")
+                    ? set.children()
+                    : set.children().reverse())
+                .stream())
+        .map(Element::id)
+        .collect(toImmutableList());
   }
 }

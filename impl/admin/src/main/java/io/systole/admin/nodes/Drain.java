@@ -5,10 +5,10 @@ import static com.google.common.base.Strings.lenientFormat;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.Session;
-import io.systole.admin.access.CibFragments;
 import io.systole.admin.access.ClusterClient;
 import io.systole.admin.access.WaitForIdle;
-import io.systole.admin.change.Target;
+import io.systole.admin.change.Action;
+import io.systole.admin.change.Changes;
 import io.systole.admin.plan.Forecast;
 import io.systole.node.config.NodeConfiguration;
 import io.systole.scheduler.simulate.PlanDifference;
@@ -20,10 +20,12 @@ import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 import io.systole.xml.Element;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
@@ -44,11 +46,7 @@ public record Drain(Session session, String node, Duration limit) {
     NodeConfiguration self = session.configuration();
     String own = self.node().value();
     return outlook(
-        cib,
-        standby(cib, true),
-        node,
-        self.engine(),
-        () -> RunningCorosync.votes(Machine.from(own).of(own)));
+        cib, node, self.engine(), () -> RunningCorosync.votes(Machine.from(own).of(own)));
   }
 
   /** Asks Corosync. Only it knows whether a quorum device gives its votes now. */
@@ -57,11 +55,10 @@ public record Drain(Session session, String node, Duration limit) {
     RunningCorosync.Votes votes() throws AdminException;
   }
 
-  static Outlook outlook(
-      Element cib, Element standby, String node, NodeConfiguration.Engine engine, Count count)
+  static Outlook outlook(Element cib, String node, NodeConfiguration.Engine engine, Count count)
       throws AdminException {
     ClusterState now = Services.present(cib);
-    Element drained = CibFragments.merged(cib, "nodes", standby);
+    Element drained = NodeActions.draft(cib, node, NodeActions.STANDBY, "true").cib();
     Simulation.Outcome first =
         Simulation.run(Forecast.afterwards(drained, now.now()), Request.execution(now.now()));
     ClusterState then = Services.present(Objects.requireNonNull(first.output()));
@@ -101,10 +98,37 @@ public record Drain(Session session, String node, Duration limit) {
 
   /** Puts the node in standby or ends that, waits, and fails if a service has stopped working. */
   public void set(boolean drained, boolean force) throws AdminException {
-    Element cib = session.cluster().query("");
-    String _ =
-        NodeActions.set(node, NodeActions.STANDBY, drained)
-            .perform(new Target(session, session.cib(), cib));
+    var _ = Changes.apply(session, action(drained, force, _ -> {}), Instant.now(), _ -> {});
+  }
+
+  /**
+   * The same as an action. It refuses a drain with obstacles unless that is forced.
+   *
+   * @param shown receives the consequences of a drain first
+   */
+  public Action<String> action(boolean drained, boolean force, Consumer<Outlook> shown) {
+    return target -> {
+      if (drained && target.access().isLive()) {
+        requireSafe(force, shown);
+      }
+      String name = NodeActions.set(node, NodeActions.STANDBY, drained).perform(target);
+      target.call(() -> awaitMoves(target.cib(), drained, force));
+      return name;
+    };
+  }
+
+  void requireSafe(boolean force, Consumer<Outlook> shown) throws AdminException {
+    Outlook outlook = outlook();
+    shown.accept(outlook);
+    if (!outlook.obstacles().isEmpty() && !force) {
+      throw new AdminException(
+          Kind.UNSAFE,
+          node + " must not go down now: " + String.join("; ", outlook.obstacles()),
+          "Nothing was changed. --force drains it nevertheless.");
+    }
+  }
+
+  private void awaitMoves(Element cib, boolean drained, boolean force) throws AdminException {
     ClusterState after = await(state -> state.standby() == drained);
     List<String> troubled = new ArrayList<>(Services.lost(Services.present(cib), after));
     troubled.addAll(drained ? held(after, node) : List.of());
@@ -130,16 +154,7 @@ public record Drain(Session session, String node, Duration limit) {
     }
   }
 
-  /** The fragment that sets a lasting attribute of the node. */
-  public Element attribute(Element cib, String name, String value) throws AdminException {
-    return NodeActions.fragment(cib, node, name, value);
-  }
-
-  private Element standby(Element cib, boolean on) throws AdminException {
-    return attribute(cib, "standby", Boolean.toString(on));
-  }
-
-  private static List<String> held(ClusterState cluster, String node) {
+  static List<String> held(ClusterState cluster, String node) {
     return Optional.ofNullable(cluster.node(node)).stream()
         .flatMap(known -> known.running().stream())
         .map(Resource::id)

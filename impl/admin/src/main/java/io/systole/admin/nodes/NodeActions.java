@@ -1,10 +1,11 @@
 package io.systole.admin.nodes;
 
-import com.google.common.base.Preconditions;
-import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
 import io.systole.admin.AdminException;
 import io.systole.admin.access.CibFragments;
 import io.systole.admin.change.Action;
+import io.systole.admin.edits.Draft;
+import io.systole.admin.edits.SetNodeAttributes;
 import io.systole.xml.Element;
 import java.util.List;
 import java.util.Optional;
@@ -25,7 +26,15 @@ public final class NodeActions {
     return target -> {
       Element cib = target.cib();
       String name = CibFragments.knownNode(cib, node);
-      target.access().modify("nodes", fragment(cib, name, attribute, Boolean.toString(on)));
+      Draft draft = draft(cib, name, attribute, Boolean.toString(on));
+      draft.notes().forEach(target::note);
+      target.merge(draft.cib());
+      if (attribute.equals(STANDBY) && on) {
+        target.expect(cluster ->
+            Drain.held(cluster, name).stream()
+                .findFirst()
+                .map(left -> left + " did not leave " + name));
+      }
       String id = CibFragments.node(cib, name).orElseThrow().id();
       for (String passing :
           attribute.equals(STANDBY) && !on
@@ -51,21 +60,21 @@ public final class NodeActions {
 
   private static Action<String> marked(String node, String attribute) {
     return target -> {
-      Preconditions.checkState(!target.isRunning(), "this action is for previews");
       String name = CibFragments.knownNode(target.cib(), node);
-      target.access().setTransient(name, attribute, Optional.of("1"));
+      target.call(
+          () -> {
+            throw new IllegalStateException("this action is for previews");
+          },
+          CibFragments.transientAttribute(target.cib(), name, attribute, Optional.of("1")));
       return name;
     };
   }
 
-  /** The fragment that sets a lasting attribute of a node. */
-  public static Element fragment(Element cib, String node, String name, String value)
+  /** A draft in which a node has a lasting attribute. */
+  public static Draft draft(Element cib, String node, String name, String value)
       throws AdminException {
-    Element listed = CibFragments.node(cib, CibFragments.knownNode(cib, node)).orElseThrow();
-    return listed
-        .withChildren(ImmutableList.of())
-        .plus(
-            CibFragments.attribute(
-                listed.with("id", "nodes-" + listed.id()), "instance_attributes", name, value));
+    Draft draft = new Draft(cib, Optional.empty());
+    new SetNodeAttributes(node, ImmutableMap.of(name, value), ImmutableMap.of()).edit(draft);
+    return draft;
   }
 }

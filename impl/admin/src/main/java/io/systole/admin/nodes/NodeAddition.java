@@ -11,6 +11,9 @@ import io.systole.admin.plan.PlanPreview;
 import io.systole.admin.plan.Step;
 import io.systole.admin.secrets.SecretCopies;
 import io.systole.admin.shell.Shell;
+import io.systole.cib.CibChange;
+import io.systole.cib.CibEditCodec;
+import io.systole.cib.configuration.ConfigurationEdits;
 import io.systole.kernel.NodeName;
 import io.systole.node.secrets.Secrets;
 import io.systole.scheduler.Origin;
@@ -258,9 +261,12 @@ public final class NodeAddition {
             .toList();
     List<Element> edits = new ArrayList<>();
     if (request.standby() || !moved.isEmpty()) {
-      edits.add(
-          Element.of("modify", "section", "nodes", "create", "true")
-              .plus(drain.attribute(cib, "standby", "true")));
+      edits.addAll(
+          CibEditCodec.write(
+                  CibChange.of(
+                      ConfigurationEdits.between(
+                          cib, NodeActions.draft(cib, name, NodeActions.STANDBY, "true").cib())))
+              .children());
     }
     edits.add(Element.of("delete", "section", "constraints").plus(bareBan()));
     session.cib().edit(edits.toArray(Element[]::new));

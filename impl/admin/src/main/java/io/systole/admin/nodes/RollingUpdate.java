@@ -1,9 +1,9 @@
 package io.systole.admin.nodes;
 
 import io.systole.admin.AdminException;
-import io.systole.admin.AdminException.Kind;
 import io.systole.admin.Session;
-import io.systole.admin.access.CibAccess;
+import io.systole.admin.change.Action;
+import io.systole.admin.change.Changes;
 import io.systole.admin.shell.NodeShell;
 import io.systole.admin.shell.Steps;
 import io.systole.kernel.NodeName;
@@ -11,6 +11,7 @@ import io.systole.scheduler.simulate.Services;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -61,11 +62,7 @@ public record RollingUpdate(Session session, NodePackage software, Duration limi
     boolean returns = is(node, DRAINED) || !node.standby();
     steps.progress().accept(node.name() + ": draining");
     ClusterState _ = drain.await(state -> state.online() || is(state, DRAINED));
-    List<String> obstacles = drain.outlook().obstacles();
-    if (!obstacles.isEmpty() && !force) {
-      throw new AdminException(
-          Kind.UNSAFE, node.name() + " must not go down now", String.join("; ", obstacles));
-    }
+    drain.requireSafe(force, _ -> {});
     if (returns) {
       note(drain, DRAINED);
       drain.set(true, force);
@@ -85,8 +82,12 @@ public record RollingUpdate(Session session, NodePackage software, Duration limi
   }
 
   private void note(Drain drain, String progress) throws AdminException {
-    CibAccess access = session.cib();
-    access.modify("nodes", drain.attribute(access.query(""), PROGRESS, progress));
+    Action<String> note =
+        target -> {
+          target.merge(NodeActions.draft(target.cib(), drain.node(), PROGRESS, progress).cib());
+          return progress;
+        };
+    var _ = Changes.apply(session, note, Instant.now(), _ -> {});
   }
 
   private static boolean is(Node node, String progress) {

@@ -1,10 +1,13 @@
 package io.systole.admin.plan;
 
 import static com.google.common.collect.ImmutableList.toImmutableList;
+import static com.google.common.collect.ImmutableSet.toImmutableSet;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
+import io.systole.admin.status.Running;
 import io.systole.admin.status.RunningOperation;
 import io.systole.scheduler.Origin;
 import io.systole.scheduler.Plan;
@@ -15,6 +18,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * The steps that the cluster would take after a change, compared with those without it.
@@ -48,22 +53,27 @@ public record PlanPreview(
   public static PlanPreview of(
       Element cibBefore, Element cibAfter, long nowEpochSeconds, Origin origin) {
     return of(
-        Forecast.plan(cibBefore, nowEpochSeconds, origin),
-        Forecast.plan(cibAfter, nowEpochSeconds, origin));
+        Course.of(cibBefore, nowEpochSeconds, origin).plans(),
+        Course.of(cibAfter, nowEpochSeconds, origin).plans());
   }
 
   /** Compares the plans without and with a change. */
   public static PlanPreview of(Plan before, Plan after) {
-    ImmutableSet<Step> without = ImmutableSet.copyOf(Step.of(before));
-    ImmutableSet<Step> with = ImmutableSet.copyOf(Step.of(after));
+    return of(List.of(before), List.of(after));
+  }
+
+  /** Compares the transitions without and with a change. */
+  public static PlanPreview of(List<Plan> before, List<Plan> after) {
+    ImmutableSet<Step> without = steps(before);
+    ImmutableSet<Step> with = steps(after);
     return new PlanPreview(
         true,
-        underWay(before),
+        underWay(before.getFirst()),
         ImmutableList.copyOf(Sets.difference(with, without)),
         ImmutableList.copyOf(Sets.intersection(with, without)),
         ImmutableList.copyOf(Sets.difference(without, with)),
-        placements(before, after),
-        operations(after));
+        placements(before.getLast(), after.getLast()),
+        after.stream().mapToLong(PlanPreview::operations).sum());
   }
 
   /** The steps of one plan, without a change. */
@@ -92,13 +102,23 @@ public record PlanPreview(
     return RunningOperation.in(plan.cluster().cib(), plan.cluster());
   }
 
-  private static long operations(Plan plan) {
+  private static ImmutableSet<Step> steps(List<Plan> plans) {
+    return plans.stream().flatMap(plan -> Step.of(plan).stream()).collect(toImmutableSet());
+  }
+
+  static long operations(Plan plan) {
     return plan.graph().synapses().stream().filter(s -> !s.action().is("pseudo_event")).count();
   }
 
   private static ImmutableList<Placement> placements(Plan before, Plan after) {
     Map<String, Optional<String>> old = places(before);
-    return places(after).entrySet().stream()
+    Map<String, Optional<String>> young = places(after);
+    // The instances of an anonymous clone may change their numbers between transitions.
+    Map<String, Set<Optional<String>>> oldNodes = anonymous(before, old);
+    Map<String, Set<Optional<String>>> youngNodes = anonymous(after, young);
+    Set<String> renumbered = Maps.difference(oldNodes, youngNodes).entriesInCommon().keySet();
+    return young.entrySet().stream()
+        .filter(place -> !renumbered.contains(Running.configuredId(place.getKey())))
         .filter(place -> !place.getValue().equals(old.get(place.getKey())))
         .map(place ->
             new Placement(
@@ -118,5 +138,16 @@ public record PlanPreview(
       }
     }
     return places;
+  }
+
+  private static Map<String, Set<Optional<String>>> anonymous(
+      Plan plan, Map<String, Optional<String>> places) {
+    return plan.cluster().resources().stream()
+        .filter(one -> one.anonymousInstance() && places.containsKey(one.id()))
+        .collect(
+            Collectors.groupingBy(
+                Resource::configId,
+                Collectors.mapping(
+                    one -> places.getOrDefault(one.id(), Optional.empty()), Collectors.toSet())));
   }
 }

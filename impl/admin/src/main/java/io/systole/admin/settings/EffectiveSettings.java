@@ -4,6 +4,7 @@ import static com.google.common.collect.ImmutableList.toImmutableList;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableSetMultimap;
 import io.systole.admin.access.CibFragments;
 import io.systole.admin.settings.Setting.Source;
 import io.systole.cib.resources.AttributeSets;
@@ -60,6 +61,18 @@ public final class EffectiveSettings {
     }
     RuleInput input = about(path.getFirst());
     return kind == SetKind.PARAMETERS ? perNode(layers, input) : read(layers, kind, input);
+  }
+
+  /**
+   * All values that the sets of a resource have for its parameters, whether they count now or not.
+   */
+  public ImmutableSetMultimap<String, String> possibleParameters(String id) {
+    return CibFragments.path(cib, id).stream()
+        .flatMap(
+            one -> sets.possible(configuration.references().withTemplate(one), SetKind.PARAMETERS))
+        .collect(
+            ImmutableSetMultimap.toImmutableSetMultimap(
+                sets::name, pair -> pair.attribute("value", "")));
   }
 
   /** The attributes or the capacity of a node. */

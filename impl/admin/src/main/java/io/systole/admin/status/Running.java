@@ -1,5 +1,7 @@
 package io.systole.admin.status;
 
+import com.google.common.collect.ImmutableMultiset;
+import com.google.common.collect.Multiset;
 import io.systole.admin.AdminException;
 import io.systole.admin.access.CibFragments;
 import io.systole.scheduler.state.ClusterState;
@@ -49,6 +51,24 @@ public final class Running {
       throw AdminException.noSuch("node", name, CibFragments.nodeNames(cluster.cib()));
     }
     return node;
+  }
+
+  /** The configured id of each primitive, once for each place where it is active. */
+  public static Multiset<String> active(ClusterState cluster) {
+    return cluster.resources().stream()
+        .filter(Resource::isPrimitive)
+        .collect(
+            ImmutableMultiset.toImmutableMultiset(
+                Resource::configId, one -> one.status().running().size()));
+  }
+
+  /** The nodes of all instances of a resource; none if it does not exist. */
+  public static List<String> places(ClusterState cluster, String id) {
+    List<Resource> found =
+        cluster.resources().stream()
+            .filter(one -> one.id().equals(id) || one.configId().equals(id))
+            .toList();
+    return found.isEmpty() ? List.of() : nodes(found, false).stream().map(Node::name).toList();
   }
 
   public static Stream<Resource> primitives(Resource resource) {

@@ -179,7 +179,9 @@ public final class EventTexts {
     return switch (revert.outcome()) {
       case KEPT -> "the change stays: all services worked at its deadline";
       case REVERTED -> "the change was reverted: " + down;
-      case SUPERSEDED -> "the change stays although " + down + ": a later change followed it";
+      case SUPERSEDED ->
+          "the change stays, because a later change followed it"
+              + after("; these do not work: ", String.join(", ", revert.down()));
       case NO_HISTORY ->
           "the change stays although " + down + ": no node has the version before it";
     };

@@ -54,13 +54,18 @@ public record Verdict(String file, String schema, ImmutableList<Finding> finding
         ImmutableList.<Finding>builder().addAll(byGrammar).addAll(lint(document)).build());
   }
 
+  /** Adds the findings that Pacemaker's {@code crm_verify} does not have. */
   private Verdict withHints(Element document) {
+    List<Finding> loops =
+        hasErrors() && of(file, document, true).hasErrors()
+            ? List.of()
+            : OrderLoops.in(EffectiveCib.of(document));
     return new Verdict(
         file,
         schema,
         ImmutableList.copyOf(
             Iterables.concat(
-                findings, ConfigurationLinter.hints(document, ZoneId.systemDefault()))));
+                findings, loops, ConfigurationLinter.hints(document, ZoneId.systemDefault()))));
   }
 
   /** An old configuration is judged as it is planned, with the lines of the document itself. */

@@ -10,8 +10,6 @@ import io.systole.cluster.corosync.CorosyncConf;
 import io.systole.node.config.EngineQuorum;
 import io.systole.node.config.NodeConfiguration;
 import io.systole.testing.SampleCluster;
-import io.systole.xml.Element;
-import io.systole.xml.Xml;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -86,10 +84,7 @@ final class DrainTest {
 
   private static Drain.Outlook outlook(
       String changes, NodeConfiguration.Engine engine, Drain.Count count) throws Exception {
-    Element standby =
-        Xml.parse(
-            "<node id='1'><instance_attributes id='n'><nvpair id='n-s'"
-                + " name='standby' value='on'/></instance_attributes></node>");
-    return Drain.outlook(SampleCluster.cib(changes), standby, "a", engine, count);
+
+    return Drain.outlook(SampleCluster.cib(changes), "a", engine, count);
   }
 }

@@ -61,6 +61,11 @@ public final class Acl {
     return Optional.of(new Acl(permissions.build()));
   }
 
+  /** The permissions of one {@code <acl_role>}. */
+  public static Acl ofRole(Element role) {
+    return new Acl(permissions(role));
+  }
+
   private static boolean isAbout(Element target, CibUser user) {
     // Since schema 3.8 the name may differ from the id.
     String name = target.attribute("name", target.id());

@@ -83,4 +83,9 @@ public final class ConfigurationLinter {
     findings.sort(Comparator.comparingInt(Finding::line).thenComparingInt(Finding::column));
     return ImmutableList.copyOf(findings);
   }
+
+  /** Whether a finding is that fencing is enabled without a device. */
+  public static boolean lacksFenceDevice(Finding finding) {
+    return finding.reason().equals(FenceDeviceChecks.NO_DEVICE);
+  }
 }

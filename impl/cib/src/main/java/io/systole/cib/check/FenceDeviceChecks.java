@@ -15,6 +15,8 @@ import java.util.List;
 /** Whether there is something to fence with (Pacemaker Explained, "Fencing"). */
 final class FenceDeviceChecks {
 
+  static final String NO_DEVICE = "there is no fence device, so that nothing would be started";
+
   private static final Splitter COMMAS = Splitter.on(',').trimResults().omitEmptyStrings();
 
   private final List<Finding> findings;
@@ -38,7 +40,7 @@ final class FenceDeviceChecks {
         if (needsDevice && devices.isEmpty() && !place.isIn("status")) {
           findings.add(
               place.error(
-                  "there is no fence device, so that nothing would be started",
+                  NO_DEVICE,
                   "configure one, or set fencing-enabled to false where no data are shared"));
         }
       }

@@ -3,6 +3,8 @@ package io.systole.cib.configuration;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Iterables;
+import com.google.common.collect.MapDifference;
+import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
 import io.systole.cib.CibEdit;
 import io.systole.xml.Element;
@@ -12,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -45,7 +48,8 @@ public final class ConfigurationEdits {
       } else if (was.isPresent()) {
         edits.removals.add(new CibEdit.Delete("configuration", Element.of(name)));
       } else if (is.isPresent()) {
-        edits.additions.add(new CibEdit.Create("configuration", is.get()));
+        edits.additions.add(
+            new CibEdit.Create(is.get().children().isEmpty() ? "configuration" : name, is.get()));
       }
     }
     return ImmutableList.copyOf(
@@ -82,27 +86,76 @@ public final class ConfigurationEdits {
       if (former == null) {
         additions.add(new CibEdit.Create(after.name(), object));
       } else {
-        replace(after.name(), former, object);
+        change(after.name(), former, object, UnaryOperator.identity());
       }
     });
   }
 
-  /** Descends to the member of a group or clone if nothing else differs. */
-  private void replace(String section, Element before, Element after) {
+  /**
+   * Edits the innermost parts that differ. A part that its user cannot see then stays.
+   *
+   * @param placed wraps a fragment into the start tags of the elements around it
+   */
+  private void change(
+      String section, Element before, Element after, UnaryOperator<Element> placed) {
     if (before.equals(after)) {
       return;
     }
-    if (before.attributes().equals(after.attributes())
-        && before.children().size() == after.children().size()) {
-      ImmutableList<Integer> places = before.differingChildren(after);
-      Element was = before.children().get(places.getFirst());
-      Element is = after.children().get(places.getFirst());
-      if (places.size() == 1 && Equivalence.isResource(is) && startTag(was).equals(startTag(is))) {
-        replace(section, was, is);
-        return;
-      }
+    if (!isMergeable(before, after)) {
+      replacements.add(new CibEdit.Replace(section, after));
+      return;
     }
-    replacements.add(new CibEdit.Replace(section, after));
+    Map<Element, Element> old = byStartTag(before);
+    Map<Element, Element> young = byStartTag(after);
+    Sets.difference(old.keySet(), young.keySet())
+        .forEach(tag -> removals.add(new CibEdit.Delete(section, tag)));
+    List<Element> added = new ArrayList<>();
+    young.forEach((tag, part) -> {
+      Element former = old.get(tag);
+      if (former == null) {
+        added.add(part);
+      } else {
+        change(section, former, part, inner -> placed.apply(startTag(after).plus(inner)));
+      }
+    });
+    boolean same = before.attributes().equals(after.attributes());
+    if (!same || !added.isEmpty()) {
+      additions.add(
+          new CibEdit.Modify(
+              section, placed.apply((same ? startTag(after) : after).withChildren(added)), true));
+    }
+  }
+
+  /** A merge sets attributes and appends parts. It finds a part by its id, or else by its name. */
+  private static boolean isMergeable(Element before, Element after) {
+    Map<Element, Element> old = byStartTag(before);
+    Map<Element, Element> young = byStartTag(after);
+    MapDifference<Element, Element> parts = Maps.difference(old, young);
+    // A merge reads value="value++" as an order to count.
+    return after.attributes().keySet().containsAll(before.attributes().keySet())
+        && after.attributes().entrySet().stream()
+            .noneMatch(one -> one.getValue().startsWith(one.getKey() + "+"))
+        && before.text().equals(after.text())
+        && old.size() == before.children().size()
+        && young.size() == after.children().size()
+        && old.size() - parts.entriesInCommon().size() <= MAX_SINGLE_EDITS
+        && Iterables.elementsEqual(
+            Iterables.concat(
+                Sets.intersection(old.keySet(), young.keySet()),
+                parts.entriesOnlyOnRight().keySet()),
+            young.keySet())
+        && parts.entriesOnlyOnLeft().keySet().stream().allMatch(ConfigurationEdits::hasOwnId)
+        && parts.entriesOnlyOnRight().keySet().stream()
+            .allMatch(tag -> tag.has("id") || after.children(tag.name()).size() == 1)
+        && parts.entriesDiffering().values().stream()
+            .allMatch(part ->
+                hasOwnId(part.leftValue())
+                    || (part.leftValue().is("operations")
+                        && isMergeable(part.leftValue(), part.rightValue())));
+  }
+
+  private static boolean hasOwnId(Element part) {
+    return part.has("id") && !part.is("resource_ref") && !part.is("obj_ref") && !part.is("role");
   }
 
   private static Map<Element, Element> byStartTag(Element section) {
@@ -112,6 +165,9 @@ public final class ConfigurationEdits {
   }
 
   private static Element startTag(Element object) {
-    return Element.of(object.name(), "id", object.id());
+    return Element.builder(object.name())
+        .attribute("id", object.attribute("id"))
+        .attribute("id-ref", object.attribute("id-ref"))
+        .build();
   }
 }

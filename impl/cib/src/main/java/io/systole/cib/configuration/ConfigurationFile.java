@@ -4,6 +4,8 @@ import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Iterables;
+import io.systole.cib.configuration.Ownership.Name;
+import io.systole.cib.configuration.Ownership.Owner;
 import io.systole.xml.Element;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -12,6 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BiPredicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -48,16 +51,30 @@ public final class ConfigurationFile {
   private final Equivalence equivalence;
   private final boolean addsNodes;
 
-  private ConfigurationFile(boolean addsNodes, Element... configurations) {
-    this.ownership = new Ownership(configurations);
+  private ConfigurationFile(
+      boolean addsNodes, BiPredicate<Owner, Name> leftToCluster, Element... configurations) {
+    this.ownership = new Ownership(leftToCluster, configurations);
     this.equivalence = new Equivalence(configurations);
     this.addsNodes = addsNodes;
   }
 
   /** The file for a CIB: a valid {@code <cib>} of version 0.0.0 without status. */
   public static Element exported(Element cib) {
+    return file(cib, (owner, _) -> owner == Owner.AGENT);
+  }
+
+  /** The file without any value that an agent may have written. Only administrators change it. */
+  public static Element ofAdministrators(Element cib) {
+    return file(cib, ConfigurationFile::mayBeOfAgent);
+  }
+
+  private static boolean mayBeOfAgent(Owner owner, Name name) {
+    return owner == Owner.AGENT || owner == Owner.UNKNOWN;
+  }
+
+  private static Element file(Element cib, BiPredicate<Owner, Name> leftOut) {
     Element configuration = configuration(cib);
-    ConfigurationFile file = new ConfigurationFile(false, configuration);
+    ConfigurationFile file = new ConfigurationFile(false, leftOut, configuration);
     Element.Builder sections = Element.builder("configuration");
     for (String name : SECTIONS) {
       List<Element> all = file.exportedSection(configuration, name);
@@ -73,12 +90,15 @@ public final class ConfigurationFile {
         .build();
   }
 
-  /** Whether two CIBs have the same file. It looks at the changed sections first. */
+  /**
+   * Whether two CIBs are equal by {@link #ofAdministrators}. It looks at the changed sections
+   * first.
+   */
   public static boolean same(Element oneCib, Element otherCib) {
     Element one = configuration(oneCib);
     Element other = configuration(otherCib);
-    ConfigurationFile first = new ConfigurationFile(false, one);
-    ConfigurationFile second = new ConfigurationFile(false, other);
+    ConfigurationFile first = new ConfigurationFile(false, ConfigurationFile::mayBeOfAgent, one);
+    ConfigurationFile second = new ConfigurationFile(false, ConfigurationFile::mayBeOfAgent, other);
     return oneCib.attribute(SCHEMA).equals(otherCib.attribute(SCHEMA))
         && SECTIONS.stream()
             .sorted(Comparator.comparing(name -> one.child(name).equals(other.child(name))))
@@ -103,8 +123,20 @@ public final class ConfigurationFile {
    * @param addsNodes whether cluster nodes are added. A running cluster would fence such a node
    */
   public static Element merged(Element cib, Element wanted, boolean addsNodes) {
+    Set<Name> present = Ownership.values(configuration(cib)).keySet();
+    Set<Name> given = Ownership.values(configuration(wanted)).keySet();
+    // An export has the epoch 0. A CIB from a backup or from the history lacks nothing.
+    boolean complete = !wanted.attribute("epoch", "0").equals("0");
+    BiPredicate<Owner, Name> stays =
+        (owner, name) ->
+            switch (owner) {
+              case ADMINISTRATOR -> false;
+              case RULE -> !complete && !given.contains(name);
+              case UNKNOWN -> present.contains(name);
+              case AGENT -> true;
+            };
     ConfigurationFile file =
-        new ConfigurationFile(addsNodes, configuration(cib), configuration(wanted));
+        new ConfigurationFile(addsNodes, stays, configuration(cib), configuration(wanted));
     Element merged = file.merge(configuration(cib), configuration(wanted), true);
     // An id of a kept element may have another meaning in the file.
     boolean collides = duplicateIds(merged) > duplicateIds(configuration(wanted));
@@ -118,6 +150,27 @@ public final class ConfigurationFile {
             cib.children().stream()
                 .map(part -> part.is("configuration") ? replacement : part)
                 .toList());
+  }
+
+  /**
+   * A sentence for each value that {@link #merged} has kept, although an administrator may want
+   * another.
+   */
+  public static List<String> keptValues(Element merged, Element wanted) {
+    Map<Name, String> given = Ownership.values(configuration(wanted));
+    Set<Name> certain =
+        Ownership.values(configuration(file(merged, (owner, _) -> owner != Owner.ADMINISTRATOR)))
+            .keySet();
+    return Ownership.values(configuration(exported(merged))).entrySet().stream()
+        .filter(one ->
+            !certain.contains(one.getKey()) && !one.getValue().equals(given.get(one.getKey())))
+        .map(Map.Entry::getKey)
+        .map(kept ->
+            (kept.node().isEmpty()
+                    ? "the property " + kept.name()
+                    : "the attribute " + kept.name() + " of " + kept.node())
+                + " keeps its present value, because an agent may own it")
+        .toList();
   }
 
   /** Identifies an object within its section. */

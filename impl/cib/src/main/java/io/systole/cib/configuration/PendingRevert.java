@@ -6,6 +6,7 @@ import io.systole.cib.CibEdit;
 import io.systole.cib.values.Values;
 import io.systole.xml.Element;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * An order to undo the change that has stored it, unless some services work at a deadline. It is a
@@ -15,6 +16,9 @@ import java.util.Optional;
  * @param services ids of top-level resources
  */
 public record PendingRevert(long deadline, ImmutableList<String> services) {
+
+  /** Begins the id of each element by which a command stops a resource for a time. */
+  public static final String TEMPORARY = "cli-restart-";
 
   private static final String SET = "systole-revert";
   private static final String DEADLINE = SET + "-deadline";
@@ -47,6 +51,32 @@ public record PendingRevert(long deadline, ImmutableList<String> services) {
   /** The edit that removes the order, if there is one. */
   public static CibEdit removal() {
     return new CibEdit.Delete("crm_config", Element.of("cluster_property_set", "id", SET));
+  }
+
+  /** A CIB without an order. */
+  public static Element without(Element cib) {
+    return pruned(cib, one -> one.id().equals(SET));
+  }
+
+  /**
+   * Whether an administrator has changed the configuration under one order. A restart is no change.
+   */
+  public static boolean isCancelled(Element before, Element after) {
+    Predicate<Element> temporary = one -> one.id().startsWith(TEMPORARY);
+    return of(before).isPresent()
+        && of(before).equals(of(after))
+        && !before.child("configuration").equals(after.child("configuration"))
+        && !ConfigurationFile.same(pruned(before, temporary), pruned(after, temporary));
+  }
+
+  private static Element pruned(Element element, Predicate<Element> unwanted) {
+    return element.is("status")
+        ? element
+        : element.withChildren(
+            element.children().stream()
+                .filter(unwanted.negate())
+                .map(child -> pruned(child, unwanted))
+                .toList());
   }
 
   private static Element pair(String name, String value) {

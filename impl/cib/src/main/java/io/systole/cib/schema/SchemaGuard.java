@@ -8,8 +8,11 @@ import io.systole.cib.Cib;
 import io.systole.cib.EditFault;
 import io.systole.cib.EditResult;
 import io.systole.cib.Finding;
+import io.systole.cib.SecretNames;
 import io.systole.cib.StructureValidator;
+import io.systole.xml.Element;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Keeps changes of the configuration within the grammar that the CIB asks for by {@code
@@ -22,7 +25,7 @@ public final class SchemaGuard {
   /**
    * Refuses the result of edits if they make the configuration invalid. Existing faults are
    * tolerated while the CIB names the same grammar, so that it can be repaired in steps. With
-   * {@code validate-with="none"} nothing is refused.
+   * {@code validate-with="none"} only the placeholder of a secret is refused.
    */
   public static EditResult judged(Cib before, EditResult result) {
     return result instanceof EditResult.Applied applied
@@ -32,6 +35,16 @@ public final class SchemaGuard {
   }
 
   private static Optional<EditResult.Refused> objection(Cib before, Cib after) {
+    Optional<Element> masked = newPlaceholder(before.configuration(), after.configuration());
+    if (masked.isPresent()) {
+      return Optional.of(
+          new EditResult.Refused(
+              EditFault.INVALID,
+              lenientFormat(
+                  "<%s id=\"%s\"> has %s, the placeholder of a secret",
+                  masked.get().name(), masked.get().id(), SecretNames.HIDDEN),
+              "give the real value"));
+    }
     // No grammar restricts the value of an nvpair, and most changes affect only such values.
     if (StructureValidator.onlyValuesDiffer(before, after)) {
       return Optional.empty();
@@ -49,6 +62,27 @@ public final class SchemaGuard {
             .filter(finding -> !old.contains(words(finding)))
             .collect(ImmutableList.toImmutableList());
     return added.isEmpty() ? Optional.empty() : Optional.of(refused(added));
+  }
+
+  /** A document that was shown to people must not replace the passwords that it hides. */
+  private static Optional<Element> newPlaceholder(Element before, Element after) {
+    return changed(before, after)
+        .filter(one ->
+            one.attributes().values().stream()
+                .anyMatch(value -> value.contains(SecretNames.HIDDEN)))
+        .filter(
+            one -> before.descendants().noneMatch(old -> old.attributes().equals(one.attributes())))
+        .findFirst();
+  }
+
+  /** The elements that may be new. Where only values differ, the cost is that of the difference. */
+  private static Stream<Element> changed(Element before, Element after) {
+    return before.children().size() != after.children().size()
+        ? after.descendants()
+        : Stream.concat(
+            Stream.of(after),
+            before.differingChildren(after).stream()
+                .flatMap(at -> changed(before.children().get(at), after.children().get(at))));
   }
 
   private static ImmutableList<Finding> errors(Cib cib) {

@@ -155,20 +155,9 @@ public final class Actions {
     Action<String> drain =
         target -> {
           String node = CibFragments.knownNode(target.cib(), named);
-          Drain draining = new Drain(target.session(), node, Drain.DEFAULT_LIMIT);
-          List<String> obstacles =
-              force || !target.access().isLive() ? List.of() : draining.outlook().obstacles();
-          if (!obstacles.isEmpty()) {
-            throw new AdminException(
-                AdminException.Kind.UNSAFE,
-                node + " must not go down now: " + String.join("; ", obstacles),
-                "Nothing was changed. It can be forced.");
-          }
-          if (!target.isRunning()) {
-            return NodeActions.set(node, NodeActions.STANDBY, true).perform(target);
-          }
-          draining.set(true, force);
-          return node;
+          return new Drain(target.session(), node, Drain.DEFAULT_LIMIT)
+              .action(true, force, _ -> {})
+              .perform(target);
         };
     return Order.of(drain, NODE, "drain", named, force ? "--force" : "");
   }
@@ -182,6 +171,11 @@ public final class Actions {
     return new Order(
         action.equals("off") ? List.of("fence", node, "--action", action) : List.of("fence", node),
         NodeActions.asIfFenced(node),
-        target -> NodeFencing.fence(target.session(), NodeFencing.request(node, action, FENCING)));
+        target -> {
+          target.call(() -> {
+            var _ = NodeFencing.fence(target.session(), NodeFencing.request(node, action, FENCING));
+          });
+          return node;
+        });
   }
 }

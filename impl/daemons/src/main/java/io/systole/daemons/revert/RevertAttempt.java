@@ -16,8 +16,10 @@ import io.systole.node.journal.ClusterEvent.RevertOutcome;
 import io.systole.scheduler.simulate.Services;
 import io.systole.xml.Element;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 
 /**
  * Keeps or undoes a change whose deadline has passed. It blocks. Its change is bound to the version
@@ -25,17 +27,19 @@ import java.util.Optional;
  *
  * <p>It acts with the rights of the cluster. So it undoes only the one change that has stored the
  * order, and only if no administrator has changed anything since.
+ *
+ * @param reverted receives the time of a change that was undone, and the services that were down
  */
-record RevertAttempt(RevertAttempt.CibManager manager) {
+record RevertAttempt(RevertAttempt.Daemon manager, BiConsumer<Instant, List<String>> reverted) {
 
-  /** Sends a request to this node's CIB manager. */
+  /** Sends a request to a daemon of this node. */
   @FunctionalInterface
-  interface CibManager {
+  interface Daemon {
     Element ask(Element request) throws IOException;
   }
 
   /** The configurations around the change that has stored the order. */
-  private record Step(Cib before, Cib after) {}
+  private record Step(Cib before, Cib after, Instant time) {}
 
   /**
    * Returns the decision, or empty if this node leaves it to another.
@@ -48,11 +52,7 @@ record RevertAttempt(RevertAttempt.CibManager manager) {
     if (!has(cib, order)) {
       return Optional.empty();
     }
-    ImmutableSortedMap<String, Boolean> working = Services.working(Services.present(cib.root()));
-    ImmutableList<String> down =
-        order.services().stream()
-            .filter(service -> !working.getOrDefault(service, true))
-            .collect(ImmutableList.toImmutableList());
+    ImmutableList<String> down = down(cib, order);
     if (down.isEmpty()) {
       return commit(cib, List.of(), new RevertDecided(RevertOutcome.KEPT, down));
     }
@@ -62,15 +62,33 @@ record RevertAttempt(RevertAttempt.CibManager manager) {
           ? commit(cib, List.of(), new RevertDecided(RevertOutcome.NO_HISTORY, down))
           : Optional.empty();
     }
-    Element applied = ConfigurationFile.exported(step.get().after().root());
-    if (!applied.equals(ConfigurationFile.exported(cib.root()))) {
+    if (PendingRevert.isCancelled(step.get().after().root(), cib.root())) {
       return commit(cib, List.of(), new RevertDecided(RevertOutcome.SUPERSEDED, down));
     }
     Element restored = ConfigurationFile.merged(cib.root(), step.get().before().root(), false);
-    return commit(
-        cib,
-        ConfigurationEdits.between(cib.root(), restored),
-        new RevertDecided(RevertOutcome.REVERTED, down));
+    Optional<RevertDecided> decision =
+        commit(
+            cib,
+            ConfigurationEdits.between(cib.root(), restored),
+            new RevertDecided(RevertOutcome.REVERTED, down));
+    reverted.accept(step.get().time(), down);
+    return decision;
+  }
+
+  /** Removes an order before its deadline if a later change has cancelled it. */
+  Optional<RevertDecided> dropIfCancelled(PendingRevert order, Cib applied)
+      throws IOException, CibException {
+    Cib cib = Cib.of(manager.ask(Element.of("query")));
+    return PendingRevert.isCancelled(applied.root(), cib.root())
+        ? commit(cib, List.of(), new RevertDecided(RevertOutcome.SUPERSEDED, down(cib, order)))
+        : Optional.empty();
+  }
+
+  private static ImmutableList<String> down(Cib cib, PendingRevert order) {
+    ImmutableSortedMap<String, Boolean> working = Services.working(Services.present(cib.root()));
+    return order.services().stream()
+        .filter(service -> !working.getOrDefault(service, true))
+        .collect(ImmutableList.toImmutableList());
   }
 
   /** Goes back from the present version. A gap could hide that the order was stored anew. */
@@ -79,10 +97,10 @@ record RevertAttempt(RevertAttempt.CibManager manager) {
     List<Element> entries =
         manager.ask(Element.of("history")).children().stream()
             .dropWhile(entry -> !version(entry).equals(Optional.of(present)))
-            .skip(1)
             .toList();
     Cib after = cib;
-    for (Element entry : entries) {
+    for (int at = 1; at < entries.size(); at++) {
+      Element entry = entries.get(at);
       Optional<CibVersion> next =
           version(entry).map(one -> one.afterConfigurationChange().ofConfiguration());
       if (!next.equals(Optional.of(after.version().ofConfiguration()))) {
@@ -91,7 +109,11 @@ record RevertAttempt(RevertAttempt.CibManager manager) {
       Element whole = manager.ask(Element.of("history", "number", entry.attribute("number", "")));
       Cib before = Cib.of(whole.child("cib").orElse(whole));
       if (!has(before, order)) {
-        return Optional.of(new Step(before, after));
+        return Optional.of(
+            new Step(
+                before,
+                after,
+                entries.get(at - 1).attribute("time").map(Instant::parse).orElse(Instant.EPOCH)));
       }
       after = before;
     }

@@ -13,6 +13,8 @@ import io.systole.node.journal.EventJournal;
 import io.systole.xml.Element;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -41,6 +43,11 @@ public final class RevertWatch implements AutoCloseable {
   private final BooleanSupplier isDc;
   private Optional<PendingRevert> pending = Optional.empty();
   private Optional<EventLoop.Timer> timer = Optional.empty();
+
+  /** The first CIB with the pending order that this controller has seen. */
+  private Cib applied = Cib.empty();
+
+  private boolean cancelled;
   private boolean hasSeenCib;
   private long dueMillis;
   private boolean attempting;
@@ -57,8 +64,16 @@ public final class RevertWatch implements AutoCloseable {
     boolean first = !hasSeenCib;
     hasSeenCib = true;
     if (now.equals(pending)) {
+      if (now.isPresent() && cib.version().numUpdates() == 0) {
+        cancelled = PendingRevert.isCancelled(applied.root(), cib.root());
+        if (cancelled && isDc.getAsBoolean()) {
+          begin(-1);
+        }
+      }
       return;
     }
+    applied = cib;
+    cancelled = false;
     close();
     pending = now;
     if (now.isPresent()) {
@@ -82,19 +97,32 @@ public final class RevertWatch implements AutoCloseable {
     long late = context.platform().nowMillis() - dueMillis;
     long pause = late < 0 ? Math.min(-late, RETRY.toMillis()) : RETRY.toMillis();
     timer = Optional.of(context.loop().after(Duration.ofMillis(pause), "revert", this::tick));
-    if (!attempting && late >= (isDc.getAsBoolean() ? 0 : RETRY.toMillis())) {
+    if (cancelled || late >= (isDc.getAsBoolean() ? 0 : RETRY.toMillis())) {
+      begin(late);
+    }
+  }
+
+  private void begin(long lateMillis) {
+    if (!attempting) {
       attempting = true;
       PendingRevert order = pending.orElseThrow();
-      context.platform().aside("revert", () -> attempt(order, late >= GRACE.toMillis()));
+      Optional<Cib> overtaken = Optional.of(applied).filter(_ -> lateMillis < 0);
+      context
+          .platform()
+          .aside("revert", () -> attempt(order, overtaken, lateMillis >= GRACE.toMillis()));
     }
   }
 
   /** Each attempt has its own connection, because the CIB manager holds a change until its end. */
-  private void attempt(PendingRevert order, boolean lastResort) {
+  private void attempt(PendingRevert order, Optional<Cib> overtaken, boolean lastResort) {
     String failure = "";
     try (Conversation cib = context.platform().connect("cib", ClientListener.NONE)) {
-      new RevertAttempt(request -> ask(cib, request))
-          .run(order, lastResort)
+      RevertAttempt attempt =
+          new RevertAttempt(
+              request -> ask(cib, request), (since, down) -> clearFailures(cib, since, down));
+      (overtaken.isPresent()
+              ? attempt.dropIfCancelled(order, overtaken.get())
+              : attempt.run(order, lastResort))
           .ifPresent(this::report);
     } catch (IOException | IpcException | CibException | RuntimeException | StackOverflowError e) {
       failure = String.valueOf(e.getMessage());
@@ -103,12 +131,25 @@ public final class RevertWatch implements AutoCloseable {
     context.loop().post("end of revert", () -> ended(result));
   }
 
+  private void clearFailures(Conversation cib, Instant since, List<String> down) {
+    try (Conversation attributes = context.platform().connect("attributes", ClientListener.NONE)) {
+      new RecentFailures(request -> ask(cib, request), request -> ask(attributes, request))
+          .clear(since, down);
+    } catch (IOException | IpcException e) {
+      context
+          .log()
+          .warning(
+              "the failures of a reverted change remain; run 'systole resource cleanup': "
+                  + e.getMessage());
+    }
+  }
+
   private void report(ClusterEvent.RevertDecided decision) {
     journal.record(decision);
     context
         .log()
         .info(
-            "the deadline of a change has passed: "
+            "a pending revert has ended: "
                 + decision.outcome()
                 + ", services down: "
                 + decision.down());
@@ -130,7 +171,7 @@ public final class RevertWatch implements AutoCloseable {
           e.getCause() instanceof IpcException refusal ? refusal.error().reason() : e.getMessage(),
           e);
     } catch (TimeoutException e) {
-      throw new IOException("the CIB manager does not answer", e);
+      throw new IOException("a daemon does not answer", e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IOException("interrupted", e);

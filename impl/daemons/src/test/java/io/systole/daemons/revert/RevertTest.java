@@ -34,6 +34,7 @@ final class RevertTest {
   /** The resource {@code db} runs nowhere. */
   private static final PendingRevert ORDER = new PendingRevert(1, ImmutableList.of("db"));
 
+  private final List<String> cleared = new ArrayList<>();
   private final List<Cib> history = new ArrayList<>();
 
   @BeforeEach
@@ -52,6 +53,7 @@ final class RevertTest {
     change(List.of(new CibEdit.Create("crm_config", set)));
     assertEquals(Optional.of(RevertOutcome.REVERTED), attempt(ORDER, false));
     assertEquals(List.of("mysql", "info", "db"), ids());
+    assertEquals(List.of("db"), cleared);
   }
 
   @Test
@@ -95,12 +97,14 @@ final class RevertTest {
   void aChangeThatOvertakesTheAttemptWins() throws Exception {
     apply(ORDER, "bad");
     RevertAttempt overtaken =
-        new RevertAttempt(request -> {
-          if (request.is("change")) {
-            change(List.of(location("first")));
-          }
-          return answer(request);
-        });
+        new RevertAttempt(
+            request -> {
+              if (request.is("change")) {
+                change(List.of(location("first")));
+              }
+              return answer(request);
+            },
+            (_, _) -> {});
     assertThrows(IOException.class, () -> overtaken.run(ORDER, false));
     assertEquals(Optional.of(ORDER), PendingRevert.of(history.getLast().root()));
   }
@@ -128,7 +132,9 @@ final class RevertTest {
 
   private Optional<RevertOutcome> attempt(PendingRevert order, boolean lastResort)
       throws Exception {
-    return new RevertAttempt(this::answer).run(order, lastResort).map(RevertDecided::outcome);
+    return new RevertAttempt(this::answer, (_, down) -> cleared.addAll(down))
+        .run(order, lastResort)
+        .map(RevertDecided::outcome);
   }
 
   private Element answer(Element request) throws IOException {

@@ -63,6 +63,29 @@ public record Playthrough(ClusterState cluster, ImmutableList<Timed> steps, bool
     return new Playthrough(cluster, ImmutableList.copyOf(steps), false);
   }
 
+  /** The state after one transition in which everything succeeds. */
+  public static ClusterState after(Plan plan) {
+    return read(plan.cluster(), execute(plan, new Faultless(), new ArrayList<>()).cib());
+  }
+
+  /** Each operation and each fencing succeeds at once. */
+  public record Faultless() implements Conditions {
+    @Override
+    public ImmutableList<OperationSpec> failures() {
+      return ImmutableList.of();
+    }
+
+    @Override
+    public boolean canFence(ClusterState cluster, String target) {
+      return true;
+    }
+
+    @Override
+    public long millis(Element action) {
+      return 0;
+    }
+  }
+
   private static Execution.Result execute(Plan plan, Conditions conditions, List<Timed> steps) {
     long begin = steps.stream().mapToLong(Timed::toMillis).max().orElse(0);
     Map<Integer, Long> ends = new TreeMap<>();

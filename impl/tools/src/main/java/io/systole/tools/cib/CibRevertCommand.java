@@ -19,7 +19,7 @@ final class CibRevertCommand implements ChangingCommand<Revert.Reverted> {
     return new UsageBuilder("cib revert", "NUMBER", "Go back to an earlier configuration")
         .description(
             "The configuration becomes what it was, as a change of its own: the version rises, and"
-                + " the status stays.")
+                + " the status and the values of agents stay.")
         .example("7", "makes entry 7 the configuration again")
         .example("7 --dry-run", "shows the difference and the plan")
         .build();

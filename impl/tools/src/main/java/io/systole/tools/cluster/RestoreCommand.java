@@ -95,9 +95,10 @@ final class RestoreCommand implements Command {
       terminal.line(StoreRestoreCommand.effect(context, store.get()));
     }
     if (!outlook.changes()) {
-      terminal.line("The configuration and the secrets are as in the backup.");
+      ChangeOutput.unchanged(
+          context, "The configuration and the secrets are as in the backup", outlook.preview());
       if (store.isEmpty()) {
-        return ChangeOutput.await(context, line, Optional.empty());
+        return ChangeOutput.await(context, line, outlook.expectation());
       }
     }
     outlook.secrets().forEach(secret -> terminal.line("~ " + secret));
@@ -116,10 +117,10 @@ final class RestoreCommand implements Command {
       StoreRestoreCommand.restore(context, store.get());
     }
     if (!outlook.changes()) {
-      return ChangeOutput.await(context, line, Optional.empty());
+      return ChangeOutput.await(context, line, outlook.expectation());
     }
     terminal.line("version " + restore.apply(outlook));
-    return ChangeOutput.await(context, line, Optional.of(outlook.preview()));
+    return ChangeOutput.await(context, line, outlook.expectation());
   }
 
   private static Optional<SavedStore> store(Context context, CommandLine line, Backup backup)

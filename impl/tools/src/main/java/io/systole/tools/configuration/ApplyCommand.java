@@ -1,7 +1,6 @@
 package io.systole.tools.configuration;
 
 import io.systole.admin.AdminException;
-import io.systole.admin.change.Action;
 import io.systole.admin.change.Changes;
 import io.systole.admin.change.Preview;
 import io.systole.admin.file.Apply;
@@ -46,6 +45,7 @@ public final class ApplyCommand implements Command {
                 REVERT,
                 "TIME",
                 "The cluster goes back if a service that runs now does not run after this time.")
+            .flag("force", "Accept a file in which 'systole verify' finds new errors.")
             .flag("confirm", "Without FILE: keep the configuration, and cancel the pending revert.")
             .build();
     usage.options().addOption(Option.builder("y").longOpt("yes").desc("Do not ask.").get());
@@ -61,7 +61,10 @@ public final class ApplyCommand implements Command {
     ChangeOutput.checkWait(context, line);
     String file = context.oneArgument(line, "FILE");
     Apply apply =
-        new Apply(WantedConfiguration.read(file, EditCommand.parser(context)), revertAfter(line));
+        new Apply(
+            WantedConfiguration.read(file, EditCommand.parser(context)),
+            revertAfter(line),
+            line.hasOption("force") || line.hasOption("check"));
     Changes.Done<Apply.Applied> planned = Changes.preview(context, apply, Instant.now());
     Preview preview = planned.preview().orElseThrow();
     planned
@@ -73,8 +76,8 @@ public final class ApplyCommand implements Command {
                 .notices()
                 .accept("warning: " + node + " is no node of this cluster, and is left out"));
     if (!planned.result().changes()) {
-      context.terminal().line("The configuration is as in " + file + ".");
-      return ChangeOutput.await(context, line, Optional.empty());
+      ChangeOutput.unchanged(context, "The configuration is as in " + file, preview);
+      return ChangeOutput.await(context, line, planned.expectation());
     }
     preview.lines().forEach(context.terminal()::line);
     if (line.hasOption("check")) {
@@ -88,10 +91,12 @@ public final class ApplyCommand implements Command {
       return ExitCode.OK;
     }
     Confirmation.require(line, "apply " + file, "Apply this?", "nothing was changed");
-    Action<Apply.Applied> action =
-        line.hasOption("no-restart") ? Changes.withoutInterruption(apply, Instant.now()) : apply;
-    report(context, Changes.applyAsPreviewed(context, action, preview.basis()));
-    return ChangeOutput.await(context, line, planned.preview());
+    report(
+        context,
+        line.hasOption("no-restart")
+            ? Changes.applyWithoutInterruption(context, apply, preview.basis())
+            : Changes.applyAsPreviewed(context, apply, preview.basis()));
+    return ChangeOutput.await(context, line, planned.expectation());
   }
 
   private static void report(Context context, Apply.Applied applied) {

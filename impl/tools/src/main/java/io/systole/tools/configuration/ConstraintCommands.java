@@ -46,7 +46,8 @@ public final class ConstraintCommands {
           .description(
               "KIND is location (RESOURCE on NODE), colocation (RESOURCE with OTHER), order (FIRST"
                   + " then SECOND) or ticket (RESOURCE needs TICKET). An order or colocation of"
-                  + " more than two resources is a set. The score is INFINITY by default. Settings"
+                  + " more than two resources is a chain: in 'a with b with c' each depends on the"
+                  + " next. The score is INFINITY by default. Settings"
                   + " are the constraint's attributes, such as id, score, role, with-rsc-role,"
                   + " kind, first-action and loss-policy.")
           .example("location web on node1 score=100", "prefers node1")
@@ -73,7 +74,8 @@ public final class ConstraintCommands {
           type,
           AddConstraint.withoutFillers(names),
           arguments.value("rule"),
-          Pairs.parse(settings));
+          Pairs.parse(settings),
+          !AddConstraint.withoutFillers(names).equals(names));
     }
 
     @Override

@@ -32,7 +32,7 @@ public final class SettingCommands {
                 .example("no-quorum-policy=freeze", "sets a cluster option")
                 .example(
                     "--resource-defaults resource-stickiness=100", "keeps resources where they run")
-                .flag("force", "Accept unknown names and values.")
+                .flag("force", "Accept unknown names and values, and fencing without a device.")
                 .build(),
             arguments ->
                 new SetOptions(
@@ -42,9 +42,13 @@ public final class SettingCommands {
                     new UsageBuilder(
                         "options unset", "NAME...", "Remove cluster options or defaults"))
                 .example("no-quorum-policy", "goes back to the default")
+                .flag("force", "Accept that fencing is enabled without a device.")
                 .build(),
             arguments ->
-                new SetOptions(scope(arguments), Maps.toMap(arguments.from(0), _ -> ""), false)),
+                new SetOptions(
+                    scope(arguments),
+                    Maps.toMap(arguments.from(0), _ -> ""),
+                    arguments.has("force"))),
         new SimpleEdit(
             new UsageBuilder(
                     "node attribute", "NODE [NAME=VALUE...]", "Set lasting attributes of a node")

@@ -2,8 +2,9 @@ package io.systole.tools.node;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
-import io.systole.admin.AdminException.Kind;
 import io.systole.admin.access.CibFragments;
+import io.systole.admin.change.Action;
+import io.systole.admin.change.Changes;
 import io.systole.admin.nodes.Drain;
 import io.systole.admin.nodes.NodeActions;
 import io.systole.tools.ChangeOutput;
@@ -11,6 +12,8 @@ import io.systole.tools.Command;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
 import io.systole.tools.LongOptions;
+import io.systole.xml.Element;
+import java.time.Instant;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Options;
 
@@ -54,22 +57,22 @@ record DrainCommand(boolean drains) implements Command {
     if (!drains && line.hasOption(ChangeOutput.DRY_RUN)) {
       return ChangeOutput.preview(context, NodeActions.set(node, NodeActions.STANDBY, false));
     }
-    if (drains) {
-      Drain.Outlook outlook = drain.outlook();
-      outlook.moves().forEach(context.terminal()::line);
-      outlook.obstacles().forEach(obstacle -> context.terminal().line("problem: " + obstacle));
-      if (!outlook.obstacles().isEmpty()
-          && (line.hasOption("dry-run") || !line.hasOption("force"))) {
-        throw new AdminException(
-            Kind.UNSAFE,
-            node + " must not go down now",
-            "Nothing was changed. --force drains it nevertheless.");
-      }
-    }
-    if (line.hasOption("dry-run")) {
+    boolean dry = line.hasOption(ChangeOutput.DRY_RUN);
+    Action<String> action =
+        drain.action(
+            drains,
+            line.hasOption("force") && !dry,
+            outlook -> {
+              outlook.moves().forEach(context.terminal()::line);
+              outlook
+                  .obstacles()
+                  .forEach(obstacle -> context.terminal().line("problem: " + obstacle));
+            });
+    if (dry) {
+      Element _ = Changes.onCopy(context, context.cib().query(""), action);
       context.terminal().line(node + " can be drained and taken down");
     } else {
-      drain.set(drains, line.hasOption("force"));
+      var _ = Changes.apply(context, action, Instant.now(), _ -> {});
       context.terminal().line(node + (drains ? " is drained" : " is in service"));
     }
     return ExitCode.OK;

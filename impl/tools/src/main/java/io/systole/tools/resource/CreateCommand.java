@@ -3,9 +3,9 @@ package io.systole.tools.resource;
 import com.google.common.collect.ImmutableSet;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
+import io.systole.admin.access.CibAccess;
 import io.systole.admin.actions.ChangeWarnings;
 import io.systole.admin.change.Changes;
-import io.systole.admin.change.Target;
 import io.systole.admin.edits.CreateResource;
 import io.systole.admin.edits.GroupPosition;
 import io.systole.cib.CibVersion;
@@ -16,6 +16,7 @@ import io.systole.tools.Context;
 import io.systole.tools.EditCommand;
 import io.systole.tools.ExitCode;
 import io.systole.tools.UsageBuilder;
+import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import java.time.Instant;
 import java.util.List;
@@ -84,10 +85,11 @@ final class CreateCommand implements EditCommand {
       return ExitCode.OK;
     }
     // A cluster's CIB warns of what is new. What was wrong before may stop this resource, too.
-    Target before = Target.of(context);
+    CibAccess access = context.cib();
+    Element before = access.query("");
     ExitCode code = ChangeOutput.run(this, context, line);
-    List<String> now = ChangeWarnings.ofVerify(before.again().cib());
-    Set<String> old = Set.copyOf(before.isRunning() ? ChangeWarnings.ofVerify(before.cib()) : now);
+    List<String> now = ChangeWarnings.ofVerify(access.query(""));
+    Set<String> old = Set.copyOf(access.isLive() ? ChangeWarnings.ofVerify(before) : now);
     now.stream().filter(old::contains).forEach(context.caller().notices());
     return code;
   }

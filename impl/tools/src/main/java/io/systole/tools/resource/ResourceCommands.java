@@ -162,8 +162,7 @@ public final class ResourceCommands {
       return new UsageBuilder(
               "resource restart", "RESOURCE [NODE]", "Stop a resource and start it again")
           .description(
-              "Resources that depend on it are restarted too. Of a clone, NODE names one instance."
-                  + " --dry-run shows the stop.")
+              "Resources that depend on it are restarted too. Of a clone, NODE names one instance.")
           .example("web", "restarts web, and ends when it runs again")
           .build();
     }

@@ -81,7 +81,10 @@ public final class ResourceEditCommands {
                     "Their members go too, and so do their constraints, their fencing levels, and a"
                         + " group or clone that becomes empty.")
                 .example("web", "stops and removes web")
-                .flag("force", "Do not stop them first. Unmanaged ones keep running.")
+                .flag(
+                    "force",
+                    "Do not stop them first. Unmanaged ones keep running. The last fence"
+                        + " device may go.")
                 .build(),
             arguments -> new DeleteResources(arguments.from(0))));
   }

@@ -8,7 +8,7 @@ import io.systole.admin.AdminException;
 import io.systole.admin.Caller;
 import io.systole.admin.InputFiles;
 import io.systole.admin.Session;
-import io.systole.admin.change.Target;
+import io.systole.admin.change.Changes;
 import io.systole.admin.file.Apply;
 import io.systole.admin.file.WantedConfiguration;
 import io.systole.cib.Cib;
@@ -22,6 +22,7 @@ import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -108,7 +109,7 @@ final class RoundTripTest {
                     throw new AssertionError("it is XML");
                   }),
               Optional.empty());
-      assertTrue(apply.perform(Target.of(session)).changes());
+      assertTrue(Changes.apply(session, apply.forced(), Instant.EPOCH, _ -> {}).result().changes());
       assertEquals(exported, ConfigurationFile.exported(session.cib().query("")));
       assertTrue(ConfigurationFile.same(cib, session.cib().query("")));
     }

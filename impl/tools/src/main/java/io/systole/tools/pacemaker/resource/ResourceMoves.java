@@ -72,7 +72,8 @@ record ResourceMoves(ResourceRequest request) {
             : Optional.of(request.wholeResource().configId());
     Optional<Node> node = request.node();
     ResourceControl.clear(
-            request.target(),
+            request.access(),
+            request.cluster().cib(),
             location ->
                 (resource.isEmpty() || resource.equals(location.attribute("rsc")))
                     && (node.isEmpty() || isAbout(location, node.get()))

@@ -4,7 +4,6 @@ import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.access.CibAccess;
 import io.systole.admin.access.CibFragments;
-import io.systole.admin.change.Target;
 import io.systole.admin.status.Running;
 import io.systole.cib.history.RunningOperations;
 import io.systole.cib.upgrade.EffectiveCib;
@@ -105,11 +104,6 @@ record ResourceRequest(
   /** Where the named resource is active, in the order of the nodes. A bundle is on its hosts. */
   List<Node> places(boolean promoted) throws AdminException {
     return Running.nodes(instances(), promoted);
-  }
-
-  /** The CIB as an action needs it. */
-  Target target() {
-    return new Target(context, access, cluster.cib());
   }
 
   Optional<Node> node() throws AdminException {

@@ -7,6 +7,7 @@ import io.systole.admin.access.CibFragments;
 import io.systole.admin.access.WaitForIdle;
 import io.systole.admin.actions.ReportedFailure;
 import io.systole.admin.actions.Restart;
+import io.systole.admin.change.Changes;
 import io.systole.scheduler.state.Node;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
@@ -16,6 +17,7 @@ import io.systole.tools.pacemaker.PacemakerCommand;
 import io.systole.tools.pacemaker.PacemakerOptions;
 import io.systole.xml.Element;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -178,8 +180,12 @@ public final class ResourceTool implements PacemakerCommand {
     String id = request.wholeResource().configId();
     Duration limit = timeout(request.line()).orElse(LONGEST_WAIT);
     String _ =
-        new Restart(id, request.node().map(Node::name), limit, request.answer()::note)
-            .perform(request.target());
+        Changes.apply(
+                request.context(),
+                new Restart(id, request.node().map(Node::name), limit, request.answer()::note),
+                Instant.now(),
+                _ -> {})
+            .result();
   }
 
   static Optional<Duration> timeout(CommandLine line) throws AdminException {

@@ -1,0 +1,68 @@
+package io.systole.admin.change;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
+import io.systole.admin.AdminException;
+import io.systole.cib.CibEdit;
+import io.systole.cib.configuration.ConfigurationDiff;
+import io.systole.xml.Element;
+import java.time.Duration;
+import java.util.Optional;
+
+/** One step of an action. */
+public sealed interface ChangeStep {
+
+  /** Sends a {@code <change>}. */
+  record Edit(Element change) implements ChangeStep {}
+
+  /** Merges a fragment into a section. It is repeated if its outcome is unknown. */
+  record Merge(String section, Element fragment) implements ChangeStep {}
+
+  /** Sets or removes a transient attribute of a node. */
+  record Attribute(String node, String name, Optional<String> value) implements ChangeStep {}
+
+  /**
+   * Makes a temporary change. It is undone if the action ends before its {@link Release}.
+   *
+   * @param purpose for people
+   * @param marks the ids that the configuration has only during the hold
+   */
+  record Hold(
+      String purpose, Element change, ImmutableList<CibEdit> undo, ImmutableSet<String> marks)
+      implements ChangeStep {
+
+    boolean isIn(Element cib) {
+      return cib.child("configuration").stream()
+          .flatMap(Element::descendants)
+          .anyMatch(one -> marks.contains(one.id()));
+    }
+  }
+
+  /**
+   * Waits until nothing is left to do for some primitives. The action fails unless the goal is
+   * reached then.
+   *
+   * @param event completes "wait for"
+   */
+  record Wait(String event, ImmutableSet<String> primitives, Duration limit, Goal goal)
+      implements ChangeStep {}
+
+  /**
+   * Ends a hold and makes the lasting edit, in one change. Others may have changed the
+   * configuration during the hold. So the edit is computed again, and has to make the same
+   * difference.
+   */
+  record Release(Hold hold, Rewrite edit, ConfigurationDiff difference) implements ChangeStep {}
+
+  /** Does something that is no change of the CIB, such as a fencing. */
+  @FunctionalInterface
+  non-sealed interface Call extends ChangeStep {
+    void run() throws AdminException;
+  }
+
+  /** Computes a CIB from another. */
+  @FunctionalInterface
+  interface Rewrite {
+    Element of(Element cib) throws AdminException;
+  }
+}

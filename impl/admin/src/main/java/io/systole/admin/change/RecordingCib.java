@@ -1,0 +1,124 @@
+package io.systole.admin.change;
+
+import io.systole.admin.AdminException;
+import io.systole.admin.AdminException.Kind;
+import io.systole.admin.access.CibAccess;
+import io.systole.admin.access.CibCodes;
+import io.systole.admin.access.CibFragments;
+import io.systole.cib.Cib;
+import io.systole.cib.CibEditCodec;
+import io.systole.cib.CibEdits;
+import io.systole.cib.CibException;
+import io.systole.cib.CibQuery;
+import io.systole.cib.EditResult;
+import io.systole.cib.schema.SchemaGuard;
+import io.systole.xml.Element;
+import io.systole.xml.XmlLimits;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** A copy of a CIB that takes changes by the cluster's rules, and records them as steps. */
+final class RecordingCib implements CibAccess {
+
+  /** A step with the edits that it makes, and the CIB after them. */
+  record Recorded(ChangeStep step, List<Element> edits, Element cib) {}
+
+  private final boolean live;
+  private final List<Recorded> recorded = new ArrayList<>();
+  private Cib cib;
+
+  RecordingCib(Element original, boolean live) throws AdminException {
+    this.live = live;
+    try {
+      this.cib = Cib.of(original);
+    } catch (CibException e) {
+      throw unreadable(e);
+    }
+  }
+
+  @Override
+  public Element query(Element query) throws AdminException {
+    try {
+      return CibQuery.answer(cib, query, XmlLimits.FILE);
+    } catch (CibException e) {
+      throw unreadable(e);
+    }
+  }
+
+  @Override
+  public Element change(Element change) throws AdminException {
+    record(new ChangeStep.Edit(change), change.children());
+    return Element.of("changed", "version", cib.version().toString());
+  }
+
+  @Override
+  public void modify(String section, Element fragment) throws AdminException {
+    record(
+        new ChangeStep.Merge(section, fragment),
+        List.of(Element.of("modify", "section", section, "create", "true").plus(fragment)));
+  }
+
+  @Override
+  public void setTransient(String node, String name, Optional<String> value) throws AdminException {
+    record(
+        new ChangeStep.Attribute(node, name, value),
+        List.of(CibFragments.transientAttribute(root(), node, name, value)));
+  }
+
+  @Override
+  public boolean isLive() {
+    return live;
+  }
+
+  void record(ChangeStep step, List<Element> edits) throws AdminException {
+    try {
+      if (!edits.isEmpty()) {
+        cib =
+            accepted(
+                SchemaGuard.judged(
+                    cib,
+                    CibEditCodec.readChange(Element.of("change").withChildren(edits))
+                        .applyTo(cib)));
+      }
+    } catch (CibException e) {
+      throw unreadable(e);
+    }
+    recorded.add(new Recorded(step, edits, root()));
+  }
+
+  Element root() {
+    return cib.root();
+  }
+
+  List<Recorded> recorded() {
+    return List.copyOf(recorded);
+  }
+
+  /** All edits so far. */
+  List<Element> edits() {
+    return recorded.stream().flatMap(one -> one.edits().stream()).toList();
+  }
+
+  /** A CIB without a hold. */
+  static Element released(Element cib, ChangeStep.Hold hold) throws AdminException {
+    try {
+      return accepted(CibEdits.apply(Cib.of(cib), hold.undo())).root();
+    } catch (CibException e) {
+      throw unreadable(e);
+    }
+  }
+
+  private static Cib accepted(EditResult result) throws AdminException {
+    return switch (result) {
+      case EditResult.Refused refused ->
+          throw new AdminException(
+              CibCodes.kind(refused.fault()), refused.reason(), refused.remedy());
+      case EditResult.Applied applied -> applied.cib();
+    };
+  }
+
+  private static AdminException unreadable(CibException cause) {
+    return new AdminException(Kind.DATA, String.valueOf(cause.getMessage()), "");
+  }
+}

@@ -1,0 +1,176 @@
+package io.systole.admin.change;
+
+import com.google.common.collect.Multisets;
+import com.google.common.collect.Sets;
+import com.google.common.util.concurrent.Uninterruptibles;
+import io.systole.admin.AdminException;
+import io.systole.admin.AdminException.Kind;
+import io.systole.admin.Session;
+import io.systole.admin.access.CibAccess;
+import io.systole.admin.status.Running;
+import io.systole.cib.CibChange;
+import io.systole.cib.CibEdit;
+import io.systole.cib.CibEditCodec;
+import io.systole.cib.CibVersion;
+import io.systole.cib.configuration.ConfigurationDiff;
+import io.systole.cib.configuration.ConfigurationEdits;
+import io.systole.scheduler.simulate.Services;
+import io.systole.scheduler.state.ClusterState;
+import io.systole.xml.Element;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
+
+/** Executes the steps of one action. A failure or a signal undoes a hold. */
+final class StepRunner {
+
+  /** How long a signal waits for the answer to a change that is under way. */
+  private static final Duration LAST_ANSWER = Duration.ofSeconds(30);
+
+  private final Session session;
+  private final CibAccess access;
+  private final Element before;
+  private final Consumer<String> progress;
+
+  /** Keeps the thread of a signal from undoing a hold while it is being made or released. */
+  private final ReentrantLock changing = new ReentrantLock();
+
+  private final Set<String> interrupted = new HashSet<>();
+  private Optional<ChangeStep.Hold> held = Optional.empty();
+  private Optional<CibVersion> version = Optional.empty();
+  private boolean ended;
+
+  StepRunner(Target target, CibAccess access, Consumer<String> progress) {
+    this.session = target.session();
+    this.before = target.cib();
+    this.access = access;
+    this.progress = progress;
+  }
+
+  void run(List<ChangeStep> steps) throws AdminException {
+    Runnable forget =
+        steps.stream().anyMatch(ChangeStep.Hold.class::isInstance)
+            ? session.onSignal(this::end)
+            : () -> {};
+    try {
+      for (ChangeStep step : steps) {
+        run(step);
+      }
+    } finally {
+      end();
+      forget.run();
+    }
+  }
+
+  private void run(ChangeStep step) throws AdminException {
+    switch (step) {
+      case ChangeStep.Edit edit -> send(edit.change());
+      case ChangeStep.Merge merge -> access.modify(merge.section(), merge.fragment());
+      case ChangeStep.Attribute one -> access.setTransient(one.node(), one.name(), one.value());
+      case ChangeStep.Hold hold -> unlessEnded(() -> hold(hold));
+      case ChangeStep.Wait wait -> await(wait);
+      case ChangeStep.Release release -> unlessEnded(() -> release(release));
+      case ChangeStep.Call call -> call.run();
+    }
+  }
+
+  /** The version after the last change; empty if none was made. */
+  Optional<CibVersion> version() {
+    return version;
+  }
+
+  private void send(Element change) throws AdminException {
+    version = Optional.of(Target.versionOf(access.change(change)));
+  }
+
+  private void unlessEnded(ChangeStep.Call change) throws AdminException {
+    changing.lock();
+    try {
+      if (ended) {
+        throw new AdminException(Kind.ERROR, "a signal has ended the command", "");
+      }
+      change.run();
+    } finally {
+      changing.unlock();
+    }
+  }
+
+  private void hold(ChangeStep.Hold hold) throws AdminException {
+    held = Optional.of(hold);
+    try {
+      send(hold.change());
+    } catch (AdminException e) {
+      // A change without an answer may have been made. An outdated one was not.
+      held = held.filter(_ -> e.kind() != Kind.OLD);
+      throw e;
+    }
+  }
+
+  /** A later wait includes the dependents that have stopped during this one. */
+  private void await(ChangeStep.Wait wait) throws AdminException {
+    progress.accept("Waiting for " + wait.event());
+    ClusterState cluster =
+        Services.present(session.settled(Sets.union(wait.primitives(), interrupted), wait.limit()));
+    Optional<String> missed = wait.goal().missed(cluster);
+    if (missed.isPresent()) {
+      throw new AdminException(Kind.ERROR, missed.get(), "See: systole status");
+    }
+    interrupted.addAll(
+        Multisets.difference(Running.active(Services.present(before)), Running.active(cluster)));
+  }
+
+  private void release(ChangeStep.Release release) throws AdminException {
+    for (int tries = 1; held.isPresent(); tries++) {
+      Element now = access.query("");
+      Element free = RecordingCib.released(now, release.hold());
+      Element edited = release.edit().of(free);
+      if (!ConfigurationDiff.between(free, edited).equals(release.difference())) {
+        throw Changes.overtaken();
+      }
+      try {
+        List<CibEdit> edits = ConfigurationEdits.between(now, edited);
+        if (!edits.isEmpty()) {
+          send(Target.boundTo(now, edits));
+        }
+        held = Optional.empty();
+      } catch (AdminException e) {
+        if (e.kind() != Kind.OLD || tries == Changes.MAX_TRIES) {
+          throw e;
+        }
+      }
+    }
+  }
+
+  private void end() {
+    if (!Uninterruptibles.tryLockUninterruptibly(changing, LAST_ANSWER)) {
+      warnOfHold("the cluster does not answer");
+      return;
+    }
+    try {
+      ended = true;
+      if (held.isPresent() && held.get().isIn(access.query(""))) {
+        send(CibEditCodec.write(CibChange.of(held.get().undo())));
+        session.caller().notices().accept("note: the temporary stop is undone");
+      }
+      held = Optional.empty();
+    } catch (AdminException e) {
+      warnOfHold(e.getMessage());
+    } finally {
+      changing.unlock();
+    }
+  }
+
+  private void warnOfHold(String reason) {
+    session
+        .caller()
+        .notices()
+        .accept(
+            "warning: the temporary stop may still hold: "
+                + reason
+                + ". 'systole resource clear' ends it.");
+  }
+}

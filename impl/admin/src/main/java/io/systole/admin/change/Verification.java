@@ -1,0 +1,106 @@
+package io.systole.admin.change;
+
+import com.google.common.collect.HashMultiset;
+import com.google.common.collect.Lists;
+import com.google.common.collect.Multimap;
+import com.google.common.collect.Multiset;
+import io.systole.admin.AdminException;
+import io.systole.admin.AdminException.Kind;
+import io.systole.admin.access.CibFragments;
+import io.systole.admin.access.SavedCib;
+import io.systole.admin.settings.EffectiveSettings;
+import io.systole.admin.verify.OrderLoops;
+import io.systole.cib.Finding;
+import io.systole.cib.check.ConfigurationLinter;
+import io.systole.cib.configuration.PendingRevert;
+import io.systole.cib.upgrade.EffectiveCib;
+import io.systole.node.secrets.Secrets;
+import io.systole.xml.Element;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** Refuses the steps of an action if they leave the configuration worse than it was. */
+final class Verification {
+
+  private Verification() {}
+
+  static boolean configures(Target target) {
+    return !target.cib().child("configuration").equals(target.copy().root().child("configuration"));
+  }
+
+  static void check(Target target) throws AdminException {
+    if (!configures(target)) {
+      return;
+    }
+    Element before = target.cib();
+    Element after = target.copy().root();
+    keepSecrets(before, after);
+    for (Finding error : newErrors(before, after)) {
+      String problem = error.where() + ": " + error.reason();
+      if (!target.tolerates(error)) {
+        throw new AdminException(
+            Kind.CONFIGURATION,
+            problem + "; " + error.remedy(),
+            "Nothing was changed."
+                + (ConfigurationLinter.lacksFenceDevice(error) ? " --force accepts it." : ""));
+      }
+      target.note(problem);
+    }
+    if (PendingRevert.isCancelled(before, after)) {
+      target.note("this cancels the pending revert of an applied file");
+    }
+  }
+
+  /** An error keeps its reason when its resource gets another name or place. */
+  private static List<Finding> newErrors(Element before, Element after) {
+    List<Finding> errors = new ArrayList<>(errors(after));
+    if (!errors.isEmpty()) {
+      Multiset<String> old = HashMultiset.create(Lists.transform(errors(before), Finding::reason));
+      boolean empty = CibFragments.resourceIds(after).isEmpty();
+      errors.removeIf(error ->
+          old.remove(error.reason()) || (empty && ConfigurationLinter.lacksFenceDevice(error)));
+    }
+    return errors;
+  }
+
+  private static List<Finding> errors(Element cib) {
+    Element effective = EffectiveCib.of(cib);
+    return Stream.concat(
+            ConfigurationLinter.check(effective).stream(), OrderLoops.in(effective).stream())
+        .filter(Finding::isError)
+        .toList();
+  }
+
+  private static void keepSecrets(Element before, Element after) throws AdminException {
+    if (before.child("configuration").stream()
+        .flatMap(Element::descendants)
+        .noneMatch(one -> one.attribute("value", "").equals(Secrets.ELSEWHERE))) {
+      return;
+    }
+    EffectiveSettings old = new EffectiveSettings(before, SavedCib.now(before));
+    EffectiveSettings young = new EffectiveSettings(after, SavedCib.now(before));
+    for (String id : CibFragments.resourceIds(before)) {
+      Multimap<String, String> known = old.possibleParameters(id);
+      for (Map.Entry<String, String> pair : young.possibleParameters(id).entries()) {
+        String name = pair.getKey();
+        if (known.containsEntry(name, Secrets.ELSEWHERE)
+            && !known.containsEntry(name, pair.getValue())) {
+          throw new AdminException(
+              Kind.UNSAFE,
+              "the parameter "
+                  + name
+                  + " of "
+                  + id
+                  + " is a secret, and this would put its value into the CIB",
+              "Nothing was changed. Use 'cibsecret set "
+                  + id
+                  + " "
+                  + name
+                  + " -', or run 'cibsecret unstash' first.");
+        }
+      }
+    }
+  }
+}

@@ -1,0 +1,243 @@
+package io.systole.admin.edits;
+
+import static com.google.common.collect.ImmutableSet.toImmutableSet;
+
+import com.google.common.collect.Iterables;
+import io.systole.admin.AdminException;
+import io.systole.admin.AdminException.Kind;
+import io.systole.admin.access.CibFragments;
+import io.systole.cib.options.CibOption;
+import io.systole.cib.options.OptionScope;
+import io.systole.cib.resources.AttributeSets;
+import io.systole.cib.resources.References;
+import io.systole.cib.resources.SetKind;
+import io.systole.cib.values.Score;
+import io.systole.xml.Element;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Writes the settings of one element. A new value holds at all times and on all nodes. It goes into
+ * no set that has a rule or that another element uses.
+ */
+public final class SettingWriter {
+
+  private final Draft draft;
+  private final SetKind kind;
+  private final String home;
+  private final References references;
+  private final AttributeSets sets;
+  private Element owner;
+
+  /**
+   * @param home the id of a new set
+   */
+  SettingWriter(Draft draft, Element owner, SetKind kind, String home) {
+    this.draft = draft;
+    this.owner = owner;
+    this.kind = kind;
+    this.home = home;
+    this.references = draft.referencesOf(owner);
+    this.sets = new AttributeSets(owner, references);
+  }
+
+  SettingWriter(Draft draft, Element owner, SetKind kind) {
+    this(draft, owner, kind, setId(owner, kind));
+  }
+
+  /** Sets a meta-attribute of a resource, and of each member whose own value would overrule it. */
+  public static void setThroughout(Draft draft, String id, String name, String value)
+      throws AdminException {
+    for (Element part :
+        draft.resource(id).descendants().filter(CibFragments::isResource).toList()) {
+      SettingWriter writer = new SettingWriter(draft, part, SetKind.OPTIONS);
+      if (part.id().equals(id) || writer.names().contains(name)) {
+        draft.replaceResource(part.id(), List.of(writer.write(Map.of(name, value))));
+      }
+    }
+  }
+
+  /** Adds a set to a new element. An empty value stays. */
+  static Element added(Draft draft, Element owner, SetKind kind, Map<String, String> values) {
+    if (values.isEmpty()) {
+      return owner;
+    }
+    Element set = Element.of(kind.tag(), "id", draft.freeId(setId(owner, kind)));
+    return owner.plus(
+        set.withChildren(
+            values.entrySet().stream()
+                .map(one -> pair(draft, set, one.getKey(), one.getValue()))
+                .toList()));
+  }
+
+  /** The names that the element or its template sets, under any condition. */
+  Set<String> names() {
+    return ranked().stream()
+        .flatMap(set -> sets.values(set).keySet().stream())
+        .collect(toImmutableSet());
+  }
+
+  /** The sets of the element and of its template, in the order in which they count. */
+  List<Element> ranked() {
+    return sets.sets(references.withTemplate(owner), kind);
+  }
+
+  Map<String, String> values(Element set) {
+    return sets.values(set);
+  }
+
+  /** Returns the element with these values. An empty value removes the setting. */
+  Element write(Map<String, String> values) throws AdminException {
+    for (Map.Entry<String, String> pair : values.entrySet()) {
+      for (String name : spellings(pair.getKey())) {
+        if (pair.getValue().isEmpty()) {
+          remove(name);
+        } else {
+          set(name, pair.getValue());
+        }
+      }
+    }
+    return owner;
+  }
+
+  /** An option keeps the name, old or new, under which it is set. */
+  private List<String> spellings(String name) {
+    OptionScope scope =
+        kind == SetKind.CLUSTER_OPTIONS ? OptionScope.CLUSTER : OptionScope.RESOURCE;
+    Optional<CibOption> option =
+        scope.find(name).filter(_ -> kind == SetKind.CLUSTER_OPTIONS || kind == SetKind.OPTIONS);
+    List<String> used =
+        names().stream()
+            .filter(other -> option.isPresent() && scope.find(other).equals(option))
+            .toList();
+    return used.isEmpty() ? List.of(name) : used;
+  }
+
+  private void set(String name, String value) throws AdminException {
+    Optional<Element> winner = winner(name);
+    // The other sets of cluster options belong to agents.
+    Optional<Element> place =
+        winner
+            .filter(set -> isWritable(set, name))
+            .or(() ->
+                ranked().stream()
+                    .filter(set ->
+                        winner.isEmpty()
+                            || AttributeSets.score(set) > AttributeSets.score(winner.get())
+                            || kind == SetKind.CLUSTER_OPTIONS)
+                    .filter(set ->
+                        isWritable(set, name)
+                            && (kind != SetKind.CLUSTER_OPTIONS || set.id().equals(home)))
+                    .max(Comparator.comparing(set -> set.id().equals(home))));
+    Element set = place.orElseGet(() -> newSet(winner));
+    int at = Iterables.indexOf(set.children(), child -> isPair(child, name));
+    Element pair =
+        at >= 0 && set.children().get(at).has("id")
+            ? set.children().get(at).with("value", value)
+            : pair(draft, set, name, value);
+    Element written = at < 0 ? set.plus(pair) : set.withChild(at, pair);
+    owner =
+        place.isEmpty()
+            ? owner.plus(written)
+            : owner.withChild(owner.children().indexOf(set), written);
+    if (ranked().indexOf(written) > winner(name).map(ranked()::indexOf).orElse(Integer.MAX_VALUE)) {
+      throw new AdminException(
+          Kind.CONFIGURATION,
+          "the set " + winner.orElseThrow().id() + " would overrule the new value of " + name,
+          "Change that set by 'systole cib modify'.");
+    }
+    winner
+        .filter(old -> old.child("rule").isPresent())
+        .ifPresent(old ->
+            draft.note(
+                "the new value of "
+                    + name
+                    + " overrules the set "
+                    + old.id()
+                    + ", which has a rule"));
+  }
+
+  /** The first set with a name. Defaults for certain agents or operations stay exceptions. */
+  private Optional<Element> winner(String name) {
+    return ranked().stream()
+        .filter(set -> sets.values(set).containsKey(name) && !isException(set))
+        .findFirst();
+  }
+
+  private boolean isException(Element set) {
+    return owner.name().endsWith("_defaults")
+        && set.children("rule").stream()
+            .map(references::resolve)
+            .flatMap(Element::descendants)
+            .anyMatch(one -> one.is("rsc_expression") || one.is("op_expression"));
+  }
+
+  /** Releases of Pacemaker break a tie between sets in different ways, so the score decides. */
+  private Element newSet(Optional<Element> winner) {
+    Optional<Long> score =
+        winner
+            .map(set -> Math.min(AttributeSets.score(set) + 1, Score.INFINITY))
+            .or(() ->
+                ranked().reversed().stream()
+                    .filter(this::isException)
+                    .findFirst()
+                    .map(set -> AttributeSets.score(set) - 1));
+    return Element.builder(kind.tag())
+        .attribute("id", draft.freeId(home))
+        .attribute("score", score.map(Object::toString))
+        .build();
+  }
+
+  private boolean isWritable(Element set, String name) {
+    return owner.children().contains(set)
+        && CibFragments.isPlainSet(set)
+        && !draft.isReferenced(set.id())
+        && set.children().stream()
+            .noneMatch(child -> isPair(child, name) && draft.isReferenced(child.id()));
+  }
+
+  /**
+   * A set with a rule and a template keep their values. {@link SharedParts} serves other users of a
+   * set.
+   */
+  private void remove(String name) throws AdminException {
+    List<Element> children = new ArrayList<>();
+    for (Element child : owner.children()) {
+      Element set = references.resolve(child);
+      Element rest = set.withoutChildren(pair -> isPair(pair, name));
+      if (!child.is(kind.tag()) || !CibFragments.isPlainSet(set) || rest.equals(set)) {
+        children.add(child);
+      } else {
+        children.add(child.has("id-ref") ? SharedParts.copy(draft, rest) : rest);
+      }
+    }
+    owner = owner.withChildren(children);
+    winner(name)
+        .ifPresent(set ->
+            draft.note(
+                name
+                    + " still comes from the set "
+                    + set.id()
+                    + ", which has a rule or belongs to a template"));
+  }
+
+  private boolean isPair(Element child, String name) {
+    return child.is("nvpair") && sets.name(child).equals(name);
+  }
+
+  private static Element pair(Draft draft, Element set, String name, String value) {
+    return Element.of(
+        "nvpair", "id", draft.freeId(set.id() + "-" + name), "name", name, "value", value);
+  }
+
+  private static String setId(Element owner, SetKind kind) {
+    if (owner.is("node")) {
+      return "nodes-" + owner.id() + (kind == SetKind.UTILIZATION ? "-utilization" : "");
+    }
+    return owner.id() + "-" + kind.tag();
+  }
+}

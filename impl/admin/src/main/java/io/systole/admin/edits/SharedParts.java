@@ -1,0 +1,69 @@
+package io.systole.admin.edits;
+
+import io.systole.admin.AdminException;
+import io.systole.admin.AdminException.Kind;
+import io.systole.cib.configuration.ConfigurationFile;
+import io.systole.cib.resources.References;
+import io.systole.xml.Element;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Keeps an edit of a set, pair, rule or list of operations from reaching those that refer to it.
+ */
+final class SharedParts {
+
+  private SharedParts() {}
+
+  /**
+   * Each {@code id-ref} whose element the draft has changed or removed becomes a copy of the old
+   * one.
+   */
+  static void keep(Draft draft) throws AdminException {
+    if (!draft.hasReferences()) {
+      return;
+    }
+    References before = References.of(draft.original());
+    References after = References.of(draft.cib());
+    for (String section : ConfigurationFile.SECTIONS) {
+      for (Element object : draft.objects(section)) {
+        Element kept = kept(draft, object, before, after);
+        if (!kept.equals(object)) {
+          draft.replace(section, object, List.of(kept));
+        }
+      }
+    }
+  }
+
+  private static Element kept(Draft draft, Element element, References before, References after)
+      throws AdminException {
+    Element result = before.resolve(element);
+    if (result.has("id-ref") || result.equals(after.resolve(element))) {
+      result = element;
+    } else {
+      draft.note("the users of " + result.id() + " get copies of it");
+      result =
+          copy(
+              draft,
+              element.has("name") ? result.with("name", element.attribute("name", "")) : result);
+    }
+    List<Element> children = new ArrayList<>();
+    for (Element child : result.children()) {
+      children.add(kept(draft, child, before, after));
+    }
+    return result.withChildren(children);
+  }
+
+  /**
+   * A part with new ids, for another owner. It fails if that could show a hidden value to somebody.
+   */
+  static Element copy(Draft draft, Element part) throws AdminException {
+    if (Permissions.hideFromSomebody(draft, part)) {
+      throw new AdminException(
+          Kind.UNSAFE,
+          "others use " + part.id() + " by id-ref, and a copy of it would escape the access lists",
+          "Nothing was changed. Give each of them a set of its own first.");
+    }
+    return draft.withFreeIds(part);
+  }
+}

@@ -1,0 +1,124 @@
+package io.systole.admin.edits;
+
+import io.systole.admin.AdminException;
+import io.systole.admin.access.CibFragments;
+import io.systole.cib.configuration.PendingRevert;
+import io.systole.cib.resources.SetKind;
+import io.systole.cib.values.Score;
+import io.systole.xml.Element;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Keeps resources stopped while an action works. The stop has an end, so that a caller that is
+ * killed meanwhile does not leave a service stopped for good.
+ */
+public record TemporaryStop(Instant end) {
+
+  private static final String PREFIX = PendingRevert.TEMPORARY;
+
+  /**
+   * Bans a resource from one node or from all. The ban of a cloned resource means its whole clone.
+   */
+  public void ban(Draft draft, String id, Optional<String> node) {
+    String own = draft.freeId(PREFIX + id);
+    Element rule = rule(own, "-INFINITY");
+    if (node.isPresent()) {
+      rule =
+          rule.plus(
+              Element.of(
+                  "expression",
+                  "id",
+                  own + "-node",
+                  "attribute",
+                  "#uname",
+                  "operation",
+                  "eq",
+                  "value",
+                  node.get()));
+    }
+    draft.put(
+        Draft.CONSTRAINTS,
+        Element.of("rsc_location", "id", own, "rsc", id).plus(draft.withFreeIds(rule)));
+  }
+
+  /** Stops a primitive by its target role. The rest of its clone or bundle may go on. */
+  public void disable(Draft draft, String id) throws AdminException {
+    Element set = stopped(id, List.of(rule(PREFIX + id, "0")));
+    draft.replaceResource(id, List.of(draft.resource(id).plus(draft.withFreeIds(set))));
+  }
+
+  /**
+   * Moves members of one group into a copy of their group and clone, and stops them there. All that
+   * is ordered after a group stops with any of its members, but not with this copy. The members
+   * must not start outside their group, so this stop has no end.
+   */
+  public static void setAside(Draft draft, List<String> ids) throws AdminException {
+    List<Element> around = draft.path(ids.getFirst()).reversed();
+    List<Element> content = new ArrayList<>();
+    for (String id : ids) {
+      content.add(draft.resource(id).plus(draft.withFreeIds(stopped(id, List.of()))));
+    }
+    for (Element container : around.subList(1, around.size())) {
+      // References keep the permissions of the inherited values.
+      Stream<Element> sets =
+          container.children().stream()
+              .filter(one -> !CibFragments.isResource(one))
+              .map(set -> Element.of(set.name(), "id-ref", set.attribute("id-ref", set.id())));
+      content =
+          List.of(
+              Element.of(container.name(), "id", draft.freeId(PREFIX + container.id()))
+                  .withChildren(Stream.concat(sets, content.stream()).toList()));
+    }
+    ids.forEach(id -> draft.replaceResource(id, List.of()));
+    draft.put(Draft.RESOURCES, content.getFirst());
+  }
+
+  /** Removes the stops of a resource and its members that have an end, and returns their ids. */
+  public static List<String> lift(Draft draft, String id) throws AdminException {
+    List<String> lifted = new ArrayList<>();
+    for (Element part :
+        draft.resource(id).descendants().filter(CibFragments::isResource).toList()) {
+      for (Element ban : draft.objects(Draft.CONSTRAINTS)) {
+        if (isStop(ban) && ban.attribute("rsc", "").equals(part.id())) {
+          draft.remove(Draft.CONSTRAINTS, ban);
+          lifted.add(ban.id());
+        }
+      }
+      if (lifted.addAll(
+          part.children().stream().filter(TemporaryStop::isStop).map(Element::id).toList())) {
+        draft.replaceResource(part.id(), List.of(part.withoutChildren(TemporaryStop::isStop)));
+      }
+    }
+    return lifted;
+  }
+
+  private static boolean isStop(Element element) {
+    return element.id().startsWith(PREFIX) && element.child("rule").isPresent();
+  }
+
+  private Element rule(String owner, String score) {
+    return Element.of("rule", "id", owner + "-rule", "score", score)
+        .plus(
+            Element.of(
+                "date_expression", "id", owner + "-end", "operation", "lt", "end", end.toString()));
+  }
+
+  private static Element stopped(String id, List<Element> rules) {
+    return Element.of(
+            SetKind.OPTIONS.tag(), "id", PREFIX + id, "score", Integer.toString(Score.INFINITY))
+        .withChildren(rules)
+        .plus(
+            Element.of(
+                "nvpair", "id", PREFIX + id + "-role", "name", "target-role", "value", "Stopped"));
+  }
+
+  /** A stop that outlasts a wait which begins now. */
+  public static TemporaryStop lasting(long nowEpochSeconds, Duration wait) {
+    return new TemporaryStop(Instant.ofEpochSecond(nowEpochSeconds + 1 + wait.toSeconds()));
+  }
+}

@@ -1,0 +1,48 @@
+package io.systole.admin.plan;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Iterables;
+import io.systole.cib.history.RunningOperations;
+import io.systole.scheduler.Origin;
+import io.systole.scheduler.Plan;
+import io.systole.scheduler.simulate.Playthrough;
+import io.systole.scheduler.state.ClusterState;
+import io.systole.xml.Element;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * The transitions by which a cluster comes to rest if all operations succeed. One transition can
+ * call for another: resources start on a remote node only when its connection is up.
+ *
+ * @param plans at least one
+ */
+public record Course(ImmutableList<Plan> plans, ClusterState rest) {
+
+  private static final int MAX_TRANSITIONS = 16;
+
+  public static Course of(Element cib, long nowEpochSeconds, Origin origin) {
+    Plan plan = Forecast.plan(cib, nowEpochSeconds, origin);
+    List<Plan> plans = new ArrayList<>(List.of(plan));
+    Set<Step> known = new HashSet<>(Step.of(plan));
+    while (PlanPreview.operations(plan) > 0 && plans.size() < MAX_TRANSITIONS) {
+      plan = Plan.of(Playthrough.after(plan));
+      if (!known.addAll(Step.of(plan).stream().filter(step -> !step.blocked()).toList())) {
+        break;
+      }
+      plans.add(plan);
+    }
+    return new Course(ImmutableList.copyOf(plans), plan.cluster());
+  }
+
+  /** This course, and then the one after the cluster at rest has got the configuration of a CIB. */
+  public Course then(Element cib) {
+    Element status =
+        RunningOperations.removed(rest.cib()).child("status").orElse(Element.of("status"));
+    Course next =
+        of(cib.withoutChildren(part -> part.is("status")).plus(status), rest.now(), rest.origin());
+    return new Course(ImmutableList.copyOf(Iterables.concat(plans, next.plans)), next.rest);
+  }
+}

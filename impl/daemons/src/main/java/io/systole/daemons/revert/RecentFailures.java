@@ -1,0 +1,75 @@
+package io.systole.daemons.revert;
+
+import io.systole.cib.FailCountKey;
+import io.systole.cib.values.Values;
+import io.systole.cib.xpath.CibXPath;
+import io.systole.scheduler.simulate.Services;
+import io.systole.scheduler.state.ClusterState;
+import io.systole.scheduler.state.Node;
+import io.systole.scheduler.state.Resource;
+import io.systole.xml.Element;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * Forgets the failures that a reverted change may have caused, so that they keep no service
+ * stopped.
+ *
+ * @param attributes sends a request to this node's attribute manager
+ */
+record RecentFailures(RevertAttempt.Daemon cib, RevertAttempt.Daemon attributes) {
+
+  /**
+   * Clears the failures since a time. Of a service that is down it clears all, because the clocks
+   * of nodes may differ.
+   */
+  void clear(Instant since, List<String> down) throws IOException {
+    ClusterState cluster = Services.present(cib.ask(Element.of("query")));
+    for (Node node :
+        cluster.nodes().stream().filter(one -> one.online() && !one.unclean()).toList()) {
+      Set<String> failed = new TreeSet<>();
+      node.attributes()
+          .forEach((name, time) ->
+              FailCountKey.ofTime(name)
+                  .map(FailCountKey::resource)
+                  .filter(id ->
+                      Values.strictNumber(time).orElse(0L) >= since.getEpochSecond()
+                          || instances(cluster, id)
+                              .anyMatch(one -> down.contains(one.outermost().id())))
+                  .ifPresent(failed::add));
+      for (String id : failed) {
+        clear(cluster, node, id);
+      }
+    }
+  }
+
+  /**
+   * An active resource keeps its history. Only that shows that it runs with the reverted
+   * parameters.
+   */
+  private void clear(ClusterState cluster, Node node, String id) throws IOException {
+    if (instances(cluster, id).noneMatch(one -> one.status().running().contains(node))) {
+      String path =
+          "/cib/status/node_state[@id="
+              + CibXPath.quoted(node.id())
+              + "]/lrm/lrm_resources/lrm_resource[@id="
+              + CibXPath.quoted(id)
+              + "]";
+      Element _ = cib.ask(Element.of("change").plus(Element.of("delete", "xpath", path)));
+    }
+    for (String name : node.attributes().keySet()) {
+      if (FailCountKey.isAbout(name, id)) {
+        Element _ = attributes.ask(Element.of("update", "node", node.name(), "name", name));
+      }
+    }
+  }
+
+  private static Stream<Resource> instances(ClusterState cluster, String id) {
+    return cluster.resources().stream()
+        .filter(one -> one.id().equals(id) || one.configId().equals(id));
+  }
+}
