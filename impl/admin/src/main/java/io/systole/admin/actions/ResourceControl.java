@@ -11,10 +11,8 @@ import io.systole.admin.edits.ManualLocations;
 import io.systole.admin.edits.SettingWriter;
 import io.systole.admin.edits.TemporaryStop;
 import io.systole.admin.plan.Forecast;
-import io.systole.admin.status.Running;
 import io.systole.scheduler.Origin;
 import io.systole.scheduler.Plan;
-import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.why.Why;
@@ -48,10 +46,7 @@ public final class ResourceControl {
           TemporaryStop.lift(draft, id)
               .forEach(stop -> target.note("this ends the temporary stop " + stop));
         }
-        target.expect(
-            Goal.of(
-                cluster -> Running.places(cluster, id).isEmpty() == stops,
-                id + (stops ? " did not stop" : " did not start")));
+        target.expect(stops ? Goal.stopped(id) : Goal.started(id, 1));
       }
       SettingWriter.setThroughout(draft, id, name, value);
       draft.notes().forEach(target::note);
@@ -69,10 +64,7 @@ public final class ResourceControl {
       Draft draft = new Draft(target.cib(), Optional.empty());
       String made = ManualLocations.put(draft, constraint.element());
       target.merge(draft.cib());
-      target.expect(
-          Goal.of(
-              cluster -> isOn(cluster, id, constraint.node()) != ban,
-              id + (ban ? " did not leave " : " did not move to ") + constraint.node()));
+      target.expect(ban ? Goal.off(id, constraint.node()) : Goal.on(id, constraint.node()));
       Plan plan = Forecast.explained(target.access().query(""), now.getEpochSecond(), Origin.LIVE);
       Resource moved = Why.find(plan, id);
       Node wanted = ban ? null : plan.cluster().node(constraint.node());
@@ -105,10 +97,6 @@ public final class ResourceControl {
       access.edit(ids.stream().map(ManualConstraint::removal).toArray(Element[]::new));
     }
     return ids;
-  }
-
-  private static boolean isOn(ClusterState cluster, String id, String node) {
-    return Running.places(cluster, id).contains(node);
   }
 
   private static Element resource(Target target, String id) throws AdminException {

@@ -2,10 +2,7 @@ package io.systole.admin.actions;
 
 import static com.google.common.collect.ImmutableSet.toImmutableSet;
 
-import com.google.common.collect.ImmutableMultiset;
 import com.google.common.collect.ImmutableSet;
-import com.google.common.collect.Multiset;
-import com.google.common.collect.Multisets;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.Session;
@@ -25,6 +22,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Stops a resource and lets it start again.
@@ -45,15 +43,13 @@ public record Restart(
           "only a running cluster can restart a resource", "Unset CIB_file and CIB_shadow.");
     }
     ClusterState before = Services.present(target.cib());
-    List<Resource> instances = Running.instances(before, resource);
-    Resource named = instances.getFirst();
+    Resource named = Running.instances(before, resource).getFirst();
     Resource top = named.outermost();
     boolean cloned = top.isClone() || top.isBundle();
     boolean part =
         cloned
             && node.isEmpty()
-            && (named.inReplica()
-                || (named.parent() instanceof Resource parent && parent.isGroup()));
+            && (named.inReplica() || Stream.ofNullable(named.parent()).anyMatch(Resource::isGroup));
     String id = cloned && !part ? top.id() : named.configId();
     Optional<String> only =
         node.isEmpty() ? node : Optional.of(Running.node(before, node.get()).name());
@@ -73,22 +69,15 @@ public record Restart(
     ChangeStep.Hold hold =
         target.hold(
             "Keep " + id + " stopped for at most " + limit.toSeconds() + " s", draft.cib(), free);
-    target.await(
-        new ChangeStep.Wait(
-            id + " to stop",
-            primitives,
-            limit,
-            Goal.of(cluster -> !isActive(cluster, only), id + " did not stop")));
+    target.await(new ChangeStep.Wait(id + " to stop", primitives, limit, List.of(stopped(only))));
     CibVersion _ = target.release(hold, cib -> cib);
-    Multiset<String> running = running(instances);
+
     target.await(
         new ChangeStep.Wait(
             id + " to start again",
             primitives,
             limit,
-            Goal.of(
-                cluster -> Multisets.containsOccurrences(Running.active(cluster), running),
-                id + " did not start")));
+            List.of(Goal.started(resource, Running.count(before, resource)))));
     return id;
   }
 
@@ -105,7 +94,7 @@ public record Restart(
   private void requireRestartable(
       ClusterState cluster, Resource named, String id, Optional<String> only)
       throws AdminException {
-    if (!isActive(cluster, only)) {
+    if (stopped(only).isReached(cluster)) {
       throw new AdminException(
           Kind.NO_SUCH,
           id
@@ -120,17 +109,7 @@ public record Restart(
     }
   }
 
-  /** A migrating primitive is active on two nodes, and counts once. */
-  private static Multiset<String> running(List<Resource> instances) {
-    return instances.stream()
-        .flatMap(Running::primitives)
-        .filter(one -> !one.orphan() && !one.status().running().isEmpty())
-        .map(Resource::configId)
-        .collect(ImmutableMultiset.toImmutableMultiset());
-  }
-
-  private boolean isActive(ClusterState cluster, Optional<String> only) {
-    return Running.places(cluster, resource).stream()
-        .anyMatch(place -> only.orElse(place).equals(place));
+  private Goal stopped(Optional<String> only) {
+    return only.map(name -> Goal.off(resource, name)).orElse(Goal.stopped(resource));
   }
 }

@@ -40,4 +40,9 @@ public record Revert(String number) implements Action<Revert.Reverted> {
     return new Reverted(
         version, !Long.toString(version.epoch()).equals(now.attribute("epoch", "0")));
   }
+
+  @Override
+  public Reverted executed(Reverted planned, CibVersion version) {
+    return new Reverted(version, planned.changed());
+  }
 }

@@ -9,6 +9,7 @@ import io.systole.admin.AdminException.Kind;
 import io.systole.admin.access.CibFragments;
 import io.systole.admin.change.Action;
 import io.systole.admin.change.ChangeStep;
+import io.systole.admin.change.Goal;
 import io.systole.admin.change.Target;
 import io.systole.admin.edits.ConfigurationEdit;
 import io.systole.admin.edits.DeleteResources;
@@ -67,10 +68,7 @@ public record StopFirst(ConfigurationEdit edit, boolean force, Duration limit)
             names + " to stop",
             ImmutableSet.copyOf(gone),
             limit,
-            then ->
-                active(then, gone).stream()
-                    .findFirst()
-                    .map(left -> left.configId() + " did not stop")));
+            gone.stream().map(Goal::stopped).toList()));
     return target.release(hold, cib -> edit.edited(target, cib));
   }
 
@@ -138,7 +136,8 @@ public record StopFirst(ConfigurationEdit edit, boolean force, Duration limit)
    * clone.
    */
   private static List<String> awaitedTail(ClusterState cluster, Resource member, Set<String> gone) {
-    if (!(member.parent() instanceof Resource group) || !group.isGroup()) {
+    Resource group = member.parent();
+    if (group == null || !group.isGroup()) {
       return List.of();
     }
     List<String> tail =

@@ -7,6 +7,7 @@ import io.systole.cib.CibEdit;
 import io.systole.cib.configuration.ConfigurationDiff;
 import io.systole.xml.Element;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /** One step of an action. */
@@ -39,12 +40,12 @@ public sealed interface ChangeStep {
   }
 
   /**
-   * Waits until nothing is left to do for some primitives. The action fails unless the goal is
+   * Waits until nothing is left to do for some primitives. The action fails unless the goals are
    * reached then.
    *
    * @param event completes "wait for"
    */
-  record Wait(String event, ImmutableSet<String> primitives, Duration limit, Goal goal)
+  record Wait(String event, ImmutableSet<String> primitives, Duration limit, List<Goal> goals)
       implements ChangeStep {}
 
   /**

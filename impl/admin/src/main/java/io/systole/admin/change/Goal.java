@@ -1,19 +1,76 @@
 package io.systole.admin.change;
 
+import static com.google.common.collect.ImmutableList.toImmutableList;
+
+import com.google.common.collect.ImmutableList;
+import io.systole.admin.status.Running;
 import io.systole.scheduler.state.ClusterState;
-import java.util.Optional;
-import java.util.function.Predicate;
+import java.util.List;
+import java.util.stream.Stream;
 
-/** A state that an action asks for. */
-@FunctionalInterface
-public interface Goal {
+/**
+ * A state that an action asks for.
+ *
+ * @param resource empty for {@link Kind#EMPTY}
+ * @param node empty for {@link Kind#STOPPED} and {@link Kind#STARTED}
+ * @param instances the least number of active primitives for {@link Kind#STARTED}
+ */
+public record Goal(Kind kind, String resource, String node, long instances) {
 
-  /**
-   * How a cluster at rest misses the goal, as in "web does not stop"; empty if it has reached it.
-   */
-  Optional<String> missed(ClusterState cluster);
+  /** The states. */
+  public enum Kind {
+    STOPPED,
+    STARTED,
+    ON_NODE,
+    OFF_NODE,
+    EMPTY
+  }
 
-  static Goal of(Predicate<ClusterState> reached, String otherwise) {
-    return cluster -> reached.test(cluster) ? Optional.empty() : Optional.of(otherwise);
+  public static Goal stopped(String resource) {
+    return new Goal(Kind.STOPPED, resource, "", 0);
+  }
+
+  public static Goal started(String resource, long instances) {
+    return new Goal(Kind.STARTED, resource, "", instances);
+  }
+
+  public static Goal on(String resource, String node) {
+    return new Goal(Kind.ON_NODE, resource, node, 0);
+  }
+
+  public static Goal off(String resource, String node) {
+    return new Goal(Kind.OFF_NODE, resource, node, 0);
+  }
+
+  public static Goal empty(String node) {
+    return new Goal(Kind.EMPTY, "", node, 0);
+  }
+
+  /** A sentence for each goal that a cluster has not reached. */
+  public static ImmutableList<String> missed(List<Goal> goals, ClusterState cluster) {
+    return goals.stream()
+        .filter(goal -> !goal.isReached(cluster))
+        .map(Goal::failure)
+        .collect(toImmutableList());
+  }
+
+  public boolean isReached(ClusterState cluster) {
+    return switch (kind) {
+      case STOPPED -> Running.places(cluster, resource).isEmpty();
+      case STARTED -> Running.count(cluster, resource) >= instances;
+      case ON_NODE -> Running.places(cluster, resource).contains(node);
+      case OFF_NODE -> !Running.places(cluster, resource).contains(node);
+      case EMPTY -> Stream.ofNullable(cluster.node(node)).allMatch(one -> one.running().isEmpty());
+    };
+  }
+
+  private String failure() {
+    return switch (kind) {
+      case STOPPED -> resource + " did not stop";
+      case STARTED -> resource + " did not start";
+      case ON_NODE -> resource + " did not move to " + node;
+      case OFF_NODE -> resource + " did not stop on " + node;
+      case EMPTY -> node + " still runs resources";
+    };
   }
 }

@@ -10,13 +10,14 @@ import io.systole.admin.status.ClusterStatus;
 import io.systole.admin.status.Running;
 import io.systole.cib.ClusterOptions;
 import io.systole.cib.options.ClusterOption;
+import io.systole.scheduler.health.ClusterHealth;
+import io.systole.scheduler.health.HealthState;
 import io.systole.scheduler.simulate.Services;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 import io.systole.xml.Element;
 import java.time.Duration;
-import java.util.Map;
 import java.util.Set;
 
 /**
@@ -62,27 +63,41 @@ public record Outcome(
             .filter(one ->
                 !one.orphan()
                     && (concerned.contains(one.id()) || concerned.contains(one.configId())))
-            .map(Resource::top)
+            .map(Resource::outermost)
             .collect(ImmutableSet.toImmutableSet());
-    Map<String, Boolean> working =
-        cluster.options().is(ClusterOption.STOP_ALL_RESOURCES)
-            ? Map.of()
-            : Services.working(cluster);
+    ClusterHealth health = new ClusterHealth(cluster);
+    boolean stops = expectation.goals().stream().anyMatch(goal -> goal.kind() == Goal.Kind.STOPPED);
     return new Outcome(
-        tops.stream().map(top -> service(top, working)).collect(ImmutableList.toImmutableList()),
+        tops.stream()
+            .map(top -> service(cluster, top, health.state(top.id()), stops))
+            .collect(ImmutableList.toImmutableList()),
         cluster.failedOperations().stream()
-            .filter(failed -> tops.contains(failed.resource().top()))
+            .filter(failed -> tops.contains(failed.resource().outermost()))
             .map(failed -> ClusterStatus.Failure.of(failed).text())
             .collect(ImmutableList.toImmutableList()),
-        expectation.goals().stream()
-            .flatMap(goal -> goal.missed(cluster).stream())
-            .collect(ImmutableList.toImmutableList()));
+        Goal.missed(expectation.goals(), cluster));
   }
 
-  private static Service service(Resource top, Map<String, Boolean> working) {
-    ImmutableList<String> nodes =
-        Running.nodes(top).stream().map(Node::name).collect(ImmutableList.toImmutableList());
-    return new Service(top.id(), working.getOrDefault(top.id(), nodes.isEmpty()), nodes);
+  /**
+   * A stop takes its dependents along. A ban or an offline node may take instances away, but a
+   * failure may not.
+   */
+  private static Service service(
+      ClusterState cluster, Resource top, HealthState state, boolean stops) {
+    boolean failed =
+        cluster.failedOperations().stream()
+            .anyMatch(one ->
+                one.resource().outermost().equals(top)
+                    && !Running.places(cluster, one.resource().configId())
+                        .contains(one.node().name()));
+    boolean asWanted =
+        switch (state) {
+          case HEALTHY, STOPPED, NO_TICKET -> true;
+          case TOO_FEW -> stops || !failed;
+          case DOWN -> stops;
+          case TOO_MANY, UNWANTED, UNKNOWN -> false;
+        };
+    return new Service(top.id(), asWanted, ImmutableList.copyOf(Running.places(cluster, top.id())));
   }
 
   public boolean isAsWanted() {

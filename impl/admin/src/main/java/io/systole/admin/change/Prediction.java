@@ -54,7 +54,8 @@ final class Prediction {
                     .orElseGet(() -> Course.of(cib, now, Origin.LIVE)));
       }
       if (step instanceof ChangeStep.Wait wait && seesAll(target)) {
-        Optional<String> missed = wait.goal().missed(course.orElseThrow().rest());
+        Optional<String> missed =
+            Goal.missed(wait.goals(), course.orElseThrow().rest()).stream().findFirst();
         if (missed.isPresent()) {
           throw new AdminException(
               Kind.ERROR,

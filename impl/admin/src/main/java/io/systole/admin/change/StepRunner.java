@@ -115,7 +115,7 @@ final class StepRunner {
     progress.accept("Waiting for " + wait.event());
     ClusterState cluster =
         Services.present(session.settled(Sets.union(wait.primitives(), interrupted), wait.limit()));
-    Optional<String> missed = wait.goal().missed(cluster);
+    Optional<String> missed = Goal.missed(wait.goals(), cluster).stream().findFirst();
     if (missed.isPresent()) {
       throw new AdminException(Kind.ERROR, missed.get(), "See: systole status");
     }

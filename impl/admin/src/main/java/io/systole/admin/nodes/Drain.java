@@ -154,7 +154,7 @@ public record Drain(Session session, String node, Duration limit) {
     }
   }
 
-  static List<String> held(ClusterState cluster, String node) {
+  private static List<String> held(ClusterState cluster, String node) {
     return Optional.ofNullable(cluster.node(node)).stream()
         .flatMap(known -> known.running().stream())
         .map(Resource::id)

@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableMap;
 import io.systole.admin.AdminException;
 import io.systole.admin.access.CibFragments;
 import io.systole.admin.change.Action;
+import io.systole.admin.change.Goal;
 import io.systole.admin.edits.Draft;
 import io.systole.admin.edits.SetNodeAttributes;
 import io.systole.xml.Element;
@@ -30,10 +31,7 @@ public final class NodeActions {
       draft.notes().forEach(target::note);
       target.merge(draft.cib());
       if (attribute.equals(STANDBY) && on) {
-        target.expect(cluster ->
-            Drain.held(cluster, name).stream()
-                .findFirst()
-                .map(left -> left + " did not leave " + name));
+        target.expect(Goal.empty(name));
       }
       String id = CibFragments.node(cib, name).orElseThrow().id();
       for (String passing :

@@ -20,10 +20,7 @@ public final class Running {
 
   /** The resource of an id, or all its instances if it is cloned. Fails if there is none. */
   public static List<Resource> instances(ClusterState cluster, String id) throws AdminException {
-    List<Resource> found =
-        cluster.resources().stream()
-            .filter(one -> one.id().equals(id) || one.configId().equals(id))
-            .toList();
+    List<Resource> found = named(cluster, id);
     if (found.isEmpty()) {
       throw AdminException.noSuch("resource", id, CibFragments.resourceIds(cluster.cib()));
     }
@@ -64,10 +61,7 @@ public final class Running {
 
   /** The nodes of all instances of a resource; none if it does not exist. */
   public static List<String> places(ClusterState cluster, String id) {
-    List<Resource> found =
-        cluster.resources().stream()
-            .filter(one -> one.id().equals(id) || one.configId().equals(id))
-            .toList();
+    List<Resource> found = named(cluster, id);
     return found.isEmpty() ? List.of() : nodes(found, false).stream().map(Node::name).toList();
   }
 
@@ -98,5 +92,19 @@ public final class Running {
     Resource connection = node.isReplica() ? node.connection() : null;
     Resource container = connection == null ? null : connection.container();
     return container == null ? Stream.of(node) : container.status().running().stream();
+  }
+
+  /** How many primitives of a resource are active. One that migrates counts once. */
+  public static long count(ClusterState cluster, String id) {
+    return named(cluster, id).stream()
+        .flatMap(Running::primitives)
+        .filter(one -> !one.orphan() && !one.status().running().isEmpty())
+        .count();
+  }
+
+  private static List<Resource> named(ClusterState cluster, String id) {
+    return cluster.resources().stream()
+        .filter(one -> one.id().equals(id) || one.configId().equals(id))
+        .toList();
   }
 }
