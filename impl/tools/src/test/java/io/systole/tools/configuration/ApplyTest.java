@@ -89,7 +89,7 @@ final class ApplyTest {
         "cib put crm_config '<cluster_property_set id=\"r\"><nvpair id=\"r1\" name=\"REPL_INFO\" value=\"node1\"/></cluster_property_set>'",
         "apply --check " + file);
     edit("east", "west");
-    edit("false", "true");
+    edit("false", "off");
     cluster.run("apply --yes " + file, "apply --check " + file);
     for (String kept :
         List.of(

@@ -65,7 +65,7 @@ final class EditCommandsTest {
           resource delete power | -fence-level
           resource rename shop store | +--group store; +order db store
           resource rename power pdu | +node1 1 pdu
-          resource group shop db --before web | +ip=1 --group shop --bare/resource create db ocf:heartbeat:redis --group shop
+          resource group shop power --before web | +ip=1 --group shop --bare/resource create power stonith:fence_apc ip=p --group shop
           resource group shop ip --after web | +--group shop --bare/resource create ip
           resource create fs Dummy --bare --group shop --before ip | +Dummy --group shop --bare/resource create ip
           resource ungroup web | +interval=10s' --bare; +order db shop
@@ -128,6 +128,8 @@ final class EditCommandsTest {
           resource create a Dummy --group shop --after db | no other member
           resource rename db web | exists already
           resource clone web | Clone shop
+          resource group shop db | part of a loop
+          constraint add order web then db | part of a loop
           resource clone shop --promotable | cannot promote
           resource unclone db | not cloned
           resource restart db | needs the daemons
