@@ -28,6 +28,8 @@
   <reply id="13" status="ok"><entry number="7" version="1.14.0" user="anna" node="node1" time="2026-11-26T10:00:00Z" changes="1"><diff format="2"><version><source admin_epoch="1" epoch="13" num_updates="0"/><target admin_epoch="1" epoch="14" num_updates="0"/></version><change operation="delete" path="/cib/configuration/tags"/></diff><cib admin_epoch="1" epoch="14" num_updates="0"><configuration/><status/></cib></entry></reply>
   <request id="14"><permission user="anna" group="haclient" kind="write"><status><node_state uname="node2"/></status></permission></request>
   <reply id="14" status="ok"><permissions restricted="true"><part permitted="false"/></permissions></reply>
+  <request id="30"><query children="false"><question><part type="Extent"/></question></query></request>
+  <reply id="30" status="ok"><filtered-answer><part text="PART"/></filtered-answer></reply>
   <request id="15"><change-outcome/></request>
   <reply id="15" status="ok"><not-changed/></reply>
 </examples>

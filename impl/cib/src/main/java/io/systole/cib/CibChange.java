@@ -74,19 +74,41 @@ public record CibChange(
         : new CibChange(edits, Optional.of(version), epoch, dryRun, user);
   }
 
-  /** This change with attributes of {@code <cib>} about itself, if its user may write them. */
-  public CibChange signed(Cib cib, Element signature) {
-    if (edits.size() >= CibEdits.MAX_EDITS
-        || user.flatMap(known -> Acl.of(cib, known)).isPresent()) {
-      return this;
+  /**
+   * This change with attributes of {@code <cib>} about itself. A user with access lists may not
+   * write them. The lists have allowed that user's change for this configuration, so its result is
+   * proposed in its place, without the user.
+   *
+   * @param after the result of the change
+   */
+  public CibChange signed(Cib before, Cib after, Element signature) {
+    CibEdit note = new CibEdit.Modify("", signature, false);
+    if (user.flatMap(known -> Acl.of(before, known)).isEmpty()) {
+      return edits.size() >= CibEdits.MAX_EDITS
+          ? this
+          : new CibChange(
+              ImmutableList.<CibEdit>builder().addAll(edits).add(note).build(),
+              ifVersion,
+              epoch,
+              dryRun,
+              user);
     }
-    CibEdit date = new CibEdit.Modify("", signature, false);
-    return new CibChange(
-        ImmutableList.<CibEdit>builder().addAll(edits).add(date).build(),
-        ifVersion,
-        epoch,
-        dryRun,
-        user);
+    CibEdit result = new CibEdit.Replace("configuration", after.configuration());
+    return signature.has("update-user")
+            && CibChange.of(result).applyTo(before) instanceof EditResult.Applied same
+            && same.cib().equals(after)
+        ? new CibChange(ImmutableList.of(result, note), ifVersion, epoch, dryRun, Optional.empty())
+            .boundTo(before.version().ofConfiguration())
+        : this;
+  }
+
+  /** The name of the user, or the name in the signature. */
+  public Optional<String> author() {
+    return user.map(CibUser::name)
+        .or(() ->
+            !edits.isEmpty() && edits.getLast() instanceof CibEdit.Modify note
+                ? note.fragment().attribute("update-user")
+                : Optional.empty());
   }
 
   /** This change with what this build has made of it. To be called last, before it is proposed. */

@@ -23,7 +23,18 @@ public final class SecretNames {
    */
   private static final ImmutableList<String> PARTS =
       ImmutableList.of(
-          "passw", "passphrase", "secret", "token", "apikey", "api_key", "community", "credential");
+          "passw",
+          "passphrase",
+          "secret",
+          "token",
+          "apikey",
+          "api_key",
+          "api-key",
+          "authkey",
+          "auth_key",
+          "cookie",
+          "community",
+          "credential");
 
   /**
    * Too short to count anywhere in a name: {@code db_pass} and {@code dbPass}, not {@code bypass}.

@@ -5,6 +5,7 @@ import io.systole.xml.Element;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** The CIB that a command of Pacemaker works on: the cluster's, or one in a file. */
 public interface CibAccess {
@@ -20,6 +21,11 @@ public interface CibAccess {
 
   /** Answers {@code <query>}. */
   Element query(Element query) throws AdminException;
+
+  /** Has a question answered on the whole CIB. Empty if no access list applies to the caller. */
+  default Optional<Element> filteredAnswer(Supplier<Element> question) throws AdminException {
+    return Optional.empty();
+  }
 
   /** Applies a {@code <change>} and returns the resulting version. */
   Element change(Element change) throws AdminException;

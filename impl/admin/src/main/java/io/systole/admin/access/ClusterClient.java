@@ -89,6 +89,10 @@ public final class ClusterClient implements AutoCloseable {
     return request("cib", query.build());
   }
 
+  boolean isRoot() {
+    return user.orElse(System.getProperty("user.name")).equals("root");
+  }
+
   /** Answers {@code <query>}. */
   public Element query(Element query) throws AdminException {
     return request("cib", query);

@@ -3,6 +3,7 @@ package io.systole.admin.access;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.InputFiles;
+import io.systole.admin.view.QuestionCodec;
 import io.systole.cib.Cib;
 import io.systole.cib.CibEditCodec;
 import io.systole.cib.CibException;
@@ -23,6 +24,7 @@ import io.systole.xml.XmlLimits;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * A CIB in a file of its own, with the same answers and the same rules of change as the cluster's.
@@ -64,6 +66,17 @@ public final class FileCib implements CibAccess {
     } catch (CibException e) {
       throw new AdminException(Kind.DATA, e.getMessage(), "");
     }
+  }
+
+  @Override
+  public Optional<Element> filteredAnswer(Supplier<Element> question) throws AdminException {
+    if (user.isEmpty()) {
+      return Optional.empty();
+    }
+    Cib cib = read();
+    return user(Element.of("query"), cib)
+        .filter(known -> Acl.of(cib, known).isPresent())
+        .map(known -> new QuestionCodec().answer(question.get(), cib, known));
   }
 
   @Override

@@ -3,8 +3,10 @@ package io.systole.admin.access;
 import io.systole.admin.AdminException;
 import io.systole.admin.actions.ChangeAdvice;
 import io.systole.admin.actions.MaintenanceEnd;
+import io.systole.node.access.CibQuestions;
 import io.systole.xml.Element;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * The CIB of the running cluster.
@@ -17,6 +19,15 @@ public record LiveCib(ClusterClient cluster, String user, ChangeAdvice advice)
   @Override
   public Element query(Element query) throws AdminException {
     return cluster.query(byUser(query));
+  }
+
+  @Override
+  public Optional<Element> filteredAnswer(Supplier<Element> question) throws AdminException {
+    if (user.isEmpty() && cluster.isRoot()) {
+      return Optional.empty();
+    }
+    return Optional.of(query(Element.of("query", "children", "false").plus(question.get())))
+        .filter(reply -> reply.is(CibQuestions.ANSWER));
   }
 
   @Override

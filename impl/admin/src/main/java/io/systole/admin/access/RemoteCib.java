@@ -13,6 +13,7 @@ import io.systole.cib.EditResult;
 import io.systole.cib.PatchCodec;
 import io.systole.cib.Patchset;
 import io.systole.cib.values.Values;
+import io.systole.node.access.CibQuestions;
 import io.systole.node.access.RemoteClient;
 import io.systole.node.config.NodeConfiguration;
 import io.systole.xml.Element;
@@ -22,6 +23,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /**
@@ -59,6 +61,17 @@ public record RemoteCib(UnaryOperator<String> environment) implements CibAccess 
       logIn(server, query);
       return CibQuery.answer(read(server), query, XmlLimits.FILE);
     } catch (IOException | CibException e) {
+      throw failed(e);
+    }
+  }
+
+  @Override
+  public Optional<Element> filteredAnswer(Supplier<Element> question) throws AdminException {
+    try (RemoteClient server = connect()) {
+      logIn(server, Element.of("query"));
+      return accepted(server.call("cib_query", Optional.of(question.get())))
+          .at("cib_calldata", CibQuestions.ANSWER);
+    } catch (IOException e) {
       throw failed(e);
     }
   }

@@ -7,10 +7,14 @@ import io.systole.admin.access.CibFragments;
 import io.systole.admin.status.ClusterStatus;
 import io.systole.admin.status.FenceDeviceTest;
 import io.systole.cib.SecretNames;
+import io.systole.cib.SecretRule;
 import io.systole.cib.options.ClusterOption;
 import io.systole.cib.values.Score;
 import io.systole.cib.values.Values;
 import io.systole.scheduler.display.StatusXml;
+import io.systole.scheduler.health.ClusterHealth;
+import io.systole.scheduler.health.HealthState;
+import io.systole.scheduler.health.InstanceHealth;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
@@ -46,6 +50,7 @@ record CibMetrics(ClusterState cluster, Exposition out) {
     Element status = new StatusXml(cluster).write("status", ImmutableSet.of());
     status.child("nodes").ifPresent(nodes -> nodes.children().forEach(this::node));
     status.child("resources").ifPresent(resources -> resources(resources, "", ""));
+    new ClusterHealth(cluster).primitives().forEach(this::health);
     cluster.nodes().forEach(this::attributes);
     cluster.resources().forEach(this::failures);
     CibFragments.locations(cluster.cib()).forEach(this::location);
@@ -79,6 +84,15 @@ record CibMetrics(ClusterState cluster, Exposition out) {
     }
   }
 
+  private void health(InstanceHealth one) {
+    String[] labels = {"resource", one.resource(), "service", one.service()};
+    out.add("systole_instances_wanted", one.wanted(), labels);
+    out.add("systole_instances_working", one.working(), labels);
+    out.add("systole_instances_promoted_wanted", one.wantedPromoted(), labels);
+    out.add("systole_instances_promoted", one.promoted(), labels);
+    out.flag("systole_instances_too_many", one.state() == HealthState.TOO_MANY, labels);
+  }
+
   private void node(Element node) {
     for (String status : OF_NODES) {
       out.flag(
@@ -98,7 +112,14 @@ record CibMetrics(ClusterState cluster, Exposition out) {
         .forEach((name, value) -> {
           if (!name.matches("(#|fail-count-|last-failure-).*") && !SecretNames.isSecret(name)) {
             out.add(
-                PREFIX + "node_attributes", 1, "node", node.name(), "name", name, "value", value);
+                PREFIX + "node_attributes",
+                1,
+                "node",
+                node.name(),
+                "name",
+                name,
+                "value",
+                SecretRule.STANDARD.text(value));
           }
         });
   }

@@ -78,7 +78,7 @@ public final class ClusterDiagram {
             case ONLINE -> Tone.GOOD;
             case PENDING -> Tone.CHANGING;
             case STANDBY, MAINTENANCE -> Tone.WARNING;
-            case UNCLEAN, OFFLINE -> Tone.DOWN;
+            case UNCLEAN, OFFLINE, UNKNOWN -> Tone.DOWN;
           };
       boxes.add(
           new Box(node.name(), node.name(), node.condition().word(), tone, List.of(), List.of()));

@@ -1,9 +1,9 @@
 package io.systole.admin.plan;
 
-import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.cib.Cib;
+import io.systole.cib.CibChange;
 import io.systole.cib.CibEdit;
 import io.systole.cib.CibEditCodec;
 import io.systole.cib.CibEdits;
@@ -19,13 +19,11 @@ public final class ProposedChange {
   /**
    * The CIB with the change.
    *
-   * @param change a whole CIB, a {@code <change>}, or an element that is merged into the section
    * @param file names the change in errors
    */
-  public static Element applied(Element cib, Element change, String section, String file)
-      throws AdminException {
+  public static Element applied(Element cib, Element change, String file) throws AdminException {
     try {
-      EditResult result = CibEdits.apply(Cib.of(cib), edits(change, section));
+      EditResult result = CibEdits.apply(Cib.of(cib), CibEditCodec.readChange(change).edits());
       return switch (result) {
         case EditResult.Applied applied -> applied.cib().root();
         case EditResult.Refused refused ->
@@ -40,12 +38,17 @@ public final class ProposedChange {
     }
   }
 
-  private static ImmutableList<CibEdit> edits(Element change, String section) throws CibException {
-    if (change.is(CibEditCodec.CHANGE)) {
-      return CibEditCodec.readChange(change).edits();
-    }
-    return change.is("cib")
-        ? ImmutableList.of(new CibEdit.Replace("", change))
-        : ImmutableList.of(new CibEdit.Modify(section, change, true));
+  /**
+   * A {@code <change>} from itself, from a whole CIB, or from an element that is merged into the
+   * section.
+   */
+  public static Element of(Element given, String section) {
+    return given.is(CibEditCodec.CHANGE)
+        ? given
+        : CibEditCodec.write(
+            CibChange.of(
+                given.is("cib")
+                    ? new CibEdit.Replace("", given)
+                    : new CibEdit.Modify(section, given, true)));
   }
 }

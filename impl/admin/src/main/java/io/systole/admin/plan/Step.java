@@ -70,6 +70,11 @@ public record Step(
     return Changes.of(plan).stream().map(change -> of(plan, change)).collect(toImmutableList());
   }
 
+  /** Whether it gives a node access again, which disturbs nothing. */
+  public boolean unfences() {
+    return fenceAction.equals(Optional.of("on"));
+  }
+
   /** The step on one line, for people. */
   public String text() {
     return change().text(new Change.Widths(0, 0)).replaceAll(" +", " ");
@@ -95,7 +100,7 @@ public record Step(
               Optional.of(fencing.action()),
               fencing.reason(),
               false,
-              isOnline(plan, fencing.node()));
+              !fencing.action().equals("on") && isOnline(plan, fencing.node()));
       case Change.OfResource one -> {
         Kind kind =
             Stream.of(Kind.values())

@@ -3,6 +3,7 @@ package io.systole.admin.secrets;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.cib.SecretNames;
+import io.systole.cib.SecretRule;
 import io.systole.node.secrets.Secrets;
 import io.systole.xml.Element;
 import java.io.IOException;
@@ -14,22 +15,12 @@ import java.util.Comparator;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Removes secrets: by the names of parameters, and wherever else their values appear. */
+/** Removes secrets: by {@link SecretRule}, and wherever else their values appear. */
 public final class Redaction {
   /** Shorter values would hide ordinary words and numbers. */
   private static final int SHORTEST = 4;
-
-  private static final Pattern SETTING =
-      Pattern.compile("(?<![\\w-])([\\w-]++)=(\"[^\"]*\"|[^\\s,\"]+)");
-  private static final Pattern OPTION =
-      Pattern.compile(
-          "(?<![\\w-])(--[\\w-]++)([ \\t]++)"
-              + "('[^']*'|&quot;.*?&quot;|\"[^\"=<>]*\"|[^\\s\"-][^\\s\"]*)");
-  private static final Pattern LOGIN = Pattern.compile("(?<=://)[^/@\\s:]+:[^/@\\s]+(?=@)");
 
   private final Set<String> values =
       new TreeSet<>(
@@ -37,17 +28,17 @@ public final class Redaction {
               .reversed()
               .thenComparing(Comparator.naturalOrder()));
 
-  private final Predicate<String> further;
+  private final SecretRule rule;
 
   /**
    * @param further the names that are secret beside those of {@link SecretNames}
    */
   public Redaction(Predicate<String> further) {
-    this.further = further;
+    rule = new SecretRule(further);
   }
 
   public boolean isSecret(String name) {
-    return SecretNames.isSecret(name) || further.test(name);
+    return rule.isSecret(name);
   }
 
   void learn(String secret) {
@@ -72,13 +63,8 @@ public final class Redaction {
 
   /** A CIB without its secrets, which are learned, and without the digests that include them. */
   public Element of(Element element) {
-    Element open = element.withChildren(element.children().stream().map(this::of).toList());
-    String name = element.attribute("name", "");
-    if (element.has("value") && (isSecret(name) || name.equals("#digests-all"))) {
-      learn(element.attribute("value", ""));
-      return open.with("value", SecretNames.HIDDEN);
-    }
-    return open.without("op-digest").without("op-restart-digest");
+    element.descendants().flatMap(part -> rule.secrets(part).stream()).forEach(this::learn);
+    return hidden(element);
   }
 
   public String of(String text) {
@@ -86,26 +72,21 @@ public final class Redaction {
     for (String value : values) {
       open = open.replace(value, SecretNames.HIDDEN);
     }
-    open = LOGIN.matcher(open).replaceAll(SecretNames.HIDDEN);
-    open =
-        OPTION
-            .matcher(open)
-            .replaceAll(option ->
-                Matcher.quoteReplacement(
-                    isSecret(option.group(1))
-                        ? option.group(1) + option.group(2) + SecretNames.HIDDEN
-                        : option.group()));
-    return SETTING
-        .matcher(open)
-        .replaceAll(pair -> Matcher.quoteReplacement(setting(pair.group(1), pair.group(2))));
+    return rule.text(open);
   }
 
-  private String setting(String name, String value) {
-    String quote = value.startsWith("\"") ? "\"" : "";
-    String bare = value.replace("\"", "");
-    if (isSecret(name)) {
-      return name + "=" + quote + SecretNames.HIDDEN + quote;
+  private Element hidden(Element element) {
+    Element open =
+        rule.attributes(element)
+            .withChildren(element.children().stream().map(this::hidden).toList());
+    if (open.attribute("name", "").matches("#digests-(all|secure)")) {
+      return open.with("value", SecretNames.HIDDEN);
     }
-    return name + "=" + quote + (quote.isEmpty() || !bare.contains("=") ? bare : of(bare)) + quote;
+    return open.attribute("exit-reason")
+        .map(reason -> open.with("exit-reason", of(reason)))
+        .orElse(open)
+        .without("op-digest")
+        .without("op-restart-digest")
+        .without("op-secure-digest");
   }
 }

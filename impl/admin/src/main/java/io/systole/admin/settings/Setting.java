@@ -1,10 +1,9 @@
 package io.systole.admin.settings;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.cib.SecretRule;
 import io.systole.cib.resources.SetKind;
-import io.systole.node.secrets.HiddenSecrets;
 import io.systole.node.secrets.Secrets;
-import io.systole.xml.Element;
 import java.util.List;
 import java.util.Optional;
 
@@ -76,10 +75,11 @@ public record Setting(
 
   /** The setting as people may see it. */
   public Setting withoutSecret() {
-    Element shown = (Element) HiddenSecrets.in(Element.of("nvpair", "name", name, "value", value));
+
     return isStoredSecret()
         ? this
-        : new Setting(kind, name, shown.attribute("value", ""), source, holder, set, rule, nodes);
+        : new Setting(
+            kind, name, SecretRule.STANDARD.value(name, value), source, holder, set, rule, nodes);
   }
 
   Setting on(List<String> some) {

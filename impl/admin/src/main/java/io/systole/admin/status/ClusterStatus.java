@@ -4,13 +4,16 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.Maps;
 import io.systole.agents.AgentResult;
+import io.systole.cib.SecretRule;
 import io.systole.kernel.OcfResult;
 import io.systole.kernel.PlainText;
+import io.systole.node.secrets.AgentSecrets;
 import io.systole.scheduler.state.ClusterState.FailedOperation;
 import io.systole.scheduler.state.HistoryEntry;
 import io.systole.xml.Element;
 import java.time.Instant;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -43,7 +46,9 @@ public record ClusterStatus(
     MAINTENANCE("maintenance"),
     PENDING("pending"),
     UNCLEAN("UNCLEAN"),
-    OFFLINE("OFFLINE");
+    OFFLINE("OFFLINE"),
+    /** Access lists hide its state. */
+    UNKNOWN("unknown");
 
     private final String word;
 
@@ -82,6 +87,7 @@ public record ClusterStatus(
    * @param underWay its running operations, or those of its containers. A role counts as {@code
    *     active} from the end of the operation that leads to it
    * @param wanted the role that its meta-attribute {@code target-role} asks for, if any
+   * @param stateHidden whether access lists hide where it is active
    */
   public record Resource(
       String id,
@@ -90,7 +96,8 @@ public record ClusterStatus(
       ImmutableSortedMap<String, Role> active,
       ImmutableList<RunningOperation> underWay,
       Optional<String> wanted,
-      ImmutableList<Resource> children) {
+      ImmutableList<Resource> children,
+      boolean stateHidden) {
 
     /** By node, a word such as "Started" or "Stopping". Empty if it is stopped. */
     public ImmutableSortedMap<String, String> states() {
@@ -169,7 +176,21 @@ public record ClusterStatus(
           Optional.of(entry.changed()).filter(seconds -> seconds > 0).map(Instant::ofEpochSecond),
           code,
           AgentResult.describe(entry.status(), code),
-          entry.xml().attribute("exit-reason", ""));
+          reason(failed));
+    }
+
+    /** The executor hides secrets in a reason, but the history may be Pacemaker's. */
+    private static String reason(FailedOperation failed) {
+      Map<String, String> parameters = new TreeMap<>();
+      failed
+          .resource()
+          .xml()
+          .descendants()
+          .filter(one -> one.is("nvpair"))
+          .forEach(pair -> parameters.put(pair.attribute("name", ""), pair.attribute("value", "")));
+      return SecretRule.STANDARD.text(
+          AgentSecrets.of(parameters, parameters)
+              .hiddenIn(failed.entry().xml().attribute("exit-reason", "")));
     }
 
     /** The failure on one line, for people. */

@@ -8,6 +8,7 @@ import io.systole.admin.AdminException;
 import io.systole.admin.Session;
 import io.systole.admin.access.ClusterClient;
 import io.systole.admin.store.StoreStatus;
+import io.systole.cib.SecretRule;
 import io.systole.node.config.NodeConfiguration.EngineType;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
@@ -58,7 +59,7 @@ public record DaemonStatus(
     public static AlertResult of(Element result) {
       return new AlertResult(
           result.attribute("alert", ""),
-          result.attribute("recipient", ""),
+          SecretRule.STANDARD.text(result.attribute("recipient", "")),
           result.attribute("kind", ""),
           Instant.ofEpochSecond(result.attribute("finished").map(Longs::tryParse).orElse(0L)),
           result.attribute("status", ""),

@@ -9,13 +9,16 @@ import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.Multimaps;
 import io.systole.admin.plan.Step;
 import io.systole.scheduler.Plan;
+import io.systole.scheduler.health.ClusterHealth;
+import io.systole.scheduler.health.HealthState;
+import io.systole.scheduler.health.InstanceHealth;
 import io.systole.scheduler.simulate.Services;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.state.ResourceStatus;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
@@ -29,11 +32,15 @@ public record ServiceStates(ImmutableList<Service> services, ImmutableList<Step>
 
   /** The state of a service, the most urgent first. */
   public enum State {
+    /** A part of it is active or promoted more often than allowed. */
+    TOO_MANY,
     /** It does not work, and the cluster has no step that helps. */
     DOWN,
     /** It does not work, and the cluster is about to start it. */
     STARTING,
-    /** It works, but a part of it has failed. */
+    /** It does not work, and this site lacks its ticket. */
+    NO_TICKET,
+    /** A part of it has failed, is missing, or is active against the configuration. */
     DEGRADED,
     /** It is active, and the cluster is about to move, restart or stop a part of it. */
     CHANGING,
@@ -41,6 +48,8 @@ public record ServiceStates(ImmutableList<Service> services, ImmutableList<Step>
     UNMANAGED,
     /** An administrator has stopped it. */
     STOPPED,
+    /** An administrator has stopped some of its members. */
+    PARTLY_STOPPED,
     RUNNING,
     /** The CIB has no status, or access lists hide it. */
     UNKNOWN
@@ -48,6 +57,7 @@ public record ServiceStates(ImmutableList<Service> services, ImmutableList<Step>
 
   /** The part that a service has on one node, the most urgent first. */
   public enum Activity {
+    TOO_MANY,
     /** It was active there when the node was lost. */
     LOST,
     FAILED,
@@ -58,6 +68,8 @@ public record ServiceStates(ImmutableList<Service> services, ImmutableList<Step>
     PROMOTING,
     /** It is not active there yet. */
     PLANNED,
+    /** Some members of its group are not active. */
+    IN_PART,
     PROMOTED,
     UNPROMOTED,
     STARTED
@@ -67,7 +79,7 @@ public record ServiceStates(ImmutableList<Service> services, ImmutableList<Step>
    * One service.
    *
    * @param kind such as {@code group}
-   * @param members the ids of its primitives
+   * @param works whether it serves its clients now
    * @param places by the name of the node
    */
   public record Service(
@@ -75,8 +87,23 @@ public record ServiceStates(ImmutableList<Service> services, ImmutableList<Step>
       String kind,
       boolean fenceDevice,
       State state,
-      ImmutableList<String> members,
-      ImmutableSortedMap<String, Activity> places) {}
+      boolean works,
+      ImmutableList<InstanceHealth> primitives,
+      ImmutableSortedMap<String, Activity> places) {
+
+    /** The ids of its primitives. */
+    public List<String> members() {
+      return primitives.stream().map(InstanceHealth::resource).toList();
+    }
+
+    /** The primitives that are not as wanted, the most urgent first. */
+    public List<InstanceHealth> deviations() {
+      return primitives.stream()
+          .filter(one -> one.state().deviates())
+          .sorted(Comparator.comparing(InstanceHealth::state))
+          .toList();
+    }
+  }
 
   /** The states now, and the steps of the plan. */
   public static ServiceStates of(Plan plan) {
@@ -99,6 +126,15 @@ public record ServiceStates(ImmutableList<Service> services, ImmutableList<Step>
     return of(cluster, ImmutableList.of());
   }
 
+  /** The services with an instance on a node. Fence devices are omitted. */
+  public List<String> activeOn(String node) {
+    return services.stream()
+        .filter(one ->
+            !one.fenceDevice && one.places.getOrDefault(node, Activity.PLANNED) != Activity.PLANNED)
+        .map(Service::id)
+        .toList();
+  }
+
   /** The service of that id, or the one that has such a primitive. */
   public Optional<Service> around(String id) {
     return services.stream()
@@ -111,22 +147,23 @@ public record ServiceStates(ImmutableList<Service> services, ImmutableList<Step>
         Multimaps.index(
             steps.stream().filter(step -> !step.blocked()).toList(),
             step -> top(cluster, step).map(Resource::id).orElse(""));
-    Map<String, Boolean> working = Services.working(cluster);
+    ClusterHealth health = new ClusterHealth(cluster);
     boolean known = cluster.cib().child("status").filter(all -> all.size() > 1).isPresent();
     ImmutableList.Builder<Service> services = ImmutableList.builder();
     for (Resource top : cluster.topLevel()) {
       if (!top.orphan()) {
         List<Resource> parts = Running.primitives(top).toList();
         List<Step> own = byService.get(top.id());
-        Optional<Boolean> works = Optional.ofNullable(working.get(top.id()));
+        ImmutableList<InstanceHealth> primitives = health.primitives(top.id());
         services.add(
             new Service(
                 top.id(),
                 top.xml().name(),
                 Services.isFencing(top),
-                known ? state(parts, works, own) : State.UNKNOWN,
-                parts.stream().map(Resource::configId).distinct().collect(toImmutableList()),
-                places(parts, own)));
+                known ? state(parts, health.state(top.id()), primitives, own) : State.UNKNOWN,
+                health.works(top),
+                primitives,
+                places(parts, primitives, own)));
       }
     }
     return new ServiceStates(services.build(), steps);
@@ -138,16 +175,21 @@ public record ServiceStates(ImmutableList<Service> services, ImmutableList<Step>
         .filter(top -> !top.orphan());
   }
 
-  /** {@code works} is empty if an administrator has stopped the service. */
-  private static State state(List<Resource> parts, Optional<Boolean> works, List<Step> steps) {
+  private static State state(
+      List<Resource> parts, HealthState health, List<InstanceHealth> primitives, List<Step> steps) {
     List<ResourceStatus> all = parts.stream().map(Resource::status).toList();
     List<Activity> pending = all.stream().flatMap(one -> pending(one).stream()).toList();
     boolean starts = pending.contains(Activity.STARTING) || pending.contains(Activity.PROMOTING);
-    if (works.equals(Optional.of(false))) {
-      if (steps.stream().anyMatch(step -> step.kind() != Step.Kind.STOP) || starts) {
+    if (health == HealthState.TOO_MANY) {
+      return State.TOO_MANY;
+    }
+    if (health == HealthState.DOWN || health == HealthState.NO_TICKET) {
+      if (steps.stream()
+              .anyMatch(step -> step.kind() != Step.Kind.STOP && step.kind() != Step.Kind.DEMOTE)
+          || starts) {
         return State.STARTING;
       }
-      return State.DOWN;
+      return health == HealthState.DOWN ? State.DOWN : State.NO_TICKET;
     }
     if (all.stream().anyMatch(ResourceStatus::failed)) {
       return State.DEGRADED;
@@ -155,20 +197,32 @@ public record ServiceStates(ImmutableList<Service> services, ImmutableList<Step>
     if (!steps.isEmpty() || !pending.isEmpty()) {
       return State.CHANGING;
     }
+    if (health.deviates()) {
+      return State.DEGRADED;
+    }
+    if (health == HealthState.STOPPED) {
+      return State.STOPPED;
+    }
     if (all.stream().anyMatch(one -> !one.managed())) {
       return State.UNMANAGED;
     }
-    return works.isEmpty() ? State.STOPPED : State.RUNNING;
+    return primitives.stream().anyMatch(one -> one.state() == HealthState.STOPPED)
+        ? State.PARTLY_STOPPED
+        : State.RUNNING;
   }
 
   private static ImmutableSortedMap<String, Activity> places(
-      List<Resource> parts, List<Step> steps) {
+      List<Resource> parts, List<InstanceHealth> primitives, List<Step> steps) {
     TreeMap<String, Activity> places = new TreeMap<>();
     for (Resource part : parts) {
       for (Node node : part.status().running()) {
         places.merge(node.name(), activity(part, node), Comparators::min);
       }
     }
+    primitives.stream()
+        .filter(one -> one.state() == HealthState.TOO_MANY)
+        .flatMap(one -> one.instances().stream())
+        .forEach(one -> places.put(one.node(), Activity.TOO_MANY));
     steps.forEach(step -> step.to().ifPresent(node -> places.putIfAbsent(node, Activity.PLANNED)));
     return ImmutableSortedMap.copyOfSorted(places);
   }
@@ -184,6 +238,12 @@ public record ServiceStates(ImmutableList<Service> services, ImmutableList<Step>
           case UNPROMOTED -> Activity.UNPROMOTED;
           case STARTED -> Activity.STARTED;
         };
+    Resource group = part.parent();
+    if (group != null
+        && group.isGroup()
+        && group.children().stream().anyMatch(member -> member.status().running().isEmpty())) {
+      settled = Comparators.min(settled, Activity.IN_PART);
+    }
     return pending(part.status())
         .filter(one -> one == Activity.MIGRATING || node.equals(part.status().pendingNode()))
         .orElse(settled);

@@ -5,6 +5,8 @@ import static com.google.common.collect.ImmutableList.toImmutableList;
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.Session;
+import io.systole.admin.access.CibAccess;
+import io.systole.admin.view.CibQuestion;
 import io.systole.cib.configuration.PendingRevert;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.FailureHistory;
@@ -26,6 +28,7 @@ import java.util.Optional;
  */
 public record StatusReport(
     ClusterStatus cluster,
+    HealthReport health,
     Progress progress,
     ImmutableList<FailCount> failCounts,
     ImmutableList<ResourceGraph.Location> bans,
@@ -47,26 +50,33 @@ public record StatusReport(
 
   /** Asks for the CIB of the session, and the daemons if it is theirs. */
   public static StatusReport of(Session session) throws AdminException {
-    StatusSummary summary =
-        new StatusSummary(session.cib().query(""), Instant.now().getEpochSecond());
-    return of(
-        summary,
-        Progress.missingControllers(session),
-        session.redirection().isPresent()
-            ? Optional.empty()
-            : Optional.of(DaemonStatus.of(session, summary.cluster())));
+    CibAccess access = session.cib();
+    StatusSummary summary = new StatusSummary(access.query(""), Instant.now().getEpochSecond());
+    List<String> missing = Progress.missingControllers(session);
+    StatusReport report =
+        new CibQuestion.Status(missing)
+            .askIfRestricted(access)
+            .orElseGet(() -> of(summary, missing));
+    return session.redirection().isPresent()
+        ? report
+        : report.with(DaemonStatus.of(session, summary.cluster()));
   }
 
   /** The status as far as a CIB has it. */
   public static StatusReport of(Element cib) {
-    return of(new StatusSummary(cib, Instant.now().getEpochSecond()), List.of(), Optional.empty());
+    return of(cib, List.of());
   }
 
-  private static StatusReport of(
-      StatusSummary summary, List<String> missingControllers, Optional<DaemonStatus> daemons) {
+  /** The same, where some members have no controller. */
+  public static StatusReport of(Element cib, List<String> missingControllers) {
+    return of(new StatusSummary(cib, Instant.now().getEpochSecond()), missingControllers);
+  }
+
+  private static StatusReport of(StatusSummary summary, List<String> missingControllers) {
     ClusterState cluster = summary.cluster();
     return new StatusReport(
         summary.read(),
+        summary.health(),
         summary.progress(missingControllers),
         failCounts(cluster),
         ResourceGraph.Location.all(cluster).stream()
@@ -75,7 +85,13 @@ public record StatusReport(
         cluster.knownTickets(),
         PendingRevert.of(cluster.cib())
             .map(one -> new Revert(Instant.ofEpochSecond(one.deadline()), one.services())),
-        daemons);
+        Optional.empty());
+  }
+
+  /** This status with the reports of the daemons. */
+  public StatusReport with(DaemonStatus reports) {
+    return new StatusReport(
+        cluster, health, progress, failCounts, bans, tickets, pendingRevert, Optional.of(reports));
   }
 
   private static ImmutableList<FailCount> failCounts(ClusterState cluster) {

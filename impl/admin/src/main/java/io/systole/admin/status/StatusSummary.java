@@ -14,6 +14,7 @@ import io.systole.cib.history.RunningOperations;
 import io.systole.cib.options.ClusterOption;
 import io.systole.cib.upgrade.EffectiveCib;
 import io.systole.scheduler.Origin;
+import io.systole.scheduler.simulate.Services;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.xml.Element;
 import java.util.Comparator;
@@ -47,6 +48,10 @@ final class StatusSummary {
 
   Progress progress(List<String> missingControllers) {
     return Progress.of(cib, cluster, running, missingControllers);
+  }
+
+  HealthReport health() {
+    return HealthReport.of(RunningOperations.any(cib) ? Services.present(cib) : cluster);
   }
 
   ClusterState cluster() {
@@ -134,7 +139,8 @@ final class StatusSummary {
                   active(element.id()),
                   underWay(element.id()),
                   wanted(element.id()),
-                  ImmutableList.of()));
+                  ImmutableList.of(),
+                  false));
       case "group", "clone", "bundle", "master" ->
           Optional.of(
               new Resource(
@@ -146,7 +152,8 @@ final class StatusSummary {
                   wanted(element.id()),
                   element.children().stream()
                       .flatMap(child -> resource(child).stream())
-                      .collect(ImmutableList.toImmutableList())));
+                      .collect(ImmutableList.toImmutableList()),
+                  false));
       default -> Optional.empty();
     };
   }

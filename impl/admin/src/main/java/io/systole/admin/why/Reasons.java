@@ -17,6 +17,7 @@ import io.systole.xml.Element;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -49,9 +50,21 @@ public record Reasons(
    */
   public static Reasons of(Plan plan, Progress all, String name, Optional<String> onNode)
       throws AdminException {
+    return of(new Basis(plan, all, _ -> true), name, onNode);
+  }
+
+  /** The sources of an answer, and the primitives that it may describe. */
+  public record Basis(Plan plan, Progress progress, Predicate<Resource> described) {}
+
+  /** Answers for some primitives only. */
+  public static Reasons of(Basis basis, String name, Optional<String> onNode)
+      throws AdminException {
+    Plan plan = basis.plan();
+    Progress all = basis.progress();
     Node on = onNode.isPresent() ? node(plan, onNode.get()) : null;
     Resource resource = Why.find(plan, name);
-    Explanation explanation = explain(plan, name, resource, on);
+    Explanation explanation =
+        resource == null ? ofNode(plan, name) : Why.of(plan, resource, on, basis.described());
     Progress own =
         resource == null ? all.onNode(node(plan, name).name()) : all.ofResources(List.of(resource));
     return new Reasons(
@@ -91,12 +104,7 @@ public record Reasons(
     return one != null && (one.isWithin(asked) || one.configId().equals(asked.configId()));
   }
 
-  private static Explanation explain(
-      Plan plan, String name, @Nullable Resource resource, @Nullable Node on)
-      throws AdminException {
-    if (resource != null) {
-      return Why.of(plan, resource, on);
-    }
+  private static Explanation ofNode(Plan plan, String name) throws AdminException {
     Node node = plan.cluster().node(name);
     if (node == null) {
       List<String> known = new ArrayList<>();

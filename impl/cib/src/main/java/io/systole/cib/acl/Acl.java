@@ -137,6 +137,14 @@ public final class Acl {
     return AclView.of(root, on(root));
   }
 
+  /**
+   * Whether the user may read every CIB: a permission covers the root, and none denies anything.
+   */
+  public boolean readsAll(Element root) {
+    return permissions.stream().noneMatch(one -> one.right() == Right.DENY)
+        && on(root).of(Right.DENY).reads();
+  }
+
   /** A copy of a tree to make the user's changes on, without the values that he may not read. */
   public AclMask mask(Element root) {
     return new AclMask(root, on(root));

@@ -1,6 +1,6 @@
 package io.systole.cib.configuration;
 
-import io.systole.cib.SecretNames;
+import io.systole.cib.SecretRule;
 import io.systole.cib.resources.SetKind;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
@@ -59,7 +59,9 @@ final class Settings {
       for (Element pair : part.children()) {
         put(
             prefix + pair.attribute("name", ""),
-            new Value(pair.attribute("value", ""), hidden(pair).attribute("value", "")));
+            new Value(
+                pair.attribute("value", ""),
+                SecretRule.STANDARD.element(pair).attribute("value", "")));
       }
     } else if (part.is("operations") && !part.children().isEmpty()) {
       part.children().forEach(this::operation);
@@ -105,17 +107,11 @@ final class Settings {
   }
 
   private static Value xml(Element element) {
-    return new Value(Xml.write(element), Xml.write(hidden(element)));
-  }
-
-  private static Element hidden(Element element) {
-    return element.is("nvpair") && SecretNames.isSecret(element.attribute("name", ""))
-        ? element.with("value", SecretNames.HIDDEN)
-        : element.withChildren(element.children().stream().map(Settings::hidden).toList());
+    return new Value(Xml.write(element), Xml.write(SecretRule.STANDARD.element(element)));
   }
 
   private void put(String name, String text) {
-    put(name, new Value(text, text));
+    put(name, new Value(text, SecretRule.STANDARD.text(text)));
   }
 
   private void put(String name, Value value) {

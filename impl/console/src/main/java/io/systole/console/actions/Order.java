@@ -2,7 +2,7 @@ package io.systole.console.actions;
 
 import io.systole.admin.change.Action;
 import io.systole.admin.edits.ConfigurationEdit;
-import io.systole.cib.SecretNames;
+import io.systole.cib.SecretRule;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -24,13 +24,6 @@ record Order(List<String> words, Action<?> previewed, Action<?> applied) {
   }
 
   static Order of(ConfigurationEdit edit, Action<?> action) {
-    return new Order(edit.words().stream().map(Order::withoutSecret).toList(), action, action);
-  }
-
-  private static String withoutSecret(String word) {
-    int sign = word.indexOf('=');
-    return sign > 0 && sign < word.length() - 1 && SecretNames.isSecret(word.substring(0, sign))
-        ? word.substring(0, sign + 1) + SecretNames.HIDDEN
-        : word;
+    return new Order(edit.words().stream().map(SecretRule.STANDARD::word).toList(), action, action);
   }
 }

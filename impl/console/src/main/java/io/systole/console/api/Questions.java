@@ -14,12 +14,11 @@ import io.systole.admin.listing.AlertList;
 import io.systole.admin.listing.ConstraintList;
 import io.systole.admin.listing.FenceLevelList;
 import io.systole.admin.options.OptionList;
-import io.systole.admin.plan.Forecast;
 import io.systole.admin.plan.PlanPreview;
 import io.systole.admin.rehearse.Rehearsal;
 import io.systole.admin.rules.RuleCheck;
 import io.systole.admin.rules.RuleResults;
-import io.systole.admin.status.ClusterStatus;
+import io.systole.admin.secrets.Redaction;
 import io.systole.admin.status.ConfigurationLog;
 import io.systole.admin.status.FenceHistory;
 import io.systole.admin.status.NodeList;
@@ -31,8 +30,12 @@ import io.systole.admin.status.StatusReport;
 import io.systole.admin.timeline.Selection;
 import io.systole.admin.timeline.TimeSpan;
 import io.systole.admin.timeline.Timeline;
+import io.systole.admin.view.CibQuestion;
+import io.systole.admin.view.Visibility;
 import io.systole.admin.why.Reasons;
+import io.systole.cib.CibSection;
 import io.systole.console.http.Fields;
+import io.systole.console.web.Cluster;
 import io.systole.console.web.Request;
 import io.systole.scheduler.Origin;
 import io.systole.xml.Element;
@@ -55,11 +58,13 @@ final class Questions {
       ImmutableList.of(
           Question.of("/status", "status", request -> StatusReport.of(request.session())),
           Question.of(
-              "/nodes", "node list", request -> NodeList.of(ClusterStatus.of(cib(request)))),
+              "/nodes",
+              "node list",
+              request -> NodeList.of(new CibQuestion.Summary().ask(request.session().cib()))),
           Question.of(
               "/resources",
               "resource list",
-              request -> ResourceList.of(ClusterStatus.of(cib(request)))),
+              request -> ResourceList.of(new CibQuestion.Summary().ask(request.session().cib()))),
           Question.of(
               "/resources/{id}",
               "resource show",
@@ -114,16 +119,7 @@ final class Questions {
           Question.of("/rehearsal", "rehearse", Questions::rehearse, "pairs"),
           Question.of(
               "/export", "export", request -> Export.of(Request.withoutSecrets(cib(request)))),
-          Question.of(
-              "/cib",
-              "cib query",
-              request ->
-                  new Section(
-                      request
-                          .session()
-                          .cib()
-                          .query(request.fields().optional("section").orElse(""))),
-              "section"),
+          Question.of("/cib", "cib query", Questions::section, "section"),
           Question.of("/history", "cib log", request -> ConfigurationLog.of(request.session())),
           Question.of(
               "/history/{number}",
@@ -137,17 +133,28 @@ final class Questions {
   }
 
   private static Reasons why(Request request) throws AdminException {
-    Element cib = cib(request);
-    return Reasons.of(
-        Forecast.explained(cib, SavedCib.now(cib), origin(request)),
-        Progress.of(cib, origin(request), Progress.missingControllers(request.session())),
-        request.segment("id"),
-        request.fields().optional("node"));
+    return new CibQuestion.Why(
+            request.segment("id"),
+            request.fields().optional("node"),
+            origin(request),
+            Progress.missingControllers(request.session()))
+        .ask(request.session().cib());
+  }
+
+  private static Section section(Request request) throws AdminException {
+    String name = request.fields().optional("section").orElse("");
+    if (CibSection.of(name).isEmpty()) {
+      throw AdminException.usage(
+          "a CIB has no section '" + name + "'", "It has " + CibSection.known() + ".");
+    }
+    // A reason in the status may quote a secret of the configuration.
+    Redaction redaction = new Redaction(_ -> false);
+    Element _ = redaction.of(request.session().cib().query("configuration"));
+    return new Section(redaction.of(request.session().cib().query(name)));
   }
 
   private static PlanPreview plan(Request request) throws AdminException {
-    Element cib = cib(request);
-    return PlanPreview.of(Forecast.plan(cib, SavedCib.now(cib), origin(request)));
+    return new CibQuestion.Plan(Optional.empty(), origin(request)).ask(request.session().cib());
   }
 
   private static ResourceGraph diagram(Request request) throws AdminException {
@@ -173,8 +180,12 @@ final class Questions {
     if (pairs == null || pairs < 0 || pairs > PAIRS) {
       throw AdminException.usage("'pairs' is no such number", "Give 0 to " + PAIRS + ".");
     }
+    Cluster.View view = request.view();
+    if (!Visibility.of(view.whole(), view.cib()).showsCluster()) {
+      throw Visibility.refusal("a rehearsal");
+    }
     return request.rehearse(
-        new Rehearsal(cib(request), Instant.now().getEpochSecond()), pairs, _ -> {});
+        new Rehearsal(view.whole(), Instant.now().getEpochSecond()), pairs, _ -> {});
   }
 
   private static Selection journals(Request request, String from) throws AdminException {

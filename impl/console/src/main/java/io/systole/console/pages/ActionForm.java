@@ -22,6 +22,7 @@ import io.systole.admin.edits.SetOptions;
 import io.systole.admin.status.ClusterStatus;
 import io.systole.admin.status.ResourceDefinition;
 import io.systole.cib.SecretNames;
+import io.systole.cib.SecretRule;
 import io.systole.cib.options.CibOption;
 import io.systole.cib.options.OptionScope;
 import io.systole.console.actions.ActionType;
@@ -441,7 +442,7 @@ final class ActionForm {
   /** A control cannot hold a secret or a line break. */
   private static boolean isShown(String name, String value) {
     return !value.contains(SecretNames.HIDDEN)
-        && Parts.shown(name, value).equals(value)
+        && SecretRule.STANDARD.value(name, value).equals(value)
         && value.chars().noneMatch(Character::isISOControl);
   }
 }

@@ -147,11 +147,6 @@ final class ActionPage {
     int interruptions = preview.plan().interruptions().size();
     return all(
         warnings(request.notices()),
-        when(
-            visit.now().isPartial(),
-            tag(
-                "p.notice.tone-warning",
-                "You see a part of the cluster, so its real plan may differ from this one.")),
         tag(
             "div.columns",
             Parts.card("Difference", ConfigurationPage.difference(preview.difference())),

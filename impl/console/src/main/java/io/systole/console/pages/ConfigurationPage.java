@@ -7,18 +7,17 @@ import static io.systole.console.pages.Html.when;
 
 import io.systole.admin.AdminException;
 import io.systole.admin.Session;
-import io.systole.admin.edits.Pairs;
 import io.systole.admin.edits.SetOptions;
 import io.systole.admin.listing.ConstraintList;
 import io.systole.admin.pictures.Tone;
-import io.systole.admin.secrets.Redaction;
+import io.systole.admin.settings.EffectiveSettings;
 import io.systole.admin.status.ClusterStatus;
 import io.systole.admin.status.ConfigurationLog;
 import io.systole.admin.status.ResourceList;
 import io.systole.cib.configuration.ConfigurationDiff;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
-import java.util.LinkedHashMap;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -130,13 +129,13 @@ final class ConfigurationPage {
   }
 
   private Html options() {
-    Map<String, String> values = new LinkedHashMap<>();
+    List<Html> values = new ArrayList<>();
+    EffectiveSettings settings = now.settings();
     for (SetOptions.Scope scope : SetOptions.Scope.values()) {
       String prefix = scope == SetOptions.Scope.CLUSTER ? "" : scope.section() + " ";
-      cib.at("configuration", scope.section())
-          .ifPresent(section ->
-              Pairs.of(section, scope.kind())
-                  .forEach((name, value) -> values.put(prefix + name, value)));
+      settings
+          .ofSection(scope.section(), scope.kind())
+          .forEach(one -> values.add(Parts.setting(prefix, one)));
     }
     return Parts.cardWith(
         "Options",
@@ -210,7 +209,6 @@ final class ConfigurationPage {
             tag(
                 "pre.difference",
                 difference.lines().stream()
-                    .map(line -> new Redaction(_ -> false).of(line))
                     .map(line ->
                         tag(
                             line.strip().startsWith("+")

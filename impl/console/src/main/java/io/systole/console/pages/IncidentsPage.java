@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** The pages of the incidents: their list, and the phases and events of each. */
 final class IncidentsPage {
@@ -163,10 +164,23 @@ final class IncidentsPage {
                 "div.strips",
                 Parts.table(
                     "Outages",
-                    List.of("Service", "Time, with outages in red", "Outages"),
-                    services.stream()
-                        .limit(Parts.MAX_ITEMS)
-                        .map(id -> strip(id, outages.get(id))))));
+                    List.of("Service", "Time, with recorded outages in red", "Outages"),
+                    Stream.concat(
+                        services.stream()
+                            .limit(Parts.MAX_ITEMS)
+                            .map(id -> strip(id, outages.get(id))),
+                        Stream.of(axis())))));
+  }
+
+  private Html axis() {
+    return Parts.row(
+        "",
+        tag(
+            "small.axis",
+            Parts.time(end.minus(span)),
+            Parts.time(end.minus(span.dividedBy(2))),
+            tag("span", "now")),
+        "");
   }
 
   private Html strip(String service, List<Incident.Outage> outages) {
@@ -179,7 +193,7 @@ final class IncidentsPage {
             attr("preserveAspectRatio", "none"),
             attr("role", "img"),
             attr("aria-label", Parts.count(outages.size(), "outage")),
-            tag("rect.tone-good", attr("width", STRIP), attr("height", 1)),
+            tag("rect.tone-neutral", attr("width", STRIP), attr("height", 1)),
             outages.stream()
                 .map(one ->
                     tag(
@@ -253,6 +267,7 @@ final class IncidentsPage {
                                 Parts.state(Journals.tone(event.level()), Words.of(event.level())),
                                 all(
                                     Journals.text(event),
+                                    Journals.output(event),
                                     event
                                         .cause()
                                         .map(byId::get)

@@ -49,7 +49,15 @@ final class Journals {
                 one -> one.outages().stream().anyMatch(outage -> outage.service().equals(service)))
             .toList();
     return Parts.rows(
-        own, "It had no incident in the last 7 days.", one -> IncidentsPage.line(one, span));
+        own,
+        "It had no incident in the last 7 days.",
+        one ->
+            Html.all(
+                IncidentsPage.line(one, span),
+                one.events().stream()
+                    .map(Journals::output)
+                    .filter(text -> !text.isEmpty())
+                    .findFirst()));
   }
 
   static Incidents incidents(Session session, Duration span) throws AdminException {
@@ -68,6 +76,14 @@ final class Journals {
               EventTexts.brief(one);
           default -> event.text();
         });
+  }
+
+  /** The standard error of an agent that has failed. */
+  static Html output(Timeline.Event event) {
+    return event.facts() instanceof ClusterEvent.OperationEnded one
+            && !one.result().output().isEmpty()
+        ? tag("pre", one.result().output())
+        : Html.NONE;
   }
 
   static Tone tone(Timeline.Level level) {

@@ -16,17 +16,16 @@ import io.systole.admin.status.ClusterStatus;
 import io.systole.admin.status.ClusterStatus.Condition;
 import io.systole.admin.status.FenceDeviceTest;
 import io.systole.admin.status.NodeLoad;
-import io.systole.admin.status.Progress;
 import io.systole.admin.status.Running;
 import io.systole.admin.status.ServiceStates;
-import io.systole.admin.why.Reasons;
+import io.systole.cib.SecretRule;
+import io.systole.cib.resources.SetKind;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 
@@ -45,14 +44,28 @@ final class NodePage {
     cluster = now.cluster();
     node = Running.node(cluster, asked);
     name = node.name();
-    status = Objects.requireNonNull(now.status().nodes().get(name));
+    status =
+        Optional.ofNullable(now.status().nodes().get(name))
+            .orElseThrow(() -> AdminException.noSuch("node", asked, List.of()));
   }
 
   Page page() throws AdminException {
     List<ClusterStatus.Failure> failures =
         now.status().failures().stream().filter(one -> one.node().equals(name)).toList();
-    Map<String, String> attributes = new TreeMap<>(node.attributes());
-    attributes.keySet().removeIf(key -> key.startsWith("#"));
+    Map<String, String> origins = new TreeMap<>();
+    now.settings()
+        .ofNode(name, SetKind.PARAMETERS)
+        .forEach(one -> origins.put(one.name(), one.origin()));
+    List<Html> attributes =
+        new TreeMap<>(node.attributes())
+            .entrySet().stream()
+                .filter(one -> !one.getKey().startsWith("#") || one.getKey().startsWith("#health"))
+                .map(one ->
+                    Parts.fact(
+                        one.getKey(),
+                        SecretRule.STANDARD.value(one.getKey(), one.getValue()),
+                        origins.getOrDefault(one.getKey(), "")))
+                .toList();
     return Page.live(
         name,
         all(
@@ -96,9 +109,7 @@ final class NodePage {
         now.hasStatus()
             ? name + " is " + Words.condition(status) + "."
             : name + " has no known state.",
-        now.redacted(
-            String.join(
-                " ", Reasons.of(now.explained(), Progress.NONE, name, Optional.empty()).answer())),
+        now.redacted(String.join(" ", now.reasons(name).answer())),
         buttons());
   }
 
@@ -106,7 +117,7 @@ final class NodePage {
     WhatIf drained =
         WhatIf.of(
             visit.session(),
-            now.cib(),
+            now.wholeCib(),
             new WhatIf.Scenario(
                 List.of(),
                 List.of(),
@@ -118,13 +129,22 @@ final class NodePage {
     } else if (!drained.down().isEmpty()) {
       obstacles.add(Parts.names(drained.down()) + " would stop");
     }
+    List<String> staying = drained.after().activeOn(name);
+    if (obstacles.isEmpty() && !staying.isEmpty()) {
+      obstacles.add("the cluster would not move " + Parts.names(staying) + " away");
+    }
     List<Step> steps = ServiceStates.of(drained.plan()).steps();
     String health =
         "It is "
             + Words.condition(status)
             + (now.status().dc().equals(Optional.of(name)) ? " and coordinates the cluster" : "")
             + status.fault().map(fault -> ": " + fault).orElse("")
-            + ".";
+            + "."
+            + now.report().health().unhealthyNodes().stream()
+                .filter(one -> one.node().equals(name))
+                .findFirst()
+                .map(one -> " " + one.sentence() + ".")
+                .orElse("");
     return all(
         obstacles.isEmpty()
             ? Parts.answer(

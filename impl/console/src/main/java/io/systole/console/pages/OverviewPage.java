@@ -11,6 +11,8 @@ import io.systole.admin.status.ClusterStatus;
 import io.systole.admin.status.ServiceStates.Activity;
 import io.systole.admin.status.ServiceStates.Service;
 import io.systole.admin.status.ServiceStates.State;
+import io.systole.scheduler.health.HealthState;
+import io.systole.scheduler.health.InstanceHealth;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -62,9 +64,9 @@ final class OverviewPage {
                 + " of "
                 + Parts.count(now.status().nodes().size(), "node")
                 + " online."
-                + (in(State.STOPPED).isEmpty()
+                + (stopped().isEmpty()
                     ? ""
-                    : " Stopped on purpose: " + Parts.names(in(State.STOPPED)) + ".")
+                    : " Stopped on purpose: " + Parts.names(stopped()) + ".")
             : "The CIB has no status, or your account may not read it.";
     Optional<Problems.Problem> worst =
         problems.stream().filter(one -> one.tone() == Tone.DOWN).findFirst();
@@ -76,7 +78,10 @@ final class OverviewPage {
             .toList();
     if (worst.isPresent() && (starting.isEmpty() || !worst.get().word().equals("unclean"))) {
       List<String> down = in(State.DOWN);
-      boolean several = down.size() > 1 && now.status().quorate();
+      boolean several =
+          down.size() > 1
+              && !worst.get().word().equals(Problems.TOO_MANY)
+              && now.status().quorate();
       return Parts.answer(
           Tone.DOWN,
           several ? Parts.names(down) + " are down." : worst.get().sentence(),
@@ -107,7 +112,13 @@ final class OverviewPage {
           detail,
           create);
     }
-    int running = services.size() - in(State.STOPPED).size();
+    List<String> partly =
+        services.stream()
+            .filter(one ->
+                one.works() && one.primitives().stream().anyMatch(part -> part.working() == 0))
+            .map(Service::id)
+            .toList();
+    long running = services.stream().filter(Service::works).count() - partly.size();
     String sentence =
         running < services.size()
             ? running
@@ -117,8 +128,15 @@ final class OverviewPage {
             : running == 1
                 ? services.getFirst().id() + " runs"
                 : "All " + running + " services run";
+    if (!partly.isEmpty()) {
+      sentence += ", " + Parts.names(partly) + " only in part";
+    }
     return problems.isEmpty()
-        ? Parts.answer(Tone.GOOD, sentence + ".", detail, create)
+        ? Parts.answer(
+            partly.isEmpty() && running > 0 ? Tone.GOOD : Tone.NEUTRAL,
+            sentence + ".",
+            detail,
+            create)
         : Parts.answer(
             Tone.WARNING,
             sentence
@@ -128,6 +146,18 @@ final class OverviewPage {
                 + " attention.",
             detail,
             create);
+  }
+
+  /** The stopped services, and the stopped members of the others. */
+  private List<String> stopped() {
+    return services.stream()
+        .flatMap(one ->
+            one.state() == State.STOPPED
+                ? Stream.of(one.id())
+                : one.primitives().stream()
+                    .filter(part -> part.state() == HealthState.STOPPED)
+                    .map(InstanceHealth::resource))
+        .toList();
   }
 
   private List<String> in(State state) {
@@ -196,7 +226,14 @@ final class OverviewPage {
         Parts.state(tone, activity == Activity.LOST ? "was here" : Words.of(activity)),
         when(
             !service.kind().equals("primitive"),
-            tag("small", service.kind(), " of ", Parts.names(service.members()))));
+            tag(
+                "small",
+                service.kind(),
+                " of ",
+                Parts.names(service.members()),
+                " · ",
+                Words.count(service),
+                " running")));
   }
 
   private Html inactive() {
@@ -253,12 +290,13 @@ final class OverviewPage {
         filter.form("Name, node or state"),
         filter.table(
             "Services",
-            List.of("Service", "State", "Nodes", "Kind"),
+            List.of("Service", "State", "Running", "Nodes", "Kind"),
             matching,
             one ->
                 Parts.row(
                     Parts.serviceLink(one.id()),
                     Words.state(one),
+                    when(one.state() != State.UNKNOWN, Words.count(one)),
                     Words.where(one),
                     tag("span.quiet", one.kind()))));
   }

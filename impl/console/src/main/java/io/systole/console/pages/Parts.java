@@ -8,8 +8,7 @@ import static io.systole.console.pages.Html.when;
 import com.google.common.base.Ascii;
 import io.systole.admin.AdminException;
 import io.systole.admin.pictures.Tone;
-import io.systole.admin.secrets.Redaction;
-import io.systole.cib.SecretNames;
+import io.systole.admin.settings.Setting;
 import io.systole.xml.Element;
 import java.time.Duration;
 import java.time.Instant;
@@ -21,7 +20,6 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -129,21 +127,18 @@ final class Parts {
     return scroll(label, Html.svg(svg));
   }
 
-  static Html facts(Map<String, String> values, String ifNone) {
-    return values.isEmpty()
-        ? empty(ifNone)
-        : tag(
-            "dl.facts",
-            values.entrySet().stream()
-                .map(one ->
-                    all(
-                        tag("dt", one.getKey()),
-                        tag("dd", tag("code", shown(one.getKey(), one.getValue()))))));
+  /** A list of {@link #setting} and {@link #fact}. */
+  static Html facts(List<Html> entries, String ifNone) {
+    return entries.isEmpty() ? empty(ifNone) : tag("dl.facts", entries);
   }
 
-  /** The value of a setting, unless it is a secret. */
-  static String shown(String name, String value) {
-    return SecretNames.isSecret(name) ? SecretNames.HIDDEN : new Redaction(_ -> false).of(value);
+  /** A value in effect with its origin, unless it is a secret. */
+  static Html setting(String prefix, Setting setting) {
+    return fact(prefix + setting.name(), setting.withoutSecret().value(), setting.origin());
+  }
+
+  static Html fact(String name, String value, String origin) {
+    return all(tag("dt", name), tag("dd", tag("code", value), " ", tag("small.quiet", origin)));
   }
 
   static Html link(String address, Object... text) {

@@ -10,8 +10,10 @@ import io.systole.admin.status.ClusterStatus;
 import io.systole.admin.status.DaemonStatus;
 import io.systole.admin.status.FailingFencing;
 import io.systole.admin.status.FenceDeviceTest;
+import io.systole.admin.status.HealthReport;
 import io.systole.admin.status.ServiceStates.Service;
 import io.systole.admin.status.ServiceStates.State;
+import io.systole.scheduler.health.HealthState;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -31,6 +33,9 @@ final class Problems {
     }
   }
 
+  /** The word of the highest alarm. */
+  static final String TOO_MANY = "too many";
+
   private final Situation now;
   private final List<Problem> found = new ArrayList<>();
 
@@ -42,13 +47,16 @@ final class Problems {
     Situation now = visit.now();
     Problems problems = new Problems(now);
     problems.cluster();
+    problems.health(now.report().health());
     if (visit.isLive() && now.hasStatus()) {
       problems.fencer(visit.session());
     }
     now.states().services().forEach(problems::service);
     now.status().nodes().values().forEach(problems::node);
     return problems.found.stream()
-        .sorted(Comparator.comparing((Problem one) -> one.tone() != Tone.DOWN))
+        .sorted(
+            Comparator.comparing((Problem one) -> one.tone() != Tone.DOWN)
+                .thenComparing(one -> !one.word().equals(TOO_MANY)))
         .toList();
   }
 
@@ -117,6 +125,25 @@ final class Problems {
     }
   }
 
+  private void health(HealthReport health) {
+    if (health.lacksFenceDevice()) {
+      found.add(new Problem(Tone.WARNING, "fencing", HealthReport.NO_FENCE_DEVICE, Html.NONE));
+    }
+    for (HealthReport.UnhealthyNode one : health.unhealthyNodes()) {
+      found.add(
+          new Problem(
+              Tone.WARNING,
+              "health",
+              one.sentence() + ".",
+              Parts.button(Links.node(one.node()), "Show node")));
+    }
+    health.primitives().stream()
+        .filter(one ->
+            one.state() == HealthState.UNWANTED && now.states().around(one.service()).isEmpty())
+        .forEach(one ->
+            found.add(new Problem(Tone.WARNING, "deleted", one.sentence() + ".", Html.NONE)));
+  }
+
   private void fencer(Session session) {
     DaemonStatus daemons;
     try {
@@ -161,18 +188,36 @@ final class Problems {
         failure.map(one ->
             (one.resource().equals(service.id()) ? "its " : one.resource() + "'s ")
                 + now.redacted(Words.failure(one)));
-    if (service.state() == State.DOWN) {
+    String deviation = Words.deviation(service).orElse(service.id() + " is not as wanted") + ".";
+    if (service.state() == State.TOO_MANY) {
+      found.add(
+          new Problem(
+              service.fenceDevice() ? Tone.WARNING : Tone.DOWN,
+              TOO_MANY,
+              deviation,
+              since,
+              buttons));
+    } else if (service.state() == State.DOWN) {
       found.add(
           new Problem(
               service.fenceDevice() ? Tone.WARNING : Tone.DOWN,
               "down",
-              service.id() + " is down" + cause.map(text -> ": " + text).orElse("") + ".",
+              service.id()
+                  + " is down"
+                  + cause
+                      .or(() ->
+                          Words.deviation(service).filter(_ -> !service.kind().equals("primitive")))
+                      .map(text -> ": " + text)
+                      .orElse("")
+                  + ".",
               since,
               buttons));
     } else if (cause.isPresent()) {
       found.add(
           new Problem(
               Tone.WARNING, "failure", service.id() + ": " + cause.get() + ".", since, buttons));
+    } else if (service.state() == State.NO_TICKET || service.state() == State.DEGRADED) {
+      found.add(new Problem(Tone.WARNING, Words.of(service.state()), deviation, why));
     } else if (service.state() == State.UNMANAGED && !now.status().maintenanceMode()) {
       found.add(
           new Problem(
@@ -195,6 +240,7 @@ final class Problems {
                       "unclean",
                       name + " must be fenced before its services can start elsewhere.",
                       show));
+          case UNKNOWN -> Optional.empty();
           case OFFLINE ->
               Optional.of(new Problem(Tone.WARNING, "offline", name + " is offline.", show))
                   .filter(_ -> now.hasStatus());
@@ -206,7 +252,7 @@ final class Problems {
                       name
                           + (node.heldBack().isPresent()
                               ? " is held back after repeated fencing."
-                              : " is in standby and runs no service."),
+                              : standby(name)),
                       Parts.button(Links.onNode("unstandby", name), "End standby")));
           case MAINTENANCE ->
               Optional.of(
@@ -219,5 +265,13 @@ final class Problems {
                           Tone.WARNING, "sick", name + " is sick: " + Parts.sentence(fault), show));
         };
     problem.ifPresent(found::add);
+  }
+
+  private String standby(String node) {
+    List<String> active = now.states().activeOn(node);
+    return " is in standby"
+        + (!active.isEmpty()
+            ? ", but still runs " + Parts.names(active) + "."
+            : now.isPartial() ? "." : " and runs no service.");
   }
 }

@@ -22,6 +22,7 @@ import io.systole.admin.status.ResourceList;
 import io.systole.console.http.Events;
 import io.systole.console.http.Response;
 import io.systole.console.web.Request;
+import io.systole.xml.Element;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Instant;
@@ -49,7 +50,7 @@ final class ResiliencePage {
   private ResiliencePage() {}
 
   static Page page(Visit visit) throws AdminException {
-    visit.requireWholeCib();
+    Element cib = visit.now().wholeCib();
     ClusterStatus status = visit.now().status();
     String mode = visit.value("rehearse");
     Html rehearsal;
@@ -65,7 +66,7 @@ final class ResiliencePage {
       String state =
           Integer.toHexString(
               Objects.hash(
-                  visit.now().cib().attribute("epoch", ""),
+                  cib.attribute("epoch", ""),
                   status.nodes().values().stream().map(Words::condition).toList()));
       rehearsal =
           tag(
@@ -89,12 +90,12 @@ final class ResiliencePage {
 
   static Response stream(Request request) throws AdminException {
     Visit visit = Visit.of(request);
-    visit.requireWholeCib();
+    Element cib = visit.now().wholeCib();
     boolean pairs = visit.value("rehearse").equals("pairs");
     return Response.events(events -> {
       Html result;
       try {
-        Rehearsal rehearsal = new Rehearsal(visit.now().cib(), SavedCib.now(visit.now().cib()));
+        Rehearsal rehearsal = new Rehearsal(cib, SavedCib.now(cib));
         Rehearsal.Findings findings =
             request.rehearse(rehearsal, pairs ? PAIRS : 0, percent -> progress(events, percent));
         result = all(answer(findings, pairs), result(findings, rehearsal));

@@ -8,23 +8,25 @@ import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.access.SavedCib;
-import io.systole.admin.edits.ResourceSettings;
 import io.systole.admin.listing.ConstraintList;
 import io.systole.admin.pictures.ClusterDiagram;
 import io.systole.admin.pictures.Tone;
+import io.systole.admin.settings.Setting;
 import io.systole.admin.status.ClusterStatus;
-import io.systole.admin.status.Progress;
 import io.systole.admin.status.ResourceDefinition;
 import io.systole.admin.status.ResourceGraph;
 import io.systole.admin.status.ServiceStates.Service;
 import io.systole.admin.status.ServiceStates.State;
 import io.systole.admin.why.Reasons;
 import io.systole.admin.why.ScoreTable;
+import io.systole.cib.resources.SetKind;
 import io.systole.cib.values.Score;
+import io.systole.cib.values.Values;
+import io.systole.scheduler.health.HealthState;
+import io.systole.scheduler.health.InstanceHealth;
 import io.systole.xml.Element;
-import java.util.LinkedHashMap;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /** The page of a service: its state, and the reasons for its place. */
@@ -49,13 +51,14 @@ final class ServicePage {
   }
 
   Page page() throws AdminException {
-    Reasons reasons = Reasons.of(now.explained(), Progress.NONE, id, Optional.empty());
+    Reasons reasons = now.reasons(id);
     Optional<Service> service = now.states().around(members.isEmpty() ? id : members.getFirst());
     List<ClusterStatus.Failure> failures = now.failures(members);
     return Page.live(
         id,
         all(
             answer(service),
+            when(!resource.children().isEmpty(), instances()),
             Words.progress(
                 now.progress()
                     .ofResources(
@@ -78,21 +81,18 @@ final class ServicePage {
                     "The scheduler gives no reason.",
                     line -> tag("p", now.redacted(line)))),
             tag("div.columns", reasons.scores().stream().limit(Parts.MAX_ITEMS).map(this::scores)),
-            tag(
-                "div.columns",
-                Parts.card("Dependencies", Parts.orReason(this::diagram)),
-                Parts.card(
-                    "History",
-                    visit.later(
-                        Links.with(
-                            "/parts/outages", "service", service.map(Service::id).orElse(id))))),
+            Parts.card("Dependencies", Parts.orReason(this::diagram)),
+            Parts.card(
+                "History",
+                visit.later(
+                    Links.with("/parts/outages", "service", service.map(Service::id).orElse(id)))),
             tag("div.columns", settings(), constraints())));
   }
 
   static Html failures(Situation now, List<ClusterStatus.Failure> failures) {
     return Parts.table(
         "Failures",
-        List.of("Resource", "Operation", "Node", "Result", "Output of the agent", "Time"),
+        List.of("Resource", "Operation", "Node", "Result", "Reason of the agent", "Time"),
         failures.stream()
             .limit(Parts.MAX_ITEMS)
             .map(one ->
@@ -119,7 +119,13 @@ final class ServicePage {
                       .orElse("")
                   + ".";
           case STARTING -> " is starting.";
-          case DEGRADED -> " has a failure on " + where + ".";
+          case TOO_MANY -> " is active too often: on " + where + ".";
+          case NO_TICKET -> " waits for its ticket.";
+          case PARTLY_STOPPED -> " runs in part on " + where + ".";
+          case DEGRADED ->
+              " is degraded"
+                  + service.flatMap(Words::deviation).map(text -> ": " + text).orElse("")
+                  + ".";
           case CHANGING -> " is changing.";
           case UNMANAGED -> " is not managed by the cluster.";
           case STOPPED -> " is stopped on purpose.";
@@ -128,9 +134,19 @@ final class ServicePage {
         };
     boolean stopped =
         resource.wanted().filter(role -> Ascii.equalsIgnoreCase(role, "stopped")).isPresent();
+    Optional<InstanceHealth> member =
+        health().stream()
+            .filter(one ->
+                !name.equals(id) && one.resource().equals(id) && one.state() != HealthState.HEALTHY)
+            .findFirst();
     return Parts.answer(
-        Words.tone(state),
-        name.equals(id) ? id + sentence : id + " is part of " + name + ", which" + sentence,
+        member.map(one -> Words.tone(one.state())).orElse(Words.tone(state)),
+        member
+            .map(one -> one.sentence() + ".")
+            .orElse(
+                name.equals(id)
+                    ? id + sentence
+                    : id + " is part of " + name + ", which" + sentence),
         all(
             resource.agent().isEmpty() ? resource.kind() + " of" : resource.agent(),
             resource.children().stream()
@@ -146,9 +162,29 @@ final class ServicePage {
                 : Parts.button(Links.onResource("stop", id), "Stop"),
             Parts.button(Links.onResource("restart", id), "Restart"),
             Parts.button(Links.onResource("cleanup", id), "Clean up"),
-            state == State.UNMANAGED
+            now.cluster().resources().stream()
+                    .anyMatch(one ->
+                        one.configId().equals(id) && !Values.bool(one.meta("is-managed"), true))
                 ? Parts.button(Links.managed(id, true), "Manage")
                 : Parts.button(Links.managed(id, false), "Unmanage")));
+  }
+
+  private List<InstanceHealth> health() {
+    return now.report().health().primitives().stream()
+        .filter(one -> members.contains(one.resource()))
+        .toList();
+  }
+
+  private Html instances() {
+    return Parts.card(
+        "Members",
+        Parts.rows(
+            health(),
+            "It has none.",
+            one ->
+                all(
+                    tag("div", Parts.serviceLink(one.resource())),
+                    Parts.state(Words.tone(one.state()), one.text()))));
   }
 
   private Html scores(ScoreTable table) {
@@ -181,6 +217,7 @@ final class ServicePage {
             Score.text(part.score())),
         " ",
         part.element()
+            .filter(id -> !id.startsWith("#"))
             .map(id -> Parts.link(Links.element(id), part.reason()))
             .orElse(all(part.reason())));
   }
@@ -188,26 +225,33 @@ final class ServicePage {
   private Html diagram() throws AdminException {
     return Parts.picture(
         "Dependencies",
-        ClusterDiagram.of(ResourceGraph.of(now.cib(), SavedCib.now(now.cib())).around(id)));
+        ClusterDiagram.of(ResourceGraph.of(now.ownCib(), SavedCib.now(now.ownCib())).around(id)));
   }
 
   private Html settings() {
-    ResourceSettings settings = ResourceSettings.of(definition.definition());
-    Map<String, String> values = new LinkedHashMap<>(settings.parameters());
-    settings.meta().forEach((name, value) -> values.put("meta " + name, value));
-    settings.utilization().forEach((name, value) -> values.put("utilization " + name, value));
+    List<Html> values = new ArrayList<>();
+    for (Setting one : now.settings().ofResource(id)) {
+      values.add(
+          Parts.setting(
+              one.kind() == SetKind.PARAMETERS
+                  ? ""
+                  : one.kind() == SetKind.OPTIONS ? "meta " : "utilization ",
+              one));
+    }
     for (Element operation :
         definition
             .definition()
             .child("operations")
             .map(Element::children)
             .orElse(ImmutableList.of())) {
-      values.put(
-          "op " + operation.attribute("name", "") + " " + operation.attribute("interval", ""),
-          operation
-              .attribute("timeout")
-              .map(timeout -> "timeout " + timeout)
-              .orElse("default timeout"));
+      values.add(
+          Parts.fact(
+              "op " + operation.attribute("name", "") + " " + operation.attribute("interval", ""),
+              operation
+                  .attribute("timeout")
+                  .map(timeout -> "timeout " + timeout)
+                  .orElse("default timeout"),
+              ""));
     }
     return Parts.cardWith(
         "Parameters",
@@ -215,7 +259,7 @@ final class ServicePage {
             "div.buttons",
             Parts.button(Links.onResource("update-resource", id), "Edit"),
             Parts.button(Links.onResource("delete-resource", id), "Delete")),
-        Parts.facts(values, "It has no settings of its own."));
+        Parts.facts(values, "It has no settings."));
   }
 
   private Html constraints() throws AdminException {

@@ -3,17 +3,21 @@ package io.systole.console.pages;
 import com.google.common.base.Suppliers;
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
-import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.Session;
 import io.systole.admin.access.SavedCib;
 import io.systole.admin.plan.Forecast;
 import io.systole.admin.secrets.Redaction;
+import io.systole.admin.settings.EffectiveSettings;
 import io.systole.admin.status.ClusterStatus;
 import io.systole.admin.status.DaemonStatus;
 import io.systole.admin.status.Progress;
 import io.systole.admin.status.ServiceStates;
 import io.systole.admin.status.StatusReport;
+import io.systole.admin.view.PlanFilter;
+import io.systole.admin.view.StatusFilter;
+import io.systole.admin.view.Visibility;
+import io.systole.admin.why.Reasons;
 import io.systole.cib.history.RunningOperations;
 import io.systole.cib.upgrade.EffectiveCib;
 import io.systole.cib.values.Values;
@@ -48,7 +52,7 @@ final class Situation {
   private final Element cib;
   private final SharedAnswer<DaemonStatus> daemons = new SharedAnswer<>();
   private final SharedAnswer<Html> recentEvents = new SharedAnswer<>();
-  private final boolean partial;
+  private final Visibility visibility;
   private final Optional<Boolean> quorum;
   private final Redaction redaction = new Redaction(_ -> false);
   private final Element withoutSecrets;
@@ -57,32 +61,48 @@ final class Situation {
   private final Supplier<ClusterState> cluster;
   private final Supplier<Plan> explained;
 
-  private Situation(Element seen, boolean partial) {
-    this.partial = partial;
-    quorum = seen.attribute("have-quorum").map(Values::isTrue);
-    // Where access lists hide the quorum, the scheduler would take it as lost.
-    cib = partial && quorum.isEmpty() ? seen.with("have-quorum", "1") : seen;
-    withoutSecrets = redaction.of(cib.withoutChildren(child -> child.is("status")));
-    report = Suppliers.memoize(() -> StatusReport.of(cib));
-    cluster =
-        Suppliers.memoize(() ->
-            ClusterState.read(
-                RunningOperations.asPending(EffectiveCib.of(cib)), SavedCib.now(cib), Origin.LIVE));
+  private Situation(Element seen, Element whole) {
+    cib = whole;
+    visibility = Visibility.of(whole, seen);
+    quorum = whole.attribute("have-quorum").map(Values::isTrue);
+    withoutSecrets = redaction.of(seen.withoutChildren(child -> child.is("status")));
+    StatusFilter filter = new StatusFilter(visibility);
+    report = Suppliers.memoize(() -> filter.report(StatusReport.of(cib)));
+    cluster = Suppliers.memoize(() -> read(seen));
     states =
         Suppliers.memoize(() ->
-            partial
-                ? ServiceStates.atRest(cluster())
-                : ServiceStates.of(cluster(), Forecast.plan(cib, SavedCib.now(cib), Origin.LIVE)));
+            filter.services(
+                ServiceStates.of(
+                    visibility.showsAll() ? cluster() : read(cib),
+                    Forecast.plan(cib, SavedCib.now(cib), Origin.LIVE))));
     explained = Suppliers.memoize(() -> Forecast.explained(cib, SavedCib.now(cib), Origin.LIVE));
   }
 
-  static Situation of(Cluster.View view) {
-    return RECENT.asMap().computeIfAbsent(view.cib(), cib -> new Situation(cib, view.partial()));
+  private static ClusterState read(Element cib) {
+    return ClusterState.read(
+        RunningOperations.asPending(EffectiveCib.of(cib)), SavedCib.now(cib), Origin.LIVE);
   }
 
-  /** It has secrets, and is only for computations. */
-  Element cib() {
+  static Situation of(Cluster.View view) {
+    return RECENT.asMap().computeIfAbsent(view.cib(), cib -> new Situation(cib, view.whole()));
+  }
+
+  /** The whole CIB, with its secrets. It fails if a result would reveal hidden parts. */
+  Element wholeCib() throws AdminException {
+    if (isPartial()) {
+      throw Visibility.refusal("this page");
+    }
     return cib;
+  }
+
+  /** The user's part of the CIB, with its secrets. */
+  Element ownCib() {
+    return visibility.seen();
+  }
+
+  /** The settings that the user may read, with their secrets. */
+  EffectiveSettings settings() {
+    return new EffectiveSettings(ownCib(), SavedCib.now(cib));
   }
 
   /** The CIB without its status and its secrets. */
@@ -95,9 +115,9 @@ final class Situation {
     return redaction.of(text);
   }
 
-  /** Whether access lists hide a part of the CIB. The cluster's plan is unknown then. */
+  /** Whether access lists hide more than secrets, alerts and access lists. */
   boolean isPartial() {
-    return partial;
+    return !visibility.showsCluster();
   }
 
   /** Empty if the CIB does not have it. */
@@ -106,7 +126,7 @@ final class Situation {
   }
 
   boolean hasStatus() {
-    return cib.child("status").filter(status -> !status.children().isEmpty()).isPresent();
+    return ownCib().child("status").filter(status -> !status.children().isEmpty()).isPresent();
   }
 
   StatusReport report() {
@@ -117,22 +137,22 @@ final class Situation {
     return report().cluster();
   }
 
-  /** The waits follow from the plan, so a partial view has none. */
   Progress progress() {
-    Progress all = report().progress();
-    return partial ? new Progress(all.running(), ImmutableList.of()) : all;
+    return report().progress();
   }
 
   ServiceStates states() {
     return states.get();
   }
 
+  /** The user's part of the cluster. It is for values, and not for states or plans. */
   ClusterState cluster() {
     return cluster.get();
   }
 
-  Plan explained() {
-    return explained.get();
+  Reasons reasons(String name) throws AdminException {
+    return new PlanFilter(visibility)
+        .reasons(explained.get(), Progress.NONE, name, Optional.empty());
   }
 
   DaemonStatus daemons(Session session) throws AdminException {

@@ -31,14 +31,6 @@ record Visit(Request request, Fields fields, Situation now, Instant read) {
     return request.site().cluster().file().isEmpty();
   }
 
-  /** Fails for a user who sees a part of the CIB. Failures played on that part would mislead. */
-  void requireWholeCib() throws AdminException {
-    if (now.isPartial()) {
-      throw new AdminException(
-          AdminException.Kind.NOT_ALLOWED, "this page needs the right to read the whole CIB", "");
-    }
-  }
-
   /** The value of a field, or the empty string. */
   String value(String name) {
     return fields.optional(name).orElse("");

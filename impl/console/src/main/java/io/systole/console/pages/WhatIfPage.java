@@ -22,6 +22,7 @@ import io.systole.admin.status.ClusterStatus;
 import io.systole.admin.status.ResourceList;
 import io.systole.admin.status.ServiceStates;
 import io.systole.admin.status.ServiceStates.Service;
+import io.systole.xml.Element;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -46,7 +47,7 @@ final class WhatIfPage {
   }
 
   Page page() throws AdminException {
-    visit.requireWholeCib();
+    Element cib = now.wholeCib();
     boolean asked = FIELDS.stream().anyMatch(field -> !visit.values(field).isEmpty());
     Html answer =
         Parts.answer(
@@ -57,7 +58,7 @@ final class WhatIfPage {
     Html result = Html.NONE;
     try {
       if (asked) {
-        WhatIf outcome = WhatIf.of(visit.session(), now.cib(), scenario());
+        WhatIf outcome = WhatIf.of(visit.session(), cib, scenario());
         answer = answer(outcome);
         result = result(outcome);
       }
@@ -96,6 +97,18 @@ final class WhatIfPage {
     if (!outcome.down().isEmpty()) {
       return Parts.answer(
           Tone.DOWN, Parts.names(outcome.down()) + " would stay down.", detail, Html.NONE);
+    }
+    List<String> down =
+        outcome.after().services().stream()
+            .filter(one -> !one.fenceDevice() && !one.works() && !one.deviations().isEmpty())
+            .map(Service::id)
+            .toList();
+    if (!down.isEmpty()) {
+      return Parts.answer(
+          Tone.WARNING,
+          Parts.names(down) + " would still be down. No other service would stay down.",
+          detail,
+          Html.NONE);
     }
     return Parts.answer(
         Tone.GOOD,
@@ -199,7 +212,11 @@ final class WhatIfPage {
     List<Service> changed =
         outcome.after().services().stream()
             .filter(one ->
-                !one.equals(before.get(one.id())) || outcome.outageMillis().containsKey(one.id()))
+                Optional.ofNullable(before.get(one.id()))
+                        .filter(
+                            was -> was.state() == one.state() && was.places().equals(one.places()))
+                        .isEmpty()
+                    || outcome.outageMillis().containsKey(one.id()))
             .sorted(Comparator.comparing(Service::state))
             .toList();
     Html placement =

@@ -13,30 +13,44 @@ import io.systole.admin.status.Progress;
 import io.systole.admin.status.ServiceStates.Activity;
 import io.systole.admin.status.ServiceStates.Service;
 import io.systole.admin.status.ServiceStates.State;
+import io.systole.admin.view.Visibility;
+import io.systole.scheduler.health.HealthState;
+import io.systole.scheduler.health.InstanceHealth;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** The word and the colour of each state, the same on all pages. */
 final class Words {
   private Words() {}
 
   static String of(Enum<?> state) {
-    return Ascii.toLowerCase(state.name());
+    return Ascii.toLowerCase(state.name()).replace('_', ' ');
   }
 
   static Tone tone(State state) {
     return switch (state) {
-      case DOWN -> Tone.DOWN;
+      case TOO_MANY, DOWN -> Tone.DOWN;
       case STARTING, CHANGING -> Tone.CHANGING;
-      case DEGRADED, UNMANAGED -> Tone.WARNING;
-      case STOPPED, UNKNOWN -> Tone.NEUTRAL;
+      case NO_TICKET, DEGRADED, UNMANAGED -> Tone.WARNING;
+      case STOPPED, PARTLY_STOPPED, UNKNOWN -> Tone.NEUTRAL;
       case RUNNING -> Tone.GOOD;
+    };
+  }
+
+  static Tone tone(HealthState state) {
+    return switch (state) {
+      case TOO_MANY, DOWN -> Tone.DOWN;
+      case NO_TICKET, TOO_FEW, UNWANTED -> Tone.WARNING;
+      case STOPPED, UNKNOWN -> Tone.NEUTRAL;
+      case HEALTHY -> Tone.GOOD;
     };
   }
 
   static Tone tone(Activity activity) {
     return switch (activity) {
-      case LOST, FAILED -> Tone.DOWN;
+      case TOO_MANY, LOST, FAILED -> Tone.DOWN;
+      case IN_PART -> Tone.WARNING;
       case STOPPING, STARTING, MIGRATING, DEMOTING, PROMOTING, PLANNED -> Tone.CHANGING;
       case PROMOTED, UNPROMOTED, STARTED -> Tone.GOOD;
     };
@@ -48,7 +62,7 @@ final class Words {
       case STANDBY, MAINTENANCE -> Tone.WARNING;
       case PENDING -> Tone.CHANGING;
       case UNCLEAN -> Tone.DOWN;
-      case OFFLINE -> Tone.NEUTRAL;
+      case OFFLINE, UNKNOWN -> Tone.NEUTRAL;
     };
   }
 
@@ -57,6 +71,18 @@ final class Words {
       return node.online() ? "to be fenced" : "lost, not yet fenced";
     }
     return of(node.condition()) + (node.fault().isPresent() ? ", sick" : "");
+  }
+
+  /** Such as "2 of 3": the instances of the primitives that work, and those that are allowed. */
+  static String count(Service service) {
+    return service.primitives().stream().mapToInt(InstanceHealth::working).sum()
+        + " of "
+        + service.primitives().stream().mapToInt(InstanceHealth::limit).sum();
+  }
+
+  /** The most urgent difference from the wanted state. */
+  static Optional<String> deviation(Service service) {
+    return service.deviations().stream().findFirst().map(InstanceHealth::sentence);
   }
 
   /** The state of a service. It links to the reasons. */
@@ -80,7 +106,7 @@ final class Words {
   }
 
   static Tone tone(Step step) {
-    return step.kind() == Step.Kind.FENCE || step.blocked()
+    return (step.kind() == Step.Kind.FENCE && !step.unfences()) || step.blocked()
         ? Tone.DOWN
         : step.interrupts() ? Tone.WARNING : Tone.NEUTRAL;
   }
@@ -88,7 +114,10 @@ final class Words {
   /** Such as "Move web from node1 to node2". */
   static String step(Step step) {
     if (step.kind() == Step.Kind.FENCE) {
-      return "Fence " + step.from().orElse("");
+      return (step.unfences() ? "Unfence " : "Fence ") + step.from().orElse("");
+    }
+    if (step.resource().equals(Visibility.HIDDEN)) {
+      return step.kind().verb() + " a service that you may not see";
     }
     String where =
         step.from().isPresent() && step.to().isPresent() && !step.from().equals(step.to())

@@ -7,6 +7,8 @@ import io.systole.admin.AdminException;
 import io.systole.admin.Caller;
 import io.systole.admin.Session;
 import io.systole.admin.access.CibAccess;
+import io.systole.admin.view.CibQuestion;
+import io.systole.admin.view.Visibility;
 import io.systole.console.access.User;
 import io.systole.node.config.NodeConfiguration;
 import io.systole.xml.Element;
@@ -21,6 +23,7 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The cluster, or the saved CIB, that a console shows. */
@@ -32,6 +35,7 @@ public final class Cluster implements AutoCloseable {
   private static final Duration OLDEST_VIEW = Duration.ofSeconds(10);
 
   private static final int MAX_VIEWS = 8;
+  private static final int MAX_TRIES = 5;
 
   /** The user of this process, whom no access list restricts. */
   private static final User OWNER = User.local(System.getProperty("user.name"));
@@ -39,9 +43,9 @@ public final class Cluster implements AutoCloseable {
   /**
    * A CIB as one user may read it, and when it was read. It has that user's secrets.
    *
-   * @param partial whether access lists hide a part of it
+   * @param whole the same version without access lists, for computations
    */
-  public record View(Element cib, boolean partial, Instant time) {}
+  public record View(Element cib, Element whole, Instant time) {}
 
   /**
    * @param until opens at the next change of a cluster that runs
@@ -110,16 +114,11 @@ public final class Cluster implements AutoCloseable {
       Known known = slot.known;
       Optional<FileVersion> saved = file.flatMap(Cluster::version);
       if (known != null && saved.isPresent() && saved.equals(known.saved())) {
-        return new View(known.view().cib(), known.view().partial(), Instant.now());
+        return new View(known.view().cib(), known.view().whole(), Instant.now());
       }
       if (known == null || file.isPresent() || isOutdated(known)) {
         CountDownLatch until = watch.next();
-        try (Session session = session(user, _ -> {})) {
-          Element seen = session.cib().query("");
-          boolean partial =
-              !user.name().equals(OWNER.name()) && lacksParts(seen, view(OWNER).cib());
-          known = new Known(new View(seen, partial, Instant.now()), until, saved);
-        }
+        known = new Known(read(user), until, saved);
         slot.known = known;
       }
       return known.view();
@@ -127,19 +126,28 @@ public final class Cluster implements AutoCloseable {
   }
 
   /**
-   * The cluster may have changed between the two queries. Only parts of the same version are
-   * compared.
+   * The cluster may change between the two queries. If it keeps doing so, the changed parts count
+   * as hidden.
    */
-  private static boolean lacksParts(Element seen, Element whole) {
-    if (!seen.has("epoch")) {
-      return true;
+  private View read(User user) throws AdminException {
+    try (Session own = session(user, _ -> {});
+        Session owner = session(OWNER, _ -> {})) {
+      CibAccess access = own.cib();
+      boolean restricted =
+          new CibQuestion.Extent()
+              .askIfRestricted(access)
+              .filter(extent -> extent != Visibility.Extent.ALL)
+              .isPresent();
+      for (int tries = 1; ; tries++) {
+        Element seen = access.query("");
+        Element whole = restricted ? owner.cib().query("") : seen;
+        if (tries == MAX_TRIES
+            || Stream.of("epoch", "num_updates")
+                .allMatch(part -> seen.attribute(part).equals(whole.attribute(part)))) {
+          return new View(seen, whole, Instant.now());
+        }
+      }
     }
-    boolean sameConfiguration = seen.attribute("epoch").equals(whole.attribute("epoch"));
-    boolean sameStatus = seen.attribute("num_updates").equals(whole.attribute("num_updates"));
-    return sameConfiguration
-        && (sameStatus
-            ? !seen.equals(whole)
-            : !seen.child("configuration").equals(whole.child("configuration")));
   }
 
   private static boolean isOutdated(Known known) {

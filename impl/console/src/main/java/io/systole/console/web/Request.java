@@ -108,7 +108,7 @@ public final class Request implements AutoCloseable {
 
   public static Element withoutSecrets(Element element) {
     // The digests of parameters would let passwords be guessed.
-    return new Redaction(_ -> false).of((Element) HiddenSecrets.in(element));
+    return (Element) HiddenSecrets.in(new Redaction(_ -> false).of(element));
   }
 
   /**

@@ -69,7 +69,7 @@ public final class RequestRules {
               "alert-test",
               RequestRule.one(Senders.WRITERS, RequestRules::alert),
               "ask-nodes",
-              UNRESTRICTED,
+              RequestRule.one(Senders.READERS, _ -> Element.of("cib")),
               "leave",
               DAEMONS),
           "supervisor",

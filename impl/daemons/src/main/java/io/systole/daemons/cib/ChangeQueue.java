@@ -185,7 +185,9 @@ final class ChangeQueue {
       if (result instanceof EditResult.Applied applied
           && applied.kind() == EditResult.Kind.CONFIGURATION) {
         proposer.expect(what.request(), applied.cib());
-        change = change.signed(cib, isSignable(applied.cib()) ? signature(state, what) : date());
+        change =
+            change.signed(
+                cib, applied.cib(), isSignable(applied.cib()) ? signature(state, what) : date());
       }
       change = change.boundTo(cib.version().ofConfiguration()).withOutcome(cib, result);
     }

@@ -10,6 +10,7 @@ import io.systole.ipc.IpcError;
 import io.systole.ipc.IpcLimits;
 import io.systole.ipc.IpcRequest;
 import io.systole.xml.Element;
+import java.util.List;
 import java.util.Optional;
 
 /** Answers questions about the CIB as it is and as it was, as far as the lists allow. */
@@ -34,7 +35,10 @@ final class CibAnswers {
     Element.Builder answer =
         Element.builder("permissions").attribute("restricted", Boolean.toString(acl.isPresent()));
     boolean write = request.body().attribute("kind", "").equals("write");
-    if (acl.isPresent()) {
+    if (acl.isPresent() && !write && request.body().children().equals(List.of(Element.of("cib")))) {
+      answer.child(
+          Element.of("part", "permitted", Boolean.toString(acl.get().readsAll(cib.root()))));
+    } else if (acl.isPresent()) {
       for (boolean permitted : acl.get().permits(cib.root(), request.body().children(), write)) {
         answer.child(Element.of("part", "permitted", Boolean.toString(permitted)));
       }

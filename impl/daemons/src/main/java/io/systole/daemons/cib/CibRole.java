@@ -29,6 +29,7 @@ import io.systole.kernel.NodeName;
 import io.systole.kernel.Runner;
 import io.systole.kernel.Step;
 import io.systole.kernel.View;
+import io.systole.node.access.CibQuestions;
 import io.systole.node.access.SystemGroups;
 import io.systole.protocol.cib.CibEffect;
 import io.systole.protocol.cib.CibEvent;
@@ -63,6 +64,7 @@ public final class CibRole implements Role {
   private final HeldChanges held = new HeldChanges();
   private final LastChanges lastChanges = new LastChanges(held::refusal);
   private final Requesters requesters = new Requesters(System.getProperty("user.name"));
+  private final RestrictedQuestions questions = new RestrictedQuestions();
   private Optional<Running> running = Optional.empty();
   private Optional<RemoteAccess> remote = Optional.empty();
   private final ChangeQueue desk =
@@ -161,7 +163,13 @@ public final class CibRole implements Role {
       CibUser user = requesters.of(request, cib);
       Optional<Acl> acl = Acl.of(cib, user);
       switch (request.body().name()) {
-        case "query" -> CibAnswers.query(request, cib, acl);
+        case "query" -> {
+          if (acl.isPresent() && request.body().child(CibQuestions.QUESTION).isPresent()) {
+            questions.requested(now.context(), request, cib, user);
+          } else {
+            CibAnswers.query(request, cib, acl);
+          }
+        }
         case "change" -> {
           lastChanges.forget(request.peer());
           desk.take(
@@ -181,7 +189,9 @@ public final class CibRole implements Role {
         }
         case "synchronise" -> synchronise(request);
         case "permission" -> CibAnswers.permission(request, cib, acl);
-        case "history" -> CibAnswers.history(request, now.history(), acl);
+        case "history" ->
+            CibAnswers.history(
+                request, now.history(), acl.filter(one -> !one.readsAll(cib.root())));
         case "state" -> request.reply(CibMessages.state(user, now.state()));
         default -> request.fail(IpcError.unknownRequest(NAME, request.body().name()));
       }
@@ -236,6 +246,7 @@ public final class CibRole implements Role {
       now.history().close();
     });
     running = Optional.empty();
+    questions.close();
     remote.ifPresent(RemoteAccess::close);
     remote = Optional.empty();
   }
@@ -279,7 +290,7 @@ public final class CibRole implements Role {
     }
     if (event instanceof CibEvent.Delivered delivered
         && delivered.message() instanceof CibMessage.Propose propose) {
-      String user = propose.change().user().map(CibUser::name).orElse("hacluster");
+      String user = propose.change().author().orElse("hacluster");
       now.history().add(user, delivered.sender().value(), old, cib);
     } else {
       // From another replica, which has the history of how it came to be.

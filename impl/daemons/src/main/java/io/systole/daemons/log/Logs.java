@@ -1,5 +1,6 @@
 package io.systole.daemons.log;
 
+import io.systole.cib.SecretRule;
 import io.systole.kernel.PlainText;
 import io.systole.posix.PrivateFiles;
 import java.io.FileDescriptor;
@@ -90,7 +91,7 @@ public final class Logs {
       TIME.formatTo(Instant.ofEpochMilli(record.getMillis()), line);
       line.append(' ').append(word(record.getLevel())).append(' ');
       line.append(PlainText.line(who(record.getLoggerName()))).append(": ");
-      line.append(PlainText.line(formatMessage(record)));
+      line.append(PlainText.line(SecretRule.STANDARD.text(String.valueOf(formatMessage(record)))));
       Throwable thrown = record.getThrown();
       if (thrown != null) {
         append(thrown, line);
@@ -118,7 +119,7 @@ public final class Logs {
       Throwable here = thrown;
       String prefix = "\n    ";
       while (here != null) {
-        line.append(prefix).append(PlainText.line(here.toString()));
+        line.append(prefix).append(PlainText.line(SecretRule.STANDARD.text(here.toString())));
         for (StackTraceElement frame : here.getStackTrace()) {
           line.append("\n        at ").append(frame);
         }

@@ -7,6 +7,7 @@ import io.systole.cib.upgrade.Upgraded;
 import io.systole.ipc.IpcError;
 import io.systole.ipc.IpcRequest;
 import io.systole.ipc.Peer;
+import io.systole.node.access.CibQuestions;
 import io.systole.xml.Element;
 import java.util.Optional;
 import java.util.function.BiConsumer;
@@ -130,6 +131,9 @@ final class PacemakerGateway {
         command.isXpath()
             ? Element.of("query", XPATH, command.section())
             : Element.of("query", SECTION, section(command));
+    query =
+        query.withChildren(
+            command.data().filter(data -> data.is(CibQuestions.QUESTION)).stream().toList());
     return command.noChildren() ? query.with("children", "false") : query;
   }
 

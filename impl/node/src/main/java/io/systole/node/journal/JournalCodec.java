@@ -2,6 +2,7 @@ package io.systole.node.journal;
 
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
+import io.systole.cib.SecretRule;
 import io.systole.node.journal.ClusterEvent.ConfigurationChanged;
 import io.systole.node.journal.ClusterEvent.Decided;
 import io.systole.node.journal.ClusterEvent.EventsDropped;
@@ -36,7 +37,7 @@ public final class JournalCodec {
         .attribute("time", entry.time().toEpochMilli())
         .attribute("node", entry.node())
         .attribute("role", entry.role())
-        .child(event(entry.event()).build())
+        .child(SecretRule.STANDARD.element(event(entry.event()).build()))
         .build();
   }
 

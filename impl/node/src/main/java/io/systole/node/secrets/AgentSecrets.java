@@ -4,10 +4,12 @@ import com.google.common.collect.ImmutableList;
 import io.systole.agents.AgentResult;
 import io.systole.agents.Output;
 import io.systole.cib.SecretNames;
+import io.systole.cib.SecretRule;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Removes the secrets that an agent was given from the text that it has printed. */
 public final class AgentSecrets {
@@ -22,7 +24,7 @@ public final class AgentSecrets {
   }
 
   /**
-   * The values that {@code cibsecret} keeps, and those of parameters with a secret's name.
+   * The values that {@code cibsecret} keeps, and those that {@link SecretRule} finds.
    *
    * @param configured the parameters as the CIB has them
    * @param given the parameters as the agent receives them
@@ -30,10 +32,13 @@ public final class AgentSecrets {
   public static AgentSecrets of(Map<String, String> configured, Map<String, String> given) {
     return new AgentSecrets(
         given.entrySet().stream()
-            .filter(parameter ->
-                SecretNames.isSecret(parameter.getKey())
-                    || Secrets.ELSEWHERE.equals(configured.get(parameter.getKey())))
-            .flatMap(parameter -> parameter.getValue().lines().map(String::strip))
+            .flatMap(parameter ->
+                Secrets.ELSEWHERE.equals(configured.get(parameter.getKey()))
+                    ? Stream.of(parameter.getValue())
+                    : SecretRule.STANDARD
+                        .secrets(parameter.getKey(), parameter.getValue())
+                        .stream())
+            .flatMap(value -> value.lines().map(String::strip))
             .filter(value -> !value.isEmpty() && !value.equals(Secrets.ELSEWHERE))
             .sorted(Comparator.comparingInt(String::length).reversed())
             .collect(ImmutableList.toImmutableList()));
@@ -60,8 +65,9 @@ public final class AgentSecrets {
     return new Output(hidden.substring(from), output.dropped() + from);
   }
 
-  private String hiddenIn(String text) {
-    if (text.isEmpty()) {
+  /** The text without these secrets. */
+  public String hiddenIn(String text) {
+    if (text.isEmpty() || values.isEmpty()) {
       return text;
     }
     String any =

@@ -4,15 +4,16 @@ import com.google.common.collect.ImmutableSortedMap;
 import io.systole.cib.CibEdit;
 import io.systole.cib.PatchChange;
 import io.systole.cib.SecretNames;
+import io.systole.cib.SecretRule;
 import io.systole.xml.Element;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
 /**
- * Puts {@link SecretNames#HIDDEN} in the place of secrets before a value is shown to people. A
- * secret is an attribute or parameter with such a name, or the value of an {@code <nvpair>} with
- * such a name. Where a change leaves the name of an {@code <nvpair>} out, its value counts as one.
+ * Puts {@link SecretNames#HIDDEN} in the place of secrets before a value is shown to people. It
+ * applies {@link SecretRule} to messages and changes. Where a change leaves the name of an {@code
+ * <nvpair>} out, its value counts as one.
  */
 public final class HiddenSecrets {
 
@@ -30,6 +31,7 @@ public final class HiddenSecrets {
       case CibEdit.At at when SecretNames.isSecret(at.path()) ->
           new CibEdit.At(at.path(), at.way(), at.element().map(e -> element(e, true)), at.all());
       case Map<?, ?> map -> map(map);
+      case String text -> SecretRule.STANDARD.text(text);
       default -> value;
     };
   }
@@ -69,13 +71,9 @@ public final class HiddenSecrets {
    */
   private static Element element(Element element, boolean secret) {
     boolean here = secret || isSecretPair(element) || isSecretChange(element);
-    Element shown = element;
-    for (Map.Entry<String, String> attribute : element.attributes().entrySet()) {
-      String name = attribute.getKey();
-      if (SecretNames.isSecret(name) || (here && name.equals(VALUE))) {
-        shown = shown.with(name, SecretNames.HIDDEN);
-      }
-    }
+    Element shown =
+        SecretRule.STANDARD.attributes(
+            here && element.has(VALUE) ? element.with(VALUE, SecretNames.HIDDEN) : element);
     boolean below = secret || isSecretChange(element);
     return shown.withChildren(
         element.children().stream().map(child -> element(child, below)).toList());

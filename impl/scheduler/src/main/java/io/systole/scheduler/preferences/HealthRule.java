@@ -6,23 +6,35 @@ import io.systole.cib.values.Score;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Options;
 import io.systole.scheduler.state.Resource;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
 /** Nodes whose health attributes are bad are less liked (Pacemaker Explained, "Node health"). */
-final class HealthRule {
+public final class HealthRule {
 
-  private final PreferenceBuilder builder;
   private final Options options;
   private final Options.Health strategy;
 
-  HealthRule(PreferenceBuilder builder) {
-    this.builder = builder;
-    this.options = builder.cluster.options();
+  public HealthRule(Options options) {
+    this.options = options;
     this.strategy = options.health();
   }
 
-  void apply() {
+  /**
+   * The health attributes that count against a node, as {@code NAME=VALUE}. Empty unless its health
+   * is negative.
+   */
+  public List<String> complaints(Node node) {
+    return strategy == Options.Health.NONE || health(node) >= 0
+        ? List.of()
+        : node.attributes().entrySet().stream()
+            .filter(one -> one.getKey().startsWith("#health") && value(one.getValue()) < 0)
+            .map(one -> one.getKey() + "=" + one.getValue())
+            .toList();
+  }
+
+  void apply(PreferenceBuilder builder) {
     if (strategy == Options.Health.NONE) {
       return;
     }
@@ -32,12 +44,12 @@ final class HealthRule {
         continue;
       }
       for (Resource resource : builder.cluster.topLevel()) {
-        applyTo(resource, node, health);
+        applyTo(builder, resource, node, health);
       }
     }
   }
 
-  private void applyTo(Resource resource, Node node, int health) {
+  private static void applyTo(PreferenceBuilder builder, Resource resource, Node node, int health) {
     boolean indifferent = resource.metaIs(ResourceOption.ALLOW_UNHEALTHY_NODES);
     if (!indifferent || health > 0) {
       builder.add(resource, node, health, "", "the node's health counts " + Score.text(health));

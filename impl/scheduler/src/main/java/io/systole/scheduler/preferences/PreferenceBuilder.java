@@ -63,7 +63,7 @@ final class PreferenceBuilder {
         }
       }
     }
-    new HealthRule(this).apply();
+    new HealthRule(cluster.options()).apply(this);
     ConstraintReader constraints = new ConstraintReader(this);
     constraints.read();
     new StickinessRule(this).apply();

@@ -41,11 +41,13 @@ final class ThresholdRule {
           node,
           -Score.INFINITY,
           "",
-          resource.id()
-              + " failed "
-              + Score.text(count)
-              + " times there, the limit is "
-              + Score.text(threshold));
+          count >= Score.INFINITY
+              ? resource.id() + " failed there in a way that allows no further try"
+              : resource.id()
+                  + " failed "
+                  + Score.text(count)
+                  + " times there, the limit is "
+                  + Score.text(threshold));
     }
   }
 

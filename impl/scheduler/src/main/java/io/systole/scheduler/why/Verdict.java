@@ -95,6 +95,17 @@ final class Verdict {
 
   private String whyUnmanaged() {
     ResourceStatus status = resource.status();
+    if (status.blocked() && !status.failed() && status.lacksTicket()) {
+      return "Its ticket was lost, and the loss-policy freezes it.";
+    }
+    if (status.blocked()
+        && !status.failed()
+        && resource.multipleActive() == Resource.MultipleActive.BLOCK) {
+      evidence.addMeta(resource, "multiple-active");
+      return (status.running().size() > 1 ? "It" : "Another member of its group")
+          + " is active on more nodes than one, and multiple-active is block:"
+          + " stop it by hand on all but one, and clean it up.";
+    }
     if (status.blocked()) {
       return "An operation failed whose on-fail is block (or which only fencing could mend): clean"
           + " the resource up when the cause is gone.";

@@ -11,6 +11,7 @@ import io.systole.scheduler.state.Role;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,8 +50,14 @@ public final class Why {
    * @param on the node that is asked about, or null for all
    */
   public static Explanation of(Plan plan, Resource resource, @Nullable Node on) {
+    return of(plan, resource, on, _ -> true);
+  }
+
+  /** The same for those of its primitives that {@code described} accepts. */
+  public static Explanation of(
+      Plan plan, Resource resource, @Nullable Node on, Predicate<Resource> described) {
     Why why = new Why(plan);
-    why.resource(resource, on);
+    why.resource(resource, on, described);
     return why.explanation();
   }
 
@@ -103,7 +110,10 @@ public final class Why {
 
   // Resources
 
-  private void resource(Resource resource, @Nullable Node on) {
+  private void resource(Resource resource, @Nullable Node on, Predicate<Resource> described) {
+    if (resource.isPrimitive() && !described.test(resource)) {
+      return;
+    }
     if (resource.isPrimitive()) {
       new Verdict(plan, resource, evidence, answer).give();
       Explanation.Table table = tables.of(resource);
@@ -112,7 +122,7 @@ public final class Why {
     }
     for (Resource part : plan.ordered().actions().children(resource)) {
       if (!part.orphan()) {
-        resource(part, on);
+        resource(part, on, described);
       }
     }
     if (!forcedToStay(resource)) {

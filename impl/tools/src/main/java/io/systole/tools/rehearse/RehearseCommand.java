@@ -10,6 +10,8 @@ import io.systole.admin.access.SavedCib;
 import io.systole.admin.json.RecordJson;
 import io.systole.admin.rehearse.Group;
 import io.systole.admin.rehearse.Rehearsal;
+import io.systole.admin.view.CibQuestion;
+import io.systole.admin.view.Visibility;
 import io.systole.cib.Cib;
 import io.systole.cib.CibException;
 import io.systole.tools.Context;
@@ -26,6 +28,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import net.jqwik.api.Example;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Options;
 
@@ -100,6 +103,11 @@ public final class RehearseCommand implements ReadingCommand<Rehearsal.Findings>
         line.getArgList().isEmpty()
             ? CibSource.named(context, line)
             : SavedCib.read(context.oneArgument(line, "CIB"));
+    if (line.getArgList().isEmpty()
+        && !line.hasOption("cib")
+        && new CibQuestion.Extent().ask(context.cib(), cib) == Visibility.Extent.PART) {
+      throw Visibility.refusal("a rehearsal");
+    }
     Optional<String> refusal = SavedCib.refusal(cib);
     if (refusal.isPresent()) {
       throw new AdminException(Kind.CONFIGURATION, refusal.get(), "See systole verify.");

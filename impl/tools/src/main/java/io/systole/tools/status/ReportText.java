@@ -1,12 +1,16 @@
 package io.systole.tools.status;
 
 import com.google.common.base.Strings;
+import com.google.common.collect.Streams;
 import io.systole.admin.status.DaemonStatus;
 import io.systole.admin.status.FailingFencing;
+import io.systole.admin.status.HealthReport;
 import io.systole.admin.status.ResourceGraph;
 import io.systole.admin.status.StatusReport;
 import io.systole.cib.values.Score;
 import io.systole.kernel.PlainText;
+import io.systole.scheduler.health.HealthState;
+import io.systole.scheduler.health.InstanceHealth;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.tools.Terminal;
 import io.systole.tools.store.StoreText;
@@ -38,6 +42,7 @@ final class ReportText {
   static List<String> lines(StatusReport report, Terminal terminal, ZoneId zone) {
     ReportText text = new ReportText(terminal, zone);
     text.lines.addAll(new SummaryText(terminal, zone).lines(report.cluster()));
+    text.health(report.health());
     text.section(
         "Under way",
         report.progress().running().stream()
@@ -56,6 +61,30 @@ final class ReportText {
     report.pendingRevert().ifPresent(text::revert);
     report.daemons().ifPresent(text::daemons);
     return text.lines;
+  }
+
+  /**
+   * The highest alarm stands below the headline. The list of resources shows those that are
+   * stopped.
+   */
+  private void health(HealthReport health) {
+    lines.addAll(
+        1,
+        health.primitives().stream()
+            .filter(one -> one.state() == HealthState.TOO_MANY)
+            .map(one -> terminal.bad("TOO MANY: " + one.sentence()))
+            .toList());
+    section(
+        "Needs attention",
+        Streams.concat(
+                Stream.of(HealthReport.NO_FENCE_DEVICE).filter(_ -> health.lacksFenceDevice()),
+                health.primitives().stream()
+                    .filter(one ->
+                        one.state().deviates()
+                            && (one.state() != HealthState.DOWN || one.working() > 0))
+                    .map(InstanceHealth::sentence),
+                health.unhealthyNodes().stream().map(HealthReport.UnhealthyNode::sentence))
+            .map(sentence -> "! " + PlainText.line(sentence)));
   }
 
   private void section(String title, Stream<String> entries) {

@@ -2,12 +2,13 @@ package io.systole.tools.status;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
-import io.systole.admin.status.ClusterStatus;
 import io.systole.admin.status.ClusterStatus.Resource;
 import io.systole.admin.status.ResourceList;
+import io.systole.admin.view.CibQuestion;
 import io.systole.tools.Context;
 import io.systole.tools.ReadingCommand;
 import java.util.stream.Collectors;
+import net.jqwik.api.Example;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Options;
 
@@ -33,7 +34,7 @@ public final class ResourceListCommand implements ReadingCommand<ResourceList> {
   @Override
   public ResourceList ask(Context context, CommandLine line) throws AdminException {
     context.noArguments(line);
-    return ResourceList.of(ClusterStatus.of(context.cib().query("")));
+    return ResourceList.of(new CibQuestion.Summary().ask(context.cib()));
   }
 
   @Override
@@ -45,7 +46,7 @@ public final class ResourceListCommand implements ReadingCommand<ResourceList> {
 
   private static String where(Resource primitive) {
     return primitive.states().isEmpty()
-        ? "Stopped"
+        ? (primitive.stateHidden() ? "Unknown" : "Stopped")
         : primitive.states().entrySet().stream()
             .map(place -> place.getValue() + " " + place.getKey())
             .collect(Collectors.joining(", "));

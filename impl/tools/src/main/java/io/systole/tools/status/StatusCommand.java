@@ -3,9 +3,11 @@ package io.systole.tools.status;
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
+import io.systole.admin.access.CibAccess;
 import io.systole.admin.access.ClusterClient;
 import io.systole.admin.status.DaemonStatus;
 import io.systole.admin.status.StatusReport;
+import io.systole.admin.view.CibQuestion;
 import io.systole.tools.Context;
 import io.systole.tools.ExitCode;
 import io.systole.tools.JsonOutput;
@@ -16,10 +18,12 @@ import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import java.time.Duration;
 import java.time.ZoneId;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import net.jqwik.api.Example;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Option;
 import org.apache.commons.cli.Options;
@@ -95,7 +99,11 @@ public final class StatusCommand implements ReadingCommand<StatusReport> {
     return watch(context, drawing, () -> {});
   }
 
-  private static ExitCode watch(Context context, Drawing drawing, Runnable renewal)
+  private interface Renewal {
+    void run() throws AdminException;
+  }
+
+  private static ExitCode watch(Context context, Drawing drawing, Renewal renewal)
       throws AdminException {
     CountDownLatch closed = new CountDownLatch(1);
     AtomicReference<@Nullable AdminException> failure = new AtomicReference<>();
@@ -131,26 +139,30 @@ public final class StatusCommand implements ReadingCommand<StatusReport> {
   private final class Screen implements Drawing {
     private final Context context;
     private final CommandLine line;
+    private final CibAccess access;
 
     /** The last CIB, if its text has times that grow. */
     private Optional<Element> timed = Optional.empty();
 
-    Screen(Context context, CommandLine line) {
+    Screen(Context context, CommandLine line) throws AdminException {
+      this.access = context.cib();
       this.context = context;
       this.line = line;
     }
 
     @Override
-    public synchronized void draw(Element cib) {
-      StatusReport report = StatusReport.of(cib);
+    public synchronized void draw(Element cib) throws AdminException {
+      StatusReport report = new CibQuestion.Status(List.of()).ask(access, cib);
       timed =
           Optional.of(cib)
               .filter(_ -> !JsonOutput.isAsked(line) && !report.progress().running().isEmpty());
       show(context, line, report);
     }
 
-    synchronized void renew() {
-      timed.ifPresent(this::draw);
+    synchronized void renew() throws AdminException {
+      if (timed.isPresent()) {
+        draw(timed.get());
+      }
     }
   }
 

@@ -68,15 +68,18 @@ public final class SummaryText {
   }
 
   private String headline(ClusterStatus status) {
-    if (status.nodes().isEmpty()) {
+    if (status.nodes().isEmpty() && status.dc().isEmpty()) {
       return terminal.bold("no node has joined yet") + "; a cluster that starts needs some seconds";
     }
     long online = status.nodes().values().stream().filter(Node::online).count();
     return terminal.bold(
             String.format(
                 Locale.ROOT,
-                "%d of %d nodes online, %s",
-                online,
+                "%s of %d nodes online, %s",
+                status.nodes().values().stream()
+                        .anyMatch(node -> node.condition() == Condition.UNKNOWN)
+                    ? "at least " + online
+                    : Long.toString(online),
                 status.nodes().size(),
                 status.quorate() ? "quorate" : "NO QUORUM"))
         + ", coordinator "
@@ -117,6 +120,9 @@ public final class SummaryText {
 
   private String where(Resource resource) {
     String agent = "  " + terminal.faint(resource.agent());
+    if (resource.stateHidden()) {
+      return "Unknown" + agent;
+    }
     if (resource.states().isEmpty()) {
       String asked = resource.wanted().map(role -> " (asked to be " + role + ")").orElse("");
       return terminal.bad("Stopped") + asked + agent;

@@ -133,7 +133,7 @@ public final class SummaryXml {
         .findFirst()
         .map(Role::word)
         .or(() -> resource.states().values().stream().findFirst())
-        .orElse("Stopped");
+        .orElse(resource.stateHidden() ? "Unknown" : "Stopped");
   }
 
   private static Element failures(ClusterStatus status) {

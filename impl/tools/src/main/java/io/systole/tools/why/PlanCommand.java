@@ -7,6 +7,9 @@ import io.systole.admin.pictures.PlanPicture;
 import io.systole.admin.plan.Forecast;
 import io.systole.admin.plan.PlanPreview;
 import io.systole.admin.plan.ProposedChange;
+import io.systole.admin.view.CibQuestion;
+import io.systole.admin.view.Visibility;
+import io.systole.scheduler.Origin;
 import io.systole.scheduler.Plan;
 import io.systole.tools.Context;
 import io.systole.tools.PictureFile;
@@ -14,6 +17,8 @@ import io.systole.tools.ReadingCommand;
 import io.systole.tools.cib.CibCommands;
 import io.systole.tools.simulate.CibSource;
 import io.systole.xml.Element;
+import java.util.Optional;
+import net.jqwik.api.Example;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Option;
 import org.apache.commons.cli.Options;
@@ -64,19 +69,30 @@ public final class PlanCommand implements ReadingCommand<PlanPreview> {
   public PlanPreview ask(Context context, CommandLine line) throws AdminException {
     context.noArguments(line);
     Element cib = CibSource.named(context, line);
-    long now = SavedCib.now(cib);
-    Plan before = Forecast.plan(cib, now, CibSource.origin(line));
     String file = line.getOptionValue("with");
+    Optional<Element> change = file == null ? Optional.empty() : Optional.of(change(file));
+    Origin origin = CibSource.origin(line);
+    if (origin == Origin.LIVE
+        && new CibQuestion.Extent().ask(context.cib(), cib) != Visibility.Extent.ALL) {
+      if (PictureFile.isAsked(line)) {
+        throw Visibility.refusal("a picture of the plan");
+      }
+      return new CibQuestion.Plan(change, origin).ask(context.cib());
+    }
+    long now = SavedCib.now(cib);
+    Plan before = Forecast.plan(cib, now, origin);
     Plan after =
-        file == null ? before : Forecast.plan(changed(cib, file), now, CibSource.origin(line));
+        file == null
+            ? before
+            : Forecast.plan(ProposedChange.applied(cib, change.orElseThrow(), file), now, origin);
     if (PictureFile.isAsked(line)) {
       PictureFile.write(line, PlanPicture.of(after, file != null));
     }
     return file == null ? PlanPreview.of(before) : PlanPreview.of(before, after);
   }
 
-  private static Element changed(Element cib, String file) throws AdminException {
-    Element change = SavedCib.read(file);
-    return ProposedChange.applied(cib, change, CibCommands.sectionOf(change), file);
+  private static Element change(String file) throws AdminException {
+    Element given = SavedCib.read(file);
+    return ProposedChange.of(given, CibCommands.sectionOf(given));
   }
 }

@@ -2,17 +2,17 @@ package io.systole.tools.why;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
-import io.systole.admin.access.SavedCib;
-import io.systole.admin.plan.Forecast;
 import io.systole.admin.status.Progress;
+import io.systole.admin.view.CibQuestion;
+import io.systole.admin.view.CibView;
 import io.systole.admin.why.Reasons;
 import io.systole.scheduler.Origin;
 import io.systole.tools.Context;
 import io.systole.tools.ReadingCommand;
 import io.systole.tools.simulate.CibSource;
-import io.systole.xml.Element;
 import java.util.List;
 import java.util.Optional;
+import net.jqwik.api.Example;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Option;
 import org.apache.commons.cli.Options;
@@ -60,14 +60,18 @@ public final class WhyCommand implements ReadingCommand<Reasons> {
           words.isEmpty() ? "RESOURCE is missing" : "'" + String.join(" ", words) + "' is unclear",
           "Write: systole why RESOURCE, or: systole why RESOURCE on NODE");
     }
-    Element cib = CibSource.named(context, line);
+
     Origin origin = CibSource.origin(line);
     List<String> missing = origin == Origin.LIVE ? Progress.missingControllers(context) : List.of();
-    return Reasons.of(
-        Forecast.explained(cib, SavedCib.now(cib), origin),
-        Progress.of(cib, origin, missing),
-        words.getFirst(),
-        onNode ? Optional.of(words.get(2)) : Optional.empty());
+    CibQuestion.Why question =
+        new CibQuestion.Why(
+            words.getFirst(),
+            onNode ? Optional.of(words.get(2)) : Optional.empty(),
+            origin,
+            missing);
+    return origin == Origin.LIVE
+        ? question.ask(context.cib())
+        : question.answer(CibView.of(CibSource.named(context, line)));
   }
 
   @Override

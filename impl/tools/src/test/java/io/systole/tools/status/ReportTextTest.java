@@ -82,14 +82,6 @@ class ReportTextTest {
           log                     ok to /f on 2026-01-01 at 00:00:00
           log                     failed on 2026-01-01 at 00:00:00: no mail\
         """,
-        text(
-            new StatusReport(
-                empty.cluster(),
-                empty.progress(),
-                empty.failCounts(),
-                empty.bans(),
-                empty.tickets(),
-                empty.pendingRevert(),
-                Optional.of(daemons))));
+        text(empty.with(daemons)));
   }
 }

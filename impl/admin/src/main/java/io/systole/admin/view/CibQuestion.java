@@ -1,0 +1,128 @@
+package io.systole.admin.view;
+
+import io.systole.admin.AdminException;
+import io.systole.admin.access.CibAccess;
+import io.systole.admin.access.SavedCib;
+import io.systole.admin.plan.Forecast;
+import io.systole.admin.plan.PlanPreview;
+import io.systole.admin.status.ClusterStatus;
+import io.systole.admin.status.Progress;
+import io.systole.admin.status.StatusReport;
+import io.systole.admin.why.Reasons;
+import io.systole.scheduler.Origin;
+import io.systole.xml.Element;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A question whose answer depends on the whole CIB. A caller who may read all of it computes the
+ * answer. For any other caller the CIB manager does, and filters it.
+ *
+ * @param <R> a public record or enum
+ */
+public sealed interface CibQuestion<R> {
+
+  Class<R> result();
+
+  R answer(CibView view) throws AdminException;
+
+  /** The answer for the caller. */
+  default R ask(CibAccess access) throws AdminException {
+    Optional<R> filtered = askIfRestricted(access);
+    return filtered.isPresent() ? filtered.get() : answer(CibView.of(access.query("")));
+  }
+
+  /** The answer for a caller who has just read the CIB. */
+  default R ask(CibAccess access, Element read) throws AdminException {
+    Optional<R> filtered = askIfRestricted(access);
+    return filtered.isPresent() ? filtered.get() : answer(CibView.of(read));
+  }
+
+  /** Empty if no access list applies to the caller. */
+  default Optional<R> askIfRestricted(CibAccess access) throws AdminException {
+    Optional<Element> answer = access.filteredAnswer(() -> QuestionCodec.write(this));
+    return answer.isEmpty()
+        ? Optional.empty()
+        : Optional.of(QuestionCodec.result(result(), answer.get()));
+  }
+
+  /** The status, without the reports of the daemons. */
+  record Status(List<String> missingControllers) implements CibQuestion<StatusReport> {
+    @Override
+    public Class<StatusReport> result() {
+      return StatusReport.class;
+    }
+
+    @Override
+    public StatusReport answer(CibView view) {
+      return new StatusFilter(view.visibility())
+          .report(StatusReport.of(view.whole(), missingControllers));
+    }
+  }
+
+  /** The nodes and resources alone. */
+  record Summary() implements CibQuestion<ClusterStatus> {
+    @Override
+    public Class<ClusterStatus> result() {
+      return ClusterStatus.class;
+    }
+
+    @Override
+    public ClusterStatus answer(CibView view) {
+      return new StatusFilter(view.visibility()).status(ClusterStatus.of(view.whole()));
+    }
+  }
+
+  /** Why a resource or node is treated as it is. */
+  record Why(String name, Optional<String> node, Origin origin, List<String> missingControllers)
+      implements CibQuestion<Reasons> {
+    @Override
+    public Class<Reasons> result() {
+      return Reasons.class;
+    }
+
+    @Override
+    public Reasons answer(CibView view) throws AdminException {
+      Element cib = view.whole();
+      return new PlanFilter(view.visibility())
+          .reasons(
+              Forecast.explained(cib, SavedCib.now(cib), origin),
+              Progress.of(cib, origin, missingControllers),
+              name,
+              node);
+    }
+  }
+
+  /** The plan, with a {@code <change>} that the user may make, or without one. */
+  record Plan(Optional<Element> change, Origin origin) implements CibQuestion<PlanPreview> {
+    @Override
+    public Class<PlanPreview> result() {
+      return PlanPreview.class;
+    }
+
+    @Override
+    public PlanPreview answer(CibView view) throws AdminException {
+      Element cib = view.whole();
+      if (change.isEmpty()) {
+        return new PlanFilter(view.visibility())
+            .preview(PlanPreview.of(Forecast.plan(cib, SavedCib.now(cib), origin)));
+      }
+      CibView after = view.changed(change.get());
+      return new PlanFilter(view.visibility().plus(after.visibility()))
+          .preview(PlanPreview.of(cib, after.whole(), SavedCib.now(cib), origin));
+    }
+  }
+
+  /** How much of the CIB the user may read. */
+  record Extent() implements CibQuestion<Visibility.Extent> {
+    @Override
+    public Class<Visibility.Extent> result() {
+      return Visibility.Extent.class;
+    }
+
+    @Override
+    public Visibility.Extent answer(CibView view) {
+      return view.visibility().extent();
+    }
+  }
+}

@@ -1,0 +1,75 @@
+package io.systole.admin.view;
+
+import io.systole.admin.AdminException;
+import io.systole.admin.access.CibCodes;
+import io.systole.cib.Cib;
+import io.systole.cib.CibEditCodec;
+import io.systole.cib.CibException;
+import io.systole.cib.EditResult;
+import io.systole.cib.acl.Acl;
+import io.systole.cib.acl.CibUser;
+import io.systole.xml.Element;
+import java.util.Optional;
+
+/** A whole CIB with the user for whom results are filtered. */
+public final class CibView {
+  private final Element whole;
+  private final Visibility visibility;
+  private final Optional<CibUser> user;
+
+  private CibView(Element whole, Element seen, Optional<CibUser> user) {
+    this.whole = whole;
+    this.visibility = Visibility.of(whole, seen);
+    this.user = user;
+  }
+
+  /** For a user who may read everything. */
+  public static CibView of(Element whole) {
+    return new CibView(whole, whole, Optional.empty());
+  }
+
+  /** Fails if the user may read nothing. */
+  public static CibView of(Cib whole, CibUser user) throws AdminException {
+    Cib seen =
+        seen(whole, user)
+            .orElseThrow(() ->
+                new AdminException(
+                    AdminException.Kind.NOT_ALLOWED,
+                    "you may not see anything of the CIB",
+                    "Ask an administrator for the right (section acls)."));
+    return new CibView(whole.root(), seen.root(), Optional.of(user));
+  }
+
+  /** It is only for computations. */
+  public Element whole() {
+    return whole;
+  }
+
+  public Visibility visibility() {
+    return visibility;
+  }
+
+  /**
+   * The view after a {@code <change>}. A forbidden change is refused, since its plan could reveal
+   * hidden values.
+   */
+  public CibView changed(Element change) throws AdminException {
+    try {
+      Cib after =
+          switch (CibEditCodec.readChange(change).by(user).applyTo(Cib.of(whole))) {
+            case EditResult.Applied applied -> applied.cib();
+            case EditResult.Refused refused ->
+                throw new AdminException(
+                    CibCodes.kind(refused.fault()), refused.reason(), refused.remedy());
+          };
+      Cib seen = user.map(one -> seen(after, one).orElseGet(Cib::empty)).orElse(after);
+      return new CibView(after.root(), seen.root(), user);
+    } catch (CibException e) {
+      throw new AdminException(AdminException.Kind.DATA, String.valueOf(e.getMessage()), "");
+    }
+  }
+
+  private static Optional<Cib> seen(Cib cib, CibUser user) {
+    return Acl.of(cib, user).map(acl -> acl.seen(cib)).orElse(Optional.of(cib));
+  }
+}

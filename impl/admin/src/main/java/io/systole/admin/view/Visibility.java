@@ -1,0 +1,218 @@
+package io.systole.admin.view;
+
+import static com.google.common.collect.ImmutableSet.toImmutableSet;
+import static java.util.Objects.requireNonNullElse;
+
+import com.google.common.collect.Comparators;
+import com.google.common.collect.Sets;
+import io.systole.admin.AdminException;
+import io.systole.admin.status.Running;
+import io.systole.cib.SecretNames;
+import io.systole.cib.SecretRule;
+import io.systole.scheduler.simulate.Services;
+import io.systole.scheduler.state.ClusterState;
+import io.systole.scheduler.state.Resource;
+import io.systole.xml.Element;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The names and states of a CIB that a user may not learn, found by comparing it with the user's
+ * part.
+ */
+public final class Visibility {
+
+  /** Stands for a hidden resource, node, constraint or score. */
+  public static final String HIDDEN = SecretNames.HIDDEN;
+
+  private static final Pattern WORD =
+      Pattern.compile("[\\p{L}\\p{N}_-]++(?:[.:][\\p{L}\\p{N}_-]++)*+");
+  private static final Pattern SCORE = Pattern.compile("-?(\\d+|INFINITY)");
+
+  private final Element seen;
+  private final Extent extent;
+
+  /** Of resources, nodes, constraints, rules and tickets. */
+  private final Set<String> hiddenNames = new HashSet<>();
+
+  /** The resources and nodes whose part of the status is hidden. */
+  private final Set<String> hiddenStates = new HashSet<>();
+
+  private final Map<String, Element> readable = new HashMap<>();
+
+  /** How much a user may read, the least first. */
+  public enum Extent {
+    PART,
+    /** Nothing is hidden but secrets, alerts and access lists. */
+    CLUSTER,
+    ALL
+  }
+
+  private Visibility(Element seen, Extent extent) {
+    this.seen = seen;
+    this.extent = extent;
+  }
+
+  /** Compares a CIB with the part of it that the user may read. */
+  public static Visibility of(Element whole, Element seen) {
+    if (whole.equals(seen)) {
+      return new Visibility(seen, Extent.ALL);
+    }
+    Visibility visibility =
+        new Visibility(seen, deciding(whole).equals(deciding(seen)) ? Extent.CLUSTER : Extent.PART);
+    parts(seen, "configuration")
+        .filter(one ->
+            one.has("id") && !one.name().matches("resource_ref|obj_ref|role|node|acl_target"))
+        .forEach(one -> visibility.readable.put(one.id(), one));
+    ClusterState state = Services.present(whole);
+    visibility.findNames(whole, state);
+    visibility.findStates(whole, state);
+    return visibility;
+  }
+
+  /** The refusal of a result that cannot be filtered. */
+  public static AdminException refusal(String result) {
+    return new AdminException(
+        AdminException.Kind.NOT_ALLOWED, result + " needs the right to read the whole CIB", "");
+  }
+
+  /** The visibility across a change: a name is hidden if either side hides it. */
+  public Visibility plus(Visibility after) {
+    Visibility both = new Visibility(after.seen, Comparators.min(extent, after.extent));
+    for (Visibility side : List.of(this, after)) {
+      both.hiddenNames.addAll(side.hiddenNames);
+      both.hiddenStates.addAll(side.hiddenStates);
+      both.readable.putAll(side.readable);
+    }
+    // A resource that the user deletes keeps its name in the plan.
+    both.hiddenNames.removeIf(name -> readable.containsKey(name) && shows(name));
+    return both;
+  }
+
+  /** The user's part of the CIB. */
+  public Element seen() {
+    return seen;
+  }
+
+  public boolean showsAll() {
+    return extent == Extent.ALL;
+  }
+
+  /** Whether nothing is hidden but secrets, alerts and access lists. */
+  public boolean showsCluster() {
+    return extent != Extent.PART;
+  }
+
+  /** Whether the user may know of a resource, instance, node, constraint or ticket. */
+  public boolean shows(String name) {
+    return !hiddenNames.contains(name) && !hiddenNames.contains(Running.configuredId(name));
+  }
+
+  /** Whether the user may know the state of a resource or node. */
+  public boolean showsState(String name) {
+    return shows(name) && !hiddenStates.contains(Running.configuredId(name));
+  }
+
+  public String name(String name) {
+    return shows(name) ? name : HIDDEN;
+  }
+
+  /**
+   * A text of the scheduler without hidden names, and without scores if a hidden part may have set
+   * them.
+   */
+  public String text(String text) {
+    return showsCluster()
+        ? text
+        : WORD.matcher(text)
+            .replaceAll(
+                word -> SCORE.matcher(word.group()).matches() ? HIDDEN : name(word.group()));
+  }
+
+  Extent extent() {
+    return extent;
+  }
+
+  /** An element of the configuration as the user reads it. */
+  Optional<Element> element(String id) {
+    return Optional.ofNullable(readable.get(id));
+  }
+
+  private void findNames(Element whole, ClusterState state) {
+    Set<String> configured = values(parts(whole, "configuration", "resources"), "id");
+    Set<String> recorded =
+        values(parts(seen, "status").filter(one -> one.is("lrm_resource")), "id");
+    for (Resource resource : state.resources()) {
+      // The scheduler derives the parts of a bundle and the connection to a guest node.
+      String source =
+          (configured.contains(resource.configId())
+                  ? resource
+                  : requireNonNullElse(resource.container(), resource).outermost())
+              .configId();
+      if (!readable.containsKey(source)
+          && (configured.contains(source) || !recorded.contains(Running.configuredId(source)))) {
+        hiddenNames.add(resource.configId());
+      }
+    }
+    Set<String> named = values(seen.descendants(), "uname");
+    state.nodes().stream()
+        .filter(node -> node.connection() == null && !named.contains(node.name()))
+        .forEach(node -> hiddenNames.add(node.name()));
+    parts(whole, "configuration", "constraints")
+        .filter(one -> one.has("id") && !one.is("resource_ref") && !readable.containsKey(one.id()))
+        .forEach(one -> hiddenNames.add(one.id()));
+    hiddenNames.addAll(Sets.difference(tickets(whole), tickets(seen)));
+  }
+
+  private void findStates(Element whole, ClusterState state) {
+    Set<Element> status =
+        parts(seen, "status").filter(one -> one.is("lrm_resource")).collect(toImmutableSet());
+    parts(whole, "status")
+        .filter(one -> one.is("lrm_resource") && !status.contains(one))
+        .forEach(one -> hiddenStates.add(Running.configuredId(one.id())));
+    hiddenStates.addAll(
+        Sets.difference(
+            values(parts(whole, "status"), "uname"), values(parts(seen, "status"), "uname")));
+    for (Resource resource : state.resources()) {
+      if (resource.isPrimitive()
+          && hiddenStates.contains(resource.configId())
+          && shows(resource.configId())) {
+        hiddenStates.add(resource.outermost().id());
+      }
+    }
+  }
+
+  private static Set<String> tickets(Element cib) {
+    return Sets.union(
+        values(parts(cib, "configuration"), "ticket"),
+        values(parts(cib, "status", "tickets"), "id"));
+  }
+
+  private static Set<String> values(Stream<Element> elements, String attribute) {
+    return elements
+        .flatMap(one -> one.attribute(attribute).stream())
+        .map(Running::configuredId)
+        .collect(toImmutableSet());
+  }
+
+  private static Stream<Element> parts(Element cib, String... path) {
+    return cib.at(path).stream().flatMap(Element::descendants);
+  }
+
+  private static Element deciding(Element element) {
+    return element.withChildren(
+        element.children().stream()
+            .filter(one ->
+                !one.is("acls")
+                    && !one.is("alerts")
+                    && !(one.is("nvpair") && !SecretRule.STANDARD.secrets(one).isEmpty()))
+            .map(Visibility::deciding)
+            .toList());
+  }
+}

@@ -1,0 +1,21 @@
+package io.systole.node.access;
+
+import io.systole.cib.Cib;
+import io.systole.cib.acl.CibUser;
+import io.systole.xml.Element;
+
+/**
+ * Computes plans and states on the whole CIB for a user who may read a part of it. The module admin
+ * provides it as a service to the CIB manager. Source: ADR 58.
+ */
+public interface CibQuestions {
+
+  /** The child of {@code <query>} that has a question. */
+  String QUESTION = "question";
+
+  /** The reply to it. */
+  String ANSWER = "filtered-answer";
+
+  /** The result or the refusal, without the names and values that the user may not read. */
+  Element answer(Element question, Cib whole, CibUser user);
+}
