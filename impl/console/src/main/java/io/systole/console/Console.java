@@ -6,6 +6,7 @@ import io.systole.admin.AdminException;
 import io.systole.admin.Caller;
 import io.systole.admin.Session;
 import io.systole.console.access.ControlSocket;
+import io.systole.console.access.LocalUsers;
 import io.systole.console.access.Logins;
 import io.systole.console.access.Tokens;
 import io.systole.console.api.Api;
@@ -87,10 +88,14 @@ public final class Console implements AutoCloseable {
     return routes;
   }
 
-  /** Returns when the console is closed. Meanwhile it shrinks the heap after each busy time. */
+  /**
+   * Returns when the console is closed. Meanwhile it ends the logins of removed accounts, and
+   * shrinks the heap after each busy time.
+   */
   public void awaitEnd() {
     boolean grown = false;
     while (!Uninterruptibles.awaitUninterruptibly(closed, QUIET)) {
+      site.logins().sweep();
       boolean busy = used.getAndSet(false);
       if (grown && !busy) {
         site.cluster().forgetViews();
@@ -114,7 +119,11 @@ public final class Console implements AutoCloseable {
     Cluster saved = Cluster.ofFile(file, settings.configuration());
     Port port = Port.open(settings);
     Logins logins =
-        new Logins(Access.ownerAndRoot(), Optional.empty(), Optional.empty(), System::nanoTime);
+        new Logins(
+            LocalUsers.of(Access.ownerAndRoot()),
+            Optional.empty(),
+            Optional.empty(),
+            System::nanoTime);
     return new Console(port.listener(), site(port, saved, logins), Optional.empty());
   }
 
@@ -127,10 +136,11 @@ public final class Console implements AutoCloseable {
     Tokens tokens = new Tokens(node.state().resolve("console-tokens.xml"));
     Logins logins =
         new Logins(
-            new Access(Access.ownerAndRoot().owner(), node.group()),
+            LocalUsers.of(new Access(Access.ownerAndRoot().owner(), node.group())),
             node.remote().map(remote -> new RemoteAccounts(remote.accounts())),
             Optional.of(tokens),
             System::nanoTime);
+    logins.sweep();
     Port port = Port.open(settings);
     try {
       IpcServer control = ControlSocket.open(node, logins, tokens, port.address()::link);

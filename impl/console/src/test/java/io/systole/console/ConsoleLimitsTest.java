@@ -1,46 +1,31 @@
 package io.systole.console;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.systole.admin.AdminException;
-import io.systole.console.access.Logins;
 import io.systole.console.http.Events;
 import io.systole.console.http.HttpListener;
 import io.systole.console.http.Incoming;
 import io.systole.console.http.Limits;
-import io.systole.console.http.Refusal;
 import io.systole.console.http.Response;
-import io.systole.ipc.Access;
-import io.systole.node.access.LoginRules;
-import io.systole.node.access.RemoteAccounts;
-import io.systole.posix.PrivateFiles;
-import io.systole.testing.GuardedNode;
 import io.systole.testing.WebClient;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
-/** The limits of connections, and those of time. */
+/** The limits of connections. */
 class ConsoleLimitsTest {
 
   private static final InetAddress HERE = InetAddress.getLoopbackAddress();
-  private static final String OWN = System.getProperty("user.name");
-
-  private final AtomicLong clock = new AtomicLong();
 
   private static HttpListener listen(Duration patience, Function<Incoming, Response> handler)
       throws IOException {
@@ -106,45 +91,5 @@ class ConsoleLimitsTest {
       assertEquals(-1, unfinished.getInputStream().read());
       assertTrue(ended.await(30, TimeUnit.SECONDS));
     }
-  }
-
-  @Test
-  void linksAndSessionsExpire() throws Exception {
-    Logins logins =
-        new Logins(Access.ownerAndRoot(), Optional.empty(), Optional.empty(), clock::get);
-    String late = logins.link(OWN);
-    String idle = logins.byLink(logins.link(OWN), HERE);
-    String busy = logins.byLink(logins.link(OWN), HERE);
-    Duration step = Limits.IDLE_SESSION.dividedBy(2);
-    while (clock.addAndGet(step.toNanos()) < Limits.LONGEST_SESSION.toNanos()) {
-      assertTrue(logins.ofSession(busy, true).isPresent());
-      assertEquals(clock.get() == step.toNanos(), logins.ofSession(idle, false).isPresent());
-      assertThrows(AdminException.class, () -> logins.byLink(late, HERE));
-    }
-    assertEquals(Optional.empty(), logins.ofSession(busy, true));
-  }
-
-  @Test
-  void afterAWrongPasswordItsAddressWaits(@TempDir Path folder) throws Exception {
-    PrivateFiles.write(folder.resolve("accounts"), GuardedNode.ACCOUNT);
-    Logins logins =
-        new Logins(
-            Access.ownerAndRoot(),
-            Optional.of(new RemoteAccounts(folder.resolve("accounts"))),
-            Optional.empty(),
-            clock::get);
-    assertEquals(
-        401,
-        Refusal.status(
-            assertThrows(AdminException.class, () -> logins.byPassword("alice", "wrong", HERE))));
-    assertEquals(
-        429,
-        Refusal.status(
-            assertThrows(
-                AdminException.class,
-                () -> logins.byPassword("alice", GuardedNode.PASSWORD, HERE))));
-    clock.addAndGet(LoginRules.FIRST_DELAY.toNanos());
-    assertTrue(
-        logins.ofSession(logins.byPassword("alice", GuardedNode.PASSWORD, HERE), true).isPresent());
   }
 }

@@ -20,9 +20,12 @@ import io.systole.ipc.IpcRequest;
 import io.systole.kernel.Trace;
 import io.systole.node.config.NodeConfiguration;
 import io.systole.node.disk.Disk;
+import io.systole.node.journal.EventJournal;
+import io.systole.node.journal.JournalEntry;
 import io.systole.xml.Element;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -199,6 +202,25 @@ final class Daemon implements RoleContext, Platform {
   @Override
   public Platform platform() {
     return this;
+  }
+
+  @Override
+  public EventJournal journal(String name) {
+    JournalEntry.Recorder recorder = new JournalEntry.Recorder(node.name().value(), name, name);
+    return events ->
+        cluster
+            .story()
+            .journal()
+            .ifPresent(entries ->
+                events
+                    .get()
+                    .forEach(event ->
+                        entries.add(
+                            JournalEntry.of(
+                                Instant.EPOCH.plus(cluster.network().time().now()),
+                                recorder,
+                                entries.size(),
+                                event))));
   }
 
   @Override

@@ -4,10 +4,12 @@ import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
 import io.systole.cluster.inprocess.VirtualTime;
 import io.systole.kernel.Refusal;
+import io.systole.node.journal.JournalEntry;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.logging.Formatter;
@@ -20,6 +22,8 @@ import java.util.logging.SimpleFormatter;
 final class Story {
 
   private static final int LONGEST_LINE = 400;
+
+  private Optional<List<JournalEntry>> journal = Optional.empty();
 
   /** Far more events than the busiest second of a storm among five nodes has. */
   private static final int MAX_PER_SECOND = 50_000;
@@ -128,5 +132,14 @@ final class Story {
     } else if (count - countAtSecond == maxPerSecond) {
       throw new BrokenPromise(Promise.NOTHING_CRASHES, "a daemon spins: " + line.text());
     }
+  }
+
+  /** Lets the daemons record their events in a list, with the virtual time. */
+  void keepJournal(List<JournalEntry> entries) {
+    journal = Optional.of(entries);
+  }
+
+  Optional<List<JournalEntry>> journal() {
+    return journal;
   }
 }

@@ -109,7 +109,7 @@ final class Causes {
           Optional.ofNullable(decisions.get(ClusterEvent.primitive(operation.resource())))
               .filter(one -> isWithin(one, TRANSITION, entry));
       Optional<JournalEntry> failure = Optional.ofNullable(ofService.get(operation.service()));
-      // The scheduler does not record a decision again that its last plan had too.
+      // Older versions do not record a decision again that their last plan had too.
       link(
           entry,
           failure

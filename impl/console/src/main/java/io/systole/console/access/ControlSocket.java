@@ -29,7 +29,7 @@ public final class ControlSocket implements ServerHandler {
   private final Tokens tokens;
   private final UnaryOperator<String> linkOfKey;
 
-  private ControlSocket(Logins logins, Tokens tokens, UnaryOperator<String> linkOfKey) {
+  ControlSocket(Logins logins, Tokens tokens, UnaryOperator<String> linkOfKey) {
     this.logins = logins;
     this.tokens = tokens;
     this.linkOfKey = linkOfKey;
@@ -66,7 +66,7 @@ public final class ControlSocket implements ServerHandler {
     }
   }
 
-  private Element answer(Element request, Credentials caller) throws AdminException {
+  Element answer(Element request, Credentials caller) throws AdminException {
     boolean forAll = Access.ownerAndRoot().allows(caller);
     String user = request.attribute("user", caller.user());
     if (!forAll && !user.equals(caller.user())) {
@@ -75,9 +75,12 @@ public final class ControlSocket implements ServerHandler {
           "only root may act for another user",
           "Leave --user out.");
     }
+    logins.sweep();
     return switch (request.name()) {
-      case "link" -> Element.of("link", "url", linkOfKey.apply(logins.link(admitted(user))));
-      case "token-create" -> Element.of("token", "key", tokens.add(token(request, admitted(user))));
+      case "link" -> Element.of("link", "url", linkOfKey.apply(logins.link(user)));
+      case "token-create" ->
+          Element.of(
+              "token", "key", tokens.add(token(request, user), logins.admitted(user).account()));
       case "token-delete" -> {
         tokens.delete(user, request.attribute("name", ""));
         yield Element.of("ok");
@@ -92,16 +95,6 @@ public final class ControlSocket implements ServerHandler {
                       .toList());
       default -> throw AdminException.usage("the console has no such request", "");
     };
-  }
-
-  private String admitted(String user) throws AdminException {
-    if (!logins.isAdmitted(User.local(user))) {
-      throw new AdminException(
-          AdminException.Kind.NOT_ALLOWED,
-          "the user '" + user + "' may not administer this node",
-          "Add the user to the group that systole.xml names.");
-    }
-    return user;
   }
 
   private static Tokens.Token token(Element request, String user) throws AdminException {

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 
 /** Keys that stand for users until they expire. A new key replaces the oldest of its user. */
 final class Grants {
@@ -61,6 +62,23 @@ final class Grants {
     Optional<User> user = find(key, false);
     byHash.remove(Keys.hash(key));
     return user;
+  }
+
+  /** The test may block, so it runs without the lock. */
+  void removeIf(Predicate<User> ended) {
+    for (User user : users()) {
+      if (ended.test(user)) {
+        remove(user);
+      }
+    }
+  }
+
+  private synchronized List<User> users() {
+    return byHash.values().stream().map(Grant::user).distinct().toList();
+  }
+
+  private synchronized void remove(User user) {
+    byHash.values().removeIf(grant -> grant.user().equals(user));
   }
 
   private boolean hasExpired(Grant grant) {

@@ -4,18 +4,16 @@ import com.google.common.util.concurrent.Uninterruptibles;
 import io.systole.admin.AdminException;
 import io.systole.console.http.Limits;
 import io.systole.console.http.Refusal;
-import io.systole.ipc.Access;
-import io.systole.ipc.Credentials;
 import io.systole.node.access.LoginRules;
 import io.systole.node.access.RemoteAccounts;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.nio.file.NoSuchFileException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.function.LongSupplier;
-import java.util.logging.Level;
 import java.util.logging.Logger;
 
 /** The links and sessions of a console, and the ways to get one. */
@@ -23,7 +21,7 @@ public final class Logins {
 
   private static final Logger LOG = Logger.getLogger(Logins.class.getName());
 
-  private final Access local;
+  private final LocalUsers local;
   private final Optional<RemoteAccounts> accounts;
   private final Optional<Tokens> tokens;
   private final LoginRules rules;
@@ -38,7 +36,7 @@ public final class Logins {
    * @param local the users of this machine who may use the daemons
    */
   public Logins(
-      Access local,
+      LocalUsers local,
       Optional<RemoteAccounts> accounts,
       Optional<Tokens> tokens,
       LongSupplier nanoClock) {
@@ -50,13 +48,9 @@ public final class Logins {
     sessions = new Grants(nanoClock, Limits.IDLE_SESSION, Limits.LONGEST_SESSION);
   }
 
-  public boolean hasAccounts() {
-    return accounts.isPresent();
-  }
-
   /** The key of a new link for a user of this machine. */
   public String link(String user) throws AdminException {
-    return links.add(User.local(user));
+    return links.add(admitted(user));
   }
 
   /** Uses up a link, and returns the key of a new session. */
@@ -64,6 +58,7 @@ public final class Logins {
     User user =
         links
             .take(key)
+            .filter(this::isAdmitted)
             .orElseThrow(() ->
                 unknown(
                     "this link was used already, or has expired",
@@ -101,7 +96,8 @@ public final class Logins {
   }
 
   public Optional<User> ofToken(String key) throws AdminException {
-    return tokens.isEmpty() ? Optional.empty() : tokens.get().find(key).filter(this::isAdmitted);
+    Optional<User> user = tokens.isEmpty() ? Optional.empty() : tokens.get().find(key);
+    return user.filter(this::isAdmitted);
   }
 
   /** Waits for the first login, at most for that time. */
@@ -122,16 +118,65 @@ public final class Logins {
     return new Refusal(401, AdminException.Kind.NOT_ALLOWED, problem, remedy);
   }
 
-  /** Whether the user is still in the group, or still has the account with the same password. */
-  public boolean isAdmitted(User user) {
-    if (user.account().isEmpty()) {
-      return local.allows(new Credentials(user.name(), ""));
-    }
+  /**
+   * Deletes the links, sessions and tokens of all accounts that have ended, also if nobody uses
+   * them.
+   */
+  public void sweep() {
+    links.removeIf(this::hasEnded);
+    sessions.removeIf(this::hasEnded);
     try {
-      return accounts.orElseThrow().entry(user.name()).equals(user.account());
+      if (tokens.isPresent()) {
+        tokens.get().follow(local);
+      }
+    } catch (AdminException | IOException e) {
+      LOG.warning("the accounts of the tokens cannot be checked: " + e.getMessage());
+    }
+  }
+
+  /** A user of this machine. Fails unless the user may use the daemons. */
+  User admitted(String name) throws AdminException {
+    try {
+      return User.local(
+          name,
+          local
+              .uid(name)
+              .orElseThrow(() ->
+                  new AdminException(
+                      AdminException.Kind.NOT_ALLOWED,
+                      "the user '" + name + "' may not administer this node",
+                      "Add the user to the group that systole.xml names.")));
     } catch (IOException e) {
-      LOG.log(Level.WARNING, "the accounts cannot be read", e);
-      return false;
+      throw new AdminException(
+          AdminException.Kind.UNAVAILABLE,
+          "the user '" + name + "' cannot be looked up: " + e.getMessage(),
+          "");
+    }
+  }
+
+  private boolean isAdmitted(User user) {
+    boolean admitted = hasAccount(user).orElse(false);
+    if (!admitted) {
+      sweep();
+    }
+    return admitted;
+  }
+
+  private boolean hasEnded(User user) {
+    return !hasAccount(user).orElse(true);
+  }
+
+  /** Empty if that cannot be found out. The user is refused then, but loses nothing. */
+  private Optional<Boolean> hasAccount(User user) {
+    try {
+      Optional<String> present =
+          user.remote() ? accounts.orElseThrow().entry(user.name()) : local.uid(user.name());
+      return Optional.of(present.equals(Optional.of(user.account())));
+    } catch (NoSuchFileException e) {
+      return Optional.of(false);
+    } catch (IOException e) {
+      LOG.warning("the account of " + user + " cannot be checked: " + e.getMessage());
+      return Optional.empty();
     }
   }
 
@@ -150,7 +195,7 @@ public final class Logins {
     try {
       Optional<String> entry = accounts.get().entry(name);
       return accounts.get().admits(name, password) && entry.isPresent()
-          ? Optional.of(new User(name, entry, false))
+          ? Optional.of(new User(name, true, entry.get(), false))
           : Optional.empty();
     } catch (IOException e) {
       LOG.warning("the accounts cannot be used: " + e.getMessage());

@@ -1,5 +1,7 @@
 package io.systole.console.access;
 
+import static com.google.common.collect.ImmutableList.toImmutableList;
+
 import com.google.common.collect.ImmutableList;
 import com.google.common.primitives.Longs;
 import io.systole.admin.AdminException;
@@ -21,6 +23,9 @@ import java.util.Optional;
 /** The tokens of programs. A private file has their hashes. */
 public final class Tokens {
 
+  /** Format 1 had no number and no uids. */
+  private static final String FORMAT = "2";
+
   /** A token without its key. */
   public record Token(String name, String user, boolean readOnly, Instant expires) {
 
@@ -41,6 +46,9 @@ public final class Tokens {
     }
   }
 
+  /** The uid is empty in format 1. */
+  private record Stored(Token token, String uid) {}
+
   private final Path file;
 
   public Tokens(Path file) {
@@ -48,14 +56,18 @@ public final class Tokens {
   }
 
   /** Stores a token and returns its key, which cannot be read again. */
-  public synchronized String add(Token token) throws AdminException {
+  public synchronized String add(Token token, String uid) throws AdminException {
     if (!token.name().matches("[A-Za-z0-9._-]{1,64}")) {
       throw AdminException.usage(
           "'" + token.name() + "' cannot be the name of a token",
           "Use up to 64 letters, digits, dots, underscores and hyphens.");
     }
-    Map<String, Token> all = read();
-    List<Token> own = all.values().stream().filter(one -> one.user().equals(token.user())).toList();
+    Map<String, Stored> all = read();
+    List<Token> own =
+        all.values().stream()
+            .map(Stored::token)
+            .filter(one -> one.user().equals(token.user()))
+            .toList();
     if (own.stream().anyMatch(one -> one.name().equals(token.name()))) {
       throw new AdminException(
           AdminException.Kind.EXISTS,
@@ -66,31 +78,51 @@ public final class Tokens {
       throw AdminException.usage("there are too many tokens", "Delete those that are not in use.");
     }
     String key = "systole_" + Keys.random();
-    all.put(Keys.hash(key), token);
+    all.put(Keys.hash(key), new Stored(token, uid));
     write(all);
     return key;
   }
 
   public synchronized void delete(String user, String name) throws AdminException {
-    Map<String, Token> all = read();
-    if (!all.values().removeIf(one -> one.user().equals(user) && one.name().equals(name))) {
+    Map<String, Stored> all = read();
+    if (!all.values()
+        .removeIf(one -> one.token().user().equals(user) && one.token().name().equals(name))) {
       throw AdminException.noSuch("token of " + user + " named", name, List.of());
     }
     write(all);
   }
 
   public ImmutableList<Token> all() throws AdminException {
-    return ImmutableList.copyOf(read().values());
+    return read().values().stream().map(Stored::token).collect(toImmutableList());
   }
 
   Optional<User> find(String key) throws AdminException {
     return Optional.ofNullable(read().get(Keys.hash(key)))
-        .filter(token -> Instant.now().isBefore(token.expires()))
-        .map(token -> new User(token.user(), Optional.empty(), token.readOnly()));
+        .filter(one -> Instant.now().isBefore(one.token().expires()))
+        .map(one -> new User(one.token().user(), false, one.uid(), one.token().readOnly()));
   }
 
-  private Map<String, Token> read() throws AdminException {
-    Map<String, Token> all = new LinkedHashMap<>();
+  /**
+   * Deletes the tokens whose user has gone or has another uid. A token of format 1 gets the present
+   * uid.
+   */
+  synchronized void follow(LocalUsers users) throws AdminException, IOException {
+    Map<String, Stored> all = read();
+    Map<String, Stored> kept = new LinkedHashMap<>();
+    for (Map.Entry<String, Stored> entry : all.entrySet()) {
+      Stored one = entry.getValue();
+      users
+          .uid(one.token().user())
+          .filter(uid -> one.uid().isEmpty() || uid.equals(one.uid()))
+          .ifPresent(uid -> kept.put(entry.getKey(), new Stored(one.token(), uid)));
+    }
+    if (!kept.equals(all)) {
+      write(kept);
+    }
+  }
+
+  private Map<String, Stored> read() throws AdminException {
+    Map<String, Stored> all = new LinkedHashMap<>();
     if (!Files.exists(file)) {
       return all;
     }
@@ -100,7 +132,8 @@ public final class Tokens {
         throw new IOException(exposure.get());
       }
       for (Element token : Xml.parse(Files.readString(file)).children()) {
-        all.put(token.attribute("hash", ""), Token.read(token));
+        all.put(
+            token.attribute("hash", ""), new Stored(Token.read(token), token.attribute("uid", "")));
       }
       return all;
     } catch (IOException | XmlException e) {
@@ -109,14 +142,20 @@ public final class Tokens {
     }
   }
 
-  private void write(Map<String, Token> all) throws AdminException {
+  private void write(Map<String, Stored> all) throws AdminException {
     List<Element> tokens =
         all.entrySet().stream()
-            .map(one -> one.getValue().written().with("hash", one.getKey()))
+            .map(one ->
+                one.getValue()
+                    .token()
+                    .written()
+                    .with("uid", one.getValue().uid())
+                    .with("hash", one.getKey()))
             .toList();
     try {
       PrivateFiles.durableFolder(Objects.requireNonNull(file.toAbsolutePath().getParent()));
-      PrivateFiles.replace(file, Xml.writeIndented(Element.of("tokens").withChildren(tokens)));
+      PrivateFiles.replace(
+          file, Xml.writeIndented(Element.of("tokens", "format", FORMAT).withChildren(tokens)));
     } catch (IOException e) {
       throw new AdminException(
           AdminException.Kind.CANNOT_CREATE, "cannot write " + file + ": " + e, "");

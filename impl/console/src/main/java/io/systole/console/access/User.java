@@ -1,17 +1,17 @@
 package io.systole.console.access;
 
-import java.util.Optional;
-
 /**
  * Somebody who has logged in.
  *
- * @param account the line of the accounts' file; empty for a user of this machine
+ * @param remote whether it is an account of remote access, and no user of this machine
+ * @param account the line of the accounts' file, or the uid. A later account of the same name has
+ *     another
  * @param readOnly whether a token restricts the user to questions
  */
-public record User(String name, Optional<String> account, boolean readOnly) {
+public record User(String name, boolean remote, String account, boolean readOnly) {
 
-  public static User local(String name) {
-    return new User(name, Optional.empty(), false);
+  public static User local(String name, String uid) {
+    return new User(name, false, uid, false);
   }
 
   @Override

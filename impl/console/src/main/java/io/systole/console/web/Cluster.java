@@ -38,7 +38,7 @@ public final class Cluster implements AutoCloseable {
   private static final int MAX_TRIES = 5;
 
   /** The user of this process, whom no access list restricts. */
-  private static final User OWNER = User.local(System.getProperty("user.name"));
+  private static final User OWNER = User.local(System.getProperty("user.name"), "0");
 
   /**
    * A CIB as one user may read it, and when it was read. It has that user's secrets.

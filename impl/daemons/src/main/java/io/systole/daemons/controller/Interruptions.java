@@ -1,24 +1,33 @@
 package io.systole.daemons.controller;
 
+import static com.google.common.collect.ImmutableList.toImmutableList;
+
+import com.google.common.cache.CacheBuilder;
+import com.google.common.cache.CacheLoader;
+import com.google.common.cache.LoadingCache;
 import com.google.common.collect.ImmutableList;
 import io.systole.cib.Cib;
 import io.systole.node.journal.ClusterEvent;
 import io.systole.node.journal.ClusterEvent.Interruption;
+import io.systole.scheduler.health.ClusterHealth;
 import io.systole.scheduler.simulate.Services;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.state.Role;
 import io.systole.xml.Element;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
- * Finds the services that a failure interrupts. It reads the whole state of the cluster only for
- * the loss of a node and the failure of a clone's instance. For the journal's thread alone.
+ * Finds the services that a failure interrupts. It asks the model of health only for the loss of a
+ * node and for clones, bundles and guests. For the journal's thread alone.
  */
 final class Interruptions {
 
@@ -26,17 +35,36 @@ final class Interruptions {
   private static final int MAX_INTERRUPTIONS = 1000;
 
   private final Map<String, Place> places = new HashMap<>();
+  private final List<String> bundles = new ArrayList<>();
   private Optional<Element> indexed = Optional.empty();
 
-  /** The position of a primitive in the configuration. */
-  private record Place(String service, boolean cloned, boolean fencing) {}
+  /** The results of one transition often meet the same CIB. */
+  private final LoadingCache<Cib, ClusterState> states =
+      CacheBuilder.newBuilder()
+          .weakKeys()
+          .weakValues()
+          .build(CacheLoader.from(cib -> Services.present(cib.root())));
+
+  /**
+   * The position of a primitive in the configuration. A plain one is needed by its service, and by
+   * no other.
+   */
+  private record Place(String service, boolean plain, boolean fencing) {}
 
   /** The effect of losing nodes. */
   record Loss(boolean expected, ImmutableList<Interruption> interrupted) {}
 
   /** The top-level resource; the resource itself if it is not configured. */
   String service(Cib cib, String resource) {
-    return place(cib, resource).map(Place::service).orElse(resource);
+    return place(cib, resource)
+        .map(Place::service)
+        .orElseGet(() ->
+            bundles.stream()
+                .filter(bundle -> resource.startsWith(bundle + "-"))
+                .findFirst()
+                .map(_ -> states.getUnchecked(cib).resource(resource))
+                .map(part -> part.outermost().id())
+                .orElse(resource));
   }
 
   /**
@@ -51,29 +79,38 @@ final class Interruptions {
     }
     boolean idle = node.running().stream().noneMatch(resource -> resource.status().managed());
     boolean expected = idle && (node.shutdown() || !node.expectedUp());
-    return new Loss(expected, expected ? ImmutableList.of() : on(node, _ -> true, gone));
+    return new Loss(
+        expected,
+        expected
+            ? ImmutableList.of()
+            : new Effect(cluster, (_, place) -> gone.test(place.name())).of(node.running()));
   }
 
   /** The effect of an operation that has failed, or has stopped or demoted a resource. */
   ImmutableList<Interruption> ofOperation(Cib cib, OperationOutcome outcome) {
-    Optional<Place> place = place(cib, outcome.resource()).filter(known -> !known.fencing());
-    if (place.isEmpty()) {
+    Optional<Place> place = place(cib, outcome.resource());
+    String id = ClusterEvent.primitive(outcome.resource());
+    if (place.filter(Place::fencing).isPresent()) {
       return ImmutableList.of();
     }
-    boolean promoted =
-        outcome.operation().equals("promote") || outcome.operation().equals("demote");
-    if (!place.get().cloned() || promoted) {
-      return ImmutableList.of(
-          new Interruption(
-              place.get().service(), ClusterEvent.primitive(outcome.resource()), promoted));
+    if (place.filter(Place::plain).isPresent()) {
+      return ImmutableList.of(new Interruption(place.orElseThrow().service(), id, false));
     }
-    Node node = outcome.failed() ? Services.present(cib.root()).node(outcome.node()) : null;
-    return node == null
-        ? ImmutableList.of()
-        : on(
-            node,
-            one -> one.configId().equals(ClusterEvent.primitive(outcome.resource())),
-            outcome.node()::equals);
+    ClusterState cluster = states.getUnchecked(cib);
+    Effect effect =
+        new Effect(
+            cluster,
+            (one, node) -> one.configId().equals(id) && node.name().equals(outcome.node()));
+    List<Resource> instances =
+        cluster.resources().stream().filter(one -> one.configId().equals(id)).toList();
+    return outcome.operation().equals("promote") || outcome.operation().equals("demote")
+        ? effect.withoutService(instances.stream().filter(effect.health::needsPromotion))
+        : effect.of(
+            instances.stream()
+                .filter(one ->
+                    one.status().running().stream()
+                        .allMatch(node -> node.name().equals(outcome.node())))
+                .toList());
   }
 
   /**
@@ -83,28 +120,44 @@ final class Interruptions {
    */
   record OperationOutcome(String resource, String node, String operation, boolean failed) {}
 
-  private static ImmutableList<Interruption> on(
-      Node node, Predicate<Resource> meant, Predicate<String> gone) {
-    return node.running().stream()
-        .filter(
-            one -> one.isPrimitive() && !one.orphan() && !one.isFenceDevice() && meant.test(one))
-        .filter(one -> isNeeded(one, gone))
-        .map(one -> new Interruption(one.outermost().id(), one.configId(), one.top().promotable()))
-        .distinct()
-        .limit(MAX_INTERRUPTIONS)
-        .collect(ImmutableList.toImmutableList());
-  }
+  /** A cluster without some of its instances, and without the guest nodes inside of them. */
+  private static final class Effect {
+    final ClusterHealth health;
+    private final ClusterState cluster;
 
-  /** A clone works while one instance runs, and a promotable one while one is promoted. */
-  private static boolean isNeeded(Resource primitive, Predicate<String> gone) {
-    Resource top = primitive.top();
-    Predicate<Resource> serves = one -> !top.promotable() || one.status().role() == Role.PROMOTED;
-    return serves.test(primitive)
-        && top.instances().stream()
-            .flatMap(one -> (one.isPrimitive() ? List.of(one) : one.children()).stream())
-            .filter(one -> one.configId().equals(primitive.configId()) && serves.test(one))
-            .flatMap(one -> one.status().running().stream())
-            .allMatch(node -> gone.test(node.name()));
+    Effect(ClusterState cluster, BiPredicate<Resource, Node> lost) {
+      this.cluster = cluster;
+      health = new ClusterHealth(cluster, lost);
+    }
+
+    /** The loss of a replica interrupts nothing. */
+    ImmutableList<Interruption> of(List<Resource> lost) {
+      return withoutService(
+          lost.stream()
+              .flatMap(this::withGuests)
+              .filter(one -> !health.needsPromotion(one) || one.status().role() == Role.PROMOTED));
+    }
+
+    ImmutableList<Interruption> withoutService(Stream<Resource> lost) {
+      return lost.filter(one ->
+              one.isPrimitive()
+                  && !one.isFenceDevice()
+                  && health.isNeeded(one)
+                  && !health.works(one.outermost()))
+          .map(one ->
+              new Interruption(one.outermost().id(), one.configId(), health.needsPromotion(one)))
+          .distinct()
+          .limit(MAX_INTERRUPTIONS)
+          .collect(toImmutableList());
+    }
+
+    private Stream<Resource> withGuests(Resource container) {
+      return Stream.concat(
+          Stream.of(container),
+          container.contents().stream()
+              .flatMap(connection -> Stream.ofNullable(cluster.node(connection.id())))
+              .flatMap(guest -> guest.running().stream()));
+    }
   }
 
   private Optional<Place> place(Cib cib, String resource) {
@@ -112,19 +165,28 @@ final class Interruptions {
     if (!resources.equals(indexed)) {
       indexed = resources;
       places.clear();
+      bundles.clear();
       resources.ifPresent(all -> all.children().forEach(this::index));
     }
     return Optional.ofNullable(places.get(ClusterEvent.primitive(resource)));
   }
 
   private void index(Element service) {
-    boolean cloned = !service.is("primitive") && !service.is("group");
+    if (service.is("bundle")) {
+      bundles.add(service.id());
+    }
+    boolean plain =
+        (service.is("primitive") || service.is("group"))
+            && service
+                .descendants()
+                .noneMatch(
+                    one -> one.has("template") || one.attribute("name", "").equals("remote-node"));
     service
         .descendants()
         .filter(one -> one.is("primitive"))
         .forEach(one ->
             places.put(
                 one.id(),
-                new Place(service.id(), cloned, one.attribute("class", "").equals("stonith"))));
+                new Place(service.id(), plain, one.attribute("class", "").equals("stonith"))));
   }
 }

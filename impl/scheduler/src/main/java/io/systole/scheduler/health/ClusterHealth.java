@@ -16,6 +16,8 @@ import io.systole.scheduler.state.ResourceStatus;
 import io.systole.scheduler.state.Role;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.BiPredicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -23,6 +25,7 @@ import java.util.stream.Stream;
 public final class ClusterHealth {
   private final ClusterState cluster;
   private final WantedInstances wanted;
+  private final BiPredicate<Resource, Node> lost;
 
   /** By the id in the configuration: a resource, or all its instances. */
   private final Supplier<ImmutableListMultimap<String, Resource>> byId;
@@ -31,6 +34,12 @@ public final class ClusterHealth {
    * @param cluster with its running operations as pending ones
    */
   public ClusterHealth(ClusterState cluster) {
+    this(cluster, (_, _) -> false);
+  }
+
+  /** The health after a loss of instances that the CIB does not show yet. */
+  public ClusterHealth(ClusterState cluster, BiPredicate<Resource, Node> lost) {
+    this.lost = lost;
     this.cluster = cluster;
     wanted = new WantedInstances(cluster);
     byId = Suppliers.memoize(() -> Multimaps.index(cluster.resources(), Resource::configId));
@@ -74,6 +83,16 @@ public final class ClusterHealth {
     return resource.isPrimitive()
         ? wanted.role(resource) == Role.STOPPED
         : serving(resource).stream().allMatch(this::isDisabled);
+  }
+
+  /**
+   * Whether {@link #works} counts a primitive for its service. The connection to a guest is no
+   * service.
+   */
+  public boolean isNeeded(Resource primitive) {
+    Resource top = primitive.outermost();
+    return !isDisabled(primitive)
+        && (top.isBundle() ? serving(top).contains(primitive.top()) : !primitive.implicit());
   }
 
   /** Whether the service of a primitive needs a promoted instance of it. */
@@ -130,7 +149,7 @@ public final class ClusterHealth {
             first.top().isClone() ? first.top().cloneMax() : 1,
             count,
             needsPromotion(first) ? Math.min(count, first.top().promotedMax()) : 0,
-            instances.stream().flatMap(ClusterHealth::instances).collect(toImmutableList()));
+            instances.stream().flatMap(this::instances).collect(toImmutableList()));
     return counted.in(
         isTooMany(instances, counted.limit())
             ? HealthState.TOO_MANY
@@ -172,18 +191,30 @@ public final class ClusterHealth {
     return migrates && nodes > 1 ? nodes - 1 : nodes;
   }
 
-  private static Stream<Instance> instances(Resource instance) {
+  private Stream<Instance> instances(Resource instance) {
     ResourceStatus status = instance.status();
     return status.running().stream()
         .map(node ->
-            new Instance(node.name(), status.role() == Role.PROMOTED, condition(status, node)));
+            new Instance(
+                node.name(),
+                status.role() == Role.PROMOTED,
+                isLost(instance, node) ? Condition.LOST : condition(status, node)));
+  }
+
+  /** A guest node is lost with its container. */
+  private boolean isLost(Resource instance, Node node) {
+    Optional<Resource> container = Optional.ofNullable(node.connection()).map(Resource::container);
+    return !node.online()
+        || node.unclean()
+        || lost.test(instance, node)
+        || container
+            .filter(one -> one.status().running().stream().anyMatch(host -> lost.test(one, host)))
+            .isPresent();
   }
 
   /** An instance goes on working during a live migration, a reload and a monitor. */
   private static Condition condition(ResourceStatus status, Node node) {
-    if (!node.online() || node.unclean()) {
-      return Condition.LOST;
-    }
+
     if (status.failed()) {
       return Condition.FAILED;
     }

@@ -1,6 +1,7 @@
 package io.systole.scheduler.simulate;
 
 import io.systole.scheduler.Plan;
+import io.systole.scheduler.state.HistoryEntry;
 import io.systole.scheduler.state.Resource;
 import java.util.List;
 import java.util.Optional;
@@ -27,18 +28,23 @@ public final class PlanDifference {
    *
    * @param subject a resource or a node
    * @param service the outermost resource; empty for a node
+   * @param history of the resource. An equal text after further operations is another decision
    */
-  public record Decision(String subject, String service, String text) {}
+  public record Decision(String subject, String service, String text, List<String> history) {}
 
   public static List<Decision> decisions(Plan plan) {
     return Changes.of(plan).stream()
         .map(change ->
             switch (change) {
-              case Change.OfNode one -> new Decision(one.node(), "", line(one));
+              case Change.OfNode one -> new Decision(one.node(), "", line(one), List.of());
               case Change.OfResource one -> {
                 Resource resource = plan.cluster().resource(one.resource());
                 String service = resource == null ? one.resource() : resource.outermost().id();
-                yield new Decision(one.resource(), service, line(one));
+                yield new Decision(
+                    one.resource(),
+                    service,
+                    line(one),
+                    resource == null ? List.of() : history(resource));
               }
             })
         .toList();
@@ -46,5 +52,16 @@ public final class PlanDifference {
 
   private static String line(Change change) {
     return change.text(new Change.Widths(0, 0)).replaceAll(" +", " ");
+  }
+
+  private static List<String> history(Resource resource) {
+    return resource.status().histories().values().stream()
+        .flatMap(history -> history.entries().stream())
+        .filter(entry ->
+            !entry.task().equals("monitor")
+                && !entry.task().equals("notify")
+                && !entry.xml().has(HistoryEntry.PROJECTED))
+        .map(entry -> entry.xml().attribute("transition-key", ""))
+        .toList();
   }
 }

@@ -1,0 +1,40 @@
+package io.systole.console.access;
+
+import io.systole.ipc.Access;
+import io.systole.posix.Accounts;
+import io.systole.posix.Memberships;
+import io.systole.posix.PosixException;
+import java.io.IOException;
+import java.util.Optional;
+
+/** The users of this machine who may use the daemons. */
+@FunctionalInterface
+public interface LocalUsers {
+
+  /**
+   * The uid of a user, as text. Empty if there is no such user, or if the user is not admitted.
+   *
+   * @throws IOException if the system does not answer
+   */
+  Optional<String> uid(String name) throws IOException;
+
+  /** Asks the system. Root and the owner of the console need no look-up, and count as 0. */
+  static LocalUsers of(Access access) {
+    return name -> {
+      if (name.equals("root") || name.equals(access.owner())) {
+        return Optional.of("0");
+      }
+      try {
+        return switch (Memberships.system().of(name)) {
+          case Memberships.Groups.Unknown unknown -> throw new IOException(unknown.reason());
+          case Memberships.Groups.Known groups ->
+              Accounts.user(name)
+                  .filter(_ -> access.group().filter(groups.names()::contains).isPresent())
+                  .map(user -> Long.toString(user.id()));
+        };
+      } catch (PosixException e) {
+        throw new IOException(e);
+      }
+    };
+  }
+}
