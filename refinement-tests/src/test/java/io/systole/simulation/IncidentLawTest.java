@@ -143,8 +143,11 @@ class IncidentLawTest {
   private static Multimap<String, Range<Long>> outages(RecordedCluster cluster, long from) {
     Layout layout = cluster.layout();
     Map<String, RangeSet<Long>> spans = new TreeMap<>();
-    cluster.recorder().chronicle(layout).incidents().stream()
-        .filter(one -> one.kind() == Kind.OUTAGE && one.span().from() > from)
+    cluster
+        .recorder()
+        .chronicle(layout)
+        .incidents(Kind.OUTAGE)
+        .filter(one -> one.span().from() > from)
         .forEach(one ->
             spans
                 .computeIfAbsent(

@@ -9,7 +9,7 @@ import com.google.common.base.Ascii;
 import com.google.gson.JsonElement;
 import io.systole.console.access.Logins;
 import io.systole.console.web.Route;
-import io.systole.testing.GuardedNode;
+import io.systole.testing.AclNode;
 import io.systole.testing.WebClient;
 import java.io.IOException;
 import java.net.URI;
@@ -66,7 +66,7 @@ class ConsoleApiTest {
   @Test
   void noRouteSendsASecret() throws Exception {
     String changed =
-        "{'resource':'web','parameter':{'password':'" + GuardedNode.SECRET + "-2'},'force':true}";
+        "{'resource':'web','parameter':{'password':'" + AclNode.SECRET + "-2'},'force':true}";
     assertTrue(program.act("update-resource", changed).body().contains("password=(hidden)"));
     for (Route route : site.console.routes()) {
       if (route.method().equals("GET") && route.kind() == Route.Kind.QUESTION) {
@@ -74,7 +74,7 @@ class ConsoleApiTest {
             route.pattern().contains("{number}") ? List.of("1", "2", "3") : List.of("")) {
           WebClient.Answer answer =
               program.get(concrete(route.pattern().replace("{number}", number)));
-          assertFalse(answer.body().contains(GuardedNode.SECRET), route.pattern());
+          assertFalse(answer.body().contains(AclNode.SECRET), route.pattern());
           assertNotEquals(500, answer.status(), route.pattern());
         }
       }

@@ -16,7 +16,7 @@ import io.systole.ipc.IpcError;
 import io.systole.ipc.IpcServer;
 import io.systole.ipc.ServerOptions;
 import io.systole.posix.PrivateFiles;
-import io.systole.testing.GuardedNode;
+import io.systole.testing.AclNode;
 import io.systole.testing.WebClient;
 import io.systole.xml.Xml;
 import java.io.IOException;
@@ -95,7 +95,7 @@ class ConsoleGuardsTest {
 
   @Test
   void aLoginLeadsToNoOtherSite() throws Exception {
-    String right = "user=alice&password=" + GuardedNode.PASSWORD + "&next=";
+    String right = "user=alice&password=" + AclNode.PASSWORD + "&next=";
     assertEquals("/nodes/n1", site.stranger.post("/login", right + "/nodes/n1").header("Location"));
     for (String next :
         List.of("//example.org", "/%5Cexample.org", "http://example.org", "/%0D%0Aa:b")) {
@@ -215,6 +215,13 @@ class ConsoleGuardsTest {
     assertTrue(site.control().tokens().getFirst().readOnly());
     assertTrue(scraper.get("/metrics").body().contains("ha_cluster_scrape_success"));
     assertEquals(403, scraper.act("stop", "{'resource':'web'}").status());
+    String guess = "{\"resource\":\"web\",\"parameter\":{\"password\":\"guess\"},\"force\":true}";
+    assertEquals(403, scraper.post("/api/v1/actions/update-resource/preview", guess).status());
+    assertTrue(
+        scraper
+            .post("/api/v1/actions/stop/preview", "{\"resource\":\"web\"}")
+            .body()
+            .contains("\"basis\":\"(hidden)\""));
     site.control().deleteToken("scraper");
     assertEquals(401, scraper.get("/metrics").status());
   }

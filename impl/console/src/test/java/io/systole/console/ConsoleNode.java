@@ -6,7 +6,7 @@ import io.systole.console.access.ControlClient;
 import io.systole.console.access.Logins;
 import io.systole.node.config.ConfigurationException;
 import io.systole.node.config.NodeConfiguration;
-import io.systole.testing.GuardedNode;
+import io.systole.testing.AclNode;
 import io.systole.testing.LoneNode;
 import io.systole.testing.WebClient;
 import io.systole.xml.Xml;
@@ -14,7 +14,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** A {@link GuardedNode} and its console. */
+/** A {@link AclNode} and its console. */
 final class ConsoleNode implements AutoCloseable {
 
   final LoneNode node;
@@ -24,7 +24,7 @@ final class ConsoleNode implements AutoCloseable {
 
   ConsoleNode(Path folder) throws Exception {
     accounts = folder.resolve("accounts");
-    node = GuardedNode.start(folder);
+    node = AclNode.start(folder);
     console = Console.start(settings(node.file(), Optional.empty(), "127.0.0.1:0"));
     stranger = WebClient.of(console.url());
   }
@@ -58,7 +58,7 @@ final class ConsoleNode implements AutoCloseable {
   /** The browser of alice, with the CSRF token of her session. */
   WebClient alice() throws IOException {
     WebClient browser =
-        stranger.after(stranger.post("/login", "user=alice&password=" + GuardedNode.PASSWORD));
+        stranger.after(stranger.post("/login", "user=alice&password=" + AclNode.PASSWORD));
     String cookie = browser.headers().getOrDefault("Cookie", "");
     return browser.with("X-CSRF-Token", Logins.csrf(cookie.substring(cookie.indexOf('=') + 1)));
   }

@@ -1,5 +1,6 @@
 package io.systole.testing;
 
+import com.google.common.collect.Iterables;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import io.systole.xml.XmlException;
@@ -7,6 +8,8 @@ import io.systole.xml.XmlLimits;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -39,5 +42,53 @@ public final class Laws {
     return name.startsWith("seed ")
         ? TroubledCib.drawn(Long.parseLong(name.substring(5)))
         : Xml.parse(Files.readAllBytes(Suites.require(name)), XmlLimits.FILE);
+  }
+
+  /**
+   * A CIB whose access lists let the user {@code nobody} write everything but the elements of some
+   * XPaths.
+   */
+  public static Element denying(Element cib, List<String> paths) {
+    Element role =
+        Element.of("acl_role", "id", "law-role")
+            .plus(Element.of("acl_permission", "id", "law-all", "kind", "write", "xpath", "/cib"));
+    for (String path : Iterables.concat(paths, List.of("//acls"))) {
+      role =
+          role.plus(
+              Element.of(
+                  "acl_permission",
+                  "id",
+                  "law-deny" + role.children().size(),
+                  "kind",
+                  "deny",
+                  "xpath",
+                  path));
+    }
+    Element on =
+        Element.of("cluster_property_set", "id", "law-options")
+            .plus(Element.of("nvpair", "id", "law-acl", "name", "enable-acl", "value", "true"));
+    Element acls =
+        Element.of("acls")
+            .plus(role)
+            .plus(
+                Element.of("acl_target", "id", "nobody")
+                    .plus(Element.of("role", "id", "law-role")));
+    return rewritten(
+        cib,
+        one ->
+            switch (one.name()) {
+              case "cluster_property_set" ->
+                  one.withoutChildren(pair -> pair.attribute("name", "").equals("enable-acl"));
+              case "crm_config" -> one.plus(on);
+              case "configuration" -> one.withoutChildren(part -> part.is("acls")).plus(acls);
+              default -> one;
+            });
+  }
+
+  /** Changes each element, the innermost first. */
+  public static Element rewritten(Element tree, UnaryOperator<Element> change) {
+    return change.apply(
+        tree.withChildren(
+            tree.children().stream().map(child -> rewritten(child, change)).toList()));
   }
 }

@@ -102,7 +102,7 @@ public record WebClient(int port, ImmutableMap<String, String> headers) {
   /** Previews an action, and applies it. */
   public Answer act(String action, String fields) throws IOException {
     Answer preview = post("/api/v1/actions/" + action + "/preview", fields.replace('\'', '"'));
-    assertFalse(preview.body().contains(GuardedNode.SECRET), preview.body());
+    assertFalse(preview.body().contains(AclNode.SECRET), preview.body());
     if (preview.status() != 200) {
       return preview;
     }

@@ -3,6 +3,7 @@ package io.systole.tools;
 import com.google.common.collect.ImmutableList;
 import io.systole.tools.Command.Example;
 import io.systole.tools.Command.Usage;
+import org.apache.commons.cli.Option;
 import org.apache.commons.cli.Options;
 
 /** Builds the usage of a command. */
@@ -39,6 +40,18 @@ public final class UsageBuilder {
 
   public UsageBuilder value(String name, String argument, String text) {
     options.addOption(LongOptions.value(name, argument, text));
+    return this;
+  }
+
+  /** An option with a value, and with its first letter as a short name. */
+  public UsageBuilder lettered(String name, String argument, String text) {
+    options.addOption(
+        Option.builder(name.substring(0, 1))
+            .longOpt(name)
+            .hasArg()
+            .argName(argument)
+            .desc(text)
+            .get());
     return this;
   }
 

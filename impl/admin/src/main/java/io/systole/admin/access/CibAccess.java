@@ -1,6 +1,7 @@
 package io.systole.admin.access;
 
 import io.systole.admin.AdminException;
+import io.systole.admin.view.CibHolder;
 import io.systole.xml.Element;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -8,7 +9,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /** The CIB that a command of Pacemaker works on: the cluster's, or one in a file. */
-public interface CibAccess {
+public interface CibAccess extends CibHolder {
 
   /** Names a file to work on instead of the cluster's CIB, as in all of Pacemaker's commands. */
   String FILE_VARIABLE = "CIB_file";
@@ -22,7 +23,7 @@ public interface CibAccess {
   /** Answers {@code <query>}. */
   Element query(Element query) throws AdminException;
 
-  /** Has a question answered on the whole CIB. Empty if no access list applies to the caller. */
+  @Override
   default Optional<Element> filteredAnswer(Supplier<Element> question) throws AdminException {
     return Optional.empty();
   }

@@ -23,10 +23,16 @@ public record LiveCib(ClusterClient cluster, String user, ChangeAdvice advice)
 
   @Override
   public Optional<Element> filteredAnswer(Supplier<Element> question) throws AdminException {
+    return filteredAnswer(cluster, user, question);
+  }
+
+  static Optional<Element> filteredAnswer(
+      ClusterClient cluster, String user, Supplier<Element> question) throws AdminException {
     if (user.isEmpty() && cluster.isRoot()) {
       return Optional.empty();
     }
-    return Optional.of(query(Element.of("query", "children", "false").plus(question.get())))
+    Element query = Element.of("query", "children", "false").plus(question.get());
+    return Optional.of(cluster.query(user.isEmpty() ? query : query.with("user", user)))
         .filter(reply -> reply.is(CibQuestions.ANSWER));
   }
 

@@ -3,8 +3,12 @@ package io.systole.admin.access;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.plan.Forecast;
+import io.systole.admin.view.CibQuestion;
 import io.systole.cib.NodeState;
 import io.systole.cib.history.RunningOperations;
+import io.systole.cib.upgrade.EffectiveCib;
+import io.systole.scheduler.Origin;
+import io.systole.scheduler.Plan;
 import io.systole.scheduler.simulate.Services;
 import io.systole.scheduler.state.Node;
 import io.systole.xml.Element;
@@ -40,7 +44,7 @@ public final class WaitForIdle {
     return watch(
         cluster,
         longest,
-        cib -> condition.test(cib) ? work(cib, cluster.schedule(cib)) : Work.CERTAIN);
+        cib -> condition.test(cib) ? work(cluster, cib, Optional.empty()) : Work.CERTAIN);
   }
 
   /**
@@ -51,10 +55,7 @@ public final class WaitForIdle {
    */
   public static Element untilSettled(
       ClusterClient cluster, Duration longest, Set<String> primitives) throws AdminException {
-    return watch(
-        cluster,
-        longest,
-        cib -> onlyOthersAreBusy(cib, primitives) ? Work.NONE : work(cib, cluster.schedule(cib)));
+    return watch(cluster, longest, cib -> work(cluster, cib, Optional.of(primitives)));
   }
 
   static boolean onlyOthersAreBusy(Element cib, Set<String> primitives) {
@@ -92,7 +93,7 @@ public final class WaitForIdle {
   }
 
   public static boolean isIdle(ClusterClient cluster, Element cib) throws AdminException {
-    Work work = work(cib, cluster.schedule(cib));
+    Work work = work(cluster, cib, Optional.empty());
     return work == Work.NONE || (work == Work.UNLESS_DC_RESTS && dcRests(cluster, cib));
   }
 
@@ -118,7 +119,8 @@ public final class WaitForIdle {
     }
   }
 
-  enum Work {
+  /** The work that a cluster has left. */
+  public enum Work {
     NONE,
     UNLESS_DC_RESTS,
     CERTAIN
@@ -135,6 +137,30 @@ public final class WaitForIdle {
     return RunningOperations.any(cib) || graph.descendants().anyMatch(action -> action.is("rsc_op"))
         ? Work.UNLESS_DC_RESTS
         : Work.NONE;
+  }
+
+  /** The same for a whole CIB, planned in this process. */
+  public static Work work(Element cib, Optional<Set<String>> primitives) {
+    return primitives.filter(ids -> onlyOthersAreBusy(cib, ids)).isPresent()
+        ? Work.NONE
+        : work(cib, Plan.of(EffectiveCib.of(cib), SavedCib.now(cib), Origin.LIVE).graph().toXml());
+  }
+
+  /**
+   * The CIB manager answers for a restricted user. Its answer counts unless the CIB has changed
+   * since.
+   */
+  private static Work work(ClusterClient cluster, Element cib, Optional<Set<String>> primitives)
+      throws AdminException {
+    Optional<Work> whole =
+        new CibQuestion.WorkLeft(primitives)
+            .askIfRestricted(question -> LiveCib.filteredAnswer(cluster, "", question));
+    if (whole.isPresent()) {
+      return cib.equals(cluster.query("")) ? whole.get() : Work.CERTAIN;
+    }
+    return primitives.filter(ids -> onlyOthersAreBusy(cib, ids)).isPresent()
+        ? Work.NONE
+        : work(cib, cluster.schedule(cib));
   }
 
   /** Whether the DC has nothing left to do for this very CIB. */

@@ -4,6 +4,7 @@ import static com.google.common.collect.ImmutableList.toImmutableList;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.status.Running;
+import io.systole.admin.view.Visibility;
 import io.systole.scheduler.state.ClusterState;
 import java.util.List;
 import java.util.stream.Stream;
@@ -52,6 +53,13 @@ public record Goal(Kind kind, String resource, String node, long instances) {
         .filter(goal -> !goal.isReached(cluster))
         .map(Goal::failure)
         .collect(toImmutableList());
+  }
+
+  /** Without the goals that would reveal where a hidden resource is. */
+  static List<Goal> visible(List<Goal> goals, Visibility visibility) {
+    return goals.stream()
+        .filter(goal -> visibility.shows(goal.resource) && visibility.shows(goal.node))
+        .toList();
   }
 
   public boolean isReached(ClusterState cluster) {

@@ -1,5 +1,7 @@
 package io.systole.admin.change;
 
+import static com.google.common.collect.ImmutableList.toImmutableList;
+
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import io.systole.admin.AdminException;
@@ -8,6 +10,8 @@ import io.systole.admin.access.ClusterClient;
 import io.systole.admin.access.WaitForIdle;
 import io.systole.admin.status.ClusterStatus;
 import io.systole.admin.status.Running;
+import io.systole.admin.view.CibQuestion;
+import io.systole.admin.view.Visibility;
 import io.systole.cib.ClusterOptions;
 import io.systole.cib.options.ClusterOption;
 import io.systole.scheduler.health.ClusterHealth;
@@ -38,14 +42,25 @@ public record Outcome(
    * @param asWanted whether it works, or is stopped because that was asked for
    * @param nodes on which any part of it is active
    */
-  public record Service(String id, boolean asWanted, ImmutableList<String> nodes) {}
+  public record Service(String id, boolean asWanted, ImmutableList<String> nodes) {
+
+    private Service shown(Visibility visibility) {
+      return new Service(
+          id,
+          asWanted,
+          nodes.stream()
+              .map(node -> visibility.showsState(id) ? visibility.name(node) : Visibility.HIDDEN)
+              .distinct()
+              .collect(toImmutableList()));
+    }
+  }
 
   /** Waits until the cluster has formed and is idle. */
   public static Outcome await(Session session, Expectation expectation, Duration limit)
       throws AdminException {
     try (ClusterClient client = session.cluster()) {
-      return of(
-          Services.present(WaitForIdle.until(client, limit, Outcome::hasFormed)), expectation);
+      return new CibQuestion.Reached(expectation)
+          .ask(session.cib(), WaitForIdle.until(client, limit, Outcome::hasFormed));
     }
   }
 
@@ -57,11 +72,17 @@ public record Outcome(
   }
 
   public static Outcome of(ClusterState cluster, Expectation expectation) {
+    return of(cluster, expectation, Visibility.of(cluster.cib(), cluster.cib()));
+  }
+
+  /** The outcome as a user may learn it. */
+  public static Outcome of(ClusterState cluster, Expectation expectation, Visibility visibility) {
     Set<String> concerned = expectation.resources();
     Set<Resource> tops =
         cluster.resources().stream()
             .filter(one ->
                 !one.orphan()
+                    && visibility.shows(one.id())
                     && (concerned.contains(one.id()) || concerned.contains(one.configId())))
             .map(Resource::outermost)
             .collect(ImmutableSet.toImmutableSet());
@@ -69,13 +90,14 @@ public record Outcome(
     boolean stops = expectation.goals().stream().anyMatch(goal -> goal.kind() == Goal.Kind.STOPPED);
     return new Outcome(
         tops.stream()
-            .map(top -> service(cluster, top, health.state(top.id()), stops))
+            .map(top -> service(cluster, top, health.state(top.id()), stops).shown(visibility))
             .collect(ImmutableList.toImmutableList()),
         cluster.failedOperations().stream()
             .filter(failed -> tops.contains(failed.resource().outermost()))
+            .filter(failed -> visibility.showsState(failed.resource().id()))
             .map(failed -> ClusterStatus.Failure.of(failed).text())
             .collect(ImmutableList.toImmutableList()),
-        Goal.missed(expectation.goals(), cluster));
+        Goal.missed(Goal.visible(expectation.goals(), visibility), cluster));
   }
 
   /**

@@ -6,10 +6,12 @@ import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.plan.Course;
 import io.systole.admin.plan.PlanPreview;
-import io.systole.cib.ClusterOptions;
+import io.systole.admin.view.CibQuestion;
+import io.systole.admin.view.CibView;
+import io.systole.admin.view.PlanFilter;
+import io.systole.admin.view.Visibility;
 import io.systole.cib.configuration.ConfigurationDiff;
 import io.systole.cib.configuration.PendingRevert;
-import io.systole.cib.options.ClusterOption;
 import io.systole.scheduler.Origin;
 import io.systole.xml.Element;
 import java.time.Instant;
@@ -18,7 +20,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Simulates the steps of an action. The simulated cluster comes to rest at each wait. */
-final class Prediction {
+public final class Prediction {
+
+  /** The edits of one step. A wait has goals. */
+  public record Stage(List<Element> edits, Optional<List<Goal>> goals) {}
 
   private Prediction() {}
 
@@ -33,29 +38,41 @@ final class Prediction {
             : ConfigurationDiff.between(before, after);
     return new Preview(
         difference,
-        plan(target, now.getEpochSecond()),
+        new CibQuestion.Steps(
+                target.copy().recorded().stream().map(Prediction::stage).toList(),
+                now.getEpochSecond())
+            .ask(target.session().cib(), before),
         Preview.basisOf(before),
         target.steps().stream().flatMap(Prediction::sentence).collect(toImmutableList()),
         target.notes());
   }
 
-  private static PlanPreview plan(Target target, long now) throws AdminException {
-    Course without = Course.of(target.cib(), now, Origin.LIVE);
+  /** Simulates on the whole CIB, and filters the result for the user. */
+  public static PlanPreview plan(CibView before, List<Stage> steps, long now)
+      throws AdminException {
+    Course without = Course.of(before.whole(), now, Origin.LIVE);
     Optional<Course> course = Optional.empty();
-    List<RecordingCib.Recorded> steps = target.copy().recorded();
+    CibView view = before;
+    Visibility visibility = before.visibility();
     for (int at = 0; at < steps.size(); at++) {
-      Element cib = steps.get(at).cib();
-      ChangeStep step = steps.get(at).step();
-      if (step instanceof ChangeStep.Wait || at == steps.size() - 1) {
+      Stage step = steps.get(at);
+      if (!step.edits().isEmpty()) {
+        view = view.changed(Element.of("change").withChildren(step.edits()));
+        visibility = visibility.plus(view.visibility());
+      }
+      Element cib = view.whole();
+      if (step.goals().isPresent() || at == steps.size() - 1) {
         course =
             Optional.of(
                 course
                     .map(soFar -> soFar.then(cib))
                     .orElseGet(() -> Course.of(cib, now, Origin.LIVE)));
       }
-      if (step instanceof ChangeStep.Wait wait && seesAll(target)) {
+      if (step.goals().isPresent()) {
         Optional<String> missed =
-            Goal.missed(wait.goals(), course.orElseThrow().rest()).stream().findFirst();
+            Goal.missed(Goal.visible(step.goals().get(), visibility), course.orElseThrow().rest())
+                .stream()
+                .findFirst();
         if (missed.isPresent()) {
           throw new AdminException(
               Kind.ERROR,
@@ -64,13 +81,14 @@ final class Prediction {
         }
       }
     }
-    return PlanPreview.of(without.plans(), course.orElse(without).plans());
+    return new PlanFilter(visibility)
+        .preview(PlanPreview.of(without.plans(), course.orElse(without).plans()));
   }
 
-  /** The simulation of a part of a CIB is no reason for a refusal. */
-  private static boolean seesAll(Target target) {
-    return target.cib().has("validate-with")
-        && !ClusterOptions.withoutRules(target.cib()).flag(ClusterOption.ENABLE_ACL);
+  private static Stage stage(RecordingCib.Recorded one) {
+    return new Stage(
+        one.edits(),
+        one.step() instanceof ChangeStep.Wait wait ? Optional.of(wait.goals()) : Optional.empty());
   }
 
   private static Stream<String> sentence(ChangeStep step) {

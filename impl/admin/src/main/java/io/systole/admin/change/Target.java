@@ -112,6 +112,13 @@ public final class Target {
     copy.record(call, List.of(asIf));
   }
 
+  /** The same, with an action whose edits stand for the effect. */
+  public void call(ChangeStep.Call call, Action<?> asIf) throws AdminException {
+    Target trial = new Target(session, copy.root(), copy.isLive());
+    var _ = asIf.perform(trial);
+    copy.record(call, trial.copy.edits());
+  }
+
   /** Adds a consequence that neither the difference nor the plan makes plain. */
   public void note(String text) {
     notes.add(text);

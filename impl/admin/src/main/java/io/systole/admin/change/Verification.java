@@ -10,6 +10,9 @@ import io.systole.admin.access.CibFragments;
 import io.systole.admin.access.SavedCib;
 import io.systole.admin.settings.EffectiveSettings;
 import io.systole.admin.verify.OrderLoops;
+import io.systole.admin.view.CibQuestion;
+import io.systole.admin.view.CibView;
+import io.systole.admin.view.Visibility;
 import io.systole.cib.Finding;
 import io.systole.cib.check.ConfigurationLinter;
 import io.systole.cib.configuration.PendingRevert;
@@ -22,7 +25,10 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** Refuses the steps of an action if they leave the configuration worse than it was. */
-final class Verification {
+public final class Verification {
+
+  /** New errors, without hidden names. */
+  public record Errors(List<Finding> findings) {}
 
   private Verification() {}
 
@@ -37,7 +43,12 @@ final class Verification {
     Element before = target.cib();
     Element after = target.copy().root();
     keepSecrets(before, after);
-    for (Finding error : newErrors(before, after)) {
+    List<Finding> errors =
+        new CibQuestion.NewErrors(Element.of("change").withChildren(target.copy().edits()))
+            .askIfRestricted(target.session().cib())
+            .map(Errors::findings)
+            .orElseGet(() -> newErrors(before, after));
+    for (Finding error : errors) {
       String problem = error.where() + ": " + error.reason();
       if (!target.tolerates(error)) {
         throw new AdminException(
@@ -51,6 +62,24 @@ final class Verification {
     if (PendingRevert.isCancelled(before, after)) {
       target.note("this cancels the pending revert of an applied file");
     }
+  }
+
+  /** A loop of orders may lead through resources that the user cannot see. */
+  public static Errors newErrors(CibView before, CibView after) {
+    Visibility visibility = before.visibility().plus(after.visibility());
+    return new Errors(
+        newErrors(before.whole(), after.whole()).stream()
+            .map(error ->
+                ConfigurationLinter.lacksFenceDevice(error)
+                    ? error
+                    : new Finding(
+                        error.severity(),
+                        0,
+                        0,
+                        visibility.text(error.where()),
+                        visibility.text(error.reason()),
+                        visibility.text(error.remedy())))
+            .toList());
   }
 
   /** An error keeps its reason when its resource gets another name or place. */

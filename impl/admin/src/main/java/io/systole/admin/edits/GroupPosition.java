@@ -41,4 +41,13 @@ public record GroupPosition(String group, Optional<String> before, Optional<Stri
   Words appendTo(Words words) {
     return words.value("--before", before).value("--after", after);
   }
+
+  /** Fails if both neighbours are given. */
+  public static GroupPosition of(String group, Optional<String> before, Optional<String> after)
+      throws AdminException {
+    if (before.isPresent() && after.isPresent()) {
+      throw AdminException.usage("--before and --after contradict each other", "Give one of them.");
+    }
+    return new GroupPosition(group, before, after);
+  }
 }

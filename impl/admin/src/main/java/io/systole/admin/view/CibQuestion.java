@@ -3,6 +3,11 @@ package io.systole.admin.view;
 import io.systole.admin.AdminException;
 import io.systole.admin.access.CibAccess;
 import io.systole.admin.access.SavedCib;
+import io.systole.admin.access.WaitForIdle;
+import io.systole.admin.change.Expectation;
+import io.systole.admin.change.Outcome;
+import io.systole.admin.change.Prediction;
+import io.systole.admin.change.Verification;
 import io.systole.admin.plan.Forecast;
 import io.systole.admin.plan.PlanPreview;
 import io.systole.admin.status.ClusterStatus;
@@ -10,9 +15,11 @@ import io.systole.admin.status.Progress;
 import io.systole.admin.status.StatusReport;
 import io.systole.admin.why.Reasons;
 import io.systole.scheduler.Origin;
+import io.systole.scheduler.simulate.Services;
 import io.systole.xml.Element;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * A question whose answer depends on the whole CIB. A caller who may read all of it computes the
@@ -39,7 +46,7 @@ public sealed interface CibQuestion<R> {
   }
 
   /** Empty if no access list applies to the caller. */
-  default Optional<R> askIfRestricted(CibAccess access) throws AdminException {
+  default Optional<R> askIfRestricted(CibHolder access) throws AdminException {
     Optional<Element> answer = access.filteredAnswer(() -> QuestionCodec.write(this));
     return answer.isEmpty()
         ? Optional.empty()
@@ -123,6 +130,60 @@ public sealed interface CibQuestion<R> {
     @Override
     public Visibility.Extent answer(CibView view) {
       return view.visibility().extent();
+    }
+  }
+
+  /** The course of an action's steps. */
+  record Steps(List<Prediction.Stage> stages, long nowEpochSeconds)
+      implements CibQuestion<PlanPreview> {
+    @Override
+    public Class<PlanPreview> result() {
+      return PlanPreview.class;
+    }
+
+    @Override
+    public PlanPreview answer(CibView view) throws AdminException {
+      return Prediction.plan(view, stages, nowEpochSeconds);
+    }
+  }
+
+  /** The errors of {@code verify} that a {@code <change>} adds. */
+  record NewErrors(Element change) implements CibQuestion<Verification.Errors> {
+    @Override
+    public Class<Verification.Errors> result() {
+      return Verification.Errors.class;
+    }
+
+    @Override
+    public Verification.Errors answer(CibView view) throws AdminException {
+      return Verification.newErrors(view, view.changed(change));
+    }
+  }
+
+  /** Whether the cluster has work left, for some primitives or for any. */
+  record WorkLeft(Optional<Set<String>> primitives) implements CibQuestion<WaitForIdle.Work> {
+    @Override
+    public Class<WaitForIdle.Work> result() {
+      return WaitForIdle.Work.class;
+    }
+
+    @Override
+    public WaitForIdle.Work answer(CibView view) {
+      return WaitForIdle.work(
+          view.whole(), primitives.filter(ids -> ids.stream().allMatch(view.visibility()::shows)));
+    }
+  }
+
+  /** The state of the services that an action concerns. */
+  record Reached(Expectation expectation) implements CibQuestion<Outcome> {
+    @Override
+    public Class<Outcome> result() {
+      return Outcome.class;
+    }
+
+    @Override
+    public Outcome answer(CibView view) {
+      return Outcome.of(Services.present(view.whole()), expectation, view.visibility());
     }
   }
 }

@@ -1,21 +1,24 @@
 package io.systole.console.actions;
 
-import com.google.common.base.Splitter;
-import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableListMultimap;
 import io.systole.admin.AdminException;
-import io.systole.admin.change.Action;
+import io.systole.admin.catalog.ActionDescription;
+import io.systole.admin.catalog.ActionField;
+import io.systole.admin.catalog.ActionValues;
+import io.systole.admin.catalog.ControlActions;
 import io.systole.admin.change.Changes;
+import io.systole.admin.change.Outcome;
 import io.systole.admin.change.Preview;
 import io.systole.admin.file.CommandFile;
 import io.systole.cib.SecretNames;
+import io.systole.cib.SecretRule;
 import io.systole.console.http.Fields;
 import io.systole.console.web.Request;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.logging.Logger;
 
-/** One entry of {@link Actions}. */
+/** Previews and applies one described action for the user of a request. */
 public final class ActionType {
 
   /** The field that carries {@link Preview#basis} from a preview to its application. */
@@ -26,79 +29,61 @@ public final class ActionType {
 
   private static final Logger LOG = Logger.getLogger(ActionType.class.getName());
 
-  /** The forms of a field. */
-  public enum Shape {
-    REQUIRED,
-    OPTIONAL,
-    /** {@code true} or {@code false}. */
-    FLAG,
-    /** It may occur several times. */
-    LIST,
-    /** Fields {@code FIELD.NAME}. An empty value removes the setting. */
-    PAIRS
-  }
-
-  /** A value that the action takes. */
-  public record Field(String name, Shape shape) {}
-
   /** The effect that an action would have, and its equal command line. */
   public record Previewed(String command, Preview preview) {}
 
   /** An action that was applied, with its warnings. */
   public record Applied(String command, List<String> notices) {}
 
-  /** Makes the action from its fields. */
-  @FunctionalInterface
-  interface Reader {
-    Order read(Fields fields) throws AdminException;
-  }
+  private final ActionDescription<?> described;
 
-  private final String name;
-  private final String summary;
-  private final ImmutableList<Field> fields;
-  private final Reader reader;
-
-  /**
-   * @param fields their names, each with the mark of its shape: none, ?, !, * or =
-   */
-  ActionType(String name, String summary, String fields, Reader reader) {
-    this.name = name;
-    this.summary = summary;
-    this.fields =
-        Splitter.on(' ')
-            .splitToStream(fields)
-            .map(ActionType::field)
-            .collect(ImmutableList.toImmutableList());
-    this.reader = reader;
+  ActionType(ActionDescription<?> described) {
+    this.described = described;
   }
 
   public String name() {
-    return name;
+    return described.name();
   }
 
   public String summary() {
-    return summary;
+    return described.summary();
   }
 
-  public ImmutableList<Field> fields() {
-    return fields;
+  public List<ActionField> fields() {
+    return described.fields();
   }
 
-  /** The admin action, to be tried on a copy of the CIB. */
-  public Action<?> onCopy(Fields values) throws AdminException {
-    return read(values).previewed();
-  }
-
-  /** The equal command line, without secrets. */
-  public String command(Fields values) throws AdminException {
-    return CommandFile.line(read(values).words());
+  /** Whether it needs the field {@link #CONFIRM}. */
+  public boolean needsConfirmation() {
+    return described.equals(ControlActions.FENCE);
   }
 
   /** Changes nothing. It fails if the cluster would refuse the change. */
-  public Previewed preview(Request request, Fields values) throws AdminException {
+  public Previewed preview(Request request, Fields fields) throws AdminException {
+    ActionValues values = read(request, fields);
+    if (described.words(values).stream()
+            .anyMatch(word -> !SecretRule.STANDARD.word(word).equals(word))
+        && request.isReadOnly()) {
+      throw new AdminException(
+          AdminException.Kind.NOT_ALLOWED,
+          "a read-only token may not preview a secret",
+          "An empty difference would confirm the value.");
+    }
+    Preview preview =
+        Changes.preview(request.session(), described.maker().make(values), Instant.now())
+            .preview()
+            .orElseThrow();
+    // The basis is a digest of the configuration with its secrets.
     return new Previewed(
         command(values),
-        Changes.preview(request.session(), onCopy(values), Instant.now()).preview().orElseThrow());
+        request.isReadOnly()
+            ? new Preview(
+                preview.difference(),
+                preview.plan(),
+                SecretNames.HIDDEN,
+                preview.steps(),
+                preview.notes())
+            : preview);
   }
 
   /** Applies the action, unless the configuration differs from the field {@link #BASIS}. */
@@ -110,42 +95,59 @@ public final class ActionType {
           "this console shows a saved CIB and does not change it",
           "Run the command with the variable CIB_file.");
     }
-    Order order = read(values);
-    if (fields.contains(new Field(CONFIRM, Shape.OPTIONAL))
-        && !values.optional(CONFIRM).equals(values.optional("node"))) {
+    ActionValues given = read(request, values);
+    if (needsConfirmation() && !values.optional(CONFIRM).equals(values.optional("node"))) {
       throw new AdminException(
           AdminException.Kind.UNSAFE,
           "the name of the node was not confirmed",
           "Nothing was changed. Repeat it in the field '" + CONFIRM + "'.");
     }
     String basis = values.required(BASIS);
-    String command = CommandFile.line(order.words());
+    String command = command(given);
     LOG.info(request.user() + " requests: " + command.replaceAll("\\p{Cntrl}", " "));
-    var _ = Changes.applyAsPreviewed(request.session(), order.applied(), basis);
+    var _ = Changes.applyAsPreviewed(request.session(), described.maker().make(given), basis);
     return new Applied(command, request.notices());
   }
 
-  private Order read(Fields values) throws AdminException {
-    for (Map.Entry<String, String> entry : values.values().entries()) {
-      if (entry.getValue().equals(SecretNames.HIDDEN)) {
-        throw AdminException.usage(
-            "the field '" + entry.getKey() + "' has the placeholder of a secret",
-            "Give the value, or leave the field out.");
-      }
-    }
-    return reader.read(values);
+  private String command(ActionValues values) {
+    return CommandFile.line(
+        described.words(values).stream().map(SecretRule.STANDARD::word).toList());
   }
 
-  private static Field field(String marked) {
-    Shape shape =
-        switch (marked.charAt(marked.length() - 1)) {
-          case '?' -> Shape.OPTIONAL;
-          case '!' -> Shape.FLAG;
-          case '*' -> Shape.LIST;
-          case '=' -> Shape.PAIRS;
-          default -> Shape.REQUIRED;
-        };
-    return new Field(
-        shape == Shape.REQUIRED ? marked : marked.substring(0, marked.length() - 1), shape);
+  private ActionValues read(Request request, Fields fields) throws AdminException {
+    ImmutableListMultimap.Builder<ActionField, String> given = ImmutableListMultimap.builder();
+    for (ActionField field : fields()) {
+      for (String value : values(field, fields)) {
+        if (!field.accepts(value)) {
+          throw AdminException.noSuch(field.name(), value, field.choices());
+        }
+        if (value.endsWith("=" + SecretNames.HIDDEN)) {
+          throw AdminException.usage(
+              "the field '" + field.name() + "' has the placeholder of a secret",
+              "Give the value, or leave the field out.");
+        }
+        given.put(field, value);
+      }
+    }
+    return new ActionValues(
+        request.session(),
+        given.build(),
+        Outcome.DEFAULT_LIMIT,
+        request.session().caller().notices());
+  }
+
+  private static List<String> values(ActionField field, Fields fields) throws AdminException {
+    String name = field.name();
+    return switch (field.shape()) {
+      case REQUIRED -> List.of(fields.required(name));
+      case OPTIONAL -> fields.optional(name).stream().toList();
+      case FLAG -> fields.flag(name) ? List.of("true") : List.of();
+      case LIST -> fields.all(name);
+      case PAIRS, NEW_PAIRS ->
+          fields.pairs(name).entrySet().stream()
+              .filter(one -> field.shape() == ActionField.Shape.PAIRS || !one.getValue().isEmpty())
+              .map(one -> one.getKey() + "=" + one.getValue())
+              .toList();
+    };
   }
 }

@@ -8,11 +8,12 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import com.google.gson.Strictness;
 import io.systole.admin.AdminException;
+import io.systole.admin.catalog.ActionField;
 import io.systole.console.actions.ActionType;
 import io.systole.console.http.Fields;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /** Reads the fields of an action from a JSON object. */
 final class JsonBody {
@@ -23,10 +24,10 @@ final class JsonBody {
 
   static Fields read(String body, ActionType action) throws AdminException {
     JsonObject object = object(body);
-    List<ActionType.Field> fields = fields(action, true);
-    Api.requireKnown(object.keySet(), fields.stream().map(ActionType.Field::name).toList());
+    List<ActionField> fields = fields(action, true);
+    Api.requireKnown(object.keySet(), fields.stream().map(ActionField::name).toList());
     ImmutableListMultimap.Builder<String, String> values = ImmutableListMultimap.builder();
-    for (ActionType.Field field : fields) {
+    for (ActionField field : fields) {
       JsonElement value = object.get(field.name());
       if (value != null && !value.isJsonNull()) {
         values.putAll(values(field, value).values());
@@ -36,12 +37,22 @@ final class JsonBody {
   }
 
   /** The fields of a preview, or of the application. */
-  static List<ActionType.Field> fields(ActionType action, boolean applied) {
-    return Stream.concat(
-            action.fields().stream(),
-            Stream.of(new ActionType.Field(ActionType.BASIS, ActionType.Shape.REQUIRED))
-                .filter(_ -> applied))
-        .toList();
+  static List<ActionField> fields(ActionType action, boolean applied) {
+    List<ActionField> fields = new ArrayList<>(action.fields());
+    if (action.needsConfirmation()) {
+      fields.add(
+          ActionField.option(
+              ActionType.CONFIRM,
+              ActionField.Shape.OPTIONAL,
+              "",
+              "The name of the node once more."));
+    }
+    if (applied) {
+      fields.add(
+          ActionField.option(
+              ActionType.BASIS, ActionField.Shape.REQUIRED, "", "As the preview has given it."));
+    }
+    return fields;
   }
 
   private static JsonObject object(String body) throws AdminException {
@@ -55,7 +66,7 @@ final class JsonBody {
     }
   }
 
-  private static Fields values(ActionType.Field field, JsonElement value) throws AdminException {
+  private static Fields values(ActionField field, JsonElement value) throws AdminException {
     String name = field.name();
     ImmutableListMultimap.Builder<String, String> values = ImmutableListMultimap.builder();
     switch (field.shape()) {
@@ -73,7 +84,7 @@ final class JsonBody {
           values.put(name, text(name, item));
         }
       }
-      case PAIRS -> {
+      case PAIRS, NEW_PAIRS -> {
         require(value.isJsonObject(), name, "an object");
         for (Map.Entry<String, JsonElement> pair : value.getAsJsonObject().entrySet()) {
           String inner = name + "." + pair.getKey();

@@ -2,6 +2,7 @@ package io.systole.console.api;
 
 import com.google.gson.Gson;
 import io.systole.admin.AdminException;
+import io.systole.admin.catalog.ActionField;
 import io.systole.console.actions.ActionType;
 import io.systole.console.actions.Actions;
 import java.util.ArrayList;
@@ -67,7 +68,11 @@ final class OpenApi {
                 "plan",
                 of("$ref", "schemas/plan.json#/properties/result"),
                 ActionType.BASIS,
-                STRING));
+                STRING,
+                "steps",
+                array(STRING),
+                "notes",
+                array(STRING)));
     return of(
         "Problem", record(of("kind", kind, "problem", STRING, "remedy", STRING)),
         "Previewed", record(of("command", STRING, "preview", preview)),
@@ -91,9 +96,14 @@ final class OpenApi {
   private static Object post(ActionType action, boolean applied) {
     Map<String, Object> properties = new LinkedHashMap<>();
     List<String> required = new ArrayList<>();
-    for (ActionType.Field field : JsonBody.fields(action, applied)) {
-      properties.put(field.name(), schema(field.shape()));
-      if (field.shape() == ActionType.Shape.REQUIRED) {
+    for (ActionField field : JsonBody.fields(action, applied)) {
+      Map<String, Object> schema = new LinkedHashMap<>(schema(field.shape()));
+      schema.put("description", field.help());
+      if (!field.choices().isEmpty()) {
+        schema.put("enum", field.choices());
+      }
+      properties.put(field.name(), schema);
+      if (field.shape() == ActionField.Shape.REQUIRED) {
         required.add(field.name());
       }
     }
@@ -107,12 +117,12 @@ final class OpenApi {
     return of("post", operation);
   }
 
-  private static Object schema(ActionType.Shape shape) {
+  private static Map<String, Object> schema(ActionField.Shape shape) {
     return switch (shape) {
       case REQUIRED, OPTIONAL -> STRING;
       case FLAG -> of("type", "boolean");
       case LIST -> array(STRING);
-      case PAIRS ->
+      case PAIRS, NEW_PAIRS ->
           of("type", "object", "additionalProperties", of("type", List.of("string", "null")));
     };
   }
@@ -135,7 +145,7 @@ final class OpenApi {
     return of(type, of("schema", schema));
   }
 
-  private static Object array(Object items) {
+  private static Map<String, Object> array(Object items) {
     return of("type", "array", "items", items);
   }
 

@@ -6,25 +6,28 @@ import static io.systole.console.pages.Html.flag;
 import static io.systole.console.pages.Html.tag;
 import static io.systole.console.pages.Html.when;
 
+import com.google.common.base.Ascii;
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableListMultimap;
-import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import io.systole.admin.AdminException;
 import io.systole.admin.access.CibFragments;
 import io.systole.admin.agents.AgentCatalog;
 import io.systole.admin.agents.AgentDescription;
 import io.systole.admin.agents.AgentList;
+import io.systole.admin.catalog.ActionField;
+import io.systole.admin.catalog.ClusterEdits;
 import io.systole.admin.edits.AddConstraint;
 import io.systole.admin.edits.Pairs;
-import io.systole.admin.edits.ResourceSettings;
 import io.systole.admin.edits.SetOptions;
+import io.systole.admin.settings.Setting;
 import io.systole.admin.status.ClusterStatus;
 import io.systole.admin.status.ResourceDefinition;
 import io.systole.cib.SecretNames;
 import io.systole.cib.SecretRule;
 import io.systole.cib.options.CibOption;
 import io.systole.cib.options.OptionScope;
+import io.systole.cib.resources.SetKind;
 import io.systole.console.actions.ActionType;
 import io.systole.console.http.Fields;
 import io.systole.xml.Element;
@@ -32,7 +35,9 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -58,7 +63,7 @@ final class ActionForm {
   private final ActionType type;
 
   /** One name that a form offers. */
-  private record Setting(String name, String help, String standard, List<String> choices) {}
+  private record Offer(String name, String help, String standard, List<String> choices) {}
 
   ActionForm(Visit visit, ActionType type) {
     this.visit = visit;
@@ -77,9 +82,9 @@ final class ActionForm {
   /** The values for the action, without settings that stay as they are. */
   Fields values() throws AdminException {
     ImmutableListMultimap.Builder<String, String> values = ImmutableListMultimap.builder();
-    for (ActionType.Field field : type.fields()) {
+    for (ActionField field : type.fields()) {
       String name = field.name();
-      if (field.shape() == ActionType.Shape.PAIRS) {
+      if (field.isPairs()) {
         visit
             .fields()
             .pairs(name)
@@ -90,8 +95,12 @@ final class ActionForm {
             });
         Pairs.parse(lines(FURTHER + name))
             .forEach((key, value) -> values.put(name + "." + key, value));
-      } else if (!name.equals(ActionType.CONFIRM)) {
-        values.putAll(name, name.equals("operation") ? lines(name) : visit.values(name));
+      } else {
+        values.putAll(
+            name,
+            field.shape() == ActionField.Shape.LIST && !field.isArgument()
+                ? lines(name)
+                : visit.values(name));
       }
     }
     if (type.name().equals("add-constraint")) {
@@ -107,17 +116,7 @@ final class ActionForm {
       case "update-resource" -> update();
       case "add-constraint" -> constraint();
       case "set-options" -> options();
-      case "fence" ->
-          all(
-              kept("node"),
-              Inputs.field(
-                  "action",
-                  "Action",
-                  "",
-                  Inputs.select("action", List.of("", "off"), visit.value("action"), "reboot")));
-      case "drain" ->
-          all(kept("node"), force("Drain it also if services stop or the quorum is lost"));
-      default -> all(type.fields().stream().map(field -> kept(field.name())));
+      default -> all(type.fields().stream().map(this::control));
     };
   }
 
@@ -133,8 +132,31 @@ final class ActionForm {
     return Inputs.field(name, label, "", Inputs.select(name, choices, visit.value(name), "none"));
   }
 
-  private Html force(String label) {
-    return Inputs.check("force", label, visit.fields().flag("force"));
+  /** The controls of those of these fields that the action has. */
+  private Html described(String... names) {
+    return all(
+        type.fields().stream()
+            .filter(field -> List.of(names).contains(field.name()))
+            .map(this::control));
+  }
+
+  /** A link gives the arguments, and the person the options. */
+  private Html control(ActionField field) {
+    String name = field.name();
+    String label = Ascii.toUpperCase(name.substring(0, 1)) + name.substring(1);
+    if (field.isArgument()) {
+      return kept(name);
+    }
+    return switch (field.shape()) {
+      case FLAG -> Inputs.check(name, field.help(), visit.fields().flag(name));
+      case LIST -> area(name, label, field.help() + " One per line.");
+      case PAIRS, NEW_PAIRS ->
+          area(FURTHER + name, label, "One " + field.placeholder() + " per line.");
+      case REQUIRED, OPTIONAL ->
+          field.choices().isEmpty()
+              ? text(name, label, field.help(), false)
+              : select(name, label, field.choices());
+    };
   }
 
   private Html text(String name, String label, String help, boolean required) {
@@ -205,27 +227,15 @@ final class ActionForm {
             " ",
             tag("span.quiet", agent.metadata().description())),
         text(RESOURCE, "Name", "", true),
-        settings(parameters(agent), ResourceSettings.ofMeta(Map.of())),
+        settings(parameters(agent), _ -> List.of()),
         more(
-            "Group or clone",
-            false,
-            all(
-                text(
-                    "group",
-                    "Group",
-                    "It becomes the last member. A new name creates the group.",
-                    false),
-                Inputs.check("clone", "Run it on all nodes", visit.fields().flag("clone")),
-                Inputs.check(
-                    "promotable",
-                    "Run it on all nodes, and promote one instance",
-                    visit.fields().flag("promotable")))));
+            "Group or clone", false, described("group", "before", "after", "clone", "promotable")));
   }
 
   private Html update() throws AdminException {
     String id = visit.fields().required(RESOURCE);
     Element definition = ResourceDefinition.of(visit.now().configuration(), id).definition();
-    List<Setting> parameters = List.of();
+    List<Offer> parameters = List.of();
     Html remark = Html.NONE;
     if (definition.has("type")) {
       try {
@@ -237,15 +247,18 @@ final class ActionForm {
         remark = tag("p.notice.tone-warning", Parts.sentence(e.getMessage()));
       }
     }
-    return all(kept(RESOURCE), remark, settings(parameters, ResourceSettings.of(definition)));
+    return all(
+        kept(RESOURCE),
+        remark,
+        settings(parameters, kind -> visit.now().settings().ofResource(id, kind)));
   }
 
-  private static List<Setting> parameters(AgentDescription agent) {
-    Stream<Setting> own =
+  private static List<Offer> parameters(AgentDescription agent) {
+    Stream<Offer> own =
         agent.metadata().parameters().stream()
             .sorted(Comparator.comparing(one -> !agent.required().contains(one.name())))
             .map(one ->
-                new Setting(
+                new Offer(
                     one.name(),
                     (agent.required().contains(one.name()) ? "Required. " : "") + one.description(),
                     one.defaultValue().orElse(""),
@@ -258,28 +271,25 @@ final class ActionForm {
         .toList();
   }
 
-  private Html settings(List<Setting> parameters, ResourceSettings present) {
+  private Html settings(List<Offer> parameters, Function<SetKind, List<Setting>> present) {
     return all(
-        pairs("parameter", parameters, present.parameters()),
+        pairs("parameter", parameters, present.apply(SetKind.PARAMETERS)),
         more(
             "Meta-attributes",
             isGiven("meta"),
-            pairs("meta", options(OptionScope.RESOURCE), present.meta())),
+            pairs("meta", options(OptionScope.RESOURCE), present.apply(SetKind.OPTIONS))),
         more(
             "Operations, utilization and further parameters",
             false,
             all(
-                area(
-                    "operation",
-                    "Operations",
-                    "One per line, such as: monitor interval=10s timeout=20s"),
-                pairs("utilization", List.of(), present.utilization()),
-                area(FURTHER + "utilization", "Utilization", "One NAME=VALUE per line."),
+                described("operation", "add-op", "remove-op"),
+                pairs("utilization", List.of(), present.apply(SetKind.UTILIZATION)),
+                described("utilization"),
                 area(
                     FURTHER + "parameter",
                     "Further parameters",
                     "One NAME=VALUE per line. NAME= removes a parameter, also a hidden one."),
-                force("Accept names and values without a check"))));
+                described("force"))));
   }
 
   /** Whether a link, and not the form, has given a setting. */
@@ -297,12 +307,12 @@ final class ActionForm {
         pairs(
             "setting",
             List.of(
-                new Setting(
+                new Offer(
                     "score",
                     "INFINITY means must, -INFINITY must not. A number is a preference.",
                     "INFINITY",
                     List.of())),
-            Map.of());
+            List.of());
     return all(
         kept("type"),
         select("first", kind == AddConstraint.Type.ORDER ? "Start first" : "Resource", resources),
@@ -320,12 +330,12 @@ final class ActionForm {
                   pairs(
                       "setting",
                       List.of(
-                          new Setting(
+                          new Offer(
                               "kind",
                               "",
                               "Mandatory",
                               List.of("Mandatory", "Optional", "Serialize"))),
-                      Map.of()));
+                      List.of()));
           case TICKET -> text("second", "Needs the ticket", "", true);
         },
         area(
@@ -335,30 +345,19 @@ final class ActionForm {
   }
 
   private Html options() {
-    SetOptions.Scope scope =
-        switch (visit.value("scope")) {
-          case "resource-defaults" -> SetOptions.Scope.RESOURCE_DEFAULTS;
-          case "operation-defaults" -> SetOptions.Scope.OPERATION_DEFAULTS;
-          default -> SetOptions.Scope.CLUSTER;
-        };
+    SetOptions.Scope scope = ClusterEdits.scope(visit.value("scope"));
     OptionScope table =
         switch (scope) {
           case CLUSTER -> OptionScope.CLUSTER;
           case RESOURCE_DEFAULTS -> OptionScope.RESOURCE;
           case OPERATION_DEFAULTS -> OptionScope.OPERATION;
         };
-    Map<String, String> present =
-        visit
-            .now()
-            .configuration()
-            .at("configuration", scope.section())
-            .map(section -> Pairs.of(section, scope.kind()))
-            .orElse(ImmutableMap.of());
-    Map<Boolean, List<Setting>> known =
+    List<Setting> present = visit.now().settings().ofSection(scope.section(), scope.kind());
+    Map<Boolean, List<Offer>> known =
         options(table).stream()
             .collect(
                 Collectors.partitioningBy(one ->
-                    present.containsKey(one.name())
+                    present.stream().anyMatch(set -> set.name().equals(one.name()))
                         || (isGiven("option")
                             && visit.fields().pairs("option").containsKey(one.name()))));
     return all(
@@ -367,16 +366,16 @@ final class ActionForm {
         more(
             "Options that have their default",
             present.isEmpty(),
-            pairs("option", known.getOrDefault(false, List.of()), Map.of())),
-        force("Accept names and values without a check"));
+            pairs("option", known.getOrDefault(false, List.of()), List.of())),
+        described("force"));
   }
 
-  private static List<Setting> options(OptionScope scope) {
+  private static List<Offer> options(OptionScope scope) {
     return scope.options().stream()
         .map(CibOption::facts)
         .filter(facts -> facts.obeyed() && !facts.outworn())
         .map(facts ->
-            new Setting(
+            new Offer(
                 facts.word(),
                 facts.meaning(),
                 facts.standardForPeople(),
@@ -392,19 +391,23 @@ final class ActionForm {
     return tag("details", flag("open", open), tag("summary", summary), tag("div.body", content));
   }
 
-  private Html pairs(String prefix, List<Setting> offered, Map<String, String> present) {
-    Map<String, Setting> settings = new LinkedHashMap<>();
+  private Html pairs(String prefix, List<Offer> offered, List<Setting> inEffect) {
+    Map<String, Setting> present = new LinkedHashMap<>();
+    inEffect.forEach(one -> present.putIfAbsent(one.name(), one.withoutSecret()));
+    Map<String, Offer> settings = new LinkedHashMap<>();
     offered.forEach(one -> settings.putIfAbsent(one.name(), one));
     present
         .keySet()
-        .forEach(name -> settings.putIfAbsent(name, new Setting(name, "", "", List.of())));
+        .forEach(name -> settings.putIfAbsent(name, new Offer(name, "", "", List.of())));
     return all(
         settings.values().stream()
-            .map(
-                one -> pair(prefix + "." + one.name(), one, present.getOrDefault(one.name(), ""))));
+            .map(one ->
+                pair(
+                    prefix + "." + one.name(), one, Optional.ofNullable(present.get(one.name())))));
   }
 
-  private Html pair(String field, Setting setting, String present) {
+  private Html pair(String field, Offer setting, Optional<Setting> inEffect) {
+    String present = inEffect.map(Setting::value).orElse("");
     boolean hidden = !present.isEmpty() && !isShown(setting.name(), present);
     String now = hidden ? "" : present;
     boolean sent = visit.fields().values().containsKey(field);
@@ -435,7 +438,7 @@ final class ActionForm {
     return Inputs.field(
         field,
         setting.name(),
-        setting.help(),
+        (setting.help() + inEffect.map(one -> " Origin: " + one.origin() + ".").orElse("")).strip(),
         all(control, when(!first.isEmpty(), Inputs.hidden(FIRST + field, first))));
   }
 

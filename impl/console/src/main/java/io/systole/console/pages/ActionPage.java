@@ -8,6 +8,7 @@ import static io.systole.console.pages.Html.when;
 
 import com.google.common.hash.Hashing;
 import io.systole.admin.AdminException;
+import io.systole.admin.catalog.ActionField;
 import io.systole.admin.change.Preview;
 import io.systole.admin.pictures.Tone;
 import io.systole.cib.SecretNames;
@@ -83,8 +84,7 @@ final class ActionPage {
   }
 
   private Html controls() throws AdminException {
-    if (!form.asks()
-        && type.fields().stream().noneMatch(one -> one.name().matches("force|action"))) {
+    if (!form.asks() && type.fields().stream().allMatch(ActionField::isArgument)) {
       return form.controls();
     }
     Html button =
@@ -147,6 +147,10 @@ final class ActionPage {
     int interruptions = preview.plan().interruptions().size();
     return all(
         warnings(request.notices()),
+        warnings(preview.notes()),
+        when(
+            !preview.steps().isEmpty(),
+            Parts.card("Steps", Parts.rows(preview.steps(), "", step -> tag("p", step)))),
         tag(
             "div.columns",
             Parts.card("Difference", ConfigurationPage.difference(preview.difference())),
@@ -168,7 +172,7 @@ final class ActionPage {
   }
 
   private Html applyButton() {
-    boolean fences = type.fields().stream().anyMatch(one -> one.name().equals(ActionType.CONFIRM));
+    boolean fences = type.needsConfirmation();
     return all(
         when(
             fences,

@@ -40,17 +40,6 @@ final class Links {
         ActionPage.PREVIEW);
   }
 
-  static String managed(String id, boolean managed) {
-    return action(
-        "update-resource",
-        "resource",
-        id,
-        "meta.is-managed",
-        Boolean.toString(managed),
-        ActionPage.STEP,
-        ActionPage.PREVIEW);
-  }
-
   /** A path with names and values in turn. */
   static String with(String path, String... fields) {
     return fields.length == 0 ? path : path + "?" + Fields.of(fields).encoded();

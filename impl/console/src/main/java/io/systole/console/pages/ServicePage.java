@@ -165,8 +165,8 @@ final class ServicePage {
             now.cluster().resources().stream()
                     .anyMatch(one ->
                         one.configId().equals(id) && !Values.bool(one.meta("is-managed"), true))
-                ? Parts.button(Links.managed(id, true), "Manage")
-                : Parts.button(Links.managed(id, false), "Unmanage")));
+                ? Parts.button(Links.onResource("manage", id), "Manage")
+                : Parts.button(Links.onResource("unmanage", id), "Unmanage")));
   }
 
   private List<InstanceHealth> health() {

@@ -99,9 +99,14 @@ public final class Request implements AutoCloseable {
     return view().cib();
   }
 
+  /** Whether its token allows only questions. */
+  public boolean isReadOnly() {
+    return identity.orElseThrow().user().readOnly();
+  }
+
   /** Guards a change. Only a POST has passed the check of its CSRF token. */
   public void requireRightToChange() throws AdminException {
-    if (!incoming.method().equals("POST") || identity.orElseThrow().user().readOnly()) {
+    if (!incoming.method().equals("POST") || isReadOnly()) {
       throw new AdminException(AdminException.Kind.NOT_ALLOWED, "this request may only read", "");
     }
   }

@@ -14,7 +14,7 @@ import io.systole.node.access.LoginRules;
 import io.systole.node.access.RemoteAccounts;
 import io.systole.posix.Accounts;
 import io.systole.posix.PrivateFiles;
-import io.systole.testing.GuardedNode;
+import io.systole.testing.AclNode;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Files;
@@ -49,7 +49,7 @@ class LoginsTest {
   @BeforeEach
   void start(@TempDir Path folder) throws Exception {
     accounts = folder.resolve("accounts");
-    PrivateFiles.write(accounts, GuardedNode.ACCOUNT);
+    PrivateFiles.write(accounts, AclNode.ACCOUNT);
     file = folder.resolve("state/tokens");
     tokens = new Tokens(file);
     LocalUsers users =
@@ -99,7 +99,7 @@ class LoginsTest {
     assertEquals(429, status(this::alice));
     clock.addAndGet(LoginRules.FIRST_DELAY.toNanos());
     assertTrue(isValid(alice()));
-    assertEquals(401, status(() -> logins.byPassword("alice:1000", GuardedNode.PASSWORD, HERE)));
+    assertEquals(401, status(() -> logins.byPassword("alice:1000", AclNode.PASSWORD, HERE)));
   }
 
   @ParameterizedTest
@@ -113,7 +113,7 @@ class LoginsTest {
       PrivateFiles.write(accounts, "");
     }
     assertFalse(isValid(used));
-    PrivateFiles.write(accounts, GuardedNode.ACCOUNT);
+    PrivateFiles.write(accounts, AclNode.ACCOUNT);
     assertFalse(isValid(used) || isValid(unused));
   }
 
@@ -189,7 +189,7 @@ class LoginsTest {
   }
 
   private String alice() throws AdminException {
-    return logins.byPassword("alice", GuardedNode.PASSWORD, HERE);
+    return logins.byPassword("alice", AclNode.PASSWORD, HERE);
   }
 
   private String session(String user) throws AdminException {

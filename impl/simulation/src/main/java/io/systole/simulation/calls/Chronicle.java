@@ -84,7 +84,7 @@ public final class Chronicle {
     return stays.computeIfAbsent(service.id(), _ -> new Stays(this, service));
   }
 
-  Stream<Incident> incidents(Kind... kinds) {
+  public Stream<Incident> incidents(Kind... kinds) {
     return Stream.of(kinds).flatMap(kind -> incidents.get(kind).stream());
   }
 

@@ -2,13 +2,14 @@ package io.systole.tools.cib;
 
 import io.systole.admin.AdminException;
 import io.systole.admin.actions.Revert;
+import io.systole.admin.catalog.ClusterEdits;
 import io.systole.admin.change.Action;
 import io.systole.admin.change.Changes;
+import io.systole.tools.ActionSyntax;
 import io.systole.tools.ChangeOutput;
 import io.systole.tools.ChangingCommand;
 import io.systole.tools.Command.Usage;
 import io.systole.tools.Context;
-import io.systole.tools.UsageBuilder;
 import org.apache.commons.cli.CommandLine;
 
 /** {@code systole cib revert}: goes back to an earlier configuration. */
@@ -16,7 +17,7 @@ final class CibRevertCommand implements ChangingCommand<Revert.Reverted> {
 
   @Override
   public Usage usage() {
-    return new UsageBuilder("cib revert", "NUMBER", "Go back to an earlier configuration")
+    return ActionSyntax.usage(ClusterEdits.REVERT)
         .description(
             "The configuration becomes what it was, as a change of its own: the version rises, and"
                 + " the status and the values of agents stay.")
@@ -27,7 +28,7 @@ final class CibRevertCommand implements ChangingCommand<Revert.Reverted> {
 
   @Override
   public Action<Revert.Reverted> action(Context context, CommandLine line) throws AdminException {
-    return new Revert(context.oneArgument(line, "NUMBER"));
+    return ActionSyntax.action(ClusterEdits.REVERT, context, line);
   }
 
   @Override

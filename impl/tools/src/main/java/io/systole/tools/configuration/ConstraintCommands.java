@@ -2,22 +2,20 @@ package io.systole.tools.configuration;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
+import io.systole.admin.catalog.ClusterEdits;
 import io.systole.admin.edits.AddConstraint;
-import io.systole.admin.edits.DeleteObjects;
-import io.systole.admin.edits.Pairs;
 import io.systole.admin.listing.ConstraintList;
 import io.systole.cib.CibVersion;
+import io.systole.tools.ActionSyntax;
 import io.systole.tools.Arguments;
 import io.systole.tools.Command;
 import io.systole.tools.Command.Usage;
 import io.systole.tools.Context;
+import io.systole.tools.DescribedEdit;
 import io.systole.tools.EditCommand;
 import io.systole.tools.ReadingCommand;
-import io.systole.tools.SimpleEdit;
 import io.systole.tools.UsageBuilder;
-import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.apache.commons.cli.CommandLine;
 
 /** {@code systole constraint ...}. */
@@ -29,20 +27,15 @@ public final class ConstraintCommands {
     return ImmutableList.of(
         new Add(),
         new ListAll(),
-        new SimpleEdit(
-            new UsageBuilder("constraint delete", "ID...", "Remove constraints")
-                .example("order-db-web", "removes one that 'constraint list' shows")
-                .build(),
-            arguments -> new DeleteObjects(DeleteObjects.Type.CONSTRAINT, arguments.from(0))));
+        new DescribedEdit(
+            ClusterEdits.DELETE_CONSTRAINT,
+            usage -> usage.example("order-db-web", "removes one that 'constraint list' shows")));
   }
 
   private static final class Add implements EditCommand {
     @Override
     public Usage usage() {
-      return new UsageBuilder(
-              "constraint add",
-              "KIND NAME... [SETTING=VALUE...]",
-              "Add a constraint on places or order")
+      return ActionSyntax.usage(ClusterEdits.ADD_CONSTRAINT)
           .description(
               "KIND is location (RESOURCE on NODE), colocation (RESOURCE with OTHER), order (FIRST"
                   + " then SECOND) or ticket (RESOURCE needs TICKET). An order or colocation of"
@@ -55,27 +48,12 @@ public final class ConstraintCommands {
           .example(
               "colocation web with db-clone with-rsc-role=Promoted", "runs web beside the primary")
           .example("order db then web", "starts db first, and stops it last")
-          .value("rule", "RULE", "For a location: tests of node attributes, in place of a node.")
-          .value("score", "SCORE", "The same as score=SCORE.")
           .build();
     }
 
     @Override
     public AddConstraint edit(Context context, CommandLine line) throws AdminException {
-      Arguments arguments = new Arguments(usage(), line);
-      AddConstraint.Type type = AddConstraint.Type.named(arguments.word(0));
-      List<String> names = arguments.from(1).stream().filter(word -> !word.contains("=")).toList();
-      List<String> settings =
-          Stream.concat(
-                  arguments.rest(1).stream().filter(word -> word.contains("=")),
-                  arguments.value("score").map(score -> "score=" + score).stream())
-              .toList();
-      return new AddConstraint(
-          type,
-          AddConstraint.withoutFillers(names),
-          arguments.value("rule"),
-          Pairs.parse(settings),
-          !AddConstraint.withoutFillers(names).equals(names));
+      return ActionSyntax.action(ClusterEdits.ADD_CONSTRAINT, context, line);
     }
 
     @Override

@@ -1,16 +1,16 @@
 package io.systole.tools.configuration;
 
 import com.google.common.collect.ImmutableList;
-import com.google.common.collect.Maps;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
+import io.systole.admin.catalog.ClusterEdits;
 import io.systole.admin.edits.AddElement;
 import io.systole.admin.edits.ConfigurationEdit;
 import io.systole.admin.edits.Pairs;
 import io.systole.admin.edits.SetNodeAttributes;
-import io.systole.admin.edits.SetOptions;
 import io.systole.tools.Arguments;
 import io.systole.tools.Command;
+import io.systole.tools.DescribedEdit;
 import io.systole.tools.SimpleEdit;
 import io.systole.tools.UsageBuilder;
 import io.systole.xml.Element;
@@ -24,31 +24,19 @@ public final class SettingCommands {
 
   public static ImmutableList<Command> all() {
     return ImmutableList.of(
-        new SimpleEdit(
-            scoped(
-                    new UsageBuilder(
-                        "options set", "NAME=VALUE...", "Set cluster options or defaults"))
-                .description("Names and values are checked against the table of 'systole options'.")
-                .example("no-quorum-policy=freeze", "sets a cluster option")
-                .example(
-                    "--resource-defaults resource-stickiness=100", "keeps resources where they run")
-                .flag("force", "Accept unknown names and values, and fencing without a device.")
-                .build(),
-            arguments ->
-                new SetOptions(
-                    scope(arguments), Pairs.parse(arguments.from(0)), arguments.has("force"))),
-        new SimpleEdit(
-            scoped(
-                    new UsageBuilder(
-                        "options unset", "NAME...", "Remove cluster options or defaults"))
-                .example("no-quorum-policy", "goes back to the default")
-                .flag("force", "Accept that fencing is enabled without a device.")
-                .build(),
-            arguments ->
-                new SetOptions(
-                    scope(arguments),
-                    Maps.toMap(arguments.from(0), _ -> ""),
-                    arguments.has("force"))),
+        new DescribedEdit(
+            ClusterEdits.SET_OPTIONS,
+            usage ->
+                usage
+                    .description(
+                        "Names and values are checked against the table of 'systole options'.")
+                    .example("no-quorum-policy=freeze", "sets a cluster option")
+                    .example(
+                        "--resource-defaults resource-stickiness=100",
+                        "keeps resources where they run")),
+        new DescribedEdit(
+            ClusterEdits.UNSET_OPTIONS,
+            usage -> usage.example("no-quorum-policy", "goes back to the default")),
         new SimpleEdit(
             new UsageBuilder(
                     "node attribute", "NODE [NAME=VALUE...]", "Set lasting attributes of a node")
@@ -76,24 +64,6 @@ public final class SettingCommands {
     }
     return new SetNodeAttributes(
         arguments.word(0), Pairs.parse(arguments.rest(1)), arguments.pairs("utilization"));
-  }
-
-  private static UsageBuilder scoped(UsageBuilder usage) {
-    return usage
-        .flag("resource-defaults", "The defaults of all resources are meant.")
-        .flag("operation-defaults", "The defaults of all operations are meant.");
-  }
-
-  private static SetOptions.Scope scope(Arguments arguments) throws AdminException {
-    if (arguments.has("resource-defaults") && arguments.has("operation-defaults")) {
-      throw AdminException.usage("both kinds of defaults are named", "Use a command for each.");
-    }
-    if (arguments.has("resource-defaults")) {
-      return SetOptions.Scope.RESOURCE_DEFAULTS;
-    }
-    return arguments.has("operation-defaults")
-        ? SetOptions.Scope.OPERATION_DEFAULTS
-        : SetOptions.Scope.CLUSTER;
   }
 
   private static Element parse(String xml) throws AdminException {

@@ -3,10 +3,12 @@ package io.systole.tools.node;
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.access.CibFragments;
+import io.systole.admin.catalog.ControlActions;
 import io.systole.admin.change.Action;
 import io.systole.admin.change.Changes;
 import io.systole.admin.nodes.Drain;
 import io.systole.admin.nodes.NodeActions;
+import io.systole.tools.ActionSyntax;
 import io.systole.tools.ChangeOutput;
 import io.systole.tools.Command;
 import io.systole.tools.Context;
@@ -19,11 +21,11 @@ import org.apache.commons.cli.Options;
 
 /** {@code systole node drain} and {@code undrain}. */
 record DrainCommand(boolean drains) implements Command {
+
+  private static final String TIMEOUT = "How long to wait (default: 600).";
+
   @Override
   public Command.Usage usage() {
-    Options options =
-        new Options()
-            .addOption(LongOptions.value("timeout", "SECONDS", "How long to wait (default: 600)."));
     if (!drains) {
       return new Command.Usage(
           "node undrain",
@@ -32,26 +34,24 @@ record DrainCommand(boolean drains) implements Command {
           "Ends its standby and waits until the cluster is idle.",
           ImmutableList.of(
               new Command.Example("systole node undrain node2", "lets node2 run resources")),
-          options.addOption(ChangeOutput.dryRunOption()));
+          new Options()
+              .addOption(LongOptions.value("timeout", "SECONDS", TIMEOUT))
+              .addOption(ChangeOutput.dryRunOption()));
     }
-    return new Command.Usage(
-        "node drain",
-        "[NODE]",
-        "Empty a node if it is safe to take it down",
-        "Shows what will move. It refuses with status 107 if a service would"
-            + " stop or the other nodes would lose quorum. Otherwise it puts the node"
-            + " in standby and waits until the node is empty.",
-        ImmutableList.of(
-            new Command.Example(
-                "systole node drain node2 --dry-run", "answers whether node2 may go down now")),
-        options
-            .addOption(LongOptions.flag("dry-run", "Answer and change nothing."))
-            .addOption(LongOptions.flag("force", "Do it although something speaks against it.")));
+    return ActionSyntax.usage(ControlActions.DRAIN)
+        .description(
+            "Shows what will move. It refuses with status 107 if a service would"
+                + " stop or the other nodes would lose quorum. Otherwise it puts the node"
+                + " in standby and waits until the node is empty.")
+        .example("node2 --dry-run", "answers whether node2 may go down now")
+        .value("timeout", "SECONDS", TIMEOUT)
+        .flag("dry-run", "Answer and change nothing.")
+        .build();
   }
 
   @Override
   public ExitCode run(Context context, CommandLine line) throws AdminException {
-    String named = NodeCommands.named(context, line);
+    String named = ActionSyntax.ownNode(context, line);
     String node = CibFragments.knownNode(context.cluster().query(""), named);
     Drain drain = new Drain(context, node, context.seconds(line, "timeout", Drain.DEFAULT_LIMIT));
     if (!drains && line.hasOption(ChangeOutput.DRY_RUN)) {
@@ -61,7 +61,7 @@ record DrainCommand(boolean drains) implements Command {
     Action<String> action =
         drain.action(
             drains,
-            line.hasOption("force") && !dry,
+            line.hasOption(ControlActions.FORCE.option()) && !dry,
             outlook -> {
               outlook.moves().forEach(context.terminal()::line);
               outlook

@@ -2,9 +2,12 @@ package io.systole.tools.node;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
+import io.systole.admin.catalog.ActionDescription;
+import io.systole.admin.catalog.ControlActions;
 import io.systole.admin.change.Action;
 import io.systole.admin.nodes.NodeActions;
 import io.systole.admin.nodes.NodeProcess;
+import io.systole.tools.ActionSyntax;
 import io.systole.tools.ChangeOutput;
 import io.systole.tools.ChangingCommand;
 import io.systole.tools.Command;
@@ -26,10 +29,10 @@ public final class NodeCommands {
         new Stop(),
         new DrainCommand(true),
         new DrainCommand(false),
-        new Attribute("standby", "standby", "true", "Move all resources off a node"),
-        new Attribute("unstandby", "standby", "false", "Let resources run on a node again"),
-        new Attribute("maintenance", "maintenance", "true", "Leave a node's resources alone"),
-        new Attribute("ready", "maintenance", "false", "Manage a node's resources again"));
+        new Attribute(ControlActions.STANDBY, "standby", "true"),
+        new Attribute(ControlActions.UNSTANDBY, "standby", "false"),
+        new Attribute(ControlActions.MAINTENANCE, "maintenance", "true"),
+        new Attribute(ControlActions.READY, "maintenance", "false"));
   }
 
   private static final class Start implements Command {
@@ -91,35 +94,27 @@ public final class NodeCommands {
     }
   }
 
-  /** The node that a command names, or else this one. */
-  static String named(Context context, CommandLine line) throws AdminException {
-    return line.getArgList().isEmpty()
-        ? context.configuration().node().value()
-        : context.oneArgument(line, "NODE");
-  }
-
   /** Sets a node attribute that lasts. */
-  private record Attribute(String word, String attribute, String value, String summary)
+  private record Attribute(
+      ActionDescription<Action<String>> described, String attribute, String value)
       implements ChangingCommand<String> {
     @Override
     public Usage usage() {
-      return new Usage(
-          "node " + word,
-          "[NODE]",
-          summary,
-          "Sets the node attribute "
-              + attribute
-              + " to "
-              + value
-              + ", and forgets what was set until the node leaves. Without NODE it is the node that"
-              + " this machine is.",
-          ImmutableList.of(new Example("systole node " + word + " node2", summary)),
-          new Options());
+      return ActionSyntax.usage(described)
+          .description(
+              "Sets the node attribute "
+                  + attribute
+                  + " to "
+                  + value
+                  + ", and forgets what was set until the node leaves. Without NODE it is the node that"
+                  + " this machine is.")
+          .example("node2", described.summary())
+          .build();
     }
 
     @Override
     public Action<String> action(Context context, CommandLine line) throws AdminException {
-      return NodeActions.set(named(context, line), attribute, Boolean.parseBoolean(value));
+      return ActionSyntax.action(described, context, line);
     }
 
     @Override

@@ -1,28 +1,24 @@
 package io.systole.tools.resource;
 
-import com.google.common.collect.ImmutableSet;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.access.CibAccess;
 import io.systole.admin.actions.ChangeWarnings;
+import io.systole.admin.catalog.ResourceEdits;
 import io.systole.admin.change.Changes;
 import io.systole.admin.edits.CreateResource;
-import io.systole.admin.edits.GroupPosition;
 import io.systole.cib.CibVersion;
-import io.systole.tools.Arguments;
+import io.systole.tools.ActionSyntax;
 import io.systole.tools.ChangeOutput;
 import io.systole.tools.Command.Usage;
 import io.systole.tools.Context;
 import io.systole.tools.EditCommand;
 import io.systole.tools.ExitCode;
-import io.systole.tools.UsageBuilder;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.apache.commons.cli.CommandLine;
 
 /** {@code systole resource create}: a resource without XML. */
@@ -30,22 +26,13 @@ final class CreateCommand implements EditCommand {
 
   @Override
   public Usage usage() {
-    return ResourceArguments.withPosition(
-            ResourceArguments.withSettings(
-                new UsageBuilder(
-                    "resource create",
-                    "NAME AGENT [PARAMETER=VALUE...]",
-                    "Add a resource to the configuration")))
+    return ActionSyntax.usage(ResourceEdits.CREATE)
         .description(
             "The resource gets a monitor and the timeouts that its agent advises. Unknown and"
                 + " missing parameters are refused. 'systole agent show AGENT' lists the"
                 + " parameters.")
         .example("address IPaddr2 ip=192.0.2.10 --group web", "adds an address to the group web")
         .example("server systemd:nginx --group web", "runs nginx where the address is")
-        .value("group", "GROUP", "Add it to the end of this group, which may be new.")
-        .flag("clone", "Run it on every node.")
-        .flag("promotable", "Run it on every node, and promote one.")
-        .flag("bare", "Give it only the operations of --op.")
         .flag(
             ChangeOutput.DRY_RUN,
             "Print the XML, with difference and plan as a comment, and change nothing.")
@@ -54,27 +41,7 @@ final class CreateCommand implements EditCommand {
 
   @Override
   public CreateResource edit(Context context, CommandLine line) throws AdminException {
-    Arguments arguments = new Arguments(usage(), line);
-    if (Stream.of("group", "clone", "promotable").filter(line::hasOption).count() > 1) {
-      throw AdminException.usage(
-          "--group, --clone and --promotable exclude each other",
-          "To clone a group, use 'systole resource clone'.");
-    }
-    if (!line.hasOption("group") && (line.hasOption("before") || line.hasOption("after"))) {
-      throw AdminException.usage("--before and --after need a group", "Add --group.");
-    }
-    Optional<GroupPosition> group =
-        line.hasOption("group")
-            ? Optional.of(ResourceArguments.position(arguments, line.getOptionValue("group")))
-            : Optional.empty();
-    return new CreateResource(
-        arguments.word(0),
-        context.agentCatalog().find(arguments.word(1)),
-        ResourceArguments.settings(arguments, 2),
-        group,
-        Stream.of(CreateResource.Flag.values())
-            .filter(flag -> line.hasOption(flag.option()))
-            .collect(ImmutableSet.toImmutableSet()));
+    return ActionSyntax.action(ResourceEdits.CREATE, context, line);
   }
 
   @Override

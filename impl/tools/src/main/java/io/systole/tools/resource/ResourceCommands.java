@@ -5,16 +5,14 @@ import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.actions.Cleanup;
 import io.systole.admin.actions.ResourceControl;
-import io.systole.admin.actions.Restart;
+import io.systole.admin.catalog.ActionDescription;
+import io.systole.admin.catalog.ControlActions;
 import io.systole.admin.change.Action;
-import io.systole.tools.Arguments;
-import io.systole.tools.ChangeOutput;
+import io.systole.tools.ActionSyntax;
 import io.systole.tools.ChangingCommand;
 import io.systole.tools.Command;
 import io.systole.tools.Command.Usage;
 import io.systole.tools.Context;
-import io.systole.tools.UsageBuilder;
-import java.time.Instant;
 import java.util.List;
 import org.apache.commons.cli.CommandLine;
 
@@ -25,32 +23,30 @@ public final class ResourceCommands {
 
   public static ImmutableList<Command> all() {
     return ImmutableList.of(
-        new SetMeta("start", "target-role", "Started", "Let a resource run"),
-        new SetMeta("stop", "target-role", "Stopped", "Stop a resource and keep it stopped"),
-        new SetMeta(
-            "manage", "is-managed", "true", "Let the cluster start and stop a resource again"),
-        new SetMeta(
-            "unmanage", "is-managed", "false", "Leave a resource as it is; its monitors go on"),
-        new Place(false, "Move a resource to a node and prefer that node from now on"),
-        new Place(true, "Keep a resource away from a node"),
+        new SetMeta(ControlActions.START, "target-role", "Started"),
+        new SetMeta(ControlActions.STOP, "target-role", "Stopped"),
+        new SetMeta(ControlActions.MANAGE, "is-managed", "true"),
+        new SetMeta(ControlActions.UNMANAGE, "is-managed", "false"),
+        new Place(ControlActions.MOVE, "INFINITY"),
+        new Place(ControlActions.BAN, "-INFINITY"),
         new Clear(),
         new CleanUp(),
         new RestartCommand());
   }
 
-  private record SetMeta(String word, String name, String value, String summary)
+  private record SetMeta(ActionDescription<Action<String>> described, String name, String value)
       implements ChangingCommand<String> {
     @Override
     public Usage usage() {
-      return new UsageBuilder("resource " + word, "RESOURCE", summary)
+      return ActionSyntax.usage(described)
           .description("Sets the meta-attribute " + name + " to " + value + ".")
-          .example("web", word + "s web")
+          .example("web", described.name() + "s web")
           .build();
     }
 
     @Override
     public Action<String> action(Context context, CommandLine line) throws AdminException {
-      return ResourceControl.setMeta(context.oneArgument(line, "RESOURCE"), name, value);
+      return ActionSyntax.action(described, context, line);
     }
 
     @Override
@@ -60,29 +56,28 @@ public final class ResourceCommands {
           .line(
               name.equals("target-role")
                   ? id + " is asked to be " + value
-                  : id + " is " + word + "d");
+                  : id + " is " + described.name() + "d");
     }
   }
 
   /** Makes a location constraint of the name that Pacemaker's tools use. */
-  private record Place(boolean ban, String summary)
+  private record Place(ActionDescription<Action<ResourceControl.Placed>> described, String score)
       implements ChangingCommand<ResourceControl.Placed> {
     @Override
     public Usage usage() {
-      return new UsageBuilder(ban ? "resource ban" : "resource move", "RESOURCE NODE", summary)
+      return ActionSyntax.usage(described)
           .description(
               "Makes a location constraint with the score "
-                  + (ban ? "-" : "")
-                  + "INFINITY. It stays until 'systole resource clear RESOURCE'.")
-          .example("web node2", Ascii.toLowerCase(summary))
+                  + score
+                  + ". It stays until 'systole resource clear RESOURCE'.")
+          .example("web node2", Ascii.toLowerCase(described.summary()))
           .build();
     }
 
     @Override
     public Action<ResourceControl.Placed> action(Context context, CommandLine line)
         throws AdminException {
-      List<String> words = context.arguments(line, "RESOURCE", "NODE");
-      return ResourceControl.place(ban, words.getFirst(), words.getLast(), Instant.now());
+      return ActionSyntax.action(described, context, line);
     }
 
     @Override
@@ -95,10 +90,7 @@ public final class ResourceCommands {
   private static final class Clear implements ChangingCommand<List<String>> {
     @Override
     public Usage usage() {
-      return new UsageBuilder(
-              "resource clear",
-              "RESOURCE",
-              "Remove what 'resource move' and 'resource ban' have left")
+      return ActionSyntax.usage(ControlActions.CLEAR)
           .description(
               "Removes the location constraints of the resource whose id begins with cli-.")
           .example("web", "web may run anywhere again")
@@ -107,7 +99,7 @@ public final class ResourceCommands {
 
     @Override
     public Action<List<String>> action(Context context, CommandLine line) throws AdminException {
-      return ResourceControl.clear(context.oneArgument(line, "RESOURCE"));
+      return ActionSyntax.action(ControlActions.CLEAR, context, line);
     }
 
     @Override
@@ -127,7 +119,7 @@ public final class ResourceCommands {
   private static final class CleanUp implements ChangingCommand<Cleanup.Cleaned> {
     @Override
     public Usage usage() {
-      return new UsageBuilder("resource cleanup", "RESOURCE [NODE]", "Forget a resource's failures")
+      return ActionSyntax.usage(ControlActions.CLEANUP)
           .description(
               "Removes its fail counts and failed operations, on one node or on all, and probes it"
                   + " again. The whole group or clone is cleaned up, as by crm_resource --cleanup.")
@@ -137,8 +129,7 @@ public final class ResourceCommands {
 
     @Override
     public Action<Cleanup.Cleaned> action(Context context, CommandLine line) throws AdminException {
-      Arguments arguments = new Arguments(usage(), line);
-      return Cleanup.of(arguments.word(0), arguments.optionalLast(1));
+      return ActionSyntax.action(ControlActions.CLEANUP, context, line);
     }
 
     @Override
@@ -159,8 +150,7 @@ public final class ResourceCommands {
   private static final class RestartCommand implements ChangingCommand<String> {
     @Override
     public Usage usage() {
-      return new UsageBuilder(
-              "resource restart", "RESOURCE [NODE]", "Stop a resource and start it again")
+      return ActionSyntax.usage(ControlActions.RESTART)
           .description(
               "Resources that depend on it are restarted too. Of a clone, NODE names one instance.")
           .example("web", "restarts web, and ends when it runs again")
@@ -169,12 +159,7 @@ public final class ResourceCommands {
 
     @Override
     public Action<String> action(Context context, CommandLine line) throws AdminException {
-      Arguments arguments = new Arguments(usage(), line);
-      return new Restart(
-          arguments.word(0),
-          arguments.optionalLast(1),
-          ChangeOutput.limit(context, line),
-          context.terminal()::line);
+      return ActionSyntax.action(ControlActions.RESTART, context, line);
     }
 
     @Override

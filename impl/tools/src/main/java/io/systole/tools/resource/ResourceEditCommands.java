@@ -3,20 +3,22 @@ package io.systole.tools.resource;
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.actions.StopFirst;
+import io.systole.admin.catalog.ResourceEdits;
 import io.systole.admin.change.Action;
 import io.systole.admin.edits.CloneResource;
 import io.systole.admin.edits.ConfigurationEdit;
-import io.systole.admin.edits.DeleteResources;
+import io.systole.admin.edits.GroupPosition;
 import io.systole.admin.edits.GroupResources;
 import io.systole.admin.edits.RenameResource;
 import io.systole.admin.edits.Unclone;
 import io.systole.admin.edits.Ungroup;
-import io.systole.admin.edits.UpdateResource;
 import io.systole.cib.CibVersion;
+import io.systole.tools.ActionSyntax;
 import io.systole.tools.ChangeOutput;
 import io.systole.tools.Command;
 import io.systole.tools.Command.Usage;
 import io.systole.tools.Context;
+import io.systole.tools.DescribedEdit;
 import io.systole.tools.EditCommand;
 import io.systole.tools.SimpleEdit;
 import io.systole.tools.UsageBuilder;
@@ -31,7 +33,7 @@ public final class ResourceEditCommands {
     return ImmutableList.of(
         new CreateCommand(),
         update(),
-        delete(),
+        new Delete(),
         rename(),
         group(),
         ungroup(),
@@ -40,53 +42,40 @@ public final class ResourceEditCommands {
   }
 
   private static Command update() {
-    return new SimpleEdit(
-        ResourceArguments.withSettings(
-                new UsageBuilder(
-                    "resource update",
-                    "RESOURCE [PARAMETER=VALUE...]",
-                    "Change parameters, options or operations of a resource"))
-            .description(
-                "Names and values are checked as by 'resource create'. An empty value, as in NAME=,"
-                    + " removes the setting. --op changes the operation of that name and role, or"
-                    + " adds it.")
-            .example("address ip=192.0.2.11", "changes a parameter, which restarts the resource")
-            .example("web --op 'monitor interval=30s'", "changes the monitor")
-            .example("web --meta migration-threshold=3", "moves web after three failures")
-            .value("add-op", "OPERATION", "Add an operation beside those of the same name.")
-            .value("remove-op", "OPERATION", "Remove an operation, as in 'monitor interval=10s'.")
-            .build(),
-        arguments -> {
-          UpdateResource update =
-              new UpdateResource(
-                  arguments.word(0),
-                  ResourceArguments.settings(arguments, 1),
-                  ResourceArguments.operations(arguments, "add-op"),
-                  ResourceArguments.operations(arguments, "remove-op"),
-                  arguments.has("force"));
-          if (update.settings().isEmpty()
-              && update.added().isEmpty()
-              && update.removed().isEmpty()) {
-            throw arguments.wrong("there is nothing to change");
-          }
-          return update;
-        });
+    return new DescribedEdit(
+        ResourceEdits.UPDATE,
+        usage ->
+            usage
+                .description(
+                    "Names and values are checked as by 'resource create'. An empty value, as in NAME=,"
+                        + " removes the setting. --op changes the operation of that name and role, or"
+                        + " adds it.")
+                .example(
+                    "address ip=192.0.2.11", "changes a parameter, which restarts the resource")
+                .example("web --op 'monitor interval=30s'", "changes the monitor")
+                .example("web --meta migration-threshold=3", "moves web after three failures"));
   }
 
-  private static Command delete() {
-    return new StoppingEdit(
-        new SimpleEdit(
-            new UsageBuilder("resource delete", "RESOURCE...", "Stop resources and remove them")
-                .description(
-                    "Their members go too, and so do their constraints, their fencing levels, and a"
-                        + " group or clone that becomes empty.")
-                .example("web", "stops and removes web")
-                .flag(
-                    "force",
-                    "Do not stop them first. Unmanaged ones keep running. The last fence"
-                        + " device may go.")
-                .build(),
-            arguments -> new DeleteResources(arguments.from(0))));
+  private static final class Delete implements EditCommand {
+    @Override
+    public Usage usage() {
+      return ActionSyntax.usage(ResourceEdits.DELETE)
+          .description(
+              "Their members go too, and so do their constraints, their fencing levels, and a"
+                  + " group or clone that becomes empty.")
+          .example("web", "stops and removes web")
+          .build();
+    }
+
+    @Override
+    public ConfigurationEdit edit(Context context, CommandLine line) throws AdminException {
+      return action(context, line).edit();
+    }
+
+    @Override
+    public StopFirst action(Context context, CommandLine line) throws AdminException {
+      return ActionSyntax.action(ResourceEdits.DELETE, context, line);
+    }
   }
 
   private static Command rename() {
@@ -104,11 +93,12 @@ public final class ResourceEditCommands {
 
   private static Command group() {
     return new SimpleEdit(
-        ResourceArguments.withPosition(
-                new UsageBuilder(
-                    "resource group",
-                    "GROUP RESOURCE...",
-                    "Put resources into a group, or change their order in it"))
+        new UsageBuilder(
+                "resource group",
+                "GROUP RESOURCE...",
+                "Put resources into a group, or change their order in it")
+            .value("before", "MEMBER", "Put it before this member of the group.")
+            .value("after", "MEMBER", "Put it after this member of the group.")
             .description(
                 "The members of a group run on one node. They start in their order, and stop in"
                     + " reverse. The group may be new.")
@@ -117,7 +107,9 @@ public final class ResourceEditCommands {
             .build(),
         arguments ->
             new GroupResources(
-                ResourceArguments.position(arguments, arguments.word(0)), arguments.from(1)));
+                GroupPosition.of(
+                    arguments.word(0), arguments.value("before"), arguments.value("after")),
+                arguments.from(1)));
   }
 
   private static Command ungroup() {

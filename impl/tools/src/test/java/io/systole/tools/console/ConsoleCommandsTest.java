@@ -12,7 +12,7 @@ import com.google.gson.JsonParser;
 import io.systole.admin.file.CommandFile;
 import io.systole.console.Console;
 import io.systole.console.Settings;
-import io.systole.testing.GuardedNode;
+import io.systole.testing.AclNode;
 import io.systole.testing.LoneNode;
 import io.systole.testing.WebClient;
 import io.systole.tools.ExitCode;
@@ -44,7 +44,7 @@ class ConsoleCommandsTest {
   @BeforeEach
   void start(@TempDir Path temporary) throws Exception {
     folder = temporary;
-    node = GuardedNode.start(folder);
+    node = AclNode.start(folder);
     console =
         Console.start(
             new Settings(
@@ -118,7 +118,7 @@ class ConsoleCommandsTest {
             .put("delete-resource", "{'resource':'payroll'}")
             .put("revert", "{'number':'2'}")
             .buildOrThrow();
-    try (LoneNode twin = GuardedNode.start(Files.createDirectory(folder.resolve("twin")))) {
+    try (LoneNode twin = AclNode.start(Files.createDirectory(folder.resolve("twin")))) {
       for (Map.Entry<String, String> action : actions.entrySet()) {
         String before = systole(node, "export");
         WebClient.Answer answer = program.act(action.getKey(), action.getValue());

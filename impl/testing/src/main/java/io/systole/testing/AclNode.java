@@ -4,7 +4,7 @@ import io.systole.posix.PrivateFiles;
 import java.nio.file.Path;
 
 /** A node with access lists. The account alice sees and changes only the resource web. */
-public final class GuardedNode {
+public final class AclNode {
   public static final String SECRET = "open-sesame-4711";
   public static final String PASSWORD = "a-long-password";
 
@@ -37,7 +37,7 @@ public final class GuardedNode {
       </configuration></replace></change>
       """;
 
-  private GuardedNode() {}
+  private AclNode() {}
 
   /** Starts it, with its accounts in the file {@code accounts} of the folder. */
   public static LoneNode start(Path folder) throws Exception {

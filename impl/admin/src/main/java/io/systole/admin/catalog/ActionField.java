@@ -1,0 +1,105 @@
+package io.systole.admin.catalog;
+
+import com.google.common.collect.ImmutableList;
+import java.util.List;
+
+/**
+ * A value that an action takes.
+ *
+ * @param name in forms and in JSON
+ * @param option its name on the command line, if it is an option there
+ * @param placeholder stands for the value in a help text, such as {@code NODE}
+ * @param choices the allowed values, the default first; empty if any text will do
+ */
+public record ActionField(
+    String name,
+    Shape shape,
+    Syntax syntax,
+    String option,
+    String placeholder,
+    String help,
+    ImmutableList<String> choices) {
+
+  /** The type of a field. */
+  public enum Shape {
+    REQUIRED,
+    OPTIONAL,
+    FLAG,
+    LIST,
+    /** Settings as {@code NAME=VALUE}. An empty value removes the setting. */
+    PAIRS,
+    /** The settings of a new object. A form leaves the empty ones out. */
+    NEW_PAIRS
+  }
+
+  /** Its place on the command line. */
+  public enum Syntax {
+    ARGUMENT,
+    /** One argument or more. */
+    ARGUMENTS,
+    /** An argument whose default is the node of the command. */
+    OWN_NODE,
+    OPTION,
+    /** Each choice but the default is an option without a value. */
+    CHOICE_OPTIONS
+  }
+
+  static ActionField argument(String name, Shape shape, String placeholder, String help) {
+    return new ActionField(name, shape, Syntax.ARGUMENT, "", placeholder, help, ImmutableList.of());
+  }
+
+  public static ActionField option(String name, Shape shape, String placeholder, String help) {
+    return new ActionField(name, shape, Syntax.OPTION, name, placeholder, help, ImmutableList.of());
+  }
+
+  static ActionField flag(String name, String help) {
+    return option(name, Shape.FLAG, "", help);
+  }
+
+  ActionField as(Syntax other) {
+    return new ActionField(name, shape, other, option, placeholder, help, choices);
+  }
+
+  ActionField spelled(String other) {
+    return new ActionField(name, shape, syntax, other, placeholder, help, choices);
+  }
+
+  ActionField of(String... allowed) {
+    return new ActionField(
+        name, shape, syntax, option, placeholder, help, ImmutableList.copyOf(allowed));
+  }
+
+  public boolean isArgument() {
+    return syntax != Syntax.OPTION && syntax != Syntax.CHOICE_OPTIONS;
+  }
+
+  public boolean isPairs() {
+    return shape == Shape.PAIRS || shape == Shape.NEW_PAIRS;
+  }
+
+  public boolean accepts(String value) {
+    return choices.isEmpty() || choices.contains(value);
+  }
+
+  /** Its part of the usage line. */
+  String synopsis() {
+    if (syntax == Syntax.ARGUMENTS) {
+      return placeholder + "...";
+    }
+    return shape == Shape.REQUIRED && syntax == Syntax.ARGUMENT
+        ? placeholder
+        : "[" + placeholder + (isPairs() ? "...]" : "]");
+  }
+
+  /** One value as words of a command line. */
+  List<String> words(String value) {
+    if (choices.indexOf(value) == 0) {
+      return List.of();
+    }
+    return switch (syntax) {
+      case ARGUMENT, ARGUMENTS, OWN_NODE -> List.of(value);
+      case OPTION -> shape == Shape.FLAG ? List.of("--" + option) : List.of("--" + option, value);
+      case CHOICE_OPTIONS -> List.of("--" + value);
+    };
+  }
+}

@@ -1,0 +1,196 @@
+package io.systole.admin.view;
+
+import static com.google.common.collect.ImmutableSet.toImmutableSet;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.systole.admin.AdminException;
+import io.systole.admin.json.RecordJson;
+import io.systole.admin.plan.PlanPreview;
+import io.systole.admin.status.ClusterStatus;
+import io.systole.admin.status.Running;
+import io.systole.admin.status.StatusReport;
+import io.systole.cib.Cib;
+import io.systole.cib.acl.CibUser;
+import io.systole.cib.upgrade.EffectiveCib;
+import io.systole.protocol.executor.LrmHistory;
+import io.systole.scheduler.Origin;
+import io.systole.testing.Laws;
+import io.systole.testing.SampleCluster;
+import io.systole.xml.Element;
+import io.systole.xml.Xml;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** A restricted user gets the true states and plans, without a hidden name. */
+class RestrictedLawTest {
+
+  @ParameterizedTest
+  @MethodSource("io.systole.testing.Laws#cibs")
+  void everySecondServiceIsHidden(String name) throws Exception {
+    Element given = EffectiveCib.of(Laws.cib(name));
+    List<ClusterStatus.Resource> services = ClusterStatus.of(given).resources();
+    List<ClusterStatus.Resource> hidden =
+        IntStream.range(0, services.size())
+            .filter(place -> place % 2 == 1)
+            .limit(10)
+            .mapToObj(services::get)
+            .toList();
+    List<String> paths = new ArrayList<>(List.of("//constraints"));
+    hidden.forEach(one -> paths.add("//resources/*[@id='" + one.id() + "']"));
+    Element cib = Laws.denying(given, paths);
+    StatusReport whole = StatusReport.of(cib);
+    StatusReport seen = ask(cib, new CibQuestion.Status(List.of()));
+    PlanPreview plan = ask(cib, new CibQuestion.Plan(Optional.empty(), Origin.LIVE));
+    PlanPreview truePlan =
+        new CibQuestion.Plan(Optional.empty(), Origin.LIVE).answer(CibView.of(cib));
+    assertEquals(whole.cluster().quorate(), seen.cluster().quorate());
+    assertEquals(effects(truePlan, _ -> true), effects(plan, _ -> true));
+    StringBuilder output = new StringBuilder(RecordJson.of(seen) + RecordJson.of(plan));
+    for (ClusterStatus.Resource own :
+        services.stream().filter(one -> !hidden.contains(one)).limit(2).toList()) {
+      assertEquals(health(whole, own.id()), health(seen, own.id()));
+      for (ClusterStatus.Resource member : own.primitives()) {
+        assertEquals(effects(truePlan, member.id()::equals), effects(plan, member.id()::equals));
+      }
+      if (!health(whole, own.id()).isEmpty()) {
+        output.append(RecordJson.of(ask(cib, why(own.id()))));
+      }
+    }
+    // A hidden id may also be a part of a visible text, such as an agent's name or its reason.
+    String readable =
+        Xml.write(
+            Laws.rewritten(
+                CibView.of(Cib.of(cib), user()).visibility().seen(),
+                one -> one.is("lrm_resource") ? one.without("id") : one));
+    String values = output.toString().replaceAll("\"\\w+\":", "");
+    for (ClusterStatus.Resource one :
+        hidden.stream()
+            .flatMap(top -> Stream.concat(Stream.of(top), top.primitives().stream()))
+            .toList()) {
+      Pattern word = Pattern.compile("(?<![\\w.-])" + Pattern.quote(one.id()) + "(?![\\w-])");
+      Matcher leak = word.matcher(values);
+      assertTrue(
+          !leak.find() || word.matcher(readable).find(),
+          () -> values.substring(Math.max(0, leak.start() - 120), leak.end()));
+    }
+  }
+
+  @Test
+  void aHiddenNameIsAnsweredLikeAMissingOne() throws Exception {
+    Element cib =
+        Laws.denying(SampleCluster.cib(""), List.of("//primitive[@id='web']", "//*[@uname='b']"));
+    for (CibQuestion.Why question :
+        List.of(
+            why("web"),
+            why("wep"),
+            why("b"),
+            new CibQuestion.Why("st", Optional.of("b"), Origin.LIVE, List.of()))) {
+      AdminException refusal = assertThrows(AdminException.class, () -> ask(cib, question));
+      assertEquals(AdminException.Kind.NO_SUCH, refusal.kind());
+      assertFalse(refusal.remedy().contains("web"));
+    }
+  }
+
+  @Test
+  void aHiddenStatusIsUnknownAndNotStopped() throws Exception {
+    Element cib = Laws.denying(SampleCluster.cib(""), List.of("//status"));
+    StatusReport seen = ask(cib, new CibQuestion.Status(List.of()));
+    assertTrue(seen.cluster().resource("web").orElseThrow().stateHidden());
+    assertEquals(List.of("web UNKNOWN 0 0"), health(seen, "web"));
+    assertTrue(
+        seen.cluster().nodes().values().stream()
+            .allMatch(node -> node.condition() == ClusterStatus.Condition.UNKNOWN));
+    assertEquals(
+        List.of("Your access lists hide the state of web."), ask(cib, why("web")).answer());
+  }
+
+  @Test
+  void aHiddenScoreIsInNoReason() throws Exception {
+    Element cib =
+        Laws.denying(SampleCluster.cib("location favourite=4711"), List.of("//constraints"));
+    String reasons = RecordJson.of(ask(cib, why("web")));
+    assertTrue(reasons.contains("moves to b") && !reasons.matches(".*(favourite|4711).*"), reasons);
+    Element forbidden =
+        Xml.parse(
+            "<change><delete section='constraints'><rsc_location id='favourite'/></delete></change>");
+    assertThrows(
+        AdminException.class,
+        () -> ask(cib, new CibQuestion.Plan(Optional.of(forbidden), Origin.LIVE)));
+  }
+
+  @Test
+  void aHiddenPasswordIsNoChangedParameter() throws Exception {
+    String digest =
+        LrmHistory.digest(Map.of(), false)
+            + " -> "
+            + LrmHistory.digest(Map.of("password", "x"), false);
+    Element cib =
+        Laws.denying(
+            SampleCluster.cib("parameter password=x & " + digest),
+            List.of("//nvpair[@name='password']"));
+    assertEquals("web runs on a and stays.", ask(cib, why("web")).answer().getFirst());
+    assertEquals(Visibility.Extent.CLUSTER, ask(cib, new CibQuestion.Extent()));
+  }
+
+  @Test
+  void aMalformedQuestionIsRefused() throws Exception {
+    for (String content :
+        List.of(
+            "",
+            "<part type='String'/>",
+            "<part type='Why'/>",
+            "<part type='Steps'><part/><part text='x'/></part>")) {
+      assertTrue(
+          new QuestionCodec()
+              .answer(
+                  Xml.parse("<question>" + content + "</question>"),
+                  Cib.of(SampleCluster.cib("")),
+                  user())
+              .has("refused"),
+          content);
+    }
+  }
+
+  private static CibQuestion.Why why(String name) {
+    return new CibQuestion.Why(name, Optional.empty(), Origin.LIVE, List.of());
+  }
+
+  private static CibUser user() {
+    return CibUser.of("nobody", List.of());
+  }
+
+  private static <R> R ask(Element cib, CibQuestion<R> question) throws Exception {
+    Cib whole = Cib.of(cib);
+    return question
+        .askIfRestricted(xml -> Optional.of(new QuestionCodec().answer(xml.get(), whole, user())))
+        .orElseThrow();
+  }
+
+  private static Set<String> effects(PlanPreview plan, Predicate<String> meant) {
+    return plan.dueAnyway().stream()
+        .filter(step -> meant.test(Running.configuredId(step.resource())))
+        .map(step -> step.kind() + " " + step.interrupts())
+        .collect(toImmutableSet());
+  }
+
+  private static List<String> health(StatusReport report, String service) {
+    return report.health().primitives().stream()
+        .filter(one -> one.service().equals(service))
+        .map(one -> one.resource() + " " + one.state() + " " + one.working() + " " + one.promoted())
+        .toList();
+  }
+}

@@ -1,0 +1,22 @@
+package io.systole.tools;
+
+import io.systole.admin.AdminException;
+import io.systole.admin.catalog.ActionDescription;
+import io.systole.admin.edits.ConfigurationEdit;
+import java.util.function.UnaryOperator;
+import org.apache.commons.cli.CommandLine;
+
+/** An edit command of the catalog that needs no output of its own. */
+public record DescribedEdit(
+    ActionDescription<? extends ConfigurationEdit> described, UnaryOperator<UsageBuilder> help)
+    implements EditCommand {
+  @Override
+  public Usage usage() {
+    return help.apply(ActionSyntax.usage(described)).build();
+  }
+
+  @Override
+  public ConfigurationEdit edit(Context context, CommandLine line) throws AdminException {
+    return ActionSyntax.action(described, context, line);
+  }
+}
