@@ -102,14 +102,15 @@ class IncidentLawTest {
                           .map(one -> one.time().toEpochMilli() + " " + one.text())
                           .toList());
       told.forEach(one ->
-          assertTrue(real.get(one.service()).stream().anyMatch(span -> matches(one, span)), story));
+          assertTrue(
+              real.get(one.service()).stream().anyMatch(span -> matches(one, span)), story::get));
       long returned = returnOfNode(timeline, from);
       real.forEach((service, span) ->
           assertTrue(
               span.lowerEndpoint() > returned
                   || told.stream()
                       .anyMatch(one -> one.service().equals(service) && matches(one, span)),
-              story));
+              story::get));
     }
   }
 

@@ -72,7 +72,7 @@ public final class SampleCluster {
     for (String change : Splitter.on('&').trimResults().omitEmptyStrings().split(changes)) {
       List<String> parts =
           change.contains("->")
-              ? Splitter.on("->").trimResults().splitToList(change)
+              ? Splitter.onPattern("(?<!-)->").trimResults().splitToList(change)
               : addition(change);
       assertTrue(result.contains(parts.getFirst()), change);
       result = result.replace(parts.getFirst(), parts.getLast());

@@ -98,18 +98,40 @@ final class IncidentDraft {
     return switch (events.getFirst().facts()) {
       case ClusterEvent.OperationEnded failure ->
           EventTexts.brief(failure) + " (" + EventTexts.result(failure.result()) + ")";
-      case ClusterEvent.NodeLeft _ ->
-          events.stream()
-              .map(Timeline.Event::facts)
-              .filter(facts ->
-                  facts instanceof ClusterEvent.NodeLeft
-                      || facts instanceof ClusterEvent.NodeFoundOff)
-              .map(EventTexts::brief)
-              .distinct()
-              .collect(Collectors.joining(", "));
-      case ClusterEvent.FencingEnded fencing ->
-          EventTexts.brief(fencing) + " (requested by " + fencing.client() + ")";
+      case ClusterEvent.NodeLeft left ->
+          fencingBefore(left)
+              .map(IncidentDraft::requested)
+              .orElseGet(() ->
+                  events.stream()
+                      .map(Timeline.Event::facts)
+                      .filter(facts ->
+                          facts instanceof ClusterEvent.NodeLeft
+                              || facts instanceof ClusterEvent.NodeFoundOff)
+                      .map(EventTexts::brief)
+                      .distinct()
+                      .collect(Collectors.joining(", ")));
+      case ClusterEvent.FencingEnded fencing -> requested(fencing);
       case ClusterEvent other -> EventTexts.brief(other);
     };
+  }
+
+  /**
+   * The nodes may notice the loss of a node before they receive the result of its fencing by hand.
+   */
+  private Optional<ClusterEvent.FencingEnded> fencingBefore(ClusterEvent.NodeLeft left) {
+    return events.stream()
+        .map(Timeline.Event::facts)
+        .filter(ClusterEvent.FencingEnded.class::isInstance)
+        .map(ClusterEvent.FencingEnded.class::cast)
+        .filter(one ->
+            one.succeeded()
+                && one.target().equals(left.node())
+                && !one.client().startsWith("controller@")
+                && !one.started().isAfter(events.getFirst().time()))
+        .findFirst();
+  }
+
+  private static String requested(ClusterEvent.FencingEnded fencing) {
+    return EventTexts.brief(fencing) + " (requested by " + fencing.client() + ")";
   }
 }

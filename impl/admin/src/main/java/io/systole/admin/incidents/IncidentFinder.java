@@ -1,6 +1,8 @@
 package io.systole.admin.incidents;
 
+import com.google.common.collect.ArrayListMultimap;
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Multimap;
 import io.systole.admin.incidents.IncidentDraft.Downtime;
 import io.systole.admin.timeline.EventTexts;
 import io.systole.admin.timeline.Timeline.Event;
@@ -50,8 +52,20 @@ final class IncidentFinder {
   /** The first planned stop of each service that has not been started since. */
   private final Map<String, Event> plannedStops = new HashMap<>();
 
+  private final Multimap<String, Event> failedMonitors = ArrayListMultimap.create();
+
+  /** The ids of the events by which nodes returned. */
+  private final Set<String> returns = new HashSet<>();
+
   IncidentFinder(List<Event> events) {
     events.forEach(event -> byId.put(event.id(), event));
+    for (Event event : events) {
+      if (event.facts() instanceof OperationEnded one
+          && one.result().failed()
+          && one.intervalMillis() > 0) {
+        failedMonitors.put(one.resource(), event);
+      }
+    }
     events.forEach(this::add);
   }
 
@@ -130,6 +144,7 @@ final class IncidentFinder {
   }
 
   private void returned(Event event, String node) {
+    returns.add(event.id());
     Optional.ofNullable(ofNode.remove(node)).ifPresent(draft -> join(draft, event));
     unfenced.remove(node);
     fencingSince.remove(node);
@@ -164,9 +179,15 @@ final class IncidentFinder {
       return;
     }
     IncidentDraft draft = known.orElseGet(this::begin);
-    long took = operation.result().tookMillis();
+
     if (operation.intervalMillis() > 0) {
-      long bound = operation.intervalMillis() + took;
+      // The monitors on a silent remote node fail together with that of its connection.
+      long bound =
+          failedMonitors.get(operation.node()).stream()
+              .filter(other ->
+                  Duration.between(other.time(), event.time()).abs().compareTo(EVIDENCE_AGE) < 0)
+              .mapToLong(IncidentFinder::undetectedMillis)
+              .reduce(undetectedMillis(event), Math::max);
       if (known.isEmpty()) {
         draft.detected(event, Optional.of(operation.resource()), operation.node(), bound);
       }
@@ -245,6 +266,11 @@ final class IncidentFinder {
             Optional.of(result).filter(ClusterEvent.Result::failed).map(EventTexts::result)));
   }
 
+  private static long undetectedMillis(Event monitor) {
+    OperationEnded ended = (OperationEnded) monitor.facts();
+    return ended.intervalMillis() + ended.result().tookMillis();
+  }
+
   private static Instant beginOf(Event operation) {
     return operation.time().minusMillis(((OperationEnded) operation.facts()).result().tookMillis());
   }
@@ -273,7 +299,8 @@ final class IncidentFinder {
     return event
         .cause()
         .map(byId::get)
-        .filter(cause -> !(cause.facts() instanceof ClusterEvent.ViewChanged))
+        .filter(cause ->
+            !returns.contains(cause.id()) && cause.cause().filter(returns::contains).isEmpty())
         .flatMap(cause -> find(ofEvent, cause.id()));
   }
 

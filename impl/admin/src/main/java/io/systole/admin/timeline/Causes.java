@@ -122,6 +122,10 @@ final class Causes {
       ofService.put(operation.service(), entry);
     } else if (operation.operation().equals("start") || operation.operation().equals("promote")) {
       ofService.remove(operation.service());
+      // A fenced remote node returns with the start of its connection.
+      if (ofNode.remove(operation.resource()) != null) {
+        general = Optional.of(entry);
+      }
     }
   }
 

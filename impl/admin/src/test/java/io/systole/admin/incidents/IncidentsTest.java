@@ -145,6 +145,25 @@ final class IncidentsTest {
         timeline().lines());
   }
 
+  @Test
+  void aNodeThatIsFencedByHandIsNotCalledLost() {
+    record(10, "n1", left("n3", true));
+    record(
+        11,
+        "n1",
+        new ClusterEvent.FencingEnded(
+            "1",
+            "n3",
+            "off",
+            true,
+            "n2",
+            "console@n1",
+            Instant.ofEpochSecond(8),
+            "",
+            interrupted()));
+    assertEquals("n3 was fenced (requested by console@n1)", newest().summary());
+  }
+
   private Timeline timeline() {
     return Timeline.of(entries, ImmutableList.of());
   }

@@ -104,9 +104,7 @@ final class ClusterReader {
     new ResourceReader(this).readConfigured();
     new StatusReader(this).read();
     new ShutdownLocks(this).apply();
-    if (heedsTickets) {
-      new TicketReader(this).read();
-    }
+    new TicketReader(this, heedsTickets).read();
     topLevel.sort(Collections.reverseOrder(java.util.Comparator.comparingInt(Resource::priority)));
     nodes.forEach(Node::freeze);
     resources.forEach(Resource::freeze);

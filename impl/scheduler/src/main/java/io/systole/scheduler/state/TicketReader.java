@@ -12,9 +12,12 @@ import java.util.Map;
 final class TicketReader {
 
   private final ClusterReader cluster;
+  private final boolean restricts;
   private final Map<String, Resource> byConfigId = new LinkedHashMap<>();
 
-  TicketReader(ClusterReader cluster) {
+  /** Unless it {@code restricts}, it only marks these resources. */
+  TicketReader(ClusterReader cluster, boolean restricts) {
+    this.restricts = restricts;
     this.cluster = cluster;
   }
 
@@ -104,7 +107,9 @@ final class TicketReader {
   }
 
   private void apply(Resource resource, Need need) {
-    if (need.role == Role.PROMOTED && (!need.ticket.granted() || need.ticket.standby())) {
+    if (restricts
+        && need.role == Role.PROMOTED
+        && (!need.ticket.granted() || need.ticket.standby())) {
       cluster.promotionForbidden.add(resource);
     }
     if (!resource.children.isEmpty()) {
@@ -112,6 +117,9 @@ final class TicketReader {
       return;
     }
     resource.status.lacksTicket |= !need.ticket.granted() || need.ticket.standby();
+    if (!restricts) {
+      return;
+    }
     boolean stops = need.role != Role.PROMOTED || need.policy == LossPolicy.STOP;
     String name = "ticket '" + need.ticket.id() + "'";
     if (!need.ticket.granted() && !resource.status.running.isEmpty()) {
