@@ -16,9 +16,11 @@ import tempfile
 import xml.etree.ElementTree as ET
 from collections.abc import Iterator
 from contextlib import closing
+from functools import partial
 from pathlib import Path
 from typing import Any
 
+import released_api
 from small_cluster import Difference, Nodes, free_ports
 
 NODE = "node1"
@@ -52,12 +54,15 @@ def stored_keys(port: int) -> list[list[object]]:
              int(entry["mod_revision"])] for entry in entries]
 
 
+def checked(nodes: Nodes, command: str) -> str:
+    status, text = nodes.run(f"{command} 2>errors", NODE)
+    if status:
+        raise Difference(f"{command}: {text} {(nodes.folder / 'errors').read_text()}")
+    return text
+
+
 def comparisons(nodes: Nodes, wanted: dict[str, Any], port: int) -> Iterator[Comparison]:
-    def output(command: str) -> str:
-        status, text = nodes.run(f"{command} 2>errors", NODE)
-        if status:
-            raise Difference(f"{command}: {(nodes.folder / 'errors').read_text()}")
-        return text
+    output = partial(checked, nodes)
 
     def values(path: str) -> list[str | None]:
         return [pair.get("value") for pair in cib.findall(f"configuration/{path}")]
@@ -82,6 +87,54 @@ def comparisons(nodes: Nodes, wanted: dict[str, Any], port: int) -> Iterator[Com
     if "store" in wanted:
         nodes.wait("the store answers", START_SECONDS, lambda: bool(stored_keys(port)))
         yield "keys of the store", stored_keys(port), wanted["store"]
+    if (nodes.folder / "openapi.json").exists():
+        yield from console(nodes)
+    if (nodes.folder / "made/backup.tar.gz").exists():
+        yield from made_files(nodes, wanted, port)
+
+
+def console(nodes: Nodes) -> Iterator[Comparison]:
+    """The token still works, and the API has the released routes and fields."""
+    # Only the date changes, so that the test outlasts the token.
+    tokens = nodes.folder / NODE / "state/console-tokens.xml"
+    tokens.write_text(re.sub(r'expires="\d+"', 'expires="9000000000000"', tokens.read_text()))
+    [port] = free_ports(1)
+    get = partial(released_api.get, port, token=(nodes.folder / "made/token").read_text().strip())
+    nodes.run(f"systole console --listen 127.0.0.1:{port} >console.log 2>&1 &", NODE)
+    nodes.wait("the console listens", START_SECONDS, lambda: get("/nodes")[0] != 0)
+    yield "answer to the token", get("/nodes")[0], 200
+    released = json.loads((nodes.folder / "openapi.json").read_text(encoding="utf-8"))
+    yield "loss of the API", list(released_api.breaks(released, get("/openapi.json")[1])), []
+
+
+def made_files(nodes: Nodes, wanted: dict[str, Any], port: int) -> Iterator[Comparison]:
+    """Each file that the release has made keeps its meaning."""
+    output = partial(checked, nodes)
+    made = nodes.folder / "made"
+
+    def events(text: str) -> list[object]:
+        return [[one["id"], one["facts"]] for one in json.loads(text)["result"]["events"]]
+
+    def keys() -> list[list[object]]:
+        return [entry[:2] for entry in stored_keys(port)]
+
+    released = events((made / "timeline.json").read_text(encoding="utf-8"))
+    found = events(output("systole timeline --from 2000-01-01 --to 2200-01-01 --output-as=json"))
+    yield "loss of events", list(released_api.breaks(released, found)), []
+    output("cp made/commands.xml copy.xml")
+    output("CIB_file=copy.xml systole apply made/commands.txt --yes")
+    yield ("configuration of the commands", digest(output("cat copy.xml")),
+           digest(output("cat made/commands.xml")))
+    for command in ("apply made/export.xml", "restore made/backup.tar.gz"):
+        output(f"systole constraint delete {wanted['constraint']}")
+        output(f"systole {command} --yes")
+        yield f"digest after {command}", digest(output("cibadmin -Q")), wanted["digest"]
+    for file in ("store.snapshot", "backup.tar.gz"):
+        with closing(http.client.HTTPConnection("127.0.0.1", port, timeout=30)) as store:
+            store.request("POST", "/v3/kv/put", b'{"key":"eA==","value":"eA=="}')
+            yield "status of a further key", store.getresponse().status, 200
+        output(f"systole store restore made/{file} --yes")
+        yield f"keys of {file}", keys(), [entry[:2] for entry in wanted["store"]]
 
 
 def opens(image: Path, folder: Path) -> bool:
@@ -117,6 +170,12 @@ def main() -> int:
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(130))  # so that the node is ended
     with tempfile.TemporaryDirectory(prefix="open-state-") as folder:
         subprocess.run(["tar", "-xpzf", archive, "-C", folder], check=True)
+        release = archive.name.removeprefix("state-").removesuffix(".tar.gz")
+        for home in (Path(__file__).parent, archive.parent):
+            if (made := home / f"made-{release}.tar.gz").exists():
+                subprocess.run(["tar", "-xpzf", made, "-C", folder], check=True)
+            if (api := home / f"openapi-{release}.json").exists():
+                (Path(folder) / "openapi.json").write_bytes(api.read_bytes())
         whole = opens(image, Path(folder))
     print(f"{archive.name}: {'nothing is missing' if whole else 'FAILED'}")
     return int(not whole)

@@ -23,7 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -85,32 +84,30 @@ class IncidentLawTest {
               .filter(
                   one -> one.since().toEpochMilli() >= from && !one.service().equals(Layout.REMOTE))
               .toList();
-      Supplier<String> story =
-          () ->
-              layout.subject()
-                  + " "
-                  + event
-                  + ": "
-                  + real
-                  + " against "
-                  + told
-                  + "\n"
-                  + String.join(
-                      "\n",
-                      timeline.events().stream()
-                          .filter(one -> one.time().toEpochMilli() >= from)
-                          .map(one -> one.time().toEpochMilli() + " " + one.text())
-                          .toList());
+      String story =
+          layout.subject()
+              + " "
+              + event
+              + ": "
+              + real
+              + " against "
+              + told
+              + "\n"
+              + String.join(
+                  "\n",
+                  timeline.events().stream()
+                      .filter(one -> one.time().toEpochMilli() >= from)
+                      .map(one -> one.time().toEpochMilli() + " " + one.text())
+                      .toList());
       told.forEach(one ->
-          assertTrue(
-              real.get(one.service()).stream().anyMatch(span -> matches(one, span)), story::get));
+          assertTrue(real.get(one.service()).stream().anyMatch(span -> matches(one, span)), story));
       long returned = returnOfNode(timeline, from);
       real.forEach((service, span) ->
           assertTrue(
               span.lowerEndpoint() > returned
                   || told.stream()
                       .anyMatch(one -> one.service().equals(service) && matches(one, span)),
-              story::get));
+              story));
     }
   }
 

@@ -162,7 +162,20 @@ final class RemoteNodes {
     }
     return node == null || (probe && node.agents().isLost())
         ? done(OcfExitCode.NOT_RUNNING, "")
-        : node.agents().poke(Duration.ofMillis(order.timeoutMillis()));
+        : timed(node.agents().poke(Duration.ofMillis(order.timeoutMillis())));
+  }
+
+  /** The wait for a silent node is part of the time in which its failure was not noticed. */
+  private CompletableFuture<AgentResult> timed(CompletableFuture<AgentResult> answer) {
+    long begun = context.platform().nowMillis();
+    return answer.thenApply(one ->
+        new AgentResult(
+            one.status(),
+            one.exitCode(),
+            one.reason(),
+            one.output(),
+            one.errors(),
+            Duration.ofMillis(Math.max(0, context.platform().nowMillis() - begun))));
   }
 
   private CompletableFuture<AgentResult> handOver(String name) {
