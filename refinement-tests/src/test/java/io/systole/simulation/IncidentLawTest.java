@@ -45,7 +45,7 @@ class IncidentLawTest {
   static LongStream seeds() {
     return System.getProperty("systole.laws", "").equals("all")
         ? LongStream.range(0, 39)
-        : LongStream.of(0, 11);
+        : LongStream.of(0, 23);
   }
 
   @ParameterizedTest

@@ -148,6 +148,7 @@ class ConsoleGuardsTest {
             alice.get(route.pattern().replace("{number}", "1").replaceAll("\\{.*}", "web"));
         assertNotEquals(500, answer.status(), route.pattern());
         assertFalse(answer.body().contains("payroll"), route.pattern());
+        assertFalse(answer.body().contains(AclNode.SECRET), route.pattern());
       }
     }
     // The controller does not run, so root would get the journal from its files.

@@ -31,9 +31,18 @@ import org.junit.jupiter.params.provider.MethodSource;
 class HealthLawTest {
   private static final Path CRM_MON = Path.of("/usr/sbin/crm_mon");
 
+  /**
+   * For these, the suite's own summaries agree with Systole and not with 2.1.5. That version drops
+   * some failed stops that block, and calls a node unclean as soon as it has lost a ticket.
+   */
+  private static final String CHANGED_SINCE =
+      ".*/(expire-non-blocked-failure|failcount-block|stop-failure-no-fencing"
+          + "|ticket-(group|primitive|promoted)-(9|21)).xml";
+
   @ParameterizedTest
   @MethodSource("io.systole.testing.Laws#cibs")
   void theInstancesAreThoseOfPacemaker(String name, @TempDir Path folder) throws Exception {
+    Assumptions.assumeFalse(name.matches(CHANGED_SINCE), "SKIPPED: Pacemaker has changed");
     Element cib = EffectiveCib.of(Laws.cib(name)).without("execution-date");
     Element status = pacemaker(cib, folder);
     ImmutableListMultimap<String, Element> listed =
