@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Whether the CIB shows that nothing runs on a remote node. In doubt it does not. */
@@ -21,11 +22,12 @@ final class StoppedResources {
 
   private StoppedResources() {}
 
-  /** Each resource was last seen stopped on the node, or is not to be probed there. */
+  /** Each resource was last seen stopped on the node, or is kept away from it without a probe. */
   static boolean areAllOn(Cib cib, NodeName node) {
     Map<String, Element> history = SeenResult.resources(cib.nodeState(node));
     return history.values().stream().allMatch(StoppedResources::isStopped)
-        && probed(cib, node).allMatch(resource -> history.containsKey(resource.id()));
+        && probed(cib, node, location -> location.attribute("score", "").startsWith("-"))
+            .allMatch(resource -> history.containsKey(resource.id()));
   }
 
   /**
@@ -39,7 +41,7 @@ final class StoppedResources {
     if (active.isEmpty()) {
       return active;
     }
-    Set<String> probed = probed(cib, node).map(Element::id).collect(toImmutableSet());
+    Set<String> probed = probed(cib, node, _ -> true).map(Element::id).collect(toImmutableSet());
     return active.stream().filter(history -> !isAmong(history.id(), probed)).toList();
   }
 
@@ -50,8 +52,9 @@ final class StoppedResources {
             history.replaceFirst("(:\\d+|-(docker|podman|rkt)-\\d+|-ip-.*)$", ""));
   }
 
-  private static Stream<Element> probed(Cib cib, NodeName node) {
-    Set<String> unprobed = unprobed(cib, node);
+  /** A location with {@code resource-discovery=never} counts only if it is {@code trusted}. */
+  private static Stream<Element> probed(Cib cib, NodeName node, Predicate<Element> trusted) {
+    Set<String> unprobed = unprobed(cib, node, trusted);
     return cib.section(CibSection.RESOURCES).children().stream()
         .filter(resource -> !unprobed.contains(resource.id()))
         .flatMap(Element::descendants)
@@ -59,7 +62,7 @@ final class StoppedResources {
   }
 
   /** Only constraints count that name one resource and one node. */
-  private static Set<String> unprobed(Cib cib, NodeName node) {
+  private static Set<String> unprobed(Cib cib, NodeName node, Predicate<Element> trusted) {
     Set<String> resources = new TreeSet<>();
     cib.section(CibSection.RESOURCES).children().stream()
         .filter(resource -> !resource.is("template"))
@@ -76,7 +79,10 @@ final class StoppedResources {
       if (location.attribute(DISCOVERY, "").equals("exclusive")) {
         allAreRead &= plain;
         (here ? onlyHere : onlyElsewhere).add(resource);
-      } else if (location.attribute(DISCOVERY, "").equals("never") && plain && here) {
+      } else if (location.attribute(DISCOVERY, "").equals("never")
+          && plain
+          && here
+          && trusted.test(location)) {
         never.add(resource);
       }
     }

@@ -5,6 +5,7 @@ import io.systole.cib.resources.LocationConstraint;
 import io.systole.cib.resources.LocationConstraint.Subject;
 import io.systole.cib.rules.RuleInput;
 import io.systole.cib.values.Score;
+import io.systole.scheduler.Origin;
 import io.systole.scheduler.preferences.Preferences.Discovery;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Parameters;
@@ -130,10 +131,18 @@ final class LocationReader {
       int score = closed ? -Score.INFINITY : scores.get(node.index());
       builder.scores.get(resource.index()).add(node.index(), score);
       builder.contributions.add(new Contribution(resource, node, score, id, "location constraint"));
-      if (mode != Discovery.ALWAYS) {
+      if (mode != Discovery.ALWAYS && !(mode == Discovery.NEVER && mayRunUnseen(node, score))) {
         builder.discovery.put(resource, node, mode);
       }
     }
+  }
+
+  /**
+   * A remote node keeps its resources when all cluster nodes lose their status. Only a probe finds
+   * them again, so a constraint that lets a resource run there does not forbid the probe.
+   */
+  private boolean mayRunUnseen(Node node, int score) {
+    return builder.cluster.origin() == Origin.LIVE && node.isRemote() && score >= 0;
   }
 
   private static Scores zeroed(Scores scores) {
