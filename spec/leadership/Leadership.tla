@@ -19,7 +19,7 @@ Other(n) == 3 - n
 
 VARIABLES
   node,     \* what each controller remembers, or Down
-  copy,     \* what each replica has: [term, seen, holds, ledIn]
+  copy,     \* what each replica has: [term, seen, holds, alone]; alone: it has begun the term alone
   view,     \* the number of the view that each node is in, 0 for none
   views,    \* the nodes of each view
   rounds,   \* the last round of each view: NoRound or [epoch, both, synchronised, leads]
@@ -40,7 +40,7 @@ Up(n) == node[n] # Down
 (* Both are in one view and in step: the first round, which both took part in, has ended. *)
 Init ==
   /\ node = [n \in Node |-> N!AckHeard(N!OfferTaken(N!Started, 1, TRUE), TRUE)]
-  /\ copy = [n \in Node |-> [term |-> <<1, 1>>, seen |-> 1, holds |-> <<>>, ledIn |-> 1]]
+  /\ copy = [n \in Node |-> [term |-> <<1, 1>>, seen |-> 1, holds |-> <<>>, alone |-> FALSE]]
   /\ view = [n \in Node |-> 1]
   /\ views = <<Node>>
   /\ rounds = <<[epoch |-> <<1, 1>>, both |-> TRUE, synchronised |-> TRUE, leads |-> TRUE]>>
@@ -80,12 +80,12 @@ Synchronised(v) ==
   /\ Here(v) = views[v]
   /\ LET dc == Coordinator(rounds[v].epoch)
          best == CHOOSE m \in Here(v) : \A o \in Here(v) : ~Better(o, m)
-         leads == N!MayLead(node[dc], Here(v) = Node, copy[dc].ledIn = v)
+         leads == N!MayLead(node[dc], Here(v) = Node, copy[dc].alone)
      IN /\ copy' = [m \in Node |->
                      IF m \in Here(v)
                      THEN [copy[m] EXCEPT !.holds = copy[best].holds,
                                           !.term = IF leads THEN rounds[v].epoch ELSE copy[best].term,
-                                          !.ledIn = IF leads THEN v ELSE 0]
+                                          !.alone = leads /\ Here(v) # Node]
                      ELSE copy[m]]
         /\ rounds' = [rounds EXCEPT ![v].synchronised = TRUE, ![v].leads = leads]
   /\ UNCHANGED <<node, view, views, results, changes, faults>>
@@ -138,7 +138,7 @@ Alone(n) == (view[n] # 0 => views[view[n]] # {n}) /\ Formed({n})
 (* Nothing is left of a node but what is on its disk. *)
 Gone(n) ==
   /\ node' = [node EXCEPT ![n] = Down]
-  /\ copy' = [copy EXCEPT ![n].ledIn = 0]
+  /\ UNCHANGED copy
   /\ view' = [view EXCEPT ![n] = 0]
 
 (* n, which has lost the other, has it powered off; its controller hears of that later. *)
@@ -208,7 +208,7 @@ OneHistoryATerm ==
 LeadsAlone(n) ==
   /\ Up(n) /\ view[n] # 0
   /\ views[view[n]] = {n}
-  /\ copy[n].ledIn = view[n]
+  /\ copy[n].alone
 
 (* Whoever leads alone leads alone: the other is down, or will not lead before they meet. *)
 OtherIsOut ==

@@ -1,8 +1,8 @@
 --------------------------- MODULE LeadershipNode ---------------------------
 (***************************************************************************)
 (* What a controller of a two-node cluster remembers so that it can say    *)
-(* whether its rounds may begin a term of the CIB: the classes Presence    *)
-(* and Standing of the code. A state is a record of                        *)
+(* whether its rounds may begin a term of the CIB: the classes NodeTracker *)
+(* and Part of the code. A state is a record of                            *)
 (*   since      the number of the first round that it took part in, or 0;  *)
 (*              it matters for what is believed of a node, and not here    *)
 (*   lastMember the number of the last round that the other took part in,  *)
@@ -33,10 +33,10 @@ FencingTold(s, asOf) == [s EXCEPT !.fencing = Max(@, asOf)]
 
 (* Whether a round may begin a term. Both nodes may. One of them may if it has had the other    *)
 (* fenced, and did not itself come back without hearing what the other had done meanwhile; and  *)
-(* it may go on in a view in which it has led before.                                           *)
-MayLead(s, both, ledHere) ==
+(* it may go on if it has begun its stored term alone.                                          *)
+MayLead(s, both, ledAlone) ==
   \/ both
   \/ s.inStep /\ IsFenced(s)
-  \/ ledHere
+  \/ ledAlone
 
 =============================================================================
